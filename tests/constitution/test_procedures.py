@@ -13,6 +13,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, precondition, rule
 
 from formateur.constitution import ballots, engine
+from formateur.constitution.deadlines import started_deadlines
 from formateur.constitution.state import Context, State
 from formateur.errors import ProcedureError
 from formateur.record.builder import StateBuilder
@@ -152,7 +153,9 @@ class Formation(RuleBasedStateMachine):
         for _ in range(number):
             yesterday, before = self.day, self.state
             self.day += timedelta(days=1)
-            while clock := engine.next_missed_deadline(self.state, self.law, self.day):
+            while clock := engine.next_missed_deadline(
+                self.state, started_deadlines(self.state, self.law), self.day
+            ):
                 self.state = engine.apply_missed_deadline(self.state, self.now, clock)
             if not before.tracks:
                 assert (self.state.tracks, self.state.owed, self.state.dissolution) == (

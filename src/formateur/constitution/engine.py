@@ -415,13 +415,13 @@ def set_deadline(state: State, deadline_id: str, due: date) -> State:
 
 
 def next_missed_deadline(
-    state: State, procedure: Procedure, before: date
+    state: State, deadlines: Iterable[StartedDeadline], before: date
 ) -> StartedDeadline | None:
     """Return the earliest deadline overdue at the start of ``before`` and not yet applied.
 
-    Returns None if there is none.
+    ``deadlines`` are the state's `started_deadlines`. Returns None if there is none.
     """
-    for deadline in started_deadlines(state, procedure):
+    for deadline in deadlines:
         is_overdue = deadline.is_running_on(before) and deadline.effective_date <= before
         if is_overdue and f"{deadline.id}@{deadline.due}" not in state.fired_deadlines:
             return deadline

@@ -3,12 +3,13 @@
 What an event changes stands with its kind in ``events/``; here is the state that it changes.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from formateur.constitution import engine
+from formateur.constitution.deadlines import StartedDeadline, started_deadlines
 from formateur.constitution.procedure import Amendment, Procedure
 from formateur.constitution.state import Context, Dissolution, HeadOfGovernment, State
 from formateur.errors import ModelError, ProcedureError
@@ -85,6 +86,8 @@ class StateBuilder:
         self.head_of_state = file.head_of_state.who if file.head_of_state else None
         # The last cabinet, that in office, and one that is only named.
         self.outgoing = self.cabinet = self.incoming = Cabinet()
+        self._deadlines: tuple[State | None, Procedure | None, Sequence[StartedDeadline]]
+        self._deadlines = None, None, ()
         self.state = self._opening_state()
         for entry in entries_of(file.earlier, is_history=True):
             self._recall(replace(entry, index=-1 - entry.index))
@@ -224,10 +227,11 @@ class StateBuilder:
 
     def _advance(self, day: date) -> None:
         """Apply missed deadlines at the start of each day (see "How a procedure is stepped")."""
-        changes = [change for change in self.constitution.change_dates() if self.day < change < day]
+        dates = self.constitution.change_dates() if self.day < day else ()
+        changes = [change for change in dates if self.day < change < day]
         for until in (*changes, day):  # each stretch of days by the law that was in force in it
             procedure = self.procedure_on(max(self.day, until - timedelta(days=1)))
-            while deadline := engine.next_missed_deadline(self.state, procedure, until):
+            while deadline := self._next_missed_deadline(procedure, until):
                 effective_day = max(deadline.effective_date, self.opened)
                 self.state = engine.apply_missed_deadline(
                     self.state, self.context(effective_day), deadline
@@ -238,6 +242,14 @@ class StateBuilder:
         election = self.basis.get(Subject.ELECTION)
         if election and self.basis.get(Subject.SEATS) is not election:
             election.what.take_effect_on(day, election, self)
+
+    def _next_missed_deadline(self, procedure: Procedure, until: date) -> StartedDeadline | None:
+        """Most events leave the procedure's state as it is, and with it the deadlines."""
+        state, rules, deadlines = self._deadlines
+        if state is not self.state or rules is not procedure:
+            deadlines = started_deadlines(self.state, procedure)
+            self._deadlines = self.state, procedure, deadlines
+        return engine.next_missed_deadline(self.state, deadlines, until)
 
     # --- what events use
 

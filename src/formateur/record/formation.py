@@ -19,6 +19,8 @@ from formateur.voting.scalars import Source, parse_date
 if TYPE_CHECKING:
     from formateur.record.polity import Polity
 
+MAX_SITUATIONS = 64  # kept for each formation
+
 
 def parse_day_argument(day: date | str) -> date:
     """Return a date given as such or as ``YYYY-MM-DD``; raise `FormateurError` if it is none."""
@@ -155,7 +157,20 @@ class Formation:
             raise FormateurError(
                 f"{self.id} begins on {format_date(self.begins)}; name that day or a later one"
             )
-        builder = StateBuilder(self, known or day)
         if self.file.as_of and day > self.ends:  # nobody knows yet what came after
-            return replace(builder.apply_until(self.ends).situation(), requested_day=day)
-        return builder.apply_until(day).situation()
+            return replace(self._situation(self.ends, known or day), requested_day=day)
+        return self._situation(day, known or day)
+
+    def _situation(self, day: date, known: date) -> Situation:
+        """Replay the events. Reports look back at the same days again and again, so it is kept."""
+        kept = self._situations
+        situation = kept.pop((day, known), None)  # and put back as the latest
+        situation = situation or StateBuilder(self, known).apply_until(day).situation()
+        kept[day, known] = situation
+        if len(kept) > MAX_SITUATIONS:
+            kept.pop(next(iter(kept)), None)
+        return situation
+
+    @cached_property
+    def _situations(self) -> dict[tuple[date, date], Situation]:
+        return {}

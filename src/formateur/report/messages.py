@@ -8,7 +8,7 @@ the path of one; a message that it lacks is taken from English.
 import os
 from collections.abc import Iterable
 from datetime import date
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
 from threading import Lock
 from typing import Any, Self
@@ -25,6 +25,7 @@ from formateur.report.sections import Sentence
 LOCALES = Path(__file__).parent / "locales"
 ENGLISH = "en"
 SPELLED_BELOW = 10  # as news agencies do
+MAX_KEPT = 8192  # messages
 
 Argument = str | int | float | bool | None
 
@@ -77,10 +78,17 @@ class Catalog:
         self._bundle = FluentBundle([folder.name], functions=functions, use_isolating=False)
         self._topics: set[str] = set()
         self._keys: set[str] = set()
+        self._kept = lru_cache(MAX_KEPT)(self._format)  # pages repeat most of their labels
         self._lock = Lock()  # the server answers in several threads
 
     def format(self, key: str, arguments: dict[str, Any]) -> str | None:
         """Return a message on one line; None if this language lacks it."""
+        return self._kept(
+            key, tuple((name, *_identity(value)) for name, value in arguments.items())
+        )
+
+    def _format(self, key: str, identities: tuple[tuple[Any, ...], ...]) -> str | None:
+        arguments = {name: value for name, value, *_ in identities}
         for topic in {"common", key.partition("-")[0]} - self._topics:
             with self._lock:
                 self._load(topic)
@@ -119,6 +127,13 @@ class Catalog:
 
     def _spell(self, number: int) -> str | int:
         return phrase("common-number", number=number) if 0 <= number < SPELLED_BELOW else number
+
+
+def _identity(value: object) -> tuple[object, ...]:
+    """Return a value with what tells it from an equal one: a name's grammar, a number's type."""
+    if isinstance(value, Name):
+        return value, value.short, value.is_plural, value.pronoun
+    return value, type(value)
 
 
 def _shorten(name: str) -> str:
