@@ -13,6 +13,7 @@ Commitments
     ``formulas.py`` about the outcome. ``precedence.py`` settles which of two prevails.
 Without a solver
     ``positions.py`` says where each party stands, and ``counting.py`` how many votes are missing.
+    ``choices.py`` exports one vote as formulas, for the coalition builder of the pages.
 The integer program
     ``model.py`` builds it once, HiGHS solves it (``integer_program.py``), and ``outcome.py`` checks
     each solution. ``solver.py`` gives the verdict. ``routes.py`` ranks outcomes by

@@ -135,7 +135,8 @@ class Effects:
                 return holders[atom.office] == atom.candidate if atom.office in holders else None
             if isinstance(atom, InCabinet):
                 return atom.party == leading_party or None
-            return atom == ballot if ballot and ballot.vote == atom.vote else None
+            is_this_vote = ballot and isinstance(atom, DecidedAt) and atom.vote == ballot.vote
+            return atom == ballot if is_this_vote else None
 
         return truth
 

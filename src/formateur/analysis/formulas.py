@@ -1,11 +1,13 @@
 """Propositional formulas about an outcome: who wins an office, who is in the cabinet, which ballot.
 
 The conditions of commitments are written once as such formulas. ``positions.py`` evaluates them
-with what is known, and ``model.py`` turns them into linear constraints.
+with what is known, ``model.py`` turns them into linear constraints, and ``choices.py`` rewrites
+them over what each member does.
 """
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from formateur.analysis.candidates import Candidate
 
@@ -33,6 +35,26 @@ class DecidedAt:
     ballot: str
 
 
+class Term(NamedTuple):
+    """The members of some units who make each choice, times that choice's weight."""
+
+    units: tuple[int, ...]
+    weights: tuple[tuple[str, int], ...]
+
+
+@dataclass(frozen=True, slots=True)
+class AtLeast:
+    """The terms add up to the bound, or more."""
+
+    bound: int
+    terms: tuple[Term, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Open:
+    """Something that no valuation knows, such as the outcome of another vote."""
+
+
 @dataclass(frozen=True, slots=True)
 class Not:
     """Negation."""
@@ -54,7 +76,8 @@ class Or:
     operands: tuple["Formula", ...]
 
 
-Atom = Wins | InCabinet | DecidedAt
+OPEN = Open()
+Atom = Wins | InCabinet | DecidedAt | AtLeast | Open
 Formula = bool | Atom | Not | And | Or
 Valuation = Callable[[Atom], bool | None]
 """The truth of each atom; None where it is not known."""
@@ -87,6 +110,18 @@ def _connect(connective: type[And | Or], formulas: Iterable[Formula], *, identit
     if len(operands) > 1:
         return connective(tuple(operands))
     return operands[0] if operands else identity
+
+
+def substitute(formula: Formula, replacement: Callable[[Atom], Formula]) -> Formula:
+    """Return a formula with each atom replaced, simplified."""
+    if isinstance(formula, bool):
+        return formula
+    if isinstance(formula, Not):
+        return negate(substitute(formula.operand, replacement))
+    if isinstance(formula, And | Or):
+        connect = all_of if isinstance(formula, And) else any_of
+        return connect(substitute(operand, replacement) for operand in formula.operands)
+    return replacement(formula)
 
 
 def evaluate(formula: Formula, valuation: Valuation) -> bool | None:

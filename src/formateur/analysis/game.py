@@ -8,7 +8,7 @@ from typing import Any
 
 from formateur.analysis.candidates import Candidate, party_of
 from formateur.analysis.effects import Effects
-from formateur.analysis.formulas import DecidedAt, Formula, InCabinet, Wins, evaluate
+from formateur.analysis.formulas import Atom, Formula, InCabinet, Wins, evaluate
 from formateur.analysis.grounding import ground
 from formateur.analysis.pending_votes import MAJORITY, Vote, vote_at
 from formateur.analysis.players import (
@@ -452,7 +452,7 @@ def _targets(formula: Formula, question: Question) -> Iterator[str]:
     office = question.leading or ""
 
     def holds(party: str | None, winner: Candidate | None) -> bool:
-        def truth(atom: Wins | InCabinet | DecidedAt) -> bool | None:
+        def truth(atom: Atom) -> bool | None:
             if isinstance(atom, Wins) and atom.office == office:
                 return atom.candidate == winner
             return (isinstance(atom, InCabinet) and atom.party == party) or None

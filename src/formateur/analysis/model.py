@@ -295,7 +295,7 @@ class FormationModel:
                 return self.program.all_of(map(self._binary, operands))
             case Or(operands):
                 return self.program.any_of(map(self._binary, operands))
-        return int(formula)
+        return int(formula is True)
 
     def _limit(
         self, source: str, in_force: Expression, count: Expression, most: Expression, size: int

@@ -124,10 +124,7 @@ def vote_count(analysis: Analysis, count: VoteCount | None = None) -> SeatCount:
     situation, kind = analysis.situation, rule_kind(count)
     names, vote = Names(situation), analysis.question.votes[count.vote]
     rivals = rival_backers(analysis) if kind != "quorum" else {}
-    rows: dict[str, list[Position]] = {}
-    for position in count.positions:
-        row = _attendance_row(position, count) if kind == "quorum" else _row(position, rivals)
-        rows.setdefault(row, []).append(position)
+    rows = vote_rows(analysis, count)
     holder = holder_of(analysis, count)
     subject = "vote"
     if kind == "quorum":
@@ -145,6 +142,18 @@ def vote_count(analysis: Analysis, count: VoteCount | None = None) -> SeatCount:
     if count.decisive and group_of(count.decisive, count.composition):
         return _seat_count(situation, count.composition, rows, None, subject, **labels)
     return _seat_count(situation, count.composition, rows, threshold, subject, **labels)
+
+
+def vote_rows(analysis: Analysis, count: VoteCount | None = None) -> dict[str, list[Position]]:
+    """Return the positions at a vote, by the key of their row in `vote_count`."""
+    count = count or analysis.count
+    is_quorum = rule_kind(count) == "quorum"
+    rivals = {} if is_quorum else rival_backers(analysis)
+    rows: dict[str, list[Position]] = {}
+    for position in count.positions:
+        row = _attendance_row(position, count) if is_quorum else _row(position, rivals)
+        rows.setdefault(row, []).append(position)
+    return rows
 
 
 def _attendance_row(position: Position, count: VoteCount) -> str:
@@ -188,15 +197,20 @@ def government_count(situation: Situation, chamber: str | None = None) -> SeatCo
     stability = assess_stability(situation, chamber)
     if stability is None:
         return None
-    rows: dict[str, list[Position]] = {}
-    for position in stability.count.positions:
-        rows.setdefault(_government_row(position, stability), []).append(position)
     threshold = threshold_of("majority", stability.majority)
-    count = _seat_count(situation, stability.composition, rows, threshold)
+    count = _seat_count(situation, stability.composition, government_rows(stability), threshold)
     # The headline may give the seats of the elected chamber, which does not sit yet.
     if is_chamber_pending(situation) and count.chamber == situation.composition().chamber:
         count = replace(count, title=phrase("seats-title-outgoing", title=count.title))
     return replace(count, topic="government")
+
+
+def government_rows(stability: Stability) -> dict[str, list[Position]]:
+    """Return the positions on a government, by the key of their row in `government_count`."""
+    rows: dict[str, list[Position]] = {}
+    for position in stability.count.positions:
+        rows.setdefault(_government_row(position, stability), []).append(position)
+    return rows
 
 
 def _government_row(position: Position, stability: Stability) -> str:
@@ -265,8 +279,9 @@ def party_seats(
     composition: Composition,
     seats: Mapping[str, int],
     positions: Sequence[Position] = (),
+    limit: int | None = MAX_NAMED,
 ) -> tuple[PartySeats, ...]:
-    """Return parties with their seats, the largest first; whole blocs and the smallest as one."""
+    """Return parties with their seats, largest first; a whole bloc, or all past a limit, as one."""
     names = Names(situation)
     whole = [party for party, number in seats.items() if number == composition.seats_of(party)]
     groups = {actor: [actor] for actor in names.group(whole)}
@@ -274,7 +289,7 @@ def party_seats(
         groups[bloc] = [party for party in situation.blocs[bloc].whole if party in whole]
     groups |= {party: [party] for party in seats if party not in whole}
     order = sorted(groups, key=lambda actor: (-sum(map(seats.__getitem__, groups[actor])), actor))
-    named = order if len(order) <= MAX_NAMED + 1 else order[:MAX_NAMED]
+    named = order if limit is None or len(order) <= limit + 1 else order[:limit]
     listed = [
         _party_seats(situation, actor, names.label(actor), _subset(seats, groups[actor]), positions)
         for actor in named

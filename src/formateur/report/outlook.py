@@ -15,6 +15,7 @@ from formateur.analysis.pending_votes import called_vote, default_goal, next_vot
 from formateur.analysis.positions import Stance
 from formateur.analysis.queries import analyze, next_election
 from formateur.analysis.results import Analysis
+from formateur.record.events import Talks
 from formateur.record.situation import RecordedBallot, Situation
 from formateur.report import lead_dates, lead_government, lead_talks
 from formateur.report.assemble import mark_if_own
@@ -164,7 +165,7 @@ class Outlook:
     @property
     def tells_route(self) -> bool:
         """True if the lead says what the first route would: who is in talks, or could abstain."""
-        obstacle = self._obstacle if not self._lost_ballot else None
+        obstacle = self._obstacle if not self.lost_ballot else None
         is_talks = obstacle is not None and obstacle.key in ("obstacle-talks", "talks-coalition")
         is_pivot = obstacle is not None and obstacle.key == "obstacle-pivot"
         return is_talks or bool(is_pivot and obstacle and obstacle.arguments["is_abstention"])
@@ -218,7 +219,7 @@ class Outlook:
         is_safe = bool(self._vote and self._vote.is_safe)
         chosen = lead_dates.missed_outcome(situation)
         chosen = chosen or lead_dates.next_date(situation, is_forming=is_forming, is_safe=is_safe)
-        if chosen and chosen.key == "next-vote" and vote and not self._lost_ballot:
+        if chosen and chosen.key == "next-vote" and vote and not self.lost_ballot:
             return None  # the standing has its date
         news_keys = {item.draft.key for item in self._news}
         if chosen and chosen.key == "next-mandate" and "news-mandate-extended" in news_keys:
@@ -258,7 +259,7 @@ class Outlook:
         return news[:1] + [item for item in news[1:MAX_NEWS] if item.weight >= Weight.TALKS]
 
     @cached_property
-    def _lost_ballot(self) -> RecordedBallot | None:
+    def lost_ballot(self) -> RecordedBallot | None:
         """The vote that failed today, if that is the news and its goal is still to be reached."""
         ballot = self._news[0].ballot if self._news else None
         is_lost = ballot and ballot.recorded != "passed" and self.story in (Story.VOTE, Story.TALKS)
@@ -268,7 +269,7 @@ class Outlook:
     @cached_property
     def _eve(self) -> VoteLead | None:
         """How the vote that failed today stood the evening before."""
-        ballot = self._lost_ballot
+        ballot = self.lost_ballot
         analysis = analyze(self.situation.eve, "sitting") if ballot else None
         lead = VoteLead(analysis) if analysis else None
         return lead if lead and ballot and lead.step == ballot.step else None
@@ -281,8 +282,8 @@ class Outlook:
         is_elected = situation.state.election_day == situation.day and self.story is not Story.TALKS
         if is_elected or is_chamber_pending(situation):
             yield from lead_talks.election_news(situation)
-        if self._lost_ballot:
-            yield self._eve.explain_defeat(self._lost_ballot) if self._eve else None
+        if self.lost_ballot:
+            yield self._eve.explain_defeat(self.lost_ballot) if self._eve else None
             yield self._vote.later_win if self._vote else None
         else:
             yield from self._state_of_play(is_elected=is_elected)
@@ -329,7 +330,10 @@ class Outlook:
         if self._news or not (is_quiet or self.story is Story.VOTE):
             return None
         since = max(situation.day - timedelta(days=RECENT_DAYS), situation.formation.begins)
-        days = {entry.day for entry in situation.valid_entries if since <= entry.day}
+        recent = [entry for entry in situation.valid_entries if since <= entry.day]
+        if not (is_quiet or any(isinstance(entry.what, Talks) for entry in recent)):
+            return None
+        days = {entry.day for entry in recent}
         for day in sorted(days - {situation.day}, reverse=True):
             news = select_news(situation.on(day, known=situation.known))
             if news and news[0].weight > Weight.MINOR:  # it has overtaken whatever came before
@@ -381,8 +385,8 @@ class Outlook:
 
     def _counts(self) -> Iterator[SeatCount | None]:
         situation = self.situation
-        if self._lost_ballot:
-            yield self._count_before_defeat(self._lost_ballot)
+        if self.lost_ballot:
+            yield self._count_before_defeat(self.lost_ballot)
         elif self.story is Story.VOTE and self._vote and self._vote.has_positions:
             yield vote_count(self._vote.analysis)
         elif self.story in (Story.VOTE, Story.TALKS):
