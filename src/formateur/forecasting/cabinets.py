@@ -122,7 +122,7 @@ def forecast_cabinets(opportunity: Opportunity, weights: Weights) -> CabinetFore
     for draws, seated in _batches(opportunity.shares):
         batch = opportunity.restrict(draws, seated)
         odds = prior_chances(batch, weights)
-        odds *= np.exp(utility(Statements(batch).features(), weights["statements"]))
+        odds *= np.exp(utility(Statements.of(batch).features(), weights["statements"]))
         scale = 1 / odds.sum(axis=(1, 2))[:, None]
         cells = np.ix_(batch.members @ (1 << seated) - 1, seated)
         chances[cells] += np.einsum("dc,dcl->cl", scale, odds)

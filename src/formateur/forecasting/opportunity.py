@@ -117,7 +117,9 @@ class Opportunity:
         return _required_polity(self.situation)
 
     def restrict(self, draws: NDArray[np.intp], contenders: NDArray[np.intp]) -> "Opportunity":
-        """Return it with some of the draws and some of the contenders, by their indices."""
+        """Return it with some of the draws and some of the contenders, by ascending indices."""
+        if (len(draws), len(contenders)) == self.shares.shape:
+            return self  # with all that has been worked out for it
         kept = tuple(self.contenders[index] for index in contenders)
         return replace(self, contenders=kept, shares=self.shares[np.ix_(draws, contenders)])
 

@@ -27,7 +27,7 @@ def newest_polls(polls: Iterable[Poll], day: date, since: date | None = None) ->
     >>> [str(poll.published) for poll in newest_polls(polls, date(2025, 2, 14))]
     ['2025-02-08']
     """
-    first = _first_day(day, since)
+    first = first_counted_day(day, since)
     recent = [poll for poll in polls if first <= poll.published <= day]
     recent.sort(key=lambda poll: poll.key)
     newest = {poll.pollster.casefold(): poll for poll in recent}
@@ -117,7 +117,8 @@ def average_on(polity: Polity, day: date, since: date | None) -> PollAverage | N
     >>> list(average.shares)[:3]
     ['cdu_csu', 'afd', 'spd']
     """
-    return average_with(polity.id, user_polls(polity.id, _first_day(day, since), day), day, since)
+    imported = user_polls(polity.id, first_counted_day(day, since), day)
+    return average_with(polity.id, imported, day, since)
 
 
 def average_with(
@@ -136,7 +137,7 @@ def average_with(
         shipped = []  # those that are old enough would be a selection made with hindsight
     average = average_polls([*shipped, *polls], day, since)
     weekly = shipped_average(polity_id, day)
-    if not weekly or weekly.newest < _first_day(day, since):
+    if not weekly or weekly.newest < first_counted_day(day, since):
         return average
     if average and average.newest >= weekly.newest:
         return average
@@ -156,8 +157,8 @@ def last_election(polity: Polity, day: date) -> date | None:
     return max((election for election in elections if election <= day), default=None)
 
 
-def _first_day(day: date, since: date | None) -> date:
-    """Return the first day whose polls count."""
+def first_counted_day(day: date, since: date | None) -> date:
+    """Return the first day whose polls count on ``day``, if the last election was ``since``."""
     return max(day - timedelta(MAX_AGE_DAYS), (since or date.min) + timedelta(1))
 
 

@@ -6,7 +6,7 @@ once. A person stands for their party. What hangs on another office or a single 
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from functools import cached_property, reduce
+from functools import cached_property, lru_cache, reduce
 from operator import and_, or_
 
 import numpy as np
@@ -80,6 +80,12 @@ class Statements:
 
     opportunity: Opportunity
 
+    @staticmethod
+    @lru_cache(maxsize=2)
+    def of(opportunity: Opportunity) -> "Statements":
+        """Return an opportunity's statements; the model and its report share the same arrays."""
+        return Statements(opportunity)
+
     @cached_property
     def commitments(self) -> tuple[Commitment, ...]:
         """The pledges and red lines of whole parties."""
@@ -97,7 +103,7 @@ class Statements:
         """Yield each of `PRIOR`'s features; they broadcast to (draws, cabinets, contenders)."""
         opportunity = self.opportunity
         members, shares = opportunity.members, opportunity.shares
-        pledges, red_lines = self.broken(Firmness.PLEDGE), self.broken(Firmness.RED_LINE)
+        pledges, red_lines = self._broken_pledges, self._broken_red_lines
         has_pariah = members @ pariahs(opportunity)
         yield "breaks_pledge", (pledges & ~red_lines).sum(axis=2)
         yield "breaks_red_line", red_lines.sum(axis=2)
@@ -143,7 +149,15 @@ class Statements:
     @cached_property
     def breaches(self) -> Bools:
         """Who breaks a commitment by sitting in a cabinet: (cabinets, leaders, contenders)."""
-        return self.broken(Firmness.PLEDGE) | self.broken(Firmness.RED_LINE)
+        return self._broken_pledges | self._broken_red_lines
+
+    @cached_property
+    def _broken_pledges(self) -> Bools:
+        return self.broken(Firmness.PLEDGE)
+
+    @cached_property
+    def _broken_red_lines(self) -> Bools:
+        return self.broken(Firmness.RED_LINE)
 
     @cached_property
     def is_outvoted(self) -> Bools:

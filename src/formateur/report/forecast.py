@@ -74,8 +74,13 @@ class Forecast(Report):
 
     @property
     def majorities(self) -> Table:
-        """From polls: the chance that a coalition has a ``majority``."""
+        """From polls: a coalition's 80% interval of seats, and its chance of a ``majority``."""
         return self._required("majorities")
+
+    @property
+    def trend(self) -> Table:
+        """From polls: each party's ``average`` by week, with the 80% range ``low`` to ``high``."""
+        return self._required("trend")
 
     def to_csv(self) -> str:
         """Return the rows of all tables, each with its table's topic and the small print."""
@@ -94,7 +99,9 @@ class Forecast(Report):
             raise FormateurError(f"this forecast has no table of {topic}: {reasons}") from None
 
 
-def forecast(subject: Situation | Scenario, *assumptions: str) -> Forecast:
+def forecast(
+    subject: Situation | Scenario, *assumptions: str, with_context: bool = True
+) -> Forecast:
     """Forecast who will govern or, for a cabinet in office, whether it will last.
 
     Parameters
@@ -104,6 +111,9 @@ def forecast(subject: Situation | Scenario, *assumptions: str) -> Forecast:
     *assumptions
         Sentences, as for `assume`. A poll ("CDU/CSU 30%, AfD 20%, …") takes the place of the
         average, and gets a poll's error.
+    with_context
+        False is for a page that has the brief. It leaves out where things stand, the routes, and
+        advice on the command line.
 
     Returns
     -------
@@ -132,10 +142,8 @@ def forecast(subject: Situation | Scenario, *assumptions: str) -> Forecast:
     scenario, poll = _read_assumptions(subject, assumptions)
     situation = scenario.after
     prediction = Prediction(situation, poll)
-    lead, *sections = _sections(prediction)
-    if not (
-        prediction.unavailable or scenario.assumptions
-    ):  # the chances need the news beside them
+    lead, *sections = _sections(prediction, with_context=with_context)
+    if with_context and not (prediction.unavailable or scenario.assumptions):
         title = phrase("forecast-title", topic="standing")
         sections.insert(0, Passage("standing", title, Outlook(situation).lead))
     report = build_report(
@@ -184,13 +192,17 @@ def _read_assumptions(
     return replace(scenario, assumptions=(*scenario.assumptions, sentence(polls[0]))), poll
 
 
-def _sections(prediction: Prediction) -> Iterator[Section | None]:
-    if prediction.unavailable:
-        yield from _without_numbers(prediction.unavailable, prediction)
+def _sections(prediction: Prediction, *, with_context: bool) -> Iterator[Section | None]:
+    if (reason := prediction.unavailable) and with_context:
+        yield from _without_numbers(reason, prediction)
+    elif reason:
+        yield _lead(
+            prediction.situation, [_describe_unavailable(reason, prediction, has_remedy=False)]
+        )
     elif prediction.is_forming and not prediction.poll:
         yield from _formation(prediction)
     else:
-        yield from _government(prediction)
+        yield from _government(prediction, has_remedy=with_context)
 
 
 def _lead(situation: Situation, drafts: Iterable[Draft | None]) -> Lead:
@@ -201,7 +213,9 @@ def _notes(sentences: Iterable[Sentence | None]) -> Passage:
     return Passage("track_record", "", tuple(filter(None, sentences)))
 
 
-def _describe_unavailable(reason: Unavailable, prediction: Prediction) -> Draft:
+def _describe_unavailable(
+    reason: Unavailable, prediction: Prediction, *, has_remedy: bool = True
+) -> Draft:
     situation, election = prediction.situation, prediction.next_election
     system, polity = electoral_system_of(situation), situation.formation.polity
     source = polity and not situation.is_past and public_source(polity.id)
@@ -209,6 +223,7 @@ def _describe_unavailable(reason: Unavailable, prediction: Prediction) -> Draft:
         f"forecast-{reason.replace('_', '-')}",
         why=NO_COUNT.get(system.system if system else "", NO_COUNT["districts"]),
         source=source or None,
+        has_remedy=has_remedy,
         date=format_day(election, situation.day) if election else None,
     )
 
@@ -282,7 +297,7 @@ def _describe_favorite(cabinets: CabinetForecast, when: str | None = None) -> Dr
     members, chance = opportunity.members[favorite], cabinets.cabinets[favorite]
     if chance < NAMED:
         return draft("forecast-open")
-    refusing = tables.refusing(Statements(opportunity), cabinets, favorite)
+    refusing = tables.refusing(Statements.of(opportunity), cabinets, favorite)
     return draft(
         "forecast-cabinet" if chance >= CLEAR_FAVORITE else "forecast-no-favorite",
         parties=tables.name_contenders(opportunity, members),
@@ -296,7 +311,7 @@ def _describe_favorite(cabinets: CabinetForecast, when: str | None = None) -> Dr
 
 def _is_deadlocked(cabinets: CabinetForecast) -> bool:
     """True if the chances are mostly those of cabinets that commitments stand in the way of."""
-    statements = Statements(cabinets.opportunity)
+    statements = Statements.of(cabinets.opportunity)
     is_blocked = statements.breaches.any(axis=2) | statements.is_outvoted[0]
     return bool(cabinets.chances[is_blocked].sum() > 1 / 2)
 
@@ -307,7 +322,7 @@ def _describe_minority(cabinets: CabinetForecast) -> Draft:
 
 def _describe_pledges(cabinets: CabinetForecast) -> Sentence:
     """Say how many commitments count, since a record without any is a gap and no consent."""
-    statements = Statements(cabinets.opportunity)
+    statements = Statements.of(cabinets.opportunity)
     return say("forecast-pledges", number=len(statements.commitments))
 
 
@@ -430,11 +445,11 @@ def brief_sentences(situation: Situation) -> list[Draft]:
 # --- a government in office, and the next election ------------------------------------------------
 
 
-def _government(prediction: Prediction) -> Iterator[Section | None]:
+def _government(prediction: Prediction, *, has_remedy: bool) -> Iterator[Section | None]:
     situation, polls = prediction.situation, prediction.polls
     survival, record = _describe_survival(prediction)
     if isinstance(polls, Unavailable):
-        reason = _describe_unavailable(polls, prediction)
+        reason = _describe_unavailable(polls, prediction, has_remedy=has_remedy)
         if record:
             yield from (_lead(situation, survival), _survival_table(prediction))
             yield _notes([record, _describe_hindsight(prediction), *compose(situation, [reason])])
@@ -453,6 +468,7 @@ def _government(prediction: Prediction) -> Iterator[Section | None]:
         title = phrase("forecast-title", topic="today")
         yield Passage("election", title, compose(situation, [*survival, *drafts])[len(survival) :])
     yield tables.vote_table(polls)
+    yield None if prediction.poll else tables.trend_table(polls)
     yield None if polls.is_exact else tables.majority_table(polls)
     yield from _cabinet_tables(polls.cabinets)
     yield _notes([record, *_describe_polls(prediction, polls), _describe_hindsight(prediction)])

@@ -1,7 +1,8 @@
-"""The tables of a forecast: parties, cabinets, votes and seats, and majorities."""
+"""The tables of a forecast: parties, cabinets, votes and seats, their trend, and majorities."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from fractions import Fraction
 from itertools import combinations, islice
 
 import numpy as np
@@ -9,14 +10,17 @@ import numpy as np
 from formateur.forecasting.cabinets import CabinetForecast, cabinet_index
 from formateur.forecasting.features import cabinet_shares
 from formateur.forecasting.opportunity import Bools, Contender, Opportunity, known_parties
+from formateur.forecasting.poll_trend import earlier_averages, vote_quantiles
 from formateur.forecasting.precedents import HALF, Floats
 from formateur.forecasting.prediction import PollForecast
 from formateur.forecasting.record_features import Statements
+from formateur.record.polls import PollAverage
 from formateur.record.situation import Situation
 from formateur.report.chances import EDGE, chance_table
 from formateur.report.messages import Name, join, phrase
 from formateur.report.naming import Names, color_of
 from formateur.report.sections import Row, Table
+from formateur.storage.scenario import electoral_system_of
 
 CABINETS, MAJORITIES = 5, 7  # how many are listed
 SAMPLE_DRAWS = 100
@@ -71,7 +75,8 @@ def cabinet_table(forecast: CabinetForecast, title: str, topic: str = "cabinets"
     opportunity, rows = forecast.opportunity, list[Row]()
     likeliest = [index for index in forecast.likeliest(CABINETS) if forecast.cabinets[index]]
     # Who is outvoted is worked out for every draw and outcome, so a sample must do.
-    statements = Statements(replace(opportunity, shares=opportunity.shares[:SAMPLE_DRAWS]))
+    sample = np.arange(min(len(opportunity.shares), SAMPLE_DRAWS))
+    statements = Statements.of(opportunity.restrict(sample, np.arange(len(opportunity.contenders))))
     for index in likeliest:
         members = opportunity.members[index]
         leader = opportunity.contenders[int(forecast.chances[index].argmax())]
@@ -134,7 +139,8 @@ def vote_table(polls: PollForecast) -> Table:
             row |= _interval("votes", 100 * election.votes[:, index])
             row |= _interval("seats", election.seats[:, index].astype(float))
             row["wins_seats"] = election.wins_seats[index]
-        rows.append(row)
+        row |= {"threshold": _threshold(situation, party), "members": election.members}
+        rows.append(row | {"election": polls.election_day and polls.election_day.isoformat()})
     title = phrase("forecast-votes-title", members=election.members, is_exact=polls.is_exact)
     if polls.is_exact:
         return chance_table("votes", title, rows, ("party", "average", "seats"), ())
@@ -142,10 +148,48 @@ def vote_table(polls: PollForecast) -> Table:
     return chance_table("votes", title, rows, fields, ("wins_seats",))
 
 
+def _threshold(situation: Situation, party: str) -> float | None:
+    """Return the share of the vote that a party needs, in per cent; None if it needs none."""
+    system = electoral_system_of(situation)
+    if not (system and system.hurdle) or party in system.exempt:
+        return None
+    return round(float(Fraction(system.hurdle)), 2)
+
+
+def trend_table(polls: PollForecast) -> Table | None:
+    """Return the weekly averages up to that of `vote_table`; None if there is no earlier one.
+
+    A week's 80% range is for an election as far from that week as the forecast's is from its day.
+    """
+    opportunity, latest = polls.cabinets.opportunity, polls.average
+    since = opportunity.situation.state.election_day
+    days_ahead = (polls.election_day - latest.day).days if polls.election_day else 0
+    rows: list[Row] = []
+    for week in earlier_averages(opportunity.polity.id, latest.day, since):
+        bounds = np.array([vote_quantiles(week, days_ahead, level) for level in INTERVAL])
+        rows += _trend_rows(week, None if polls.is_exact else bounds)
+    if not rows:
+        return None
+    bounds = np.quantile(polls.election.votes, INTERVAL, axis=0)
+    rows += _trend_rows(latest, None if polls.is_exact else bounds)
+    return Table("", rows, {}, topic="trend")
+
+
+def _trend_rows(average: PollAverage, bounds: Floats | None) -> Iterator[Row]:
+    """Yield a row for each party; ``bounds`` are shares of the shape (2, parties)."""
+    dates = {"date": average.day.isoformat(), "newest_poll": average.newest.isoformat()}
+    for index, (party, share) in enumerate(average.shares.items()):
+        row = {**dates, "id": party, "average": round(share, 1)}
+        if bounds is not None:
+            row["low"], row["high"] = (round(100 * float(bound), 1) for bound in bounds[:, index])
+        yield row
+
+
 def majority_table(polls: PollForecast) -> Table:
-    """Return the chance of a majority for some coalitions, with who has ruled each out."""
+    """Return some coalitions' seats and chance of a majority, with who has ruled each out."""
     opportunity, rows = polls.cabinets.opportunity, []
-    has_majority, statements = cabinet_shares(opportunity) > HALF, Statements(opportunity)
+    shares, statements = cabinet_shares(opportunity), Statements.of(opportunity)
+    has_majority, size = shares > HALF, polls.election.members
     listed = dict.fromkeys(_coalitions_to_watch(polls.cabinets, has_majority))
     for index in islice(listed, MAJORITIES):
         members = opportunity.members[index]
@@ -155,10 +199,12 @@ def majority_table(polls: PollForecast) -> Table:
             "parties": [party.id for party in parties],
             "color": _identity(opportunity.situation, parties[0].id)["color"],
             "ruled_out_by": _names(opportunity, refusing(statements, polls.cabinets, index)),
+            **_interval("seats", np.rint(size * shares[:, index])),
+            "required": size // 2 + 1,
             "majority": has_majority[:, index].mean(),
         })  # fmt: skip
     rows.sort(key=lambda row: -row["majority"])
-    fields = _fields(rows, "coalition")
+    fields = _fields(rows, "coalition", "seats_range")
     title = phrase("forecast-title", topic="majorities")
     return chance_table("majorities", title, rows, fields, ("majority",))
 

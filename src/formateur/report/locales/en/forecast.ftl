@@ -103,16 +103,28 @@ forecast-unchanged = Unchanged means the same { $office }, the same parties and 
 
 forecast-untested = There is no forecast for { $country }, because the model has not been tested there.
 forecast-presidential = There is no forecast for { $country }: its government does not come from a coalition in parliament.
-forecast-no-seats = There is no forecast for { $country } on this day, because the seats are not on record; name a later day with --date.
+forecast-no-seats = There is no forecast for { $country } on this day, because the seats are not on record{ $has_remedy ->
+    [yes] ; name a later day with --date.
+   *[no] .
+}
 forecast-no-cabinet = Whether the government lasts is not forecast either: the record has no cabinet of parties with full powers.
 forecast-leaving = Whether the cabinet lasts is not forecast either: it is already on its way out.
 forecast-election-near = Whether the cabinet lasts a year is not forecast either, because an election is due within 18 months.
-forecast-election-passed = { POSSESSIVE($country) } election was due by { $date }, and its result is not on record; give the seats with --if, or import them with formateur update.
-forecast-districts = There is no forecast of { POSSESSIVE($country) } next election, because { $why } and a national poll does not give them; give seats with --if instead.
-forecast-no-polls = There is no forecast of { POSSESSIVE($country) } next election, because no full poll is on record that is under a year old and later than the last election; { $source ->
-    [none] import some with formateur update --from FILE.csv
-   *[other] fetch some with formateur update --from { $source }
-}, or type one with --if.
+forecast-election-passed = { POSSESSIVE($country) } election was due by { $date }, and its result is not on record{ $has_remedy ->
+    [yes] ; give the seats with --if, or import them with formateur update.
+   *[no] .
+}
+forecast-districts = There is no forecast of { POSSESSIVE($country) } next election, because { $why } and a national poll does not give them{ $has_remedy ->
+    [yes] ; give seats with --if instead.
+   *[no] .
+}
+forecast-no-polls = There is no forecast of { POSSESSIVE($country) } next election, because no full poll is on record that is under a year old and later than the last election{ $has_remedy ->
+    [yes] ; { $source ->
+        [none] import some with formateur update --from FILE.csv
+       *[other] fetch some with formateur update --from { $source }
+    }, or type one with --if.
+   *[no] .
+}
 
 ## Tables
 
@@ -129,7 +141,7 @@ forecast-votes-title = { $is_exact ->
    *[no] Votes and { $members } seats, with 80% ranges
 }
 forecast-another = Another
-forecast-outvoted = most members
+forecast-outvoted = most lawmakers
 forecast-column = { $column ->
     [party] Party
     [seats] Seats
@@ -180,3 +192,59 @@ forecast-weights = { $has_hindsight ->
    *[no] The model learnt only from cabinets before { $year }.
 }
 forecast-poll-hindsight = The size of polling errors was fitted on elections until { $year }, later ones among them.
+
+## The figures on a page. A key says how to read one.
+
+forecast-figure-title = { $topic ->
+    [trend] The polls, in per cent
+    [votes] Seats for each party
+    [majorities] Who could have a majority
+    [parties] Each party's chance of office
+   *[cabinets] The likeliest cabinets
+}
+forecast-figure-trend = Weekly averages{ $newest ->
+    [none] .
+   *[other] ; no new poll since { $newest }.
+}{ $has_band ->
+    [no] { "" }
+   *[yes] { " " }A band is the 80% range for the result of a vote { $days ->
+        [0] held then; it widens as polls age.
+       *[other] held { common-days } later.
+    }
+}
+forecast-figure-votes = { $is_exact ->
+    [yes] Of { $members } seats, if an election ended exactly as polled.
+   *[no] 80% ranges, of { $members } seats.
+}{ $seats ->
+    [none] { "" }
+   *[other] { " " }Passing the threshold brings about { $seats } or more.
+}
+forecast-figure-majorities = 80% ranges of seats, and the chance of reaching { $required }.
+forecast-figure-parties = To have ministers, and to lead the government.
+forecast-figure-cabinets = The likeliest leader is named first{ $has_majority ->
+    [yes] . “Majority” is the chance that these parties have one.
+   *[no] .
+}
+forecast-figure-premise = { $when ->
+    [today] If the vote were today.
+    [exact] If an election ended exactly as polled.
+    [none] If this parliament gets a government.
+   *[other] After the election of { $when }.
+}
+forecast-figure-threshold = { $threshold }% threshold
+forecast-figure-required = Majority: { $required }
+forecast-figure-ruled-out = Ruled out by { $parties }
+forecast-figure-unlikely = { forecast-edge } each:
+forecast-figure-source = Source: Formateur's forecast{ $basis ->
+    [typed] , from a poll typed by hand
+    [own_polls] , with polls of your own
+    [own_events] , with events of your own
+    [scenario] , under an assumption
+   *[record] { "" }
+}.
+forecast-figure-assumption = { $basis ->
+    [own_polls] With polls of your own, not on record.
+    [own_events] With events of your own, not on record.
+   *[scenario] An assumption, not the record.
+}
+forecast-figure-track-record = How past forecasts did
