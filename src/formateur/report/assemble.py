@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from typing import Literal
 
 from formateur.analysis.pending_votes import called_vote
 from formateur.analysis.results import Analysis
@@ -10,6 +11,7 @@ from formateur.analysis.status import status_of
 from formateur.formatting import capitalize
 from formateur.record.event import Entry, Subject
 from formateur.record.events import Election, Incident
+from formateur.record.library import is_library_polity
 from formateur.record.situation import Situation
 from formateur.report.messages import format_day, phrase, say
 from formateur.report.naming import Names
@@ -30,6 +32,8 @@ from formateur.report.sections import (
     walk,
 )
 from formateur.voting.scalars import Source
+
+BRIEFS = ("brief", "page")  # the kinds of report that describe the record whatever they say
 
 
 def build_report(
@@ -52,9 +56,9 @@ def build_report(
         kept[0] = Lead((mark_if_own(headline, situation), *others))
     counts = [part for part in walk(tuple(kept)) if isinstance(part, SeatCount)]
     is_counted = is_counted or bool(counts)
-    is_described = is_counted or kind == "brief"
+    is_described = is_counted or kind in BRIEFS
     notes = [*_describe_record(situation, counts, is_counted=is_counted)] if is_described else []
-    notes += _describe_gaps(situation) if kind == "brief" else ()  # the others lead with a gap
+    notes += _describe_gaps(situation) if kind in BRIEFS else ()  # the others lead with a gap
     kept.append(RecordNote(tuple(notes)))
     formation = situation.formation
     return Report(
@@ -96,21 +100,35 @@ def _is_empty(section: Section) -> bool:
 
 def dateline(situation: Situation, *, is_scenario: bool = False) -> str:
     """Name the place and the day, and say if it is a scenario or has events of the user's own."""
-    overlays = {entry.overlay for entry in situation.entries} - {""}
-    is_last = situation.day >= situation.formation.ends and not situation.is_past
-    basis = "latest" if situation.requested_day or is_last else "record"
-    basis = "own" if overlays else basis
-    if is_scenario or overlays - {*situation.formation.overlays}:  # a rule is no event
-        basis = "scenario"
+    basis = "scenario" if is_scenario else basis_of(situation)  # a rule is no event
     place = capitalize(Names(situation).country.removeprefix("the "))
     return phrase("record-dateline", place=place, date=format_day(situation.day), basis=basis)
+
+
+def basis_of(situation: Situation) -> Literal["record", "latest", "own", "scenario"]:
+    """Return what a situation rests on: the record, its latest day, the user's events, or more."""
+    overlays = {entry.overlay for entry in situation.entries} - {""}
+    if overlays:
+        return "scenario" if overlays - {*situation.formation.overlays} else "own"
+    is_last = situation.day >= situation.formation.ends and not situation.is_past
+    return "latest" if situation.requested_day or is_last else "record"
+
+
+def provenance_of(situation: Situation) -> Literal["record", "file", "own", "scenario"]:
+    """Return whose facts a situation has: the library's, or a user's file, events or scenario."""
+    basis, polity = basis_of(situation), situation.formation.polity
+    if basis in ("own", "scenario"):
+        return "own" if basis == "own" else "scenario"
+    return "record" if polity and is_library_polity(polity.id) else "file"
 
 
 def cite(situation: Situation, sections: Iterable[Section]) -> tuple[Citation, ...]:
     """Return the sources that some sections cite, in the order of their first use."""
     citing = [item for item in walk(tuple(sections)) if isinstance(item, Sentence | PartySeats)]
     cited = (name for item in citing for name in item.sources)
-    sources = {**situation.formation.sources, **_rule_sources(situation)}
+    polity = situation.formation.polity
+    history = polity.sources if polity else {}
+    sources = {**history, **situation.formation.sources, **_rule_sources(situation)}
     return tuple(
         Citation(
             name,

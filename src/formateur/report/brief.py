@@ -87,13 +87,13 @@ def brief(
     is_open = outlook.story in (Story.VOTE, Story.TALKS)
     is_open = is_open and not (outlook.analysis and outlook.analysis.is_secured)
     chances = outlook.following(brief_sentences(situation)) if routes and is_open else ()
-    sections.append(Passage("background", "", (*chances, *_background(outlook))))
+    sections.append(Passage("background", "", (*chances, *background(outlook))))
     if full:
         sections += _details(situation)
     return build_report("brief", situation, sections, outlook.analysis, lists_sources=full)
 
 
-def _background(outlook: Outlook) -> Iterator[Sentence]:
+def background(outlook: Outlook) -> Iterator[Sentence]:
     """Yield what the lead has no room for: rulings, a precedent, or the latest incident."""
     situation = outlook.situation
     if outlook.story is Story.VOTE:

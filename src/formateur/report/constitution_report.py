@@ -195,15 +195,15 @@ def title(law: Procedure, step: str) -> str:
     return capitalize((office and office.plain) or step_label(law, step).removeprefix("the "))
 
 
-def describe_step(law: Procedure, step: str) -> str:
-    """Say in a few words what a step asks for."""
+def describe_step(law: Procedure, step: str, chamber: Composition | None = None) -> str:
+    """Say in a few words what a step asks for, in a chamber as it sits or else with every seat."""
     spec = law.steps[step]
     lasts = str(spec.deadline.lasts) if spec.deadline else None
     if spec.kind != "ballots":
         who = acting_body(law, step) if spec.by else phrase("constitution-parties")
         needs = phrase("constitution-by", who=who)
         return phrase("constitution-step", needs=needs, is_eased=False, lasts=lasts)
-    chamber = full_composition(law, law.chamber_of(spec))
+    chamber = chamber or full_composition(law, law.chamber_of(spec))
     first, *later = (_requirement(law, law.rule(step, item.id), chamber) for item in spec.ballots)
     is_eased = any(other != first for other in later)
     return phrase("constitution-step", needs=first, is_eased=is_eased, lasts=lasts)

@@ -70,7 +70,7 @@ class Typesetter:
     def marks(self, sources: Sequence[str]) -> list[Span]:
         """Return the references to some sources, such as ``[1][4]``."""
         marks = [
-            Span(f"[{number}]", "mark", url=_web_address(source))
+            Span(f"[{number}]", "mark", url=web_address(source))
             for number, source in enumerate(self._listed, 1)
             if source.id in sources
         ]
@@ -132,7 +132,7 @@ class Typesetter:
     def _publishers(self) -> list[Span]:
         links: dict[str, str | None] = {}
         for source in self.report.sources:
-            links.setdefault(source.publisher or source.title, _web_address(source))
+            links.setdefault(source.publisher or source.title, web_address(source))
         names = [[Span(name, url=url)] for name, url in links.items()]
         if len(names) > MAX_PUBLISHERS + 1:
             more = phrase("layout-more-sources", number=len(names) - MAX_PUBLISHERS)
@@ -147,10 +147,11 @@ class Typesetter:
             details = (source.publisher, source.title, day)
             text = ", ".join(filter(None, details))
             text = phrase("layout-later-source", source=text) if source.is_later else text
-            yield Span(text, url=_web_address(source))
+            yield Span(text, url=web_address(source))
 
 
-def _web_address(source: Citation) -> str | None:
+def web_address(source: Citation) -> str | None:
+    """Return where a source can be read; None unless that is on the web."""
     return source.url if re.match(r"https?://", source.url or "", re.IGNORECASE) else None
 
 

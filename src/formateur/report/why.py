@@ -100,7 +100,8 @@ def why(
     step = next(vote.step for vote in votes if vote is hardest or (vote.leads and hardest.leads))
     vote = VoteLead(analysis)
     is_open = everything or not (analysis.is_secured or vote.is_settled)
-    routes = analysis.routes if is_open else ()
+    must_only_come = analysis.question.is_decided_by_attendance(0) and not analysis.is_blocked
+    routes = analysis.routes if is_open and (everything or not must_only_come) else ()
     obstacles = _obstacles(analysis, "secured" if analysis.is_secured else "obstacles", routes)
     lead = Lead(tuple(_describe_cause(analysis, vote)))
     is_unnamed = lead.sentences[0].key in NAMES_NOBODY

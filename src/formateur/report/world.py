@@ -23,7 +23,7 @@ from formateur.report.package import load_codebook, write
 from formateur.report.sections import Row, Table
 from formateur.report.tables import build_table
 from formateur.storage.polities import PolityFolder
-from formateur.storage.summary import Cabinet, cabinets, chamber_of, polities
+from formateur.storage.summary import Cabinet, cabinets, chamber_of, distinct_cabinets, polities
 
 CODEBOOK = "world-codebook"
 # Provisional cabinets of Israel and Portugal, whose parties ParlGov leaves out.
@@ -46,17 +46,7 @@ def _provenance(polity: Polity, event: Event) -> Row:
 
 def _dated_cabinets(polity: Polity) -> Iterator[tuple[Cabinet, Cabinet | None]]:
     """Yield each cabinet whose first day is on record, with its successor."""
-    sequence: dict[date, Cabinet] = {}
-    previous = None
-    for cabinet in cabinets(polity):
-        government, day = cabinet.government, cabinet.event.day
-        is_same_head = previous is not None and previous.head == government.head
-        is_same_cabinet = is_same_head and previous and previous.cabinet == government.cabinet
-        is_support_only = cabinet.event.kind == "cabinet" and is_same_cabinet
-        if not is_support_only and not (cabinet.event.observed and is_same_head):
-            sequence[day] = cabinet
-        previous = government
-    ordered = [*sequence.values()]
+    ordered = distinct_cabinets(polity)
     for cabinet, successor in zip_longest(ordered, ordered[1:]):
         is_known = cabinet.government.model_fields_set and not cabinet.event.observed
         if is_known and not polity.has_only_leader(cabinet.event.day):

@@ -135,6 +135,24 @@ def cabinets(polity: Polity) -> Iterator[Cabinet]:
                 yield Cabinet(event, government, election, chamber)
 
 
+def distinct_cabinets(polity: Polity) -> list[Cabinet]:
+    """Return `cabinets` without those that only restate one or change its outside support.
+
+    Of several on one day, the last counts.
+    """
+    by_day: dict[date, Cabinet] = {}
+    previous = None
+    for cabinet in cabinets(polity):
+        government = cabinet.government
+        is_same_head = previous is not None and previous.head == government.head
+        is_same_cabinet = is_same_head and previous and previous.cabinet == government.cabinet
+        is_support_only = cabinet.event.kind == "cabinet" and is_same_cabinet
+        if not is_support_only and not (cabinet.event.observed and is_same_head):
+            by_day[cabinet.event.day] = cabinet
+        previous = government
+    return [*by_day.values()]
+
+
 def _change_parties(government: GovernmentChange, change: CabinetChange) -> GovernmentChange:
     inside = tuple(party for party in government.cabinet if party not in change.parties)
     outside = tuple(party for party in government.support if party not in change.parties)

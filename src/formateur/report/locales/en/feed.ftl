@@ -2,9 +2,11 @@
 
 feed-title = Formateur: { $places }
 feed-description = Who governs, and what has changed.
-feed-item = { $is_own ->
-    [yes] { $place }, by your own entry: { $text }
-   *[no] { $place }: { $text }
+feed-item = { $origin ->
+    [own] { $place }, by your own entry: { $text }
+    [mixed] { $place }, with your own entries: { $text }
+   *[record] { $place }: { $text }
 }
+feed-own-note = Worked out with your own entries, not from the record alone.
 feed-period = { $text } ({ $when }; no day is known)
 feed-known = As known on { $date }.

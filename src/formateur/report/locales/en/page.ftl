@@ -1,6 +1,6 @@
-### What pages say besides the reports. house.js repeats the labels of the hemicycle.
+### What pages say besides the reports.
 
-## The hemicycle: under the number in its middle, at its line, and in its key
+## The hemicycle: under the number in its middle, and in its key
 
 page-count-vote = { $kind ->
     [quorum] { $most ->
@@ -15,13 +15,9 @@ page-count-result = { $kind ->
     [against] voted against
    *[for] voted in favour
 }
-page-count-government = back the cabinet
+page-count-government = back the government
 page-count-coalition = in the coalition
 page-count-chamber = members
-page-line = { $kind ->
-    [against] { $seats } are enough
-   *[other] { $seats } needed
-}
 page-gap = { $state ->
     [short] { $seats } short
     [open] { $seats } to go
@@ -55,91 +51,229 @@ page-key-others = the rest
 page-mark = { $mark ->
     [inferred] inferred
     [conditional] on conditions
-   *[assumed] assumed
+   *[assumed] not on record
 }
-page-others = { $position }: { $seats }
-page-move = { $move ->
-    [governs] Government
-    [supports] Outside support
-    [outside] Opposition
-    [attends] Will attend
-    [boycotts] Boycott
-    [for] For
-    [against] Against
-    [abstains] Abstains
-   *[rival] For { $who }
+page-source = { $publishers ->
+    [none] Source: Formateur
+   *[other] Source: Formateur, from { $publishers }
+}
+page-headline = { $basis ->
+    [own] With own events: { $text }
+    [file] From an own file: { $text }
+    [scenario] Assumed: { $text }
+   *[record] { $text }
+}
+page-caveat = { $basis ->
+    [own] With the user's own events, which are not on Formateur's record.
+    [file] From the user's own file, not from Formateur's record.
+   *[scenario] An assumption, not the record.
 }
 
-## A formation
+## The coalition builder. The script puts numbers and names in the place of [words in brackets].
+
+page-choice = { $choice ->
+    [cabinet] In the cabinet
+    [for] For
+    [supports] Outside support
+    [abstains] Abstains
+    [attends] Attends
+    [undeclared] Undeclared
+    [absent] Absent
+   *[against] { $mode ->
+        [majority] Opposition
+       *[other] Against
+    }
+}
+page-verdict-passes = { $kind ->
+    [majority] a majority
+    [quorum] the quorum is met
+    [against] too few to block it
+   *[for] enough
+}
+page-verdict-open = { $kind ->
+    [majority] [short] short of a majority
+    [quorum] the quorum is within reach, if [short] of the undeclared come
+    [against] the undeclared could still block it
+    [groups] not enough without some of the undeclared
+   *[for] [short] short
+}
+page-verdict-fails = { $kind ->
+    [majority] [short] short of a majority
+    [quorum] [gap] short of the quorum
+    [against] enough to block it
+    [groups] not enough in every group that must agree
+   *[for] [short] short
+}
+page-verdict-later = too few at this ballot, and enough at a later one
+page-verdict-unmet = not enough, because the rule asks for more than this number
+page-label-passes = { $kind ->
+    [quorum] quorum met
+    [against] not blocked
+   *[other] enough
+}
+page-label-open = { $kind ->
+    [quorum] within reach
+    [against] undecided
+    [groups] undecided
+   *[other] [short] short
+}
+page-label-fails = { $kind ->
+    [quorum] [gap] short
+    [against] blocked
+    [groups] not enough
+   *[other] [short] short
+}
+page-label-later = enough later
+page-label-unmet = not enough
+page-line = [line] needed
+page-breaks = { $number ->
+    [0] { "" }
+   *[other] , { $is_passing ->
+        [yes] but
+       *[no] and
+    } this breaks { SPELL($number) } { $number ->
+        [one] pledge
+       *[other] pledges
+    }
+}
+page-may-break = { $number ->
+    [0] { "" }
+   *[other] , { $is_passing ->
+        [yes] but
+       *[no] and
+    } this may break { SPELL($number) } { $number ->
+        [one] pledge
+       *[other] pledges
+    }
+}
+page-counted = { $kind ->
+    [against] against { $who }
+   *[for] for { $who }
+}
+page-rule = { $step } needs { $needs }.
+page-rule-majority = Held against a majority of all seats; to bring a government down can take more.
+page-firmness = { $firmness ->
+    [red_line] Red line.
+    [inferred] Inferred, not stated.
+   *[pledge] { "" }
+}
+page-which = See which
+page-unchanged = As things stand.
+page-rebels = Rebels in [name]: [rebels].
+page-dropped = Given up: [pledge]
+page-link-older = This link was made on the record of [then]; this page has the record of [now].
+page-link-count = The count was [then], and is now [now].
+page-link-subject = It was about another vote, so its choices are not applied.
+page-link-party = “[name]” is no longer a group of this chamber, and is left out.
+page-link-choice = “[name]” is not a choice at this vote, and is left out.
+page-link-rebels = [name] cannot have [rebels] rebels, so they are left out.
+page-link-same = [name] is now so on the record.
+page-link-pledge = A pledge that it gave up is no longer on record.
+page-link-seats = Its seats add up to [then], but this chamber has [now], so they are not shown.
+page-no-chances = There is no forecast for this poll: { $reason }.
+page-poll-seats = The seats are counted from a poll that a reader has typed in.
+page-poll-title = Who would have a majority in { $chamber } if this poll came true?
+
+## A day
 
 page-dateline = { $weekday } { $date }{ $days ->
     [none] { "" }
     [0] , election day
    *[other] , { common-days } after the election
-}{ $is_latest ->
-    [yes] ; may have changed since
+}
+page-as-of = As of { $date }, the latest day on record
+page-head-of-state = { $title ->
+    [none] The head of state is { $who }.
+   *[other] The head of state is { $title } { $who }.
+}
+page-on-bill = { $title }: positions on a government bill
+page-title = { $topic ->
+    [steps] The steps to a government
+    [dates] Later dates
+    [thresholds] Votes between elections
+    [events] What has happened
+    [visits] Visits from outside
+    [ballots] The votes so far
+    [seat_changes] Seats before the election, and now
+   *[governments] Governments since 1945
+}
+page-column = { $column ->
+    [step] Step
+    [note] What it takes
+    [article] Article
+    [vote] Vote
+    [needs] Needs
+    [has] Seats
+    [result] Result
+    [party] Party
+    [before] Before
+    [seats] Now
+    [change] Change
+    [since] From
+    [head] Head of government
+    [parties] Parties in the cabinet
+   *[wait] Days after the election
+}
+
+## The procedure
+
+page-law-election = Election of parliament
+page-law-term = at least every { SPELL($years) } years
+page-law-deadlock = If nobody succeeds
+page-law-new-election = a new election
+page-law-direct = The voters choose who governs, not parliament
+page-law-appointed = The government is appointed, without a vote
+page-decision = { $kind ->
+    [censure] no confidence
+    [confidence] confidence
+    [budget] the budget
+    [bill] a bill
+    [amendment] amending the constitution
+    [veto] overriding a veto
+   *[impeachment] impeachment
+}
+page-needs = { $needs } in { $chamber }{ $is_constructive ->
+    [yes] , for a successor
    *[no] { "" }
 }
-page-as-of = As of { $date }; may have changed since
-page-record-begins = The record begins on { $date }.
-page-record-ends = The record ends on { $date }.
-page-lead-sources = The opening paragraph rests on these reports.
-page-in-office = Government in office
+page-has = { $side ->
+    [government] Government { $seats }
+   *[others] All others { $seats }
+}
+
+## History
+
 page-ballot = { $who ->
     [none] { $date }: { $vote }
    *[other] { $date }: { $vote }, { $who }
 }
-page-outcome = { $outcome ->
+page-result = { $outcome ->
     [passed] Passed
     [failed] Failed
     [tie] Tied
     [no_quorum] No quorum
    *[void] Void
+}{ $number ->
+    [none] ; the numbers are not on record
+   *[other] : { $number } { $counts ->
+        [present] attended
+        [against] against
+       *[in_favour] in favour
+    }
 }
-page-no-numbers = The numbers are not on record
-page-scenario-hint = say who does what: a party leaves the cabinet, stays away, or backs somebody.
-page-not-added = It is not added. { $objections } To add it all the same, use: formateur add --anyway
-page-misfit = That does not fit the record: { $problems }
-
-## A country
-
-page-investiture = { $who } was voted into office with the backing of { $votes } of { $members } lawmakers.
-page-investiture-vote = { $date }: the vote on { $who }
-page-source = { $is_unchecked ->
-    [yes] Not checked against a source.
-   *[no] Source: { $sources }.
-}
-page-investiture-count = { $against ->
-    [none] { $votes } voted in favour
-   *[other] { $votes } voted in favour, { $against } against or for a rival
-}
-page-law-election = Election of parliament
-page-law-term = at least every { SPELL($years) } years
-page-law-deadlock = If nobody succeeds
-page-law-new-election = a new election
-page-law-removal = To bring it down
-page-law-removal-rule = { $votes ->
-    [none] { $rule }
-   *[other] { $votes } of { $members } votes
-}{ $is_constructive ->
-    [yes] { " " }and the election of a successor
-   *[no] { "" }
-}{ $cite ->
+page-head = { $who ->
+    [none] No head on record
+   *[other] { $who }
+}{ $title ->
     [none] { "" }
-   *[other] { " " }({ $cite })
+   *[other] , { $title }
+}{ $status ->
+    [acting] , acting
+    [caretaker] , caretaker
+    [junta] , junta
+   *[none] { "" }
+}{ $is_unchecked ->
+    [yes] { " " }(unchecked)
+   *[no] { "" }
 }
-page-law-direct = The voters choose who governs, not parliament
-page-law-appointed = The government is appointed, without a vote
-page-law-source = { $is_checked ->
-    [yes] { $title }.
-   *[no] { $title }. These rules have not all been checked against the text of the constitution.
-}
-page-wait = { $is_running ->
-    [yes] The wait for a government has lasted { common-days }.
-   *[no] Forming a government took { common-days } after the { $year } election.
-}
-page-wait-longest = The longest wait on record was { common-days }.
-page-wait-measure = Days from an election to the first full government after it.
-page-wait-median = The median is { common-days }.
-page-next-election = The next election is { $when }
-page-election-passed = The result of the election due by { $when } is not on record
+page-by = by { $month }
