@@ -6,6 +6,7 @@ import os
 import re
 import sys
 from datetime import date
+from functools import cache
 from typing import Any
 
 import pytest
@@ -17,6 +18,7 @@ from formateur.mcp import build_server
 from formateur.mcp.assistant import SCHEMA_URI, Assistant
 from formateur.record.commitments import KINDS as COMMITMENTS
 from formateur.record.event import KINDS
+from formateur.web.addresses import day_page, place_of, published_days
 from formateur.web.pages import pages
 
 EVE = {"place": "Iraq", "day": "2022-02-06"}
@@ -116,6 +118,11 @@ SCRIPT: dict[str, Call] = {
     ),
 }
 MISTAKES: list[Call] = [
+    ("find", {"name": "Merz " * 60_000}, "300,000 characters is too long"),
+    ("the_record", {**EVE, "about": "court " * 50_000}, "too long"),
+    ("majorities", {**GERMANY, "having": ["SPD"] * 100_000}, "too long"),
+    ("forecast", {**GERMANY, "poll": {"S" * 300_000: 90}}, "too long"),
+    what_if(GERMANY, "too long", kind="event", event={"note": ["a" * 300_000]}),
     ("how_it_stands", {"place": "Germny"}, "did you mean 'Germany'"),
     ("how_it_stands", {"place": __file__}, "no files"),
     ("why", {"place": "Iraq", "day": "soon"}, "valid date"),
@@ -143,8 +150,39 @@ async def ask(calls: list[Call]) -> tuple[Any, list[Any]]:
         return json.loads(resource.text), answers
 
 
+@cache
+def published_names() -> set[str]:
+    formations = map(fm.load, fm.library_formations())
+    days = (day_page(place_of(item), day) for item in formations for day in published_days(item))
+    return {*pages(date(2026, 12, 25)), *days}
+
+
+@pytest.mark.parametrize(
+    ("place", "day", "served", "published"),
+    [
+        ("Germany", None, "germany.html", "germany.html"),
+        ("Iraq", date(2022, 2, 6), "iraq-2022-02-06.html", "iraq-2022-02-06.html"),
+        ("Denmark", date(1975, 6, 1), "denmark-1975-06-01.html", "denmark.html#governments-1975"),
+    ],
+)
+def test_a_link_leads_to_a_page_that_exists(
+    place: str, day: date | None, served: str, published: str
+) -> None:
+    for is_static, address in ((False, served), (True, published)):
+        answer: Any = Assistant("/", is_static).how_it_stands(place, day)
+        assert answer.content[0].text.rpartition("Page: /")[2].split()[0] == address
+
+
+def test_a_past_leader_is_found_with_a_place_that_can_be_asked() -> None:
+    answer: Any = Assistant("/").find("Helmut Kohl")
+    row = answer.structured_content["sections"][0]["rows"][0]
+    assert row["page"].startswith("/germany.html#government-1982-10-")
+    brief = Assistant("/").how_it_stands(row["place"], date.fromisoformat(row["day"]))
+    assert "Kohl" in str(brief.content)
+
+
 def test_each_answer_is_right_and_short_and_has_its_day_sources_and_page() -> None:
-    calls, known = [*SCRIPT.values(), *MISTAKES], pages(date(2026, 12, 25))
+    calls = [*SCRIPT.values(), *MISTAKES]
     schema, answers = asyncio.run(ask(calls))
     for call, answer in zip(calls, answers, strict=True):
         text = answer.content[0].text
@@ -154,7 +192,8 @@ def test_each_answer_is_right_and_short_and_has_its_day_sources_and_page() -> No
             len(re.findall(r"\b[^\W\d]+\b", re.sub(r"\(http\S+", "", text.partition("Sources")[0])))
             < 400
         ), call
-        assert {*re.findall(r"example.org/(\S+)\.html", text)} <= {*known}
+        assert {*re.findall(r"example.org/(\S+)\.html", text)} <= published_names()
+        assert "?if=" not in text
         if answer.is_error:
             continue
         report = answer.structured_content
@@ -191,4 +230,4 @@ def test_every_kind_of_event_has_a_schema_of_moderate_size(kind: str) -> None:
 def test_the_list_for_language_models_leads_to_every_country() -> None:
     known = pages(date(2026, 12, 25))
     linked = {*re.findall(r"\]\((\S+)\.html\)", dict(known["llms"].files())["llms.txt"].decode())}
-    assert {"netherlands", "tuvalu", "iraq-2021"} <= linked <= {*known}
+    assert {"netherlands", "tuvalu", "iraq-2021"} <= linked <= published_names()

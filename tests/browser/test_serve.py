@@ -1,5 +1,6 @@
 """`formateur serve` in a real browser, under its own Content-Security-Policy."""
 
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -9,43 +10,76 @@ from server_load import running
 
 pytestmark = pytest.mark.browser
 PATIENCE = 60_000
+OWN = "own events"
+
+
+@pytest.fixture(scope="module")
+def home(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return tmp_path_factory.mktemp("home")
+
+
+@pytest.fixture(scope="module")
+def site(home: Path) -> Iterator[str]:
+    with running(home) as address:
+        yield address
 
 
 def test_a_reader_keeps_an_event_breaks_the_file_and_takes_the_event_back(
-    browser: Browser, tmp_path: Path
+    browser: Browser, site: str, home: Path
 ) -> None:
-    with running(tmp_path, "Slovakia") as address, browser.new_page() as page:
-        wrong: list[str] = []
-        page.on("console", lambda one: wrong.append(one.text) if one.type == "error" else None)
-        page.on("pageerror", lambda one: wrong.append(str(one)))
-        page.goto(address)
-        headline = page.locator("h1")
+    with browser.new_page() as page:
+        errors: list[str] = []
+        page.on("console", lambda line: errors.append(line.text) if line.type == "error" else None)
+        page.on("pageerror", lambda error: errors.append(str(error)))
+        page.goto(f"{site}slovakia.html", timeout=PATIENCE)
+        headline, tools = page.locator("h1"), page.locator("#server-tools")
         before = headline.inner_text()
-        page.get_by_text("Add what happened").click()
-        page.get_by_label("What happened, in one sentence").fill("Fico resigns")
-        page.get_by_label("Where you read it").fill("https://example.org/report")
-        page.get_by_role("button", name="See the effect").click()
-        expect(page.locator("#yours-effect")).to_contain_text("would fall", timeout=PATIENCE)
-        assert Axe().run(page, context="#yours").violations_count == 0
-        page.get_by_role("button", name="Keep it").click()
+        tools.get_by_text("Add what happened").click()
+        tools.get_by_label("What happened, in one sentence").fill("Fico resigns")
+        tools.get_by_label("Where you read it").fill("https://example.org/report")
+        tools.get_by_role("button", name="See the effect").click()
+        expect(page.locator("#server-effect")).to_contain_text("would fall", timeout=PATIENCE)
+        expect(page.locator("#server-effect")).to_be_in_viewport()
+        assert Axe().run(page, context="#server-tools").violations_count == 0
+        tools.get_by_role("button", name="Keep it").click()
         expect(headline).to_contain_text("Fico resigned", timeout=PATIENCE)
 
-        (file,) = tmp_path.glob("records/*.yaml")
+        page.locator("#seats + .take summary").click()
+        page.locator("#seats + .take").get_by_role("button", name="Cite").click()
+        expect(page.locator(".take samp")).to_contain_text(OWN)
+        expect(page.get_by_role("button", name="Embed", include_hidden=True)).to_have_count(0)
+        for form in ("SVG", "CSV"):
+            with page.expect_download() as download:
+                page.locator("#seats + .take").get_by_role("button", name=form).click()
+            assert OWN in download.value.path().read_text(encoding="utf-8")
+
+        file = home / "records" / "slovakia.yaml"
         text = file.read_text(encoding="utf-8")
         file.write_text(text.replace("resigns", "dances"), encoding="utf-8")
         line = text[: text.index("resigns")].count("\n") + 1
-        expect(page.locator("#yours-problems")).to_contain_text(f"line {line}", timeout=PATIENCE)
+        problems = page.locator("#server-problems")
+        expect(problems).to_contain_text(f"line {line}", timeout=PATIENCE)
         assert "Fico resigned" in headline.inner_text()
-        file.unlink()
+        file.write_text(text, encoding="utf-8")
+        expect(problems).to_be_hidden(timeout=PATIENCE)
+
+        tools.get_by_text("Your events").click()
+        tools.get_by_role("button", name="Take back").click()
         expect(headline).to_have_text(before, timeout=PATIENCE)
-        assert wrong == []
+        assert errors == []
 
 
-def test_the_server_answers_a_typed_scenario(browser: Browser, tmp_path: Path) -> None:
-    with running(tmp_path, "Germany") as address, browser.new_page() as page:
-        page.goto(address)
-        page.get_by_text("What if: move seats").click(timeout=PATIENCE)
-        expect(page.locator("#tools .no-server")).to_be_hidden()
-        page.get_by_label("What if", exact=True).fill("SPD leaves the cabinet")
-        page.get_by_role("button", name="Assume it").click()
+def test_scenarios_and_days_need_no_script(browser: Browser, site: str) -> None:
+    with browser.new_page(java_script_enabled=False) as page:
+        page.goto(f"{site}germany.html", timeout=PATIENCE)
+        tools = page.locator("#server-tools")
+        tools.get_by_text("in your own words").click()
+        tools.get_by_label("What to assume").fill("SDP leaves the cabinet")
+        tools.get_by_role("button", name="Assume it").click()
+        tools.get_by_role("link", name="The SPD leaves the cabinet").click()
         expect(page.locator("h1")).to_contain_text("208 of 630", timeout=PATIENCE)
+        tools.get_by_role("link", name="Take back").click()
+        tools.get_by_text("Go to another day").click()
+        tools.get_by_label("Day to show").fill("1975-06-01")
+        tools.get_by_role("button", name="Show that day").click()
+        expect(page.locator("h1")).to_contain_text("Schmidt", timeout=PATIENCE)

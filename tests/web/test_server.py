@@ -1,9 +1,10 @@
 """`formateur serve`, started as a user starts it and asked over the wire."""
 
+import re
 import subprocess
 import sys
 from collections.abc import Iterator
-from datetime import date
+from html import unescape
 from pathlib import Path
 
 import pytest
@@ -13,14 +14,11 @@ from server_load import running
 import formateur as fm
 from formateur.cli import run
 from formateur.storage.template import copy_formation
-from formateur.web.pages import pages
+from formateur.web.polity_page import PolityPage
+from formateur.web.server.tools import revocable_rulings
 
-EVENT = {
-    "case": fm.load("Germany").ranges[-1].id,
-    "date": "2026-12-01",
-    "sentence": "SPD leaves the cabinet",
-    "source": "https://example.org/a",
-}
+EVENT = {"event": "SPD leaves the cabinet", "source": "https://example.org/a", "day": "2026-12-01"}
+POLL = {"CDU/CSU": "26", "AfD": "25", "SPD": "14", "Greens": "12", "Left": "10.5", "FDP": "6"}
 
 
 @pytest.fixture(scope="module")
@@ -33,48 +31,135 @@ def mine(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture(scope="module")
 def client(mine: Path) -> Iterator[Client]:
     with (
-        running(mine.parent, str(mine)) as address,
-        Client(base_url=address.removesuffix("mine.html"), timeout=60, trust_env=False) as made,
+        running(mine.parent, str(mine), "--url", "https://example.org/site") as address,
+        Client(base_url=address.removesuffix("mine.html"), timeout=60, trust_env=False) as client,
     ):
-        yield made
+        yield client
 
 
-def test_a_file_is_that_of_the_site(client: Client) -> None:
-    answer = client.get("/denmark-1975.json")
-    assert (
-        answer.content
-        == dict(pages(date(2026, 12, 25))["denmark-1975"].files())["denmark-1975.json"]
-    )
-    assert answer.headers["content-security-policy"].startswith("default-src 'none'")
+def tools_of(html: str) -> str:
+    return html.partition('id="server-tools"')[2].partition('id="server-status"')[0]
 
 
-def test_an_event_counts_only_once_it_is_kept(client: Client) -> None:
-    asked = {"case": EVENT["case"], "date": EVENT["date"], "sentences": ["SPD joins the cabinet"]}
-    effect = client.post("/api/event", json=EVENT).json()
-    assert "208 of 630" in effect["effect"][0]
-    assert not Path(effect["file"]).exists()
-    assert "1 December 2026" not in client.get("/germany.html").text
-    client.post("/api/event", json={**EVENT, "keep": True})
-    assert Path(effect["file"]).read_text(encoding="utf-8").splitlines() == effect["lines"]
-    assert "1 December 2026" in client.get("/germany.html").text
-    assert Path(effect["file"]).parts[-2:] == ("records", "germany.yaml")
-    note = {**EVENT, "sentence": "Note: a walk", "keep": True}
-    answers = [client.post("/api/event", json=note).json() for _ in range(2)]
-    assert ["error" in answer for answer in answers] == [False, True]
-    assert "328" in client.post("/api/what-if", json=asked).json()["head"]
+def links_in(html: str) -> list[str]:
+    return [*map(unescape, re.findall(r'<a [^>]*href="([^"]+)"', tools_of(html)))]
+
+
+def undo_form(html: str) -> dict[str, str]:
+    """Return the fields of the form that takes back the latest event."""
+    form = html.partition('action="undo"')[2].partition("</form>")[0]
+    return dict(re.findall(r'name="(\w+)" value="([^"]*)"', form))
+
+
+def test_a_day_has_its_page_its_twin_and_its_public_address(client: Client) -> None:
+    page = client.get("/denmark-1975-06-01.html")
+    assert 'href="https://example.org/site/denmark-1975-06-01.html"' in page.text
+    assert page.headers["content-security-policy"].startswith("default-src 'none'")
+    assert page.headers["content-encoding"] == "gzip"
+    expected = PolityPage(fm.load("Denmark").on("1975-06-01")).data()
+    assert client.get("/denmark-1975-06-01.json").json() == expected
+
+
+def test_a_day_before_the_record_leads_to_its_first(client: Client) -> None:
+    page = client.get("/denmark-1800-01-01.html")
+    assert page.status_code == 404
+    assert f'href="denmark-{fm.load("Denmark").begins}.html"' in page.text
+
+
+def test_the_other_pages_and_the_static_files_are_those_of_the_site(client: Client) -> None:
+    assert client.get("/law-germany-1949.json").json()["country"] == "Germany"
+    assert client.get("/follow-germany.atom").headers["content-type"] == "application/atom+xml"
+    etag = client.get("/server.css").headers["etag"]
+    assert client.get("/server.css", headers={"If-None-Match": etag}).status_code == 304
+
+
+def test_each_assumption_can_be_taken_back(client: Client) -> None:
+    page = client.get("/germany.html?if=SPD+leaves+the+cabinet&if=Merz+resigns&if=")
+    assert links_in(page.text)[:2] == [
+        "germany.html?if=Merz+resigns",
+        "germany.html?if=SPD+leaves+the+cabinet",
+    ]
+
+
+def test_the_sentence_that_fails_is_named_kept_and_corrected(client: Client) -> None:
+    sentences = ["Merz resigns", "SDP leaves the cabinet", "The Greens join the cabinet"]
+    page = client.get("/germany.html", params={"if": sentences})
+    assert page.status_code == 422
+    assert 'value="SDP leaves the cabinet"' in page.text
+    assert 'id="server-assumptions"' not in page.text
+    corrected, without = links_in(page.text)[:2]
+    assert "resigns&if=The+SPD+leaves+the+cabinet.&if=The+Greens" in corrected
+    assert without == "germany.html?if=Merz+resigns&if=The+Greens+join+the+cabinet"
+    assert client.get(corrected).status_code == 200
+    assert "SDP" in client.get("/germany.json", params={"if": sentences}).json()["error"]
+
+
+@pytest.mark.parametrize("name", ["iraq-2021", "lebanon-2022", "bosnia-2018"])
+def test_every_ruling_that_is_offered_can_be_switched_off(name: str) -> None:
+    formation = fm.load(name)
+    situation = formation.on(formation.ends)
+    rulings = revocable_rulings(situation)
+    assert rulings
+    for sentence, _ in rulings:
+        assert len(revocable_rulings(fm.assume(situation, sentence).after)) == len(rulings) - 1
+
+
+def test_a_poll_leads_to_the_same_page_from_the_form_and_from_a_sentence(client: Client) -> None:
+    offered = re.findall(r'name="party" value="([^"]*)"', client.get("/germany.html").text)
+    assert {*POLL, "BSW", ""} <= {*offered}
+    form = {"party": offered, "share": [POLL.get(party, "") for party in offered]}
+    address = client.get("/germany.html", params=form).headers["location"]
+    assert address.startswith("/germany-poll.html?if=")
+    sentence = ", ".join(f"{party} {POLL[party]}%" for party in offered if party in POLL)
+    assert client.get("/germany.html", params={"if": sentence}).headers["location"] == address
+    assert client.get(address).status_code == 200
+
+
+@pytest.mark.parametrize("shares", [["70", "60"], ["", ""], ["70", ""], ["70", "x"]])
+def test_a_poll_that_cannot_be_counted_comes_back(client: Client, shares: list[str]) -> None:
+    page = client.get("/germany.html", params={"party": ["SPD", "AfD"], "share": shares})
+    assert page.status_code == 422
+    assert f'name="share" value="{shares[0]}"' in page.text
+
+
+def test_an_event_counts_from_when_it_is_kept_until_it_is_taken_back(
+    client: Client, mine: Path
+) -> None:
+    record, before = mine.parent / "records" / "germany.yaml", client.get("/germany.json").json()
+    assert "208 of 630" in tools_of(client.get("/germany.html", params=EVENT).text)
+    assert not record.exists()
+    answers = [client.post("/keep", data={**EVENT, "page": "germany"}) for _ in range(2)]
+    assert [answer.status_code for answer in answers] == [303, 422]
+    assert client.get("/germany.json").json() != before
+    form = undo_form(client.get(answers[0].headers["location"]).text)
+    assert [client.post("/undo", data=form).status_code for _ in range(2)] == [303, 422]
+    assert client.get("/germany.json").json() == before
+
+
+def test_undo_restores_a_formation_file_and_refuses_a_stale_page(
+    client: Client, mine: Path
+) -> None:
+    before = mine.read_bytes()
+    stale = undo_form(client.get("/mine.html").text)
+    client.post("/keep", data={**EVENT, "page": "mine"})
+    assert mine.read_bytes() != before
+    assert client.post("/undo", data=stale).status_code == 422
+    client.post("/undo", data=undo_form(client.get("/mine.html").text))
+    assert mine.read_bytes() == before
 
 
 def test_a_saved_file_is_shown_and_a_broken_one_keeps_its_last_answer(
     client: Client, mine: Path
 ) -> None:
-    assert "Friedrich Merz" in client.get("/mine.html").text
-    client.post("/api/event", json={**EVENT, "case": "mine", "keep": True})
-    sound = mine.read_text(encoding="utf-8").replace("Friedrich", "Fritz")
-    assert EVENT["source"] in sound
-    for text, broken in ((sound, False), (f"{sound}<i>: [", True), ("", True), (sound, False)):
+    valid = mine.read_text(encoding="utf-8").replace("Friedrich", "Fritz")
+    versions = set()
+    for text in (valid, f"{valid}<i>: [", "", valid):
         mine.write_text(text, encoding="utf-8")
-        assert "Fritz Merz" in client.get("/mine.html").text
-        assert bool(client.get("/api/state?page=mine").json()["problems"]) == broken
+        page = client.get("/mine.html").text
+        assert "Fritz Merz" in page
+        assert ("the last answer that it gave" in page) == (text != valid)
+        versions.add(client.get("/api/version?page=mine").json()["version"])
+    assert len(versions) == 3
 
 
 @pytest.mark.parametrize(
@@ -88,71 +173,60 @@ def test_a_saved_file_is_shown_and_a_broken_one_keeps_its_last_answer(
 )
 def test_another_site_can_neither_read_nor_write(client: Client, headers: dict[str, str]) -> None:
     assert client.get("/mine.html", headers=headers).status_code == 403
-    assert client.post("/api/event", json=EVENT, headers=headers).status_code == 403
+    assert client.post("/keep", data={**EVENT, "page": "mine"}, headers=headers).status_code == 403
 
 
-def test_no_name_leads_to_a_file(client: Client, mine: Path) -> None:
-    for path in (
-        "/..%2fapp.py",
-        "/%2e%2e/mine.yaml",
-        f"/%2f{mine}",
-        "/mine.yaml",
-        "/laws/..%2f..%2fmine.yaml",
-    ):
-        assert client.get(path).status_code == 404
+def test_no_name_leads_to_a_file_or_to_another_site(client: Client, mine: Path) -> None:
+    for path in ("/..%2fapp.py", "/%2e%2e/mine.yaml", f"/%2f{mine}", "/%2f%5cexample.org"):
+        answer = client.get(path, follow_redirects=True)
+        assert (answer.status_code, answer.url.host) == (404, "127.0.0.1")
     for name in (str(mine)[-100:], "../mine"):
-        assert client.post("/api/event", json={**EVENT, "case": name}).status_code == 404
+        assert client.post("/keep", data={**EVENT, "page": name}).status_code == 404
 
 
 @pytest.mark.parametrize(
     ("address", "page"),
     [
-        ("Deutschland", "germany"),
-        ("swedn.html", "sweden"),
-        ("old/iraq-2021.html", "iraq-2021"),
-        ("denmark-1976.html", "denmark-1975"),
+        ("Deutschland", "germany.html"),
+        ("swedn.html", "sweden.html"),
+        ("laws", "laws.html"),
+        ("old/iraq-2021.html", "iraq-2021.html"),
+        ("iraq-2021.html?on=2022-02-06&if=a", "iraq-2022-02-06.html?if=a"),
+        ("denmark-1975.html?on=1975-06-01", "denmark-1975-06-01.html"),
+        ("denmark-1975.html", "denmark.html"),
+        ("denmark-1976.html", "denmark.html"),
+        ("danmark-1976.html", "denmark-1976-12-31.html"),
+        ("follow-iraq.html", "iraq.html"),
+        ("germany-poll.html?if=Merz+resigns", "germany.html?if=Merz+resigns"),
     ],
 )
-def test_an_unknown_address_leads_to_the_nearest_page(
-    client: Client, address: str, page: str
+def test_an_old_or_misspelt_address_leads_on(client: Client, address: str, page: str) -> None:
+    assert client.get(f"/{address}").headers["location"].partition("#")[0] == f"/{page}"
+
+
+@pytest.mark.parametrize("option", ["--port", "--url"])
+def test_a_bad_option_is_named(
+    client: Client, option: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert client.get(f"/{address}").headers["location"] == f"/{page}.html"
-
-
-def test_a_port_that_is_taken_is_said(client: Client, capsys: pytest.CaptureFixture[str]) -> None:
-    assert run(["serve", "--no-browser", "--port", str(client.base_url.port)]) == 2
-    assert "is not free" in capsys.readouterr().err
-
-
-def test_nothing_that_schemathesis_asks_breaks_it(client: Client, tmp_path: Path) -> None:
-    checks = "not_a_server_error,status_code_conformance,response_schema_conformance"
-    command = [
-        sys.executable,
-        "-m",
-        "schemathesis.cli",
-        "run",
-        f"{client.base_url}openapi.json",
-        "--checks",
-        checks,
-    ]
-    command += ["--max-examples", "20", "--generation-deterministic", "--request-timeout", "60"]
-    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True)  # noqa: S603 - our own words
-    assert done.returncode == 0, done.stdout + done.stderr
-    assert "generated" in done.stdout
+    assert run(["serve", "--no-browser", option, str(client.base_url.port)]) == 2
+    assert f"{option}: " in capsys.readouterr().err
 
 
 def test_a_report_is_pasted_or_sent_as_a_file(client: Client) -> None:
-    text = (
-        "Iraq's parliament failed to elect a president. On Monday only 85 of the 329 members came."
-    )
-    assert (
-        "<mark>85</mark>"
-        in client.post("/read.html", data={"text": text, "day": "2022-02-07"}).text
-    )
-    assert (
-        "The file is a picture"
-        in client.post("/read.html", files={"file": ("a.png", b"\x89PNG")}).text
-    )
-    assert (
-        "has only 1 word" in client.post("/read.html", data={"text": "README.md", "day": ""}).text
-    )
+    text = "Iraq's parliament failed to elect a president. Only 85 of the 329 members came."
+    pasted = client.post("/read.html", data={"text": text, "day": "2022-02-07"})
+    assert "<mark>85</mark>" in pasted.text
+    picture = client.post("/read.html", files={"file": ("a.png", b"\x89PNG" * 100_000)})
+    assert "The file is a picture" in picture.text
+    assert "has only 1 word" in client.post("/read.html", data={"text": "a.md", "day": ""}).text
+
+
+def test_every_answer_to_schemathesis_is_as_described(client: Client, tmp_path: Path) -> None:
+    checks = ("status_code", "content_type", "response_headers", "response_schema")
+    command = [sys.executable, "-m", "schemathesis.cli", "run", f"{client.base_url}openapi.json"]
+    command += ["--checks", ",".join(["not_a_server_error", *map("{}_conformance".format, checks)])]
+    command += ["--phases", "examples,fuzzing", "--max-examples", "20", "--max-redirects", "0"]
+    command += ["--generation-deterministic", "--request-timeout", "60"]
+    process = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True)  # noqa: S603 - our own command
+    assert process.returncode == 0, process.stdout + process.stderr
+    assert "generated" in process.stdout

@@ -10,8 +10,9 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
 from functools import wraps
+from itertools import chain
 from typing import Annotated, Any
-from urllib.parse import quote_plus
+from urllib.parse import urlencode
 
 from mcp.server import MCPServer
 from mcp.server.mcpserver.exceptions import ToolError
@@ -23,7 +24,7 @@ from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import sentence
 from formateur.mcp.inputs import Assumption, DroppedCommitment, ElectionResult, Figures, RecordEvent
 from formateur.record.commitments import KINDS as COMMITMENTS
-from formateur.record.countries import country_of, normalize_name
+from formateur.record.countries import normalize_name
 from formateur.record.descriptions import describe_commitment, describe_event
 from formateur.record.event import KINDS
 from formateur.record.library import LIBRARY
@@ -41,7 +42,8 @@ from formateur.report.why import why
 from formateur.storage.files import load_formation
 from formateur.storage.lookup import find, is_id
 from formateur.version import __version__
-from formateur.web.search import Entry, entries
+from formateur.web.addresses import day_page, place_of, published_days, year_address
+from formateur.web.search import SearchEntry, main_entries, merge_entries, other_entries
 from formateur.web.server import LOOPBACK, PORT
 
 INSTRUCTIONS = (
@@ -52,6 +54,7 @@ INSTRUCTIONS = (
     "'what_if' as assumptions. Only 'forecast' gives chances. Nothing is written."
 )
 MAX_LINES, MAX_ROUTES, MAX_ASSUMPTIONS = 10, 5, 20
+MAX_TEXT, MAX_VALUES = 500, 500  # characters of one text, and values in all arguments of a call
 SCHEMA_URI = "formateur://report.schema.json"
 READ_ONLY = ToolAnnotations(read_only_hint=True, open_world_hint=False)
 
@@ -74,9 +77,14 @@ Result = Annotated[CallToolResult, ReportData]
 
 @dataclass(frozen=True)
 class Assistant:
-    """The MCP tools, one for each public method; ``url`` is the base address of the pages."""
+    """The MCP tools, one for each public method.
+
+    ``url`` is the base address of the pages. A site that ``is_static`` has only the published days,
+    and answers no assumptions.
+    """
 
     url: str
+    is_static: bool = False
 
     def find(self, name: str) -> Result:
         """Find the country or formation of a party, a politician or a name, in any spelling."""
@@ -86,8 +94,14 @@ class Assistant:
                 f"nothing is called {name!r}; try a surname, or the name of the country"
             )
         rows = [
-            {"name": label, "what": kind, "place": page, "page": f"{self.url}{page}.html"}
-            for page, kind, label, *_ in matches[:MAX_LINES]
+            {
+                "name": entry.names[0],
+                "what": entry.kind,
+                "place": entry.place,
+                "day": entry.since or None,
+                "page": self.url + entry.address,
+            }
+            for entry in matches[:MAX_LINES]
         ]
         table = Table("", rows, {key: key for key in rows[0]}, topic="matches")
         return _result(Report("find", name, (table,)))
@@ -169,7 +183,10 @@ class Assistant:
         """
         situation = _load_situation(place, day)
         polls = [ElectionResult(kind="poll", results=poll).to_syntax()] if poll else []
-        return self._answer(forecast(situation, *polls, *assuming), situation)
+        report = forecast(situation, *polls, *assuming)
+        # Hundreds of rows of weekly averages would crowd out the answer.
+        kept = (part for part in report.sections if getattr(part, "topic", "") != "trend")
+        return self._answer(replace(report, sections=tuple(kept)), situation)
 
     def the_record(self, place: str, day: dt.date | None = None, about: str = "") -> Result:
         """The latest votes, pledges and rulings up to a day, and the ids of those in force.
@@ -223,7 +240,10 @@ class Assistant:
     def _answer(
         self, report: Report, situation: Situation, assumptions: Sequence[str] = ()
     ) -> CallToolResult:
-        page = phrase("assistant-page", url=self.url + _page_address(situation, assumptions))
+        address = _page_address(situation, assumptions)
+        linked = _published_address(situation) if self.is_static else address
+        key = "assistant-page" if linked == address else "assistant-nearest-page"
+        page = phrase(key, url=self.url + linked)
         return _result(report, f"\n{page}")
 
 
@@ -264,17 +284,16 @@ def _ids(situation: Situation) -> dict[str, Any]:
     }
 
 
-def _matching_entries(query: str) -> list[Entry]:
+def _matching_entries(query: str) -> list[SearchEntry]:
     """Return the entries with ``query`` in a name, or else those with a similar spelling."""
-    known = [
-        (entry, [*map(normalize_name, entry[2:])]) for entry in entries() if country_of(entry[0])
-    ]
+    entries = merge_entries([*main_entries(), *other_entries()])
+    spellings = [(entry, [*map(normalize_name, entry.names)]) for entry in entries if entry.place]
     matches = []
-    for entry, names in known:
+    for entry, names in spellings:
         if any(f" {query} " in f" {name} " for name in names):
             matches.append(entry)
     return matches or [
-        entry for entry, names in known if get_close_matches(query, names, cutoff=0.85)
+        entry for entry, names in spellings if get_close_matches(query, names, cutoff=0.85)
     ]
 
 
@@ -286,21 +305,34 @@ def _load_situation(place: str, day: dt.date | None) -> Situation:
     return formation.on(day or formation.file.until or dt.date.today())  # noqa: DTZ011 - the reader's day
 
 
-def _page_address(situation: Situation, assumptions: Sequence[str]) -> str:
-    """Return the page with its day and scenario, as ``scenario.js`` reads them."""
+def _page_address(situation: Situation, assumptions: Sequence[str] = ()) -> str:
+    """Return the address at which ``formateur serve`` shows a day under some assumptions."""
+    place = place_of(situation.formation)
+    page = place if _is_latest(situation) else day_page(place, situation.day)
+    query = urlencode([("if", assumption) for assumption in assumptions])
+    return f"{page}.html?{query}" if query else f"{page}.html"
+
+
+def _published_address(situation: Situation) -> str:
+    """Return the nearest page that a static site has for a day."""
+    if _is_latest(situation):
+        return _page_address(situation)
+    place = place_of(situation.formation)
+    if days := [day for day in published_days(situation.formation) if day <= situation.day]:
+        return f"{day_page(place, days[-1])}.html"
+    return year_address(place, situation.day.year)
+
+
+def _is_latest(situation: Situation) -> bool:
     formation = situation.formation
-    is_latest = formation.polity and not (formation.file.until or formation.is_day_by_day)
-    page = formation.polity.id if formation.polity and is_latest else formation.id
-    address = f"{page}.html#{min(situation.day, situation.formation.ends)}"
-    if not assumptions:
-        return address
-    sentences = (quote_plus(text).replace(".", "%2E") for text in assumptions)
-    return "/".join([address, "if", *sentences])
+    return not formation.file.until and situation.day >= formation.ends
 
 
 def build_server(url: str | None) -> MCPServer:
     """Return the server; its answers link to the site at ``url``, or to ``formateur serve``."""
-    assistant = Assistant(f"{url.rstrip('/')}/" if url else f"http://{LOOPBACK}:{PORT}/")
+    assistant = Assistant(
+        f"{url.rstrip('/')}/" if url else f"http://{LOOPBACK}:{PORT}/", is_static=bool(url)
+    )
     note = "" if url else " The pages open while the user runs 'formateur serve'."
     server = MCPServer(
         "formateur", instructions=INSTRUCTIONS + note, version=__version__, log_level="WARNING"
@@ -336,8 +368,25 @@ def _as_tool(method: Callable[..., Any]) -> Callable[..., Any]:
     @wraps(method)
     async def tool(**arguments: Any) -> Any:
         try:
+            _check_size(arguments)
             return method(**arguments)
         except FormateurError as error:
             raise ToolError(str(error)) from None
 
     return tool
+
+
+def _check_size(arguments: dict[str, Any]) -> None:
+    """Refuse arguments that are so large that later calls would have to wait."""
+    values: list[Any] = [arguments]
+    for value in values:  # grows as it is walked
+        if isinstance(value, BaseModel | dict):
+            values += chain(*dict(value).items())
+        elif isinstance(value, list | tuple):
+            values += value
+        elif isinstance(value, str) and len(value) > MAX_TEXT:
+            raise FormateurError(
+                f"a text of {len(value):,} characters is too long; give at most {MAX_TEXT}"
+            )
+        if len(values) > MAX_VALUES:
+            raise FormateurError(f"the arguments are too long; give at most {MAX_VALUES} values")

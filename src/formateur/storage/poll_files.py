@@ -5,7 +5,7 @@ that the party was not reported. Rows are in order of date, and each carries its
 """
 
 import csv
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from io import StringIO
 from pathlib import Path
@@ -59,23 +59,18 @@ def shipped_average(polity_id: str, day: date) -> PollAverage | None:
     >>> str(shipped_average("germany", date(2025, 2, 21)).day)
     '2025-02-15'
     """
-    path = SHIPPED_POLLS / f"{polity_id}.weekly.csv"
-    if not path.is_file():
-        return None
-    header, *rows = csv.reader(path.read_text("utf-8").splitlines())
-    last_day = day.isoformat()
-    if not (earlier := [row for row in rows if row[0] <= last_day]):
-        return None
-    saturday, pollsters, newest, mean_age_days, *cells = earlier[-1]
-    shares = _parse_shares(header[len(AVERAGE_COLUMNS) :], cells)
-    return PollAverage(
-        day=date.fromisoformat(saturday),
-        shares=dict(sorted(shares.items(), key=lambda item: -item[1])),
-        pollsters=int(pollsters),
-        newest=date.fromisoformat(newest),
-        mean_age_days=float(mean_age_days),
-        credits=tuple(sorted({poll.credit for poll in shipped_polls(polity_id)})),
-    )
+    return next(_read_averages(polity_id, date.min, day), None)
+
+
+def shipped_averages(polity_id: str, first: date, last: date) -> list[PollAverage]:
+    """Return the shipped weekly averages from ``first`` to ``last``, oldest first.
+
+    Examples
+    --------
+    >>> len(shipped_averages("germany", date(2025, 2, 1), date(2025, 2, 21)))
+    3
+    """
+    return [*_read_averages(polity_id, first, last)][::-1]
 
 
 def user_polls(polity_id: str, first: date = date.min, last: date = date.max) -> list[Poll]:
@@ -158,6 +153,27 @@ def _format_table(
         figures = {party: f"{round(share, decimals):.12g}" for party, share in shares.items()}
         writer.writerow([*cells, *map(figures.get, parties)])
     return text.getvalue()
+
+
+def _read_averages(polity_id: str, first: date, last: date) -> Iterator[PollAverage]:
+    """Yield the shipped weekly averages between two days, the latest first."""
+    path = SHIPPED_POLLS / f"{polity_id}.weekly.csv"
+    if not path.is_file():
+        return
+    header, *rows = csv.reader(path.read_text("utf-8").splitlines())
+    poll_credits = tuple(sorted({poll.credit for poll in shipped_polls(polity_id)}))
+    first_day, last_day = first.isoformat(), last.isoformat()
+    for saturday, pollsters, newest, mean_age_days, *cells in reversed(rows):
+        if first_day <= saturday <= last_day:
+            shares = _parse_shares(header[len(AVERAGE_COLUMNS) :], cells)
+            yield PollAverage(
+                day=date.fromisoformat(saturday),
+                shares=dict(sorted(shares.items(), key=lambda item: -item[1])),
+                pollsters=int(pollsters),
+                newest=date.fromisoformat(newest),
+                mean_age_days=float(mean_age_days),
+                credits=poll_credits,
+            )
 
 
 def _read_polls(path: Path, first: date = date.min, last: date = date.max) -> list[Poll]:

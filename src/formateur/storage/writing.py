@@ -19,7 +19,7 @@ from formateur.formatting import capitalize, format_date
 from formateur.record.event import Entry, Subject
 from formateur.record.formation import Formation
 from formateur.record.library import LIBRARY, is_library_polity, polity_id_of, user_record
-from formateur.record.polity import ONE_DAY
+from formateur.record.polity import ONE_DAY, Polity
 from formateur.record.schema import FORMAT
 from formateur.record.situation import Situation
 from formateur.storage.atomic_write import save
@@ -92,8 +92,8 @@ class Draft:
         polity_id = name if is_shipped else load_formation(read_document(name)).id
         return cls(name, path, text, new_overlay_text(path, polity_id))
 
-    def formation_on(self, day: date) -> Formation:
-        """Return the formation that holds a day, with the draft's events, and kept up to that day.
+    def load(self) -> Polity | Formation:
+        """Return the polity of the library, or the user's formation, with the draft's events.
 
         Raises
         ------
@@ -102,12 +102,15 @@ class Draft:
         """
         document = parse_yaml(self.text, str(self.path))
         if is_library_polity(self.name):
-            formation = load_polity(self.name, overlays=[document]).formation_on(day)
-        elif self.path == Path(self.name):
-            formation = load_formation(document)
-        else:
-            formation = load_formation(Path(self.name), overlays=[document])
-        return formation.extend_to(day)
+            return load_polity(self.name, overlays=[document])
+        if self.path == Path(self.name):
+            return load_formation(document)
+        return load_formation(Path(self.name), overlays=[document])
+
+    def formation_on(self, day: date) -> Formation:
+        """Return the formation that holds a day, kept up to that day, with the errors of `load`."""
+        record = self.load()
+        return (record.formation_on(day) if isinstance(record, Polity) else record).extend_to(day)
 
     def on(self, day: date) -> Situation:
         """Return the situation at the end of a day, with the errors of `formation_on`."""

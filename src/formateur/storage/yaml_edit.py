@@ -9,6 +9,8 @@ import yaml
 from formateur.errors import FormateurError
 from formateur.record.yaml_document import Keys
 
+IN_BRACKETS = "what is in it stands in brackets; begin each entry on a line of its own"
+
 
 class _PlainDumper(yaml.SafeDumper):  # type: ignore[misc]
     """Writes a value out wherever it stands, since the reader accepts no anchors."""
@@ -82,8 +84,7 @@ def _append_to_section(text: str, name: str, section: str, lines: list[str], new
     root = yaml.compose(text, Loader=yaml.SafeLoader)
     node = next((value for key, value in root.value if key.value == section), None)
     if root.flow_style or (node is not None and node.value and node.flow_style):
-        message = "what is in it stands in brackets; begin each entry on a line of its own"
-        raise FormateurError(f"{name}: {section}: {message}")
+        raise FormateurError(f"{name}: {section}: {IN_BRACKETS}")
     if node is None or not node.value:
         block = newline.join(["", *(f"  {line}" for line in lines)])
         if node is None:
@@ -146,6 +147,53 @@ def delete_key(text: str, path: Keys) -> str:
     if comma := re.match(r"\s*, *", after):
         return before + after[comma.end() :]
     return re.sub(r", *\Z", "", before) + after
+
+
+def delete_entry(text: str, name: str, section: str, key: str | int) -> str:
+    r"""Return a file's YAML text without an entry of a top-level section: `append_events` undone.
+
+    Comments on the entry's lines stay. A section that has no other entry goes with it.
+
+    Raises
+    ------
+    FormateurError
+        If the section is written in flow style, in brackets.
+
+    Examples
+    --------
+    >>> print(delete_entry("events:\n  - a  # why\n  - b", "mine.yaml", "events", 0))
+    events:
+      # why
+      - b
+    """
+    heading, node = _find_entry(text, (section,))
+    if node.flow_style:
+        raise FormateurError(f"{name}: {section}: {IN_BRACKETS}")
+    key_node, value = _find_entry(text, (section, key))
+    masked = _mask_scalars(text)
+    if key_node:
+        first = key_node.start_mark.index
+    else:  # the dash of a list may stand on a line of its own
+        dashes = re.finditer(r"(?m)^ *-", masked[: value.start_mark.index])
+        first = [*dashes][-1].start()
+    spans = [(first, _node_end(text, value))]
+    if len(node.value) == 1:
+        spans.append((heading.start_mark.index, heading.end_mark.index))
+    for first, last in spans:
+        start, end = text.rfind("\n", 0, first) + 1, text.find("\n", last) + 1 or len(text)
+        comments = re.findall(r"(?m)^( *)[^#\n]*(#.*\n?)", masked[start:end])
+        text = text[:start] + "".join(map("".join, comments)) + text[end:]
+    return text
+
+
+def _mask_scalars(text: str) -> str:
+    """Return YAML text with its scalars overwritten, so that a ``#`` always begins a comment."""
+    characters = list(text)
+    for token in yaml.scan(text, Loader=yaml.SafeLoader):
+        if isinstance(token, yaml.ScalarToken):
+            start, end = token.start_mark.index, token.end_mark.index
+            characters[start:end] = re.sub(r"\S", "x", text[start:end])
+    return "".join(characters)
 
 
 def _find_entry(text: str, path: Keys) -> tuple[Any, Any]:

@@ -1,6 +1,7 @@
-"""The local server: the pages of the site, built from the library and the user's own files.
+"""The local server: the pages of the site for any day, with scenarios and the user's own events.
 
-``app.py`` defines the routes.
+The server's own process only routes (``app.py``, ``routing.py``). Whatever needs the engine
+(``views.py``, ``paste.py``) runs in a worker process that can be killed (``workers.py``).
 """
 
 LOOPBACK, PORT = "127.0.0.1", 8642

@@ -1,147 +1,168 @@
-"""All that the server can be asked; ``/openapi.json`` describes it."""
+"""The routes of the server; ``/openapi.json`` describes them."""
 
-import datetime as dt
-from mimetypes import guess_type
-from pathlib import Path
+from dataclasses import dataclass, field
+from functools import partial
+from http import HTTPStatus
+from pathlib import Path, PurePosixPath
 from typing import Annotated, Any
+from urllib.parse import quote
 
-from anyio.to_process import run_sync
-from fastapi import APIRouter, Depends, FastAPI, Form, Request, Response, UploadFile
+from fastapi import APIRouter, Depends, FastAPI, Form, Query, Request, Response, UploadFile
+from fastapi.concurrency import run_in_threadpool
 from fastapi.exceptions import RequestValidationError
-from fastapi.responses import FileResponse, HTMLResponse, JSONResponse, RedirectResponse
-from pydantic import BaseModel, Field
+from fastapi.middleware.gzip import GZipMiddleware
+from fastapi.responses import HTMLResponse, JSONResponse
+from fastapi.staticfiles import StaticFiles
+from pydantic import BaseModel
+from starlette.exceptions import HTTPException
 
 from formateur.errors import FormateurError
+from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
+from formateur.record.library import polity_id_of
 from formateur.version import __version__
+from formateur.web.addresses import day_page, successor
+from formateur.web.fingerprint import ALL, fingerprint
 from formateur.web.render import STATIC
-from formateur.web.server import paste, tasks
-from formateur.web.server.address import Resource, look_up, nearest_page, today
-from formateur.web.server.page_cache import PageCache
-from formateur.web.server.security import guard
+from formateur.web.server import paste, views
+from formateur.web.server.forms import Day, Name, NewEvent, PageName, PageQuery, ScenarioQuery, Undo
+from formateur.web.server.replies import Reply, notice, page_address, redirect
+from formateur.web.server.routing import (
+    Target,
+    find_target,
+    nearest_page,
+    page_of_file,
+    site_pages,
+    today,
+)
+from formateur.web.server.security import Guard
+from formateur.web.server.tools import describe_error
 from formateur.web.server.user_files import UserFiles
-from formateur.web.server.view import notice, view
+from formateur.web.server.workers import Workers
 
-FILES = {
+MAX_FORM_BYTES = 64_000
+STATIC_FILES = {
     path.name: path
     for folder in (STATIC, Path(__file__).with_name("static"))
     for path in folder.iterdir()
 }
-
-Id = Annotated[str, Field(max_length=100, examples=["slovakia-2023-10-25"])]
-Day = Annotated[
-    dt.date, Field(ge=dt.date(1000, 1, 1), lt=dt.date(3000, 1, 1), examples=["2026-11-02"])
-]
-Sentence = Annotated[str, Field(max_length=5000, examples=["Fico resigns"])]
-
-
-class WhatIf(BaseModel):
-    """What is supposed, on an evening of a case."""
-
-    case: Id
-    date: Day
-    sentences: list[Sentence] = Field(max_length=100)
-
-
-class Event(BaseModel):
-    """What happened, and where it was read."""
-
-    case: Id
-    date: Day
-    sentence: Sentence
-    source: str = Field(max_length=2000, examples=["https://example.org/report"])
-    keep: bool = False
-
-
-class Effect(BaseModel):
-    """What an event changes, its lines for a file, its day, and if that is the record's last."""
-
-    effect: list[str]
-    lines: list[str]
-    file: str
-    date: dt.date
-    latest: bool
-
-
-class State(BaseModel):
-    """The version of a page, whether all of it is worked out, and what is wrong with its file."""
-
-    version: str
-    whole: bool
-    problems: list[str]
+MEDIA_TYPES = {
+    ".html": "text/html",
+    ".json": "application/json",
+    ".js": "text/javascript",
+    ".txt": "text/plain",
+    ".atom": "application/atom+xml",
+    ".ics": "text/calendar",
+}
+NOT_FOUND = "Check the address, or look for the country on the home page."
 
 
 class Refusal(BaseModel):
-    """Why there is no answer, and what may have been meant."""
+    """Why there is no answer."""
 
     error: str
-    choices: list[str] = []
 
 
-async def _shelf(request: Request) -> Any:
-    return request.app.state.shelf
+class FileVersion(BaseModel):
+    """What changes whenever the user's file for a page is saved."""
+
+    version: str
 
 
-async def _store(request: Request) -> Any:
-    return request.app.state.store
+@dataclass(frozen=True)
+class Server:
+    """What all requests share; ``url`` is the address of the public site."""
+
+    files: UserFiles
+    url: str | None
+    workers: Workers = field(default_factory=Workers)
+
+    def target(self, name: str) -> Target:
+        """Return what the page of a place shows; raise `HTTPException` if there is no such page."""
+        if target := find_target(name, self.files):
+            return target
+        raise HTTPException(HTTPStatus.NOT_FOUND, NOT_FOUND)
+
+    async def place_page(
+        self, request: Request, target: Target, query: PageQuery, *, as_json: bool = False
+    ) -> Reply:
+        """Return the page of a place, or its twin in JSON."""
+        valid_texts, path = self.files.valid_texts, target.file.path
+        view = views.PlaceView(target, query, today(), self.url, valid_texts.get(path))
+        facts = target.file.place if target.file.is_overlay else ALL
+        key = fingerprint(facts, view, target.file.version(), as_json)
+        reply = await self.workers.cached(request, key, view.json if as_json else view.html)
+        if reply.valid_text is not None:
+            valid_texts[path] = reply.valid_text
+        return reply
+
+    async def site_file(self, request: Request, file: PurePosixPath) -> Reply | None:
+        """Return a file of the site that is not about one place on one day; None if it has none."""
+        if not (name := page_of_file(file.name)):
+            return None
+        if page := (await run_in_threadpool(site_pages, self.url)).get(name):
+            task = partial(views.site_files, page, self.url)
+            files = await self.workers.cached(request, page.fingerprint(self.url), task)
+            if file.name in files:
+                return Reply(files[file.name], media_type=MEDIA_TYPES[file.suffix])
+        return None
 
 
-UserFilesDependency = Annotated[UserFiles, Depends(_shelf)]
-PageCacheDependency = Annotated[PageCache, Depends(_store)]
-routes = APIRouter(responses={"4XX": {"model": Refusal}})
+async def _server(request: Request) -> Any:
+    return request.app.state.server
 
 
-@routes.post("/api/what-if")
-async def what_if(asked: WhatIf, shelf: UserFilesDependency) -> dict[str, Any]:
-    """A day as it would be, or an `error` with `choices`. Nothing is kept."""
-    found = await _case(asked.case, shelf)
-    return await run_sync(
-        tasks.what_if, found.formation, asked.date, asked.sentences, cancellable=True
-    )
+ServerState = Annotated[Server, Depends(_server)]
+TEXT = {"schema": {"type": "string"}}
+REDIRECT: dict[int | str, dict[str, Any]] = {303: {"description": "The page to go on to"}}
+REFUSAL = {
+    "description": "Why there is no answer: JSON where JSON was asked for, else a page or text",
+    "model": Refusal,
+    "content": {"text/html": TEXT, "text/plain": TEXT},
+}
+routes = APIRouter(responses={"4XX": REFUSAL})
 
 
-@routes.post("/api/event", response_model=Effect | Refusal)
-async def event(asked: Event, shelf: UserFilesDependency) -> dict[str, Any]:
-    """What an event changes. With `keep` it is written into your file for the case."""
-    name = (await _case(asked.case, shelf)).record
-    return await run_sync(
-        tasks.record_event,
-        name,
-        shelf.path(name),
-        asked.date,
-        asked.sentence,
-        asked.source,
-        asked.keep,
-        today(),
-    )
+@routes.get("/api/version")
+async def file_version(page: PageName, server: ServerState) -> FileVersion:
+    """The version of your file for a page. The page asks, and reloads when it changes."""
+    return FileVersion(version=server.target(page).file.version())
 
 
-@routes.get("/api/state")
-async def state(page: Id, shelf: UserFilesDependency, store: PageCacheDependency) -> State:
-    """How a page stands. What is missing of it is worked out while somebody asks."""
-    found = await look_up(f"{page}.html", shelf) or Resource(None)
-    problems = found.own.problems if found.own else []
-    if found.job is None:
-        return State(version="", whole=False, problems=problems)
-    store.prefetch(found.job)
-    return State(version=found.job.version, whole=bool(store.lookup(found.job)), problems=problems)
+@routes.post("/keep", status_code=303, response_class=Response)
+async def keep(
+    form: Annotated[NewEvent, Form()], request: Request, server: ServerState
+) -> Response:
+    """Write an event into your file for the place of a page."""
+    task = partial(views.keep_event, server.target(form.page), form, today())
+    return _respond(await server.workers.run(request, task))
+
+
+@routes.post("/undo", status_code=303, response_class=Response)
+async def undo(form: Annotated[Undo, Form()], request: Request, server: ServerState) -> Response:
+    """Delete an event from your file for the place of a page."""
+    task = partial(views.undo_event, server.target(form.page), form)
+    return _respond(await server.workers.run(request, task))
 
 
 @routes.get("/read.html", response_class=HTMLResponse)
 async def report_form() -> str:
-    """The page on which one pastes a news report."""
+    """The page on which you paste a news report."""
     return paste.form()
 
 
-@routes.post("/read.html", response_class=HTMLResponse)
-async def report(
+@routes.post("/read.html", response_class=HTMLResponse, max_body_size=MAX_REPORT_BYTES)
+async def read_report(
+    request: Request,
+    server: ServerState,
     text: Annotated[str, Form()] = "",
     file: UploadFile | None = None,
     day: Annotated[Day | None, Form()] = None,
-    country: Annotated[str, Form(max_length=100)] = "",
+    country: Annotated[Name, Form()] = "",
 ) -> str:
     """A news report beside the record, from its `text` or a `file`. Nothing is kept."""
     content = await file.read() if file and file.filename else None
-    return await run_sync(paste.answer, text, content, day, country, today(), cancellable=True)
+    task = partial(paste.answer, text, content, day, country, today())
+    return await server.workers.run(request, task)
 
 
 @routes.get("/favicon.ico", status_code=204, include_in_schema=False)
@@ -149,61 +170,98 @@ async def icon() -> None:
     """There is none; browsers ask all the same."""
 
 
-@routes.get(
-    "/{file:path}", response_class=Response, responses={307: {"description": "The nearest page"}}
-)
-async def page(
-    file: str, shelf: UserFilesDependency, store: PageCacheDependency, on: dt.date | None = None
+@routes.get("/{name}.html", response_class=HTMLResponse, responses=REDIRECT)
+async def html_page(
+    name: PageName, query: Annotated[PageQuery, Query()], request: Request, server: ServerState
 ) -> Response:
-    """A file of the site.
-
-    Until all days of a case are worked out, its page has one: the last, or `on`.
-    """
-    file = file or "index.html"
-    if file in FILES:
-        return FileResponse(FILES[file])
-    if found := await look_up(file, shelf):
-        if file.partition(".")[2] == "html" and "/" not in file:
-            if html := await view(found, on, store, shelf):
-                return HTMLResponse(html)
-        elif found.job and (content := await store.get(found.job)):
-            return Response(content, media_type=guess_type(file)[0])
-    if (name := nearest_page(file, shelf)) and f"{name}.html" != file:
-        return RedirectResponse(f"/{name}.html")
-    missing = notice("There is no page at this address.", "Choose a country.")
-    # Its links must lead from any depth.
-    missing = missing.replace('href="', 'href="/').replace('href="/#', 'href="#')
-    return HTMLResponse(missing, 404)
+    """A page: `germany` today, `iraq-2021` at its end, `iraq-2022-02-06`, or any of the site."""
+    target = find_target(name, server.files)
+    if query.on and (target := target or find_target(polity_id_of(name), server.files)):
+        address = page_address(day_page(target.file.place, query.on), query.assumptions)
+        return _respond(redirect(address))
+    if target:
+        return _respond(await server.place_page(request, target, query))
+    if new_address := await run_in_threadpool(successor, name):
+        return _respond(redirect(new_address))
+    reply = await server.site_file(request, PurePosixPath(f"{name}.html"))
+    return _respond(reply or _redirect_to_nearest(name))
 
 
-async def _case(name: str, shelf: UserFiles) -> Resource:
-    found = await look_up(f"{name}.html", shelf) if shelf.has(name) else None
-    if found is None:
-        raise FormateurError(f"There is no case {name!r}.")
-    if found.job is None:
-        raise FormateurError("Your file for this case has problems; mend them first.")
-    return found
+@routes.get("/{name}.json", response_model=dict[str, Any] | list[Any])
+async def page_data(
+    name: PageName, query: Annotated[ScenarioQuery, Query()], request: Request, server: ServerState
+) -> Response:
+    """The figures of a page, as the site has them."""
+    if target := find_target(name, server.files):
+        scenario = PageQuery.model_validate({"if": query.assumptions})
+        return _respond(await server.place_page(request, target, scenario, as_json=True))
+    return _respond(await server.site_file(request, PurePosixPath(f"{name}.json")))
 
 
-def _error_response(_: Request, error: Exception) -> Response:
-    if isinstance(error, RequestValidationError):
-        wrong = "; ".join(f"{one['loc'][-1]}: {one['msg']}" for one in error.errors())
-        return JSONResponse({"error": wrong}, 422)
-    return JSONResponse({"error": str(error)}, getattr(error, "status_code", 404))
+@routes.get(
+    "/{path:path}",
+    response_class=Response,
+    responses={200: {"content": {"*/*": {}}}, 304: {"description": "Unchanged"}, **REDIRECT},
+)
+async def other_file(path: str, request: Request, server: ServerState) -> Response:
+    """The home page, a style, a script or a feed. Another address leads to the nearest page."""
+    file = PurePosixPath(path or "index.html")
+    if static := STATIC_FILES.get(path):
+        return StaticFiles().file_response(static, static.stat(), request.scope)
+    if "/" in path:  # the site is one folder, and the links of its pages count on that
+        return _respond(redirect(quote(file.name)))
+    if file.suffix:
+        return _respond(await server.site_file(request, file))
+    is_page = find_target(path, server.files) or path in await run_in_threadpool(
+        site_pages, server.url
+    )
+    return _respond(redirect(page_address(path)) if is_page else _redirect_to_nearest(path))
 
 
-def application(shelf: UserFiles, store: PageCache) -> FastAPI:
+def _redirect_to_nearest(name: str) -> Reply | None:
+    return redirect(page_address(page)) if (page := nearest_page(name)) else None
+
+
+def _respond(reply: Reply | None) -> Response:
+    if reply is None:
+        raise HTTPException(HTTPStatus.NOT_FOUND, NOT_FOUND)
+    if reply.status == HTTPStatus.SEE_OTHER:
+        return Response(status_code=reply.status, headers={"Location": f"/{reply.location}"})
+    return Response(reply.content, reply.status, media_type=reply.media_type)
+
+
+async def _refuse(request: Request, error: Exception) -> Response:
+    """Say why there is no answer: as JSON to a program, as a page to a reader."""
+    status, headers = HTTPStatus.UNPROCESSABLE_ENTITY, None
+    if isinstance(error, HTTPException):
+        status, text, headers = HTTPStatus(error.status_code), error.detail, error.headers
+    elif isinstance(error, RequestValidationError):
+        text = " ".join(f"“{item['loc'][:2][-1]}”: {item['msg']}." for item in error.errors())
+    else:
+        text = describe_error(error)
+    path = request.scope["path"]
+    if path.endswith(".json") or path.startswith("/api/"):
+        return JSONResponse({"error": text}, status, headers)
+    is_missing = status == HTTPStatus.NOT_FOUND
+    title = "There is no page at this address." if is_missing else "There is no answer to that."
+    reply = notice(status, title, text, exits={"index.html": "All countries"})
+    return HTMLResponse(reply.content, status, headers)
+
+
+def application(files: UserFiles, url: str | None = None) -> FastAPI:
     """Return the server. It reports to nobody, and its pages load nothing from elsewhere."""
     app = FastAPI(
         title="Formateur",
         version=__version__,
         docs_url=None,
         redoc_url=None,
+        max_body_size=MAX_FORM_BYTES,
         telemetry={"auto_configure": False, "tracing": False, "metrics": False, "logs": False},
     )
-    app.state.shelf, app.state.store = shelf, store
-    app.middleware("http")(guard)
+    app.state.server = Server(files, url)
+    app.add_middleware(GZipMiddleware, compresslevel=5)
+    app.add_middleware(Guard)
     app.include_router(routes)
-    for kind in (FormateurError, RequestValidationError, 400, 404):
-        app.add_exception_handler(kind, _error_response)
+    for kind in (FormateurError, RequestValidationError, HTTPException):
+        app.add_exception_handler(kind, _refuse)
     return app

@@ -9,13 +9,13 @@ from formateur.news.reading import read_article
 from formateur.record.countries import normalize_name
 from formateur.storage.files import load_formation
 from formateur.storage.lookup import find
-from formateur.web.render import render
+from formateur.web.render import render, templates
 from formateur.web.report_page import report_page
 
 
 def form(**filled: object) -> str:
     """Write the page that asks for a report."""
-    said = (
+    description = (
         "Paste a report on a vote or a government, and see it beside the record. "
         "It stays on this machine."
     )
@@ -23,22 +23,25 @@ def form(**filled: object) -> str:
         "read.html.j2",
         beside=True,
         title="A news report beside the record",
-        description=said,
+        description=description,
         **filled,
     )
 
 
 def answer(text: str, file: bytes | None, day: date | None, country: str, today: date) -> str:
     """Write the page of a report, or the form again with what is wrong."""
+    templates().globals.update(url=None)  # a pasted report is on no public site
     content, what = (text.encode(), "the text") if file is None else (file, "the file")
     try:
         article = parse_article(content, what)
-        case = (
+        formation = (
             load_formation(find(normalize_name(country), day or article.day)[0])
             if country
             else None
         )
-        return report_page(read_article(article, formation=case, day=day, today=today), beside=True)
+        return report_page(
+            read_article(article, formation=formation, day=day, today=today), beside=True
+        )
     except FormateurError as error:
         refusal = re.sub(r"add --case.*", "give its country and day below", str(error))
         refusal = refusal.partition(", or write:")[0]

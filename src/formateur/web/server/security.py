@@ -4,14 +4,14 @@ Only this machine's browser may ask, on behalf of this server's pages.
 """
 
 import re
-from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
 
-from fastapi import Request, Response
-from fastapi.responses import JSONResponse
+from fastapi import Request, status
+from fastapi.responses import PlainTextResponse
+from starlette.datastructures import MutableHeaders
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
-from formateur.storage.yaml_reader import MAX_BYTES
-
+MAX_ADDRESS = 16_000  # bytes of path and query
 HOST = re.compile(r"(127\.0\.0\.1|localhost)(:\d+)?")
 POLICY = (
     "default-src 'none'",
@@ -35,20 +35,28 @@ HEADERS = {
 }
 
 
-async def guard(request: Request, answer: Callable[[Request], Awaitable[Response]]) -> Response:
-    """Refuse what another site makes a browser ask, and give every answer strict headers."""
-    response: Response
-    longest = MAX_REPORT_BYTES if request.url.path == "/read.html" else MAX_BYTES
-    if _is_foreign(request):
-        response = JSONResponse(
-            {"error": "Formateur answers only its own pages, at 127.0.0.1."}, 403
-        )
-    elif int(request.headers.get("content-length", 0)) > longest:
-        response = JSONResponse({"error": "That is too long to be a case or a report."}, 413)
-    else:
-        response = await answer(request)
-    response.headers.update(HEADERS)
-    return response
+@dataclass(frozen=True)
+class Guard:
+    """Middleware that refuses other sites and overlong addresses, and sets strict headers."""
+
+    app: ASGIApp
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Answer a request."""
+
+        async def send_with_headers(message: Message) -> None:
+            if message["type"] == "http.response.start":
+                MutableHeaders(scope=message).update(HEADERS)
+            await send(message)
+
+        app = self.app
+        if _is_foreign(Request(scope)):
+            text = "Formateur answers only its own pages, at 127.0.0.1."
+            app = PlainTextResponse(text, status.HTTP_403_FORBIDDEN)
+        elif len(scope["raw_path"]) + len(scope["query_string"]) > MAX_ADDRESS:
+            text = f"An address may have {MAX_ADDRESS:,} characters at most."
+            app = PlainTextResponse(text, status.HTTP_414_URI_TOO_LONG)
+        await app(scope, receive, send_with_headers)
 
 
 def _is_foreign(request: Request) -> bool:

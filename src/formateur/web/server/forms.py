@@ -1,0 +1,61 @@
+"""What a reader can send: the query of a page and the forms that write, with their limits."""
+
+import datetime as dt
+from typing import Annotated, Any
+
+from pydantic import BaseModel, Field, model_validator
+
+from formateur.web.server.routing import FIRST_DAY, LAST_DAY, MAX_NAME
+
+MAX_ASSUMPTIONS, MAX_SENTENCE, MAX_POLLED = 20, 500, 40
+
+Name = Annotated[str, Field(max_length=MAX_NAME)]
+PageName = Annotated[Name, Field(examples=["slovakia", "germany-2026-11-02"])]
+Day = Annotated[dt.date, Field(ge=FIRST_DAY, le=LAST_DAY, examples=["2026-11-02"])]
+Sentence = Annotated[str, Field(max_length=MAX_SENTENCE, examples=["Fico resigns"])]
+SourceAddress = Annotated[str, Field(max_length=2000, examples=["https://example.org/report"])]
+
+
+class ScenarioQuery(BaseModel):
+    """The sentences that are assumed, in order."""
+
+    assumptions: list[Sentence] = Field([], alias="if", max_length=MAX_ASSUMPTIONS)
+
+    @model_validator(mode="before")
+    @classmethod
+    def _drop_empty_assumptions(cls, data: Any) -> Any:
+        return {**data, "if": [text for text in data.get("if", ()) if text.strip()]}
+
+
+class PageQuery(ScenarioQuery):
+    """What the forms of a page ask for. None of it writes."""
+
+    on: Day | None = Field(None, description="Leads to the page of that day.")
+    party: list[Name] = Field([], max_length=MAX_POLLED, description="The parties of a poll.")
+    share: list[Name] = Field([], max_length=MAX_POLLED, description="The per cent of each.")
+    event: Sentence = Field("", description="An event, whose effect is shown.")
+    source: SourceAddress = ""
+    day: Day | None = None
+
+    @property
+    def poll_rows(self) -> list[tuple[str, str]]:
+        """The party and the share in each row of the poll form that has a share."""
+        rows = zip(self.party, self.share, strict=False)
+        return [(party.strip(), share) for party, share in rows if share]
+
+
+class NewEvent(BaseModel):
+    """What happened, where it was read, and on which day."""
+
+    page: PageName
+    event: Sentence
+    source: SourceAddress
+    day: Day
+
+
+class Undo(BaseModel):
+    """An event by its places in the user's file, in the `version` that the page showed."""
+
+    page: PageName
+    version: Name
+    index: list[Annotated[int, Field(ge=0)]] = Field(min_length=1, max_length=100)

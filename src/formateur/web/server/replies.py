@@ -1,0 +1,51 @@
+"""What a worker hands back to the server: a response as plain data."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from http import HTTPStatus
+from urllib.parse import urlencode
+
+from formateur.web.render import render
+
+
+@dataclass(frozen=True, slots=True)
+class Reply:
+    """An HTTP response.
+
+    Attributes
+    ----------
+    location
+        Where a redirect leads, relative to the site.
+    valid_text
+        The text of the user's file, if it was read and is valid.
+    """
+
+    content: str | bytes = ""
+    status: HTTPStatus = HTTPStatus.OK
+    media_type: str = "text/html"
+    location: str = ""
+    valid_text: str | None = None
+
+
+def redirect(address: str) -> Reply:
+    """Lead to an address of the site."""
+    return Reply(status=HTTPStatus.SEE_OTHER, location=address)
+
+
+def notice(status: HTTPStatus, title: str, text: str, **context: object) -> Reply:
+    """Return a page that says why there is no answer; see ``notice.html.j2`` for the context."""
+    return Reply(
+        render("notice.html.j2", beside=True, title=title, description=text, **context), status
+    )
+
+
+def page_address(name: str, assumptions: Iterable[str] = ()) -> str:
+    """Return the address of a page under some assumptions.
+
+    Examples
+    --------
+    >>> page_address("germany", ["SPD leaves", "Merz resigns"])
+    'germany.html?if=SPD+leaves&if=Merz+resigns'
+    """
+    query = urlencode([("if", text) for text in assumptions])
+    return f"{name}.html?{query}" if query else f"{name}.html"

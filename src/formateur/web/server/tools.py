@@ -1,0 +1,182 @@
+"""The tools that the server adds to a page: what ``server-tools.html.j2`` shows."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from formateur.errors import FormateurError, RecordError, SentenceError
+from formateur.forecasting.opportunity import known_parties
+from formateur.forecasting.poll_average import average_on
+from formateur.formatting import format_date, sentence
+from formateur.record.descriptions import describe_event
+from formateur.record.situation import Situation
+from formateur.report.scenario_report import effect
+from formateur.storage.add import Proposal, propose_event
+from formateur.storage.scenario import electoral_system_of, polity_of
+from formateur.storage.syntax.normalization import extract_date
+from formateur.storage.undo import OwnEvent
+from formateur.web.server.forms import MAX_SENTENCE, PageQuery
+from formateur.web.server.replies import page_address
+from formateur.web.server.user_files import UserFile
+
+# Messages are written for the command line; a page has other remedies.
+PAGE_WORDING = {
+    r"'formateur list --sentences' lists what can be said": (
+        "say who does what: a party leaves the cabinet, stays away, or backs somebody"
+    ),
+    r"^--source:": "The source",
+    r"with --if": "under “What if”",
+    r"an --if of its own": "a sentence of its own",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Rejection:
+    """A text that was not accepted, why, and what may have been meant."""
+
+    text: str
+    reason: str
+    choices: Sequence[str] = ()
+
+    @classmethod
+    def of(cls, text: str, error: Exception) -> "Rejection":
+        """Describe the error that a text caused."""
+        return cls(text, describe_error(error), getattr(error, "choices", ()))
+
+
+@dataclass(frozen=True, slots=True)
+class Preview:
+    """What an event would change, and how its sentence was understood."""
+
+    effect: Sequence[str]
+    understood: Sequence[str]
+    day: date
+
+
+@dataclass
+class Tools:
+    """The state of the tools on one page.
+
+    Attributes
+    ----------
+    page
+        The name of the page to which the forms are sent.
+    day
+        The day that is asked for.
+    version, problems, events
+        Of the user's file.
+    is_outdated
+        True if the page shows what that file said when it was last valid.
+    assumptions
+        The sentences of the address, without the one at ``rejected_index``, which has failed.
+    rulings
+        For each ruling that can be switched off, the sentence that does so and what it says.
+    polled
+        The parties of the poll form; empty if there is no such form.
+    """
+
+    page: str
+    file: UserFile
+    query: PageQuery
+    day: date
+    version: str
+    problems: Sequence[str] = ()
+    is_outdated: bool = False
+    events: Sequence[OwnEvent] = ()
+    assumptions: Sequence[str] = ()
+    rejected_assumption: Rejection | None = None
+    rejected_index: int = 0
+    rulings: Sequence[tuple[str, str]] = ()
+    polled: Sequence[str] = ()
+    rejected_poll: Rejection | None = None
+    preview: Preview | None = None
+    rejected_event: Rejection | None = None
+    max_sentence = MAX_SENTENCE
+
+    @property
+    def has_rejection(self) -> bool:
+        """True if something that was typed was not accepted."""
+        return bool(self.rejected_assumption or self.rejected_poll or self.rejected_event)
+
+    def address(self, *inserted: str, without: int | None = None) -> str:
+        """Return the page's address with a sentence in place of the rejected one, or one fewer."""
+        kept = [text for index, text in enumerate(self.assumptions) if index != without]
+        kept[self.rejected_index : self.rejected_index] = inserted
+        return page_address(self.page, kept)
+
+
+def describe_error(error: Exception) -> str:
+    """Say what is wrong in one line, without the options of the command line."""
+    if isinstance(error, SentenceError):
+        text = error.why.partition("\n")[0]
+    elif isinstance(error, RecordError):
+        reasons = "; ".join(problem.message for problem in error.problems)
+        text = f"that does not fit the record: {reasons}"
+    elif isinstance(error, OSError):
+        text = f"the file {error.filename} cannot be used: {error.strerror}"
+    else:
+        text = str(error)
+    for pattern, wording in PAGE_WORDING.items():
+        text = re.sub(pattern, wording, text)
+    return text if text.endswith(":") else sentence(text)
+
+
+def revocable_rulings(situation: Situation) -> list[tuple[str, str]]:
+    """Return each ruling or practice that can be switched off: how to say so, and what it says."""
+    return [
+        (
+            f"The {rule.kind} of {format_date(rule.from_)} ({rule.cite}) falls.",
+            sentence(rule.says or rule.kind),
+        )
+        for rule in situation.rules_on(situation.day)
+        if rule.is_revocable
+    ]
+
+
+def polled_parties(situation: Situation) -> list[str]:
+    """Return the parties of a poll: those of the average, the largest first, then others seated.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> parties = polled_parties(fm.load("Germany").on("2026-11-01"))
+    >>> "CDU/CSU" in parties, "CSU" in parties, "FDP" in parties
+    (True, False, True)
+    """
+    parties, polity = known_parties(situation), polity_of(situation)
+    day = situation.requested_day or situation.day
+    average = polity and average_on(polity, day, situation.state.election_day)
+    seated = {party: situation.lower_seats_of(party) for party in situation.seats}
+    system = electoral_system_of(situation)
+    seats = system.as_polled(seated) if system else seated
+    by_size = sorted(filter(seats.get, seats), key=lambda party: -seats[party])
+    listed = dict.fromkeys([*(average.shares if average else ()), *by_size])
+    return [parties[party].label for party in listed if not parties[party].pool]
+
+
+def propose(file: UserFile, text: str, source: str, day: date, today: date) -> Proposal:
+    """Validate an event for the user's file, with the errors of `propose_event`.
+
+    It is also refused if the record has it already, or has otherwise for a later day.
+    """
+    draft = file.open()
+    proposal = propose_event(
+        draft.name, *extract_date(text, day), {"url": source}, today=today, overlay=draft.path
+    )
+    if proposal.objections:
+        remedy = "To add it all the same, use: formateur add --anyway"
+        raise FormateurError(" ".join([*proposal.objections, remedy]))
+    return proposal
+
+
+def preview(proposal: Proposal) -> Preview:
+    """Say what a proposed event changes."""
+    before, after = proposal.situation_before, proposal.situation_after
+    known = {entry.key for entry in before.entries}
+    added = [entry for entry in after.entries if entry.key not in known]
+    return Preview(
+        [*effect(before, after).splitlines(), *proposal.hints],
+        [sentence(describe_event(entry, after)) for entry in added],
+        after.day,
+    )

@@ -1,0 +1,258 @@
+"""The answers that need the engine. Each public function runs in a worker process."""
+
+import json
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from http import HTTPStatus
+from pathlib import Path
+
+from formateur.errors import FormateurError, Problem, RecordError
+from formateur.formatting import format_date
+from formateur.record.formation import Formation
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
+from formateur.report.assumptions import assume
+from formateur.report.forecast import PER_CENT
+from formateur.storage.files import load_polity
+from formateur.storage.undo import own_events, take_back
+from formateur.storage.validation import record_problems
+from formateur.storage.writing import Draft
+from formateur.web.addresses import day_page
+from formateur.web.pages import Page
+from formateur.web.polity_page import PolityPage
+from formateur.web.poll_page import poll_address, poll_page, takes_polls
+from formateur.web.render import templates
+from formateur.web.server.forms import NewEvent, PageQuery, Undo
+from formateur.web.server.replies import Reply, notice, page_address, redirect
+from formateur.web.server.routing import Target
+from formateur.web.server.tools import (
+    Rejection,
+    Tools,
+    describe_error,
+    polled_parties,
+    preview,
+    propose,
+    revocable_rulings,
+)
+
+Record = Polity | Formation
+
+
+def site_files(page: Page, url: str | None) -> dict[str, bytes]:
+    """Return the files of a page of the site by their names."""
+    try:
+        return dict(page.files(url))
+    except RecordError as error:  # it would not survive pickling
+        raise FormateurError(" ".join(_describe_problems(error))) from None
+
+
+@dataclass(frozen=True)
+class PlaceView:
+    """The page of a place on a day, with the server's tools.
+
+    Attributes
+    ----------
+    url
+        The address of the public site, if there is one.
+    valid_text
+        What the user's file held when it was last valid.
+    """
+
+    target: Target
+    query: PageQuery
+    today: date
+    url: str | None = None
+    valid_text: str | None = None
+
+    def json(self) -> Reply:
+        """Return the page's report as JSON, or an ``error``."""
+        try:
+            situation = self._situation(_load(self.target.file.open()))
+            data, status = PolityPage(situation, self.query.assumptions).data(), HTTPStatus.OK
+        except (FormateurError, OSError) as error:
+            data, status = {"error": str(error)}, HTTPStatus.UNPROCESSABLE_ENTITY
+        return Reply(json.dumps(data, ensure_ascii=False, indent=1), status, "application/json")
+
+    def html(self) -> Reply:
+        """Return the page, a redirect to that of a poll, or a notice that says what is wrong."""
+        target, file = self.target, self.target.file
+        templates().globals.update(url=self.url, page_name=target.name)
+        page = file.place if target.is_poll else target.name
+        tools = Tools(page, file, self.query, self.today, file.version())
+        try:
+            record, valid_text = self._read_record(tools)
+        except (FormateurError, OSError) as error:
+            tools.problems = tools.problems or _describe_problems(error)
+            title, text = "Your file has no answer yet.", "Mend it and save it: this page follows."
+            return notice(HTTPStatus.UNPROCESSABLE_ENTITY, title, text, server=tools)
+        if target.day and target.day < record.begins:
+            return _too_early(record, file.place)
+        try:
+            reply = self._render(self._situation(record), tools)
+        except FormateurError as error:
+            reply = _refusal("This page cannot be worked out.", error, page)
+        return replace(reply, valid_text=valid_text)
+
+    def _read_record(self, tools: Tools) -> tuple[Record, str | None]:
+        """Return the record and the text of the user's file; if that is invalid, as it last was."""
+        file = self.target.file
+        try:
+            draft = file.open()
+            record = _load(draft)
+        except (FormateurError, OSError) as error:
+            tools.problems = _describe_problems(error)
+            if self.valid_text is None:
+                raise
+            name = file.place if file.is_overlay else str(file.path)
+            record, tools.is_outdated = Draft(name, file.path, None, self.valid_text).load(), True
+            return record, None
+        tools.events = own_events(draft, record) if draft.old_text else ()
+        return record, draft.text
+
+    def _situation(self, record: Record) -> Situation:
+        if self.target.day:
+            return record.on(self.target.day)
+        if isinstance(record, Formation):
+            return record.on(record.ends)
+        if self.target.formation:
+            return record.on(record.formation(self.target.formation).ends)
+        return record.on(self.today)
+
+    def _render(self, situation: Situation, tools: Tools) -> Reply:
+        target, query = self.target, self.query
+        is_past = bool(target.day or target.formation)
+        offers_poll = not is_past and takes_polls(situation)
+        poll = self._typed_poll() if offers_poll else None
+        if target.is_poll and (not offers_poll or (query.assumptions and poll is None)):
+            return redirect(page_address(tools.page, query.assumptions))
+        if is_past:
+            tools.day = target.day or situation.day
+        tools.problems = tools.problems or _warnings(situation.formation, target.file.path)
+        if query.event:
+            self._preview_event(tools)
+        if offers_poll:
+            tools.polled = polled_parties(situation)
+        if poll is not None:
+            address = self._try_poll(situation, poll, tools)
+            if address and not target.is_poll:
+                return redirect(address)
+            tools.assumptions = [poll] if address else []
+        else:
+            _try_assumptions(situation, query.assumptions, tools)
+        if target.is_poll and not tools.has_rejection:
+            return Reply(poll_page(situation, *tools.assumptions, server=tools))
+        assumptions = () if tools.rejected_assumption else tools.assumptions
+        status = HTTPStatus.UNPROCESSABLE_ENTITY if tools.has_rejection else HTTPStatus.OK
+        return Reply(PolityPage(situation, assumptions).html(beside=True, server=tools), status)
+
+    def _typed_poll(self) -> str | None:
+        """Return the poll of the form, or the only assumption if that is a poll."""
+        if self.query.party:
+            return ", ".join(f"{party} {share}%" for party, share in self.query.poll_rows)
+        first, *others = self.query.assumptions or [""]
+        return first if len(PER_CENT.findall(first)) > 1 and not others else None
+
+    def _try_poll(self, situation: Situation, poll: str, tools: Tools) -> str | None:
+        """Return the address of a poll; or None, and note in the tools why it has none."""
+        rows = self.query.poll_rows
+        if self.query.party and not (rows[1:] and all(party for party, _ in rows)):
+            reason = "Give a name and a share for every party that may win seats."
+            tools.rejected_poll = Rejection(poll, reason)
+            return None
+        try:
+            return poll_address(situation, poll)
+        except FormateurError as error:
+            if self.query.party:
+                tools.rejected_poll = Rejection(poll, describe_error(error))
+            else:
+                tools.rejected_assumption = Rejection.of(poll, error)
+            return None
+
+    def _preview_event(self, tools: Tools) -> None:
+        query = self.query
+        try:
+            day = query.day or tools.day
+            tools.preview = preview(propose(tools.file, query.event, query.source, day, self.today))
+        except (FormateurError, OSError) as error:
+            tools.rejected_event = Rejection.of(query.event, error)
+
+
+def _try_assumptions(situation: Situation, assumptions: Sequence[str], tools: Tools) -> None:
+    """Note in the tools what is assumed, and the first sentence that fails, if any does."""
+    tools.assumptions, tools.rulings = assumptions, revocable_rulings(situation)
+    failure: FormateurError | None = None
+    # The longest beginning that holds is followed by the sentence at fault.
+    for length in range(len(assumptions), 0, -1):
+        try:
+            tools.rulings = revocable_rulings(assume(situation, *assumptions[:length]).after)
+            break
+        except FormateurError as error:
+            failure, tools.rejected_index = error, length - 1
+    if failure:
+        index = tools.rejected_index
+        tools.rejected_assumption = Rejection.of(assumptions[index], failure)
+        tools.assumptions = [*assumptions[:index], *assumptions[index + 1 :]]
+
+
+def keep_event(target: Target, form: NewEvent, today: date) -> Reply:
+    """Write an event into the user's file, and lead to the page that shows it."""
+    try:
+        proposal = propose(target.file, form.event, form.source, form.day, today)
+        proposal.write()
+    except (FormateurError, OSError) as error:
+        return _refusal("The event was not added.", error, target.name)
+    place, after = target.file.place, proposal.situation_after
+    is_latest = after.day >= after.formation.kept_until
+    return redirect(page_address(place if is_latest else day_page(place, after.day)))
+
+
+def undo_event(target: Target, form: Undo) -> Reply:
+    """Delete an event from the user's file, and lead back to the page."""
+    title = "The event was not taken back."
+    try:
+        draft = target.file.open()
+        if form.version != target.file.version():
+            error = FormateurError("your file has changed meanwhile; look at its events again")
+            return _refusal(title, error, target.name)
+        take_back(draft, form.index)
+    except (FormateurError, OSError) as error:
+        return _refusal(title, error, target.name)
+    return redirect(page_address(target.name))
+
+
+def _load(draft: Draft) -> Record:
+    return load_polity(draft.name) if draft.old_text is None else draft.load()
+
+
+def _refusal(title: str, error: Exception, page: str) -> Reply:
+    exits = {page_address(page): "Back to the page"}
+    return notice(HTTPStatus.UNPROCESSABLE_ENTITY, title, describe_error(error), exits=exits)
+
+
+def _too_early(record: Record, place: str) -> Reply:
+    name, first_day = record.name if isinstance(record, Polity) else record.id, record.begins
+    exits = {
+        page_address(day_page(place, first_day)): "Its first day",
+        page_address(place): "Its latest day",
+    }
+    title = f"The record of {name} begins on {format_date(first_day)}."
+    return notice(HTTPStatus.NOT_FOUND, title, "There is no page for an earlier day.", exits=exits)
+
+
+def _warnings(formation: Formation, path: Path) -> list[str]:
+    if all(document.name != str(path) for document in formation.documents.values()):
+        return []
+    problems = record_problems(formation)
+    return [_describe_problem(problem) for problem in problems if problem.file == str(path)]
+
+
+def _describe_problems(error: Exception) -> list[str]:
+    if isinstance(error, RecordError):
+        return [*map(_describe_problem, error.problems)]
+    return [describe_error(error)]
+
+
+def _describe_problem(problem: Problem) -> str:
+    kind = " (a warning)" if problem.warning else ""
+    return f"{Path(problem.file).name}, line {problem.line}{kind}: {problem.message}"
