@@ -101,7 +101,7 @@ def test_a_command_prints_the_same_whoever_works(
 
 def test_a_cluster_makes_the_same_site(dask, tmp_path: Path) -> None:
     def written(folder: Path, who: JobRunner) -> dict[str, bytes]:
-        names = ("hungary-2024", "denmark-1975", "angola", "follow-angola")
+        names = ("hungary-2024", "angola", "follow-angola")
         write_pages(
             folder,
             map(pages(date(2026, 12, 25)).get, names),

@@ -1,6 +1,6 @@
 """Write a page of each kind, for the browser tests: ``python tools/sample_site.py FOLDER``.
 
-The whole site takes a quarter of an hour of processor time, and most of its pages share a template.
+The whole site takes many minutes of processor time, and most of its pages share a template.
 """
 
 import sys
@@ -8,22 +8,42 @@ from datetime import date
 from pathlib import Path
 
 from formateur.parallel import JobRunner, cpu_count
+from formateur.record.library import polity_id_of
+from formateur.storage.files import load_formation
+from formateur.web.addresses import day_page
 from formateur.web.build import write_pages
-from formateur.web.pages import pages
+from formateur.web.pages import Files, Page, pages
+from formateur.web.polity_page import PolityPage
+from formateur.web.redirects import Redirects
 
 # The slowest come first, so that the workers finish together.
 SAMPLE = (
-    *("iraq-2021", "index", "formations", "sweden-2018", "hungary-2024", "denmark-1975"),
-    *("germany", "iraq", "israel", "netherlands", "saudi-arabia", "sweden", "follow-sweden"),
+    *("index", "names", "formations", "coverage", "follow", "germany", "denmark", "saudi-arabia"),
     *("laws", "law-iraq-2005", "reports", "newarab-2022-02-07"),
-    *("since-1945", "track-record", "parliament", "names", "404"),
+    *("since-1945", "track-record", "method", "corrections", "404"),
 )
+DAYS = {
+    "iraq-2021": ("2022-02-05", "2022-02-06", "2022-02-07"),
+    "israel-2026": ("2026-11-27",),
+}
+
+
+def some_days(name: str, *days: str) -> Files:
+    """Yield a formation's own page as the site has it, but only some of its days."""
+    formation = load_formation(name)
+    yield ".html", PolityPage(formation.on(formation.ends)).html(beside=True)
+    for day in days:
+        page = PolityPage(formation.on(day))
+        day_name = day_page(page.place, page.situation.day)
+        yield f"{day_name}.html", page.html(beside=True, page_name=day_name)
 
 
 def main(folder: Path) -> None:
     """Write the pages that are missing or out of date."""
     site = pages(date.today())  # noqa: DTZ011 - as `formateur page --all` does
-    write_pages(folder, [site[name] for name in SAMPLE], executor=JobRunner(workers=cpu_count()))
+    formations = [Page(name, polity_id_of(name), some_days, name, *DAYS[name]) for name in DAYS]
+    selection = [*formations, *(site[name] for name in SAMPLE), Redirects()]
+    write_pages(folder, selection, executor=JobRunner(workers=cpu_count()))
 
 
 if __name__ == "__main__":

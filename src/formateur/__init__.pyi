@@ -38,4 +38,4 @@ from .storage.files import load as load
 from .storage.files import load_constitution as load_constitution
 from .storage.scenario import Scenario as Scenario
 from .version import __version__ as __version__
-from .web.day import picture as picture
+from .web.pictures import picture as picture

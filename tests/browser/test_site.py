@@ -1,387 +1,420 @@
-"""The site in a real browser: `make browser` tests a page of each kind, `make browser SITE=site` every page."""
+"""A polity's page as a reader uses it: `make browser`, or `make browser SITE=site` for all pages."""
 
+import gzip
 import os
 import re
 from collections.abc import Iterator
-from datetime import timedelta
-from itertools import combinations, islice
 from pathlib import Path
 from typing import Any
+from urllib.parse import urlsplit
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, BrowserContext, Page, expect
 
 import formateur as fm
-from formateur.analysis.outcome import ProjectedBallot, VotingUnit
-from formateur.analysis.pending_votes import called_vote
-from formateur.record.events import HeldBallot, LostSitting
-from formateur.report.outlook import Outlook
-from formateur.voting.evaluation import Truth, evaluate_condition
-from formateur.voting.tally import Cell
-from formateur.web.day import Day
-from formateur.web.hemicycle import draw
+from formateur.web.polity_page import PolityPage
+from formateur.web.poll_page import poll_address
+from formateur.web.redirects import redirects
 from formateur.web.render import typeset
 
 pytestmark = pytest.mark.browser
 
 SITE = Path(__file__).parents[2] / os.environ.get("FORMATEUR_SITE", "build/sample-site")
-# All made by the same template from the same table.
-RANGES = [days for name in fm.library_polities() for days in fm.load(name).ranges]
-ALIKE = {days.id for days in RANGES if not days.is_day_by_day} - {
-    "denmark-1975",
-    "france-1956",
-}
-ALIKE = {*ALIKE, *(path.stem for path in SITE.glob("follow-*.html"))} - {
-    "follow-sweden",
-    "follow-britain",
-}
-PAGES = sorted(path.name for path in SITE.glob("*.html") if path.stem not in ALIKE)
-IRAQ = (SITE / "iraq-2021.html").as_uri()
 PHONE, DESK = {"width": 390, "height": 844}, {"width": 1280, "height": 900}
+ISRAEL, IRAQ = "israel-2026-11-27.html", "iraq-2022-02-06.html"
+POLL = "germany-poll.html#seats=spd:315,fdp:189,volt:126:Volt"
+at_both_widths = pytest.mark.parametrize("context", [DESK, PHONE], ids=str, indirect=True)
 
 
 @pytest.fixture
-def context(browser: Browser) -> Iterator[BrowserContext]:
-    made = browser.new_context(viewport=DESK)
-    yield made
-    made.close()
+def context(browser: Browser, request: pytest.FixtureRequest) -> Iterator[BrowserContext]:
+    """Its pages fail the test if they ask anything of a network, or their script goes wrong."""
+    errors: list[str] = []
+    with browser.new_context(viewport=getattr(request, "param", DESK)) as context:
+        context.set_default_timeout(10_000)
+        context.on("console", lambda line: errors.append(line.text) if line.type == "error" else 0)
+        context.on("weberror", lambda error: errors.append(str(error.error)))
+        context.on("request", lambda sent: errors.append(sent.url) if sent.url[:4] == "http" else 0)
+        yield context
+    assert errors == []
 
 
 @pytest.fixture
-def page(context: BrowserContext) -> Iterator[Page]:
-    """A page that fails the test if anything is asked of a network, or goes wrong in its script."""
-    wrong: list[str] = []
-    made = context.new_page()
-    made.on("console", lambda one: wrong.append(one.text) if one.type == "error" else None)
-    made.on("pageerror", lambda one: wrong.append(str(one)))
-    made.on(
-        "request",
-        lambda one: (
-            None if one.url.startswith(("file:", "data:", "blob:")) else wrong.append(one.url)
-        ),
-    )
-    yield made
-    assert wrong == []
+def page(context: BrowserContext) -> Page:
+    return context.new_page()
 
 
-def headline(page: Page) -> str:
-    page.wait_for_selector("html.js")
-    return page.locator("h1").inner_text()
+def visit(page: Page, address: str) -> None:
+    page.goto(f"{SITE.as_uri()}/{address}")
 
 
-def brief_headline(name: str, day: str) -> str:
-    return typeset(fm.brief(fm.load(name).on(day)).headline)
+def tap(page: Page, *parties: str) -> None:
+    for party in parties:
+        page.get_by_role("button", name=party, exact=True).click(position={"x": 12, "y": 12})
 
 
-def test_a_reader_goes_from_5_to_7_february_and_lets_siyada_return(
+def expect_count(page: Page, total: int, verdict: str) -> None:
+    expect(page.locator("#seats .big")).to_have_text(str(total))
+    expect(page.locator("#verdict")).to_have_text(re.compile(f"^{total} .*{verdict}"))
+
+
+def expect_headline(page: Page, place: str, day: str) -> None:
+    expect(page.locator("h1")).to_contain_text(typeset(fm.brief(fm.load(place).on(day)).headline))
+
+
+def broken(page: Page) -> set[str | None]:
+    return {item.get_attribute("data-pledge") for item in page.locator("#broken li:visible").all()}
+
+
+# --- the builder ----------------------------------------------------------------------------------
+
+
+@at_both_widths
+def test_the_spd_leaves_and_greens_and_afd_break_named_pledges_until_back_undoes_it(
+    page: Page,
+) -> None:
+    visit(page, "germany.html")
+    drawing = page.locator("#seats .house").inner_html()
+    tap(page, "SPD")
+    expect_count(page, 208, r"108 short of a majority\.")
+    expect(page.locator("#tally")).to_contain_text("An assumption, not the record.")
+    tap(page, "Greens", "AfD")
+    expect_count(page, 443, "a majority, but this breaks four pledges")
+    assert broken(page) == {
+        *("gruene-never-with-afd", "csu-never-with-gruene"),
+        *("cdu-not-relying-on-afd", "csu-not-relying-on-afd"),
+    }
+    dots = page.locator("#seats .house .sure").evaluate_all("all => all.map(p => p.outerHTML)")
+    assert "".join(dots).count("z") - "".join(dots).count("z<") == 443
+    page.go_back()
+    expect_count(page, 293, "23 short")
+    page.go_back()
+    page.go_back()
+    expect(page.locator("#outcome")).to_be_hidden()
+    assert page.locator("#seats .house").inner_html() == drawing
+
+
+@at_both_widths
+def test_israel_reaches_61_both_ways_and_a_link_carries_what_was_given_up(
     page: Page, context: BrowserContext
 ) -> None:
-    page.goto(f"{IRAQ}#2022-02-05")
-    assert headline(page) == brief_headline("iraq-2021", "2022-02-05")
-    page.get_by_role("button", name="What happened then").click()
-    assert headline(page) == brief_headline("iraq-2021", "2022-02-06")
-    page.get_by_role("combobox", name="Siyada").select_option(label="Will attend")
-    assert (
-        headline(page)
-        == "If Siyada comes to the election of a president, 169 of the 175 undeclared still have to attend."
-    )
-    assert "Your assumption, not the record" in page.locator("#stand").inner_text()
-    again = context.new_page()
-    again.goto(page.url)
-    assert headline(again) == headline(page)
-    page.get_by_role("button", name="Later").click()
-    assert headline(page) == brief_headline("iraq-2021", "2022-02-07")
+    visit(page, ISRAEL)
+    tap(page, "Joint List", "Ra’am")
+    expect_count(page, 67, "enough, but this breaks two pledges")
+    expect(page.locator("#verdict")).to_be_in_viewport(ratio=1)
+    assert broken(page) == {"together-not-relying-on-joint-list", "yb-not-relying-on-joint-list"}
+    expect(page.locator("#broken b")).to_have_text(["Red line."] * 2)
+    assert page.locator("#broken li:has(a.s)").count() == 2
+    page.get_by_role("switch").first.check()
+    expect_count(page, 67, "this breaks one pledge")
+    recipient = context.new_page()
+    recipient.goto(page.url)
+    expect_count(recipient, 67, "this breaks one pledge")
+    expect(recipient.get_by_role("switch").first).to_be_checked()
+    expect(recipient.locator("#notice")).to_be_empty()
+
+    page.get_by_role("button", name="Start again").click()
+    tap(page, "UTJ", "Shas")
+    expect_count(page, 61, "enough, but this breaks one pledge")
+    assert broken(page) == {"shas-backs-netanyahu"}
 
 
-def test_the_days_can_be_moved_and_parties_turned_by_keyboard_alone(page: Page) -> None:
-    page.goto(f"{IRAQ}#2022-02-06")
-    headline(page)
-    page.locator("#slide").focus()
-    page.keyboard.press("ArrowLeft")
-    assert "5 February 2022" in page.locator("#dateline").inner_text()
-    page.get_by_role("combobox", name="PUK").focus()
-    page.keyboard.press("ArrowDown")
-    assert headline(page).startswith("If the PUK")
+@pytest.mark.parametrize(
+    ("place", "day", "choice", "verdict", "at_risk"),
+    [
+        # Spain's second ballot asks only for more votes for than against (art. 99(3)).
+        ("spain", "2023-08-22", "junts:abstains", "172 for Feijóo: .* enough at a later", None),
+        ("spain", "2023-08-22", "pnv:against:1", "173 for Feijóo: 3 short", None),
+        # NZ First has refused a cabinet with Opportunity, and it is open whether it joins.
+        (
+            "new-zealand",
+            "2026-11-28",
+            "opportunity:cabinet",
+            "may break one",
+            "nzf-never-with-opportunity",
+        ),
+        ("new-zealand", "2026-11-28", "opportunity:supports", r"for Luxon: enough\.", ""),
+        ("india", "2026-11-01", "inc:cabinet", "a majority, but this may break one", ""),
+    ],
+)
+def test_a_later_ballot_an_open_cabinet_and_an_inference_are_told_as_such(
+    place: str, day: str, choice: str, verdict: str, at_risk: str | None, page: Page, tmp_path: Path
+) -> None:
+    file = tmp_path / "page.html"
+    file.write_text(PolityPage(fm.load(place).on(day)).html(), encoding="utf-8")
+    page.goto(f"{file.as_uri()}#set={choice}")
+    expect(page.locator("#verdict")).to_contain_text(re.compile(verdict))
+    if at_risk is not None:
+        listed = [item.get_attribute("data-pledge") for item in page.locator("#at-risk li").all()]
+        assert listed == [at_risk] * bool(at_risk)
 
 
-def test_without_javascript_the_answer_stands_and_nothing_later(browser: Browser) -> None:
-    context = browser.new_context(java_script_enabled=False)
-    page = context.new_page()
-    page.goto((SITE / "sweden-2018.html").as_uri())
-    assert page.locator("h1").inner_text() == brief_headline(
-        "sweden-2018", str(fm.load("sweden-2018").ends)
-    )
-    assert page.locator("#house path").count() > 0
-    context.close()
+@pytest.mark.parametrize("name", [ISRAEL, IRAQ])
+def test_a_preset_passes_with_the_number_of_its_route(name: str, page: Page) -> None:
+    visit(page, name)
+    routes = page.locator(".routes > li:has(.preset)").all()
+    assert len(routes) >= 2
+    for route in routes:
+        route.locator(".preset").click()
+        expect_count(page, int(route.locator(".n").inner_text()), "(enough|quorum is met)")
+        expect(page.locator("#seats .big")).to_be_in_viewport()
+        expect(page.locator("#notice")).to_be_empty()
 
 
-def test_a_day_shows_no_event_source_or_visit_of_a_later_one(page: Page) -> None:
-    page.goto(f"{IRAQ}#2022-02-06")
-    headline(page)
-    shown = page.locator("time:visible").all_inner_texts()
-    assert shown
-    assert not [
-        one for one in shown if one.endswith("2022") and " Jan " not in one and " Feb " not in one
-    ]
-    assert "13 October 2022" not in page.locator("main").inner_text()
+def test_rebels_cost_a_majority_at_exactly_one_too_many(page: Page) -> None:
+    visit(page, "germany.html")
+    page.get_by_label("Rebels in").select_option(label="SPD")
+    number = page.get_by_role("spinbutton", name="Rebels")
+    number.fill("12")
+    number.press("Enter")
+    expect_count(page, 316, r": a majority\.")
+    tap(page, "One rebel more")
+    expect_count(page, 315, "1 short")
+    number.fill("9999")
+    number.press("Enter")
+    expect_count(page, 208, "108 short")
+    expect(number).to_have_value("120")
 
 
-CUT = """() => document.documentElement.scrollWidth > innerWidth || [...document.querySelectorAll(".house text")].some(text => {
-  const box = text.getBoundingClientRect();
-  return box.left < 0 || box.right > innerWidth;
-})"""
-
-
-@pytest.mark.parametrize("half", [0, 1])
-def test_no_page_scrolls_sideways_or_cuts_a_label_on_a_phone(half: int, page: Page) -> None:
-    page.set_viewport_size(PHONE)
-    assert PAGES
-    assert [
-        name for name in PAGES[half::2] if page.goto((SITE / name).as_uri()) and page.evaluate(CUT)
-    ] == []
-
-
-def test_a_party_leaves_and_answer_and_hemicycle_follow_until_back_undoes_it(page: Page) -> None:
-    page.goto((SITE / "germany.html").as_uri())
-    before = headline(page)
-    page.get_by_role("combobox", name="SPD").select_option(label="Opposition")
-    assert headline(page).endswith("has no majority: 208 of 630 seats.")
-    expect(page.locator("#house .big")).to_have_text("208")
-    page.locator("a.s:visible").first.click()
-    assert "/if/" in page.url
-    page.go_back()
-    expect(page.locator("h1")).to_have_text(before)
-
-
-def test_the_readers_own_sum_stands_above_the_routes(page: Page) -> None:
-    page.goto((SITE / "israel.html").as_uri())
-    page.get_by_role("combobox", name="Shas").select_option(label="For")
-    expect(page.locator("#house .big, #counted .n")).to_have_text(["54", "54"])
-
-
+@at_both_widths
 def test_two_scenarios_stand_side_by_side_also_for_who_gets_the_link(page: Page) -> None:
-    page.goto((SITE / "germany.html").as_uri())
-    page.get_by_role("combobox", name="SPD").select_option(label="Opposition")
+    visit(page, "germany.html")
+    tap(page, "SPD")
     page.get_by_role("button", name="Keep this").click()
     page.get_by_role("combobox", name="Greens").select_option(label="Outside support")
     page.reload()
-    expect(page.locator("#beside .big")).to_have_text(["208", "413"])
+    expect(page.locator("#scenarios .big")).to_have_text(["208", "413"])
+    assert not page.evaluate(IS_CUT)
+    tap(page, "Put the first away")
+    expect(page.locator("#scenarios")).to_be_hidden()
+
+
+@pytest.mark.parametrize("context", [PHONE], ids=str, indirect=True)
+def test_on_a_phone_the_total_stays_in_view_whichever_party_is_tapped(page: Page) -> None:
+    visit(page, ISRAEL)
+    for button in page.locator(".key button").all():
+        button.click()
+        expect(page.locator("#verdict")).to_be_in_viewport(ratio=1)
+
+
+def test_the_builder_needs_only_the_keyboard(page: Page) -> None:
+    visit(page, ISRAEL)
+
+    def tab_to(selector: str) -> None:
+        for _ in range(120):
+            page.keyboard.press("Tab")
+            if page.evaluate("selector => document.activeElement.matches(selector)", selector):
+                return
+        pytest.fail(f"{selector} cannot be reached")
+
+    tab_to("[data-group=utj] button")
+    page.keyboard.press("Space")
+    tab_to("[data-group=shas] select")
+    page.keyboard.press("Home")
+    expect_count(page, 61, "breaks one pledge")
+    tab_to("#broken input")
+    page.keyboard.press("Space")
+    expect_count(page, 61, r"enough\.")
+    expect(page.locator("#broken input")).to_be_focused()
+
+
+def test_links_within_the_page_keep_the_scenario(page: Page) -> None:
+    visit(page, "germany.html#set=spd:against")
+    page.keyboard.press("Tab")
+    page.keyboard.press("Enter")  # "To the answer"
+    page.get_by_role("link", name="History", exact=True).click()
+    expect(page.locator("#history")).to_be_in_viewport()
+    assert page.url.endswith("#set=spd:against")
+    expect_count(page, 208, "short")
+
+
+@at_both_widths
+def test_a_number_leads_to_its_source_in_one_tap(page: Page) -> None:
+    visit(page, "germany.html#set=spd:against")
+    mark = page.locator("h1 a.s").first
+    mark.click()
+    source, listed = page.locator("#source"), page.locator(str(mark.get_attribute("href")))
+    expect(source).to_be_in_viewport(ratio=1)
+    expect(source).to_have_text(str(listed.text_content()))
+    expect(source.get_by_role("link")).to_have_attribute("href", re.compile("^https://"))
+    assert page.url.endswith("#set=spd:against")
+
+
+# --- addresses ------------------------------------------------------------------------------------
+
+
+def test_a_reader_goes_from_5_to_7_february_and_lets_siyada_return(page: Page) -> None:
+    visit(page, "iraq-2022-02-05.html")
+    expect_headline(page, "iraq", "2022-02-05")
+    page.get_by_role("link", name="What happened then").click()
+    expect_headline(page, "iraq", "2022-02-06")
+    days = page.locator("#history time").evaluate_all("all => all.map(time => time.dateTime)")
+    assert days
+    assert max(days) <= "2022-02-06"
+    assert "13 October 2022" not in str(page.locator("main").text_content())
+    tap(page, "Siyada")
+    expect_count(page, 226, "within reach, if 169 of the undeclared come")
+    assert broken(page) == {"siyada-boycott"}
+    page.get_by_role("link", name="What happened then").click()
+    expect_headline(page, "iraq", "2022-02-07")
+
+
+def test_a_link_that_no_longer_fits_says_what_changed(page: Page) -> None:
+    for fragment, total, notice in (
+        ("set=spd:against&on=2025-06-01&was=210", 208, "1 June 2025.*was 210, and is now 208"),
+        ("set=spd:against&about=candidate.merz", 328, "about another vote"),
+        ("set=fdp:cabinet,spd:against", 208, "“fdp” is no longer a group"),
+        ("set=spd:abstains", 328, "“abstains” is not a choice"),
+        ("set=spd:cabinet", 328, "SPD is now so on the record"),
+        ("set=spd:against:121", 208, "SPD cannot have 121 rebels"),
+        ("set=spd:against&drop=gone", 208, "pledge that it gave up is no longer on record"),
+    ):
+        visit(page, f"germany.html#{fragment}")
+        expect(page.locator("#notice")).to_have_text(re.compile(notice))
+        expect(page.locator("#seats .big")).to_have_text(str(total))
+
+
+def test_old_addresses_lead_to_their_successors(page: Page) -> None:
+    page.goto(f"{SITE.as_uri()}/iraq-2021.html#2022-02-06", wait_until="commit")
+    page.wait_for_url(f"**/{IRAQ}")
+    expect_headline(page, "iraq", "2022-02-06")
+    scenario = "germany.html#2026-11-13/if/The+SPD+leaves+the+cabinet%2E"
+    page.goto(f"{SITE.as_uri()}/{scenario}", wait_until="commit")
+    notice = "not the scenario in its address: “The SPD leaves the cabinet.”.*formateur serve"
+    expect(page.locator("#notice")).to_have_text(re.compile(notice))
+    page.goto(f"{SITE.as_uri()}/denmark-1975.html", wait_until="commit")
+    expect(page.locator("tr:focus")).to_contain_text("1975")
+    expect(page.locator("tr:focus")).to_be_in_viewport()
+
+
+@at_both_widths
+def test_the_address_of_a_poll_shows_its_seats_to_whoever_gets_it(page: Page) -> None:
+    visit(page, poll_address(fm.load("Germany").on("2026-11-01"), "SPD 50%, FDP 30%, Volt 20%"))
+    expect(page.locator("#poll")).to_have_text("SPD 50%, FDP 30%, Volt 20%")
+    expect(page.locator(".key li:visible .party b")).to_have_text(["SPD", "FDP", "Volt"])
+    expect(page.locator(".key li:visible .n")).to_have_text(["315", "189", "126"])
+    tap(page, "SPD")
+    expect_count(page, 315, "1 short of a majority")
+    tap(page, "Volt")
+    expect(page.locator("#rebel-group :not([hidden])")).to_have_text(["SPD", "FDP", "Volt"])
+    page.reload()
+    expect_count(page, 441, ": a majority")
+    expect(page.locator("#notice")).to_be_empty()
+
+
+def test_a_party_without_seats_does_not_divide_its_bloc(page: Page) -> None:
+    visit(page, "germany-poll.html#seats=cdu:250,afd:180,spd:200&set=union:cabinet,spd:cabinet")
+    expect_count(page, 450, r": a majority\.")
+
+
+def test_a_poll_whose_seats_do_not_add_up_is_not_shown(page: Page) -> None:
+    for seats in ("spd:315", "spd:631,fdp:-1", "spd:6.3e2", f"spd:{'9' * 400}"):
+        visit(page, f"germany-poll.html#seats={seats}&set=spd:cabinet")
+        expect(page.locator("#notice")).to_contain_text("this chamber has 630")
+        expect(page.locator("#seats")).to_be_hidden()
+
+
+MARKUP = "<img src=x onerror=alert(1)>"
+HOSTILE = (
+    f"germany.html#set={MARKUP}:{MARKUP},spd:{MARKUP},afd:cabinet:{MARKUP}&was={MARKUP}&on={MARKUP}",
+    "germany.html#set=__proto__:cabinet,spd:__proto__,spd:constructor&drop=__proto__&beside=valueOf",
+    "germany.html#set=spd:against:1e400,afd:cabinet:-1,linke:cabinet:0.5&on=275760-09-14&was=NaN",
+    "germany.html#set=%E0%A4%A:%,:::,spd&drop=%&%",
+    f"germany.html#set={'x' * 5000}:for,{'spd:against,' * 2000}",
+    "germany.html#9999-99-99",
+    "germany.html#governments-0000",
+    f"germany.html?if={MARKUP}%E0&if={'x' * 500}",
+    f"germany-poll.html#seats=__proto__:300:{MARKUP},constructor:330&set=new_party_1:cabinet",
+    f"germany-poll.html#seats={','.join(f'p{n}:10' for n in range(63))}",
+    f"germany-poll.html#seats=a:630:{'x' * 500}&set=new_party_1:cabinet",
+    f"germany-poll.html?if={MARKUP}{'x' * 500}#seats=spd:630",
+)
+
+
+@pytest.mark.parametrize("context", [PHONE], ids=str, indirect=True)
+def test_a_hostile_address_does_no_harm(page: Page) -> None:
+    harmed = []
+    for address in HOSTILE:
+        visit(page, address)
+        assert page.locator("main img").count() == 0
+        text = " ".join(page.locator("#outcome, #seats svg, .key").all_text_contents())
+        if re.search(r"undefined|NaN|Infinity|\[object", text) or page.evaluate(IS_CUT):
+            harmed.append(address[:80])
+    assert harmed == []
+
+
+# --- every reader ---------------------------------------------------------------------------------
+
+
+def test_without_script_a_page_is_readable_and_offers_no_dead_controls(browser: Browser) -> None:
+    with browser.new_page(java_script_enabled=False, viewport=PHONE) as page:
+        visit(page, ISRAEL)
+        expect_headline(page, "israel", "2026-11-27")
+        expect(page.locator("#seats .big")).to_have_text("48")
+        expect(page.locator("[data-group=utj]")).to_contain_text("Undeclared")
+        for section in ("routes", "forecast", "procedure", "history", "sources"):
+            expect(page.locator(f"#{section} h2").first).to_be_visible()
+        expect(page.locator("main :is(button, select, input, .preset):visible")).to_have_count(0)
+        page.locator("h1 a.s").first.click()
+        expect(page.locator(".sources :target")).to_be_in_viewport()
+        visit(page, POLL)
+        expect(page.locator("#poll")).to_contain_text("takes JavaScript")
+        expect(page.locator("#seats")).to_be_hidden()
+
+
+OPEN_ALL = "document.querySelectorAll('details').forEach(fold => fold.open = true)"
+IS_CUT = """() => document.documentElement.scrollWidth > innerWidth
+  || [...document.querySelectorAll(".house text")].some(text => {
+    const box = text.getBoundingClientRect();
+    return box.left < 0 || box.right > innerWidth;
+  })"""
+
+
+@pytest.mark.parametrize("context", [PHONE], ids=str, indirect=True)
+def test_no_page_scrolls_sideways_or_cuts_a_label_on_a_phone(page: Page) -> None:
+    moved = redirects()
+    names = [path.name for path in SITE.glob("*.html") if path.stem not in {"404", *moved}]
+    assert names
+    cut = []
+    for name in names:
+        visit(page, name)
+        page.evaluate(OPEN_ALL)
+        cut += [name] * page.evaluate(IS_CUT)
+    assert cut == []
 
 
 @pytest.mark.parametrize(
-    ("address", "said"),
+    ("address", "context"),
     [
-        (
-            "2025-04-01/if/The+SPD+joins+the+cabinet%2E",
-            "This link is of 1 April 2025.*so on the record by now",
-        ),
-        ("if/The+Whigs+govern.", "does not have on this day"),
-        ("2099-99-99/if/%E0<img+src=x>", "can only add up seats.*formateur serve germany"),
+        ("germany.html#set=spd:against,afd:cabinet&beside=spd:against&was=1", DESK),
+        (f"{ISRAEL}#set=joint_list:for,raam:for&drop=yb-not-relying-on-joint-list", PHONE),
+        (IRAQ, DESK),
+        ("saudi-arabia.html", PHONE),
+        (f"{POLL}&set=spd:cabinet", PHONE),
+        ("newarab-2022-02-07.html", DESK),
+        ("law-iraq-2005.html", DESK),
+        ("laws.html", DESK),
     ],
+    ids=lambda value: str(value).partition(".")[0],
+    indirect=["context"],
 )
-def test_a_scenario_that_does_not_fit_says_why(address: str, said: str, page: Page) -> None:
-    page.goto(f"{(SITE / 'germany.html').as_uri()}#{address}")
-    expect(page.locator("#status")).to_have_text(re.compile(said))
+def test_nobody_is_shut_out_in_light_or_dark(address: str, page: Page) -> None:
+    visit(page, address)
+    page.evaluate(OPEN_ALL)
+    violations: list[Any] = Axe().run(page, options={"preload": False}).response["violations"]
+    page.emulate_media(color_scheme="dark")  # which changes nothing but colours
+    colors = {"preload": False, "runOnly": ["color-contrast", "link-in-text-block"]}
+    violations += Axe().run(page, options=colors).response["violations"]
+    assert [(item["id"], item["nodes"][0]["html"][:90]) for item in violations] == []
 
 
-@pytest.mark.parametrize(
-    ("name", "on", "said"),
-    [
-        ("iraq-2021", "2022-02-06", "220 are needed, at most 175 can come"),
-        ("iraq-2021", "2022-02-07", "220 are needed"),
-        ("iraq-2021", "2021-10-10", "0 votes are promised, 165 are needed"),
-        ("netherlands", "", "at most 66 can be won"),
-    ],
-)
-def test_to_change_everything_begins_with_the_evening_as_it_is(
-    name: str, on: str, said: str, page: Page
-) -> None:
-    page.goto(f"{(SITE / name).as_uri()}.html#{on}")
-    page.get_by_role("link", name="Change everything").click()
-    expect(page.locator("#stand")).to_contain_text(said)
-    expect(page.locator("#vacant, #wrong")).to_have_text(["", ""])
-
-
-def test_typed_scenarios_and_polls_point_to_the_server(page: Page) -> None:
-    page.goto((SITE / "germany.html").as_uri())
-    page.get_by_text("What if: move seats").click()
-    expect(page.locator("#tools .no-server")).to_contain_text("formateur serve germany")
-    assert page.locator("#tools form:visible").count() == 0
-
-
-def test_an_old_browser_keeps_the_answer_and_is_told_what_is_missing(
-    context: BrowserContext,
-) -> None:
-    page = context.new_page()
-    page.add_init_script("delete window.DecompressionStream")
-    page.goto((SITE / "germany.html").as_uri())
-    expect(page.get_by_text("a browser of 2023 or later")).to_be_visible(timeout=15_000)
-    assert page.locator("#who select:visible").count() == 0
-
-
-@pytest.mark.parametrize("scheme", ["light", "dark"])
-@pytest.mark.parametrize(
-    "name",
-    [
-        "index",
-        "iraq-2021",
-        "sweden-2018",
-        "parliament",
-        "newarab-2022-02-07",
-        "law-iraq-2005",
-        "netherlands",
-        "israel",
-        "saudi-arabia",
-        "follow-sweden",
-        "laws",
-        "denmark-1975",
-    ],
-)
-def test_nobody_is_shut_out(name: str, scheme: Any, browser: Browser) -> None:
-    context = browser.new_context(viewport=DESK, color_scheme=scheme)
-    page = context.new_page()
-    page.goto((SITE / f"{name}.html").as_uri())
-    found = Axe().run(page).response["violations"]
-    assert [(one["id"], one["nodes"][0]["html"][:90]) for one in found] == []
-    context.close()
-
-
-# --- the sums made in the browser ------------------------------------------------------------------------------------
-
-
-def evenings() -> Iterator[Day]:
-    """Evenings before a vote at which a reader may change who comes: two of a case."""
-    for name in fm.library_formations():
-        case = fm.load(name)
-        eves = sorted(
-            {
-                one.day - timedelta(days=1)
-                for one in case.entries
-                if isinstance(one.what, HeldBallot | LostSitting)
-            }
-        )
-        days = (Day(case.on(eve), is_explained=False) for eve in eves if eve >= case.begins)
-        yield from islice(
-            (day for day in days if day.is_adjustable and called_vote(day.situation)), 2
-        )
-
-
-def is_one_count(day: Day) -> bool:
-    """False where a rule counts the chair apart: `judged` puts no member in a group."""
-    analysis = Outlook(day.situation).analysis
-    assert analysis is not None
-    return not any(rule.group for rule in analysis.count.condition.requirements)
-
-
-def judged(day: Day, seats: list[list[int]]) -> str:
-    """What the judge of recorded votes makes of a house: enough, open, or never."""
-    found = Outlook(day.situation).analysis
-    assert found is not None
-    assert found.threshold is not None
-    vote = found.question.votes[0]
-    rule = found.question.procedure.rule(vote.step, found.count.condition.ballot)
-    come, free = day.view.kind == "quorum", frozenset({Cell.IN_FAVOUR, Cell.AGAINST})
-    # The rule asks how many may be against.
-    rejects = day.view.kind == "against" and vote.step in found.question.procedure.steps
-    yes, no = (Cell.AGAINST, Cell.IN_FAVOUR) if rejects else (Cell.IN_FAVOUR, Cell.AGAINST)
-    does = [
-        frozenset({yes}),
-        frozenset({yes, Cell.ABSENT}) if come else free,
-        frozenset({Cell.ABSENT if come else no}),
-    ]
-    units = tuple(VotingUnit(sum(some[at] for some in seats), does[at]) for at in range(3))
-    condition = rule.quorum if come and rule.quorum else rule.needs
-    house = day.situation.composition(vote.step, found.question.procedure)
-    truth = evaluate_condition(condition, house, ProjectedBallot(units), rule.conditions).truth
-    won, lost = ("never", "enough") if rejects else ("enough", "never")
-    return {Truth.TRUE: won, Truth.UNKNOWN: "open", Truth.FALSE: lost}[truth]
-
-
-def test_the_sums_of_the_browser_are_those_of_the_judge(page: Page) -> None:
-    page.goto(IRAQ)
-    seen, wrong = 0, []
-    for day in filter(is_one_count, evenings()):
-        moves = [
-            (day.groups.index(row["group"]), move.side, said)
-            for row in (day.who or {})["rows"]
-            for move, said, _ in row["moves"]
-            if move.side is not None
-        ]
-        changes = [*combinations(moves, 1), *islice(combinations(moves, 2), 0, None, 5)]
-        asked = [day.data(), [[said for *_, said in some] for some in changes]]
-        heads = page.evaluate(
-            "([day, all]) => all.map(some => Scenario.addUp(day, some).head)", asked
-        )
-        for some, head in zip(changes, heads, strict=True):
-            seats = [list(part.seats) for part in day.view.parts]
-            for at, side, _ in some:
-                seats[at] = [sum(seats[at]) * (one == side) for one in range(3)]
-            if {"enough": "enough", "open": "still have to", "never": "too few"}[
-                judged(day, seats)
-            ] not in head:
-                wrong.append((day.situation, some, head))
-        seen += bool(moves)
-    assert wrong[:5] == []
-    assert seen >= 50
-
-
-def test_both_drawings_of_a_house_are_the_same(page: Page) -> None:
-    page.goto(IRAQ)
-    for day in islice(evenings(), 30):
-        parts = [
-            {"name": one.name, "c": one.ink.light, "d": one.ink.dark, "seats": one.seats}
-            for one in day.view.parts
-        ]
-        drawn = page.evaluate("view => House.draw(view)", {**day.view.data(), "parts": parts})
-        here, there = (re.findall(r"-?\d+\.?\d*", text) for text in (draw(day.view), drawn))
-        assert re.sub(r"[\d.]+", "", draw(day.view)) == re.sub(r"[\d.]+", "", drawn)
-        assert all(
-            abs(float(one) - float(other)) < 1.01 for one, other in zip(here, there, strict=True)
-        )
-
-
-SOUGHT = {
-    "Sverige": "sweden", "germny": "germany", "Swedne": "sweden", "cote d'ivoire": "ivory-coast",
-    "العراق": "iraq", "UK": "britain", "u.s.": "united-states", "Holland": "netherlands",
-    "Türkiye": "turkey", "日本": "japan", "SPD": "germany", "labour norway": "norway",
-    "Fratelli d’Italia": "italy", "erdogan": "turkey", "store": "norway", "Zelenski": "ukraine",
-    "Macron": "france", "Bayern": "bavaria", "Denmark 1975": "denmark-1975", "fra": "france",
-}  # fmt: skip
-
-
-def test_search_finds_countries_parties_and_leaders_in_any_spelling(page: Page) -> None:
-    page.goto((SITE / "index.html").as_uri())
-    assert page.evaluate("typeof NAMES") == "undefined"
-    found = {}
-    for typed in SOUGHT:
-        page.get_by_role("combobox").fill(typed)
-        found[typed] = page.get_by_role("option").first.get_attribute("href")
-    assert found == {typed: f"{name}.html" for typed, name in SOUGHT.items()}
-    assert Axe().run(page, options={"preload": False}).response["violations"] == []
-
-
-def test_search_needs_only_the_keyboard(page: Page) -> None:
-    page.goto((SITE / "index.html").as_uri())
-    page.keyboard.type("/iraq")
-    second = page.get_by_role("option").nth(1).get_attribute("href")
-    page.keyboard.press("ArrowDown")
-    page.keyboard.press("Enter")
-    page.wait_for_url(f"**/{second}")
-
-
-def test_an_old_or_misspelt_address_leads_to_the_nearest_page(context: BrowserContext) -> None:
-    files = {f"http://site.test/{path.name}": path for path in SITE.iterdir()}
-    context.route(
-        "**/*", lambda route: route.fulfill(path=files.get(route.request.url, SITE / "404.html"))
-    )
-    page = context.new_page()
-    page.goto("http://site.test/Iraq_2021.htm#2022-02-06", wait_until="commit")
-    page.wait_for_url("**/iraq-2021.html#2022-02-06")
-    for asked, meant in {
-        "swedn": "sweden",
-        "iraq-2021-2022-02-06": "iraq-2021",
-        "denmark-1976": "denmark-1975",
-    }.items():
-        page.goto(f"http://site.test/{asked}.html")
-        assert page.locator("#nearest a").first.get_attribute("href") == f"{meant}.html"
+@pytest.mark.parametrize("name", ["germany.html", ISRAEL, IRAQ, "index.html"])
+def test_a_first_visit_fetches_under_100_kb(name: str, page: Page) -> None:
+    addresses: set[str] = set()
+    page.on("request", lambda request: addresses.add(request.url))
+    visit(page, name)
+    page.evaluate("document.fonts.ready")
+    files = [Path(urlsplit(url).path) for url in addresses if url.startswith("file:")]
+    assert {".html", ".css", ".js", ".woff2"} <= {file.suffix for file in files}
+    assert sum(len(gzip.compress(file.read_bytes())) for file in files) < 100_000

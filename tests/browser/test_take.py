@@ -14,7 +14,7 @@ from playwright.sync_api import Browser, FrameLocator, Locator, Page, expect
 from resvg_py import svg_to_bytes
 
 import formateur as fm
-from formateur.web.formation_page import formation_page
+from formateur.web.polity_page import PolityPage
 from formateur.web.render import FONT, HERE, STATIC
 from formateur.web.server.security import POLICY
 
@@ -22,31 +22,31 @@ pytestmark = pytest.mark.browser
 
 SITE = Path(__file__).parents[2] / os.environ.get("FORMATEUR_SITE", "build/sample-site")
 DESK, NEWS = "https://desk.test/", "https://news.test/"
-SIYADA = "Siyada comes to the election of a president."
-SUPPOSED = f"iraq-2021.html#2022-02-06/if/{SIYADA}"
-STRICT = {"Content-Security-Policy": "; ".join(one for one in POLICY if "ancestors" not in one)}
+SUPPOSED = "iraq-2022-02-06.html#set=siyada:attends"
+ASSUMPTION = "An assumption, not the record. Siyada: Attends."
+POLL = "germany-poll.html#seats=spd:315,fdp:189,volt:126:Volt"
+STRICT = {"Content-Security-Policy": "; ".join(rule for rule in POLICY if "ancestors" not in rule)}
 
 
 @pytest.fixture
 def page(browser: Browser) -> Iterator[Page]:
-    context, wrong = browser.new_context(permissions=["clipboard-read", "clipboard-write"]), []
+    context, errors = browser.new_context(permissions=["clipboard-read", "clipboard-write"]), []
     context.route(
         f"{DESK}*",
         lambda route: route.fulfill(
             path=SITE / route.request.url.removeprefix(DESK).split("?")[0], headers=STRICT
         ),
     )
-    made = context.new_page()
-    made.on("pageerror", lambda one: wrong.append(str(one)))
-    made.on("console", lambda one: wrong.append(one.text) if one.type == "error" else None)
-    yield made
+    page = context.new_page()
+    page.on("pageerror", lambda error: errors.append(str(error)))
+    page.on("console", lambda line: errors.append(line.text) if line.type == "error" else None)
+    yield page
     context.close()
-    assert wrong == []
+    assert errors == []
 
 
 def visit(page: Page, address: str) -> None:
     page.goto(DESK + address)
-    page.wait_for_selector("html.js, body:not(:has([data-case]))")
 
 
 def press(page: Page, figure: str, name: str) -> Locator:
@@ -68,7 +68,7 @@ def rows(page: Page, figure: str) -> list[dict[str, str]]:
 
 
 def words(svg: bytes) -> str:
-    return " ".join(one.text for one in fromstring(svg).findall(".//{*}text"))  # noqa: S314
+    return " ".join(text.text or "" for text in fromstring(svg).findall(".//{*}text"))  # noqa: S314
 
 
 def embedded(page: Page, address: str, figure: str, style: str = "") -> FrameLocator:
@@ -89,10 +89,10 @@ def embedded(page: Page, address: str, figure: str, style: str = "") -> FrameLoc
         ("index", "map", "Minority"),
         ("formations", "formations", "1,045"),
         ("since-1945", "by-decade", "ParlGov"),
-        ("parliament", "seats", "Siyada 51 stays away"),
+        ("iraq-2022-02-06", "seats", "Siyada"),
         ("law-iraq-2005", "steps", "How Iraq forms a government"),
         ("newarab-2022-02-07", "evenings", "Iraq, 7 February 2022"),
-        ("germany", "how-long", "171"),
+        ("germany", "governments", "Merkel"),
     ],
 )
 def test_another_program_draws_the_svg_as_the_browser_does(
@@ -110,27 +110,70 @@ def test_another_program_draws_the_svg_as_the_browser_does(
     assert ImageStat.Stat(apart).mean[0] < 2
 
 
+def exports(page: Page, figure: str) -> list[str]:
+    """Return the text of a figure as a picture, as a citation, and as the last row of a table."""
+    citation = press(page, figure, "Cite").locator("samp").inner_text()
+    texts = words(saved(page, figure, "SVG")), citation, " ".join(rows(page, figure)[-1].values())
+    return [" ".join(text.split()) for text in texts]
+
+
 def test_an_assumption_says_so_in_every_form(page: Page) -> None:
     visit(page, SUPPOSED)
-    assumption = f"An assumption, not the record. {SIYADA}"
-    for text in (
-        words(saved(page, "seats", "SVG")),
-        press(page, "seats", "Cite").locator("samp").inner_text(),
-    ):
-        assert all(
-            one in text
-            for one in ("If Siyada comes", "Iraq, 6 February 2022", assumption, "CC BY 4.0")
-        )
-    assert f"{DESK}iraq-2021.html#2022-02-06/if/Siyada" in page.evaluate(
-        "navigator.clipboard.readText()"
-    )
+    picture, citation, row = exports(page, "seats")
+    for text in (picture, citation):
+        assert all(part in text for part in ("169 of", "Iraq, 6 February 2022", "CC BY 4.0"))
+    for text in (picture, citation, row):
+        assert ASSUMPTION in text
+        assert "Source: Formateur, from" in text
+    assert DESK + SUPPOSED in page.evaluate("navigator.clipboard.readText()")
     siyada = next(row for row in rows(page, "seats") if row["name"] == "Siyada")
-    assert (siyada["will attend"], siyada["assumption"]) == ("51", assumption)
+    assert [siyada[key] for key in ("seats", "position", "is assumed")] == ["51", "Attends", "true"]
     expect(press(page, "seats", "Copy the picture")).to_contain_text("is copied")
     assert page.evaluate("navigator.clipboard.read().then(items => items[0].types)") == [
         "image/png"
     ]
     assert Axe().run(page, context=".take").response["violations"] == []
+
+
+@pytest.mark.parametrize(
+    ("address", "figure", "is_assumed"),
+    [
+        ("germany.html", "seats", False),
+        ("germany.html", "governments", False),
+        ("germany.html#set=spd:against", "thresholds", False),
+        ("germany.html#beside=spd:against", "scenarios", True),
+        (POLL, "seats", True),
+    ],
+)
+def test_every_form_has_the_source_line_and_only_an_assumption_is_marked(
+    page: Page, address: str, figure: str, *, is_assumed: bool
+) -> None:
+    visit(page, address)
+    for text in exports(page, figure):
+        assert "Source: Formateur" in text
+        assert ("An assumption, not the record." in text) == is_assumed
+
+
+def test_a_page_of_a_typed_scenario_marks_every_figure(page: Page, tmp_path: Path) -> None:
+    scenario = PolityPage(fm.load("Germany").on("2026-11-01"), ["SPD leaves the cabinet"])
+    (tmp_path / "page.html").write_text(scenario.html(), encoding="utf-8")
+    page.goto((tmp_path / "page.html").as_uri())
+    for figure in ("seats", "chambers"):
+        for text in exports(page, figure):
+            assert "An assumption, not the record. The SPD leaves the cabinet" in text
+
+
+def test_a_poll_is_embedded_with_its_seats(page: Page) -> None:
+    frame = embedded(page, POLL, "seats")
+    expect(frame.locator(".key li:visible .n")).to_have_text(["315", "189", "126"])
+    expect(frame.locator(".assumption")).to_contain_text("An assumption, not the record.")
+    expect(frame.locator(".source:visible")).to_contain_text("Source: Formateur")
+
+
+def test_a_forecast_is_embedded_with_its_source_line(page: Page) -> None:
+    frame = embedded(page, "germany.html", "forecast-parties")
+    expect(frame.locator("figure:visible")).to_have_id("forecast-parties")
+    expect(frame.locator(".source:visible")).to_contain_text("Source: ")
 
 
 def test_a_table_has_nothing_later_than_its_day(page: Page) -> None:
@@ -139,16 +182,16 @@ def test_a_table_has_nothing_later_than_its_day(page: Page) -> None:
 
 
 def test_a_name_is_neither_markup_nor_formula(page: Page) -> None:
-    visit(page, 'parliament.html#Mine/for/half/9/=A,"<b>~9~0~112233')
-    assert rows(page, "seats")[0]["name"] == "'=A,\"<b>"
-    assert '=A,"<b>' in words(saved(page, "seats", "SVG"))
+    visit(page, 'germany-poll.html#seats=a:630:=A"<b>')
+    assert rows(page, "seats")[0]["name"] == "'=A\"<b>"
+    assert '=A"<b>' in words(saved(page, "seats", "SVG"))
 
 
 def test_a_single_file_has_all_but_the_embed_and_never_tells_where_it_lies(
     page: Page, tmp_path: Path
 ) -> None:
     file = tmp_path / "page.html"
-    file.write_text(formation_page(fm.load("denmark-1975")).html(), encoding="utf-8")
+    file.write_text(PolityPage(fm.load("Denmark").on("1975-06-01")).html(), encoding="utf-8")
     page.goto(file.as_uri())
     assert b"data:font" in saved(page, "seats", "SVG")
     assert saved(page, "seats", "PNG").startswith(b"\x89PNG")
@@ -174,14 +217,16 @@ def test_an_embed_fits_the_page_around_it(
         "seats",
         f"width: {width}px; color: {ink}; background: {paper}; font-family: Own",
     )
-    expect(frame.get_by_role("heading")).to_contain_text("If Siyada comes")
-    expect(frame.get_by_role("heading")).to_have_css("color", green)
+    expect(frame.get_by_role("heading")).to_contain_text("169 of the undeclared")
+    expect(frame.locator(".assumption")).to_have_text(ASSUMPTION)
+    expect(frame.locator(".assumption")).to_have_css("color", green)
+    expect(frame.locator(".source:visible")).to_contain_text("Source: Formateur, from")
     expect(frame.locator(".framing .dateline")).to_have_text("Iraq, 6 February 2022")
     for name, value in {"color": ink, "background-color": paper, "font-family": "Own"}.items():
         expect(frame.locator("body")).to_have_css(name, value)
     inside = page.frames[1]
     inside.wait_for_function(
-        "() => [...document.fonts].some(one => one.family == 'Own' && one.status == 'loaded')"
+        "() => [...document.fonts].some(face => face.family == 'Own' && face.status == 'loaded')"
     )
     inside.wait_for_function(
         "() => Math.abs(innerHeight - document.documentElement.offsetHeight) < 2"
@@ -199,7 +244,7 @@ def test_an_embed_whose_figure_is_gone_leads_to_the_page(page: Page) -> None:
 
 
 def test_a_single_file_runs_its_own_scripts_and_no_other(browser: Browser, tmp_path: Path) -> None:
-    html = formation_page(fm.load("hungary-2024")).html()
+    html = PolityPage(fm.load("Hungary").on("2024-02-26")).html()
     planted = "<img src=x onerror='window.attacked = 1'><script>window.attacked = 1</script>"
     (tmp_path / "page.html").write_text(html.replace("<main", f"{planted}<main"), encoding="utf-8")
     with browser.new_page() as page:

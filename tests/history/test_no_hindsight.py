@@ -1,4 +1,4 @@
-"""A brief uses only what was known on its day: without every later event it reads the same, to the byte."""
+"""A brief or a page uses only what was known on its day: without later events it reads the same."""
 
 import random
 from dataclasses import replace
@@ -8,9 +8,9 @@ from functools import cache
 import pytest
 
 import formateur as fm
-from formateur.web.day import Day
+from formateur.web.polity_page import PolityPage
 
-WHOLE = ("iraq-2021", "spain-2016", "sweden-2018")  # cases whose every day is tried
+WHOLE = ("iraq-2021", "spain-2016", "sweden-2018")  # formations whose every day is tried
 # Of which two days are tried in the quick test.
 SAMPLE = (
     *WHOLE,
@@ -21,67 +21,99 @@ PARTS = 6  # the slow test of all days is cut into so many, to share them among 
 load = cache(fm.load)
 
 
-def days_of_events(case: fm.Formation) -> list[date]:
+def days_of_events(formation: fm.Formation) -> list[date]:
     """Days on which something happened or became known, and the evening before each."""
-    days = {day for entry in case.entries for day in (entry.day, entry.known)}
+    days = {day for entry in formation.entries for day in (entry.day, entry.known)}
     days |= {day - timedelta(days=1) for day in days}
-    return sorted(day for day in days if case.begins <= day <= case.ends)
+    return sorted(day for day in days if formation.begins <= day <= formation.ends)
 
 
-def days_between(case: fm.Formation, number: int) -> list[date]:
+def days_between(formation: fm.Formation, number: int) -> list[date]:
     """Other days, drawn by a fixed seed."""
-    rng, length = random.Random(f"{case.id} {number}"), (case.ends - case.begins).days
-    return [case.begins + timedelta(days=rng.randint(0, length)) for _ in range(number)]
+    rng, length = (
+        random.Random(f"{formation.id} {number}"),
+        (formation.ends - formation.begins).days,
+    )
+    return [formation.begins + timedelta(days=rng.randint(0, length)) for _ in range(number)]
 
 
-def without_what_came_after(case: fm.Formation, day: date) -> fm.Formation:
-    """The case with every event deleted that was not known on the day."""
-    entries = tuple(entry for entry in case.entries if entry.known <= day)
+def without_what_came_after(formation: fm.Formation, day: date) -> fm.Formation:
+    """The formation with every event deleted that was not known on the day."""
+    entries = tuple(entry for entry in formation.entries if entry.known <= day)
     events = tuple(entry.event for entry in entries if not entry.is_history)
-    found = replace(case, entries=entries, file=case.file.model_copy(update={"events": events}))
-    vars(found)["ends"] = case.ends  # where the record ends is told on every day
-    return found
+    file = formation.file.model_copy(update={"events": events})
+    polity = formation.polity
+    if polity:
+        polity = replace(polity, history=tuple(e for e in polity.history if e.known <= day))
+    shortened = replace(formation, entries=entries, file=file, polity=polity)
+    vars(shortened)["ends"] = formation.ends  # where the record ends is told on every day
+    return shortened
 
 
-def assert_no_hindsight(case: fm.Formation, day: date) -> None:
-    now, then = fm.brief(case.on(day)), fm.brief(without_what_came_after(case, day).on(day))
+def assert_no_hindsight(formation: fm.Formation, day: date) -> None:
+    now, then = (
+        fm.brief(formation.on(day)),
+        fm.brief(without_what_came_after(formation, day).on(day)),
+    )
     assert str(now) == str(then), day
     for form in ("md", "text", "json"):
         assert now.render(form) == then.render(form), day
 
 
-def assert_no_hindsight_on_a_page(case: fm.Formation, day: date) -> None:
-    records = (case, without_what_came_after(case, day))
-    now, then = (Day(record.on(day)).fragments for record in records)
-    assert now == then, day
+def assert_no_hindsight_on_a_page(formation: fm.Formation, day: date) -> None:
+    now, then = (
+        PolityPage(record.on(day))
+        for record in (formation, without_what_came_after(formation, day))
+    )
+    assert now.report.render("json") == then.report.render("json"), day
+    assert now.html() == then.html(), day
 
 
 @pytest.mark.parametrize("name", sorted(set(SAMPLE)))
 def test_deleting_what_became_known_later_changes_no_byte_of_a_brief(name: str) -> None:
-    case = load(name)
-    for day in (random.Random(name).choice(days_of_events(case)), *days_between(case, 1)):
-        assert_no_hindsight(case, day)
-        assert_no_hindsight_on_a_page(case, day)
+    formation = load(name)
+    for day in (random.Random(name).choice(days_of_events(formation)), *days_between(formation, 1)):
+        assert_no_hindsight(formation, day)
+        assert_no_hindsight_on_a_page(formation, day)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("part", range(PARTS))
 @pytest.mark.parametrize("name", WHOLE)
 def test_it_changes_none_on_any_day_of_the_record(name: str, part: int) -> None:
-    case = load(name)
-    for day in [*days_of_events(case), *days_between(case, 20)][part::PARTS]:
-        assert_no_hindsight(case, day)
+    formation = load(name)
+    for day in [*days_of_events(formation), *days_between(formation, 20)][part::PARTS]:
+        assert_no_hindsight(formation, day)
+        assert_no_hindsight_on_a_page(formation, day)
+
+
+@pytest.mark.parametrize(
+    ("place", "day"),
+    [("germany", "1982-09-30"), ("germany", "1982-10-04"), ("denmark", "1975-01-20")],
+)
+def test_the_list_of_governments_ends_with_the_day(place: str, day: str) -> None:
+    situation = load(place).on(day)
+    assert_no_hindsight_on_a_page(situation.formation, situation.day)
+    latest = PolityPage(situation).report.table("governments").rows[0]
+    assert latest["first_day"] <= situation.day
+    assert latest["last_day"] is None
 
 
 def test_there_is_something_to_delete() -> None:
-    case = load("iraq-2021")
-    assert len(without_what_came_after(case, date(2022, 2, 6)).entries) < len(case.entries)
+    formation = load("iraq-2021")
+    shortened = without_what_came_after(formation, date(2022, 2, 6))
+    assert len(shortened.entries) < len(formation.entries)
+    assert len(shortened.polity.history) < len(formation.polity.history)
 
 
 def test_what_a_later_source_revealed_is_not_seen_before_it() -> None:
-    case = load("iraq-2021")
-    late = [entry for entry in case.entries if entry.known > entry.day and entry.known <= case.ends]
+    formation = load("iraq-2021")
+    late = [
+        entry
+        for entry in formation.entries
+        if entry.known > entry.day and entry.known <= formation.ends
+    ]
     assert late
     for entry in late:
-        assert entry not in case.on(entry.known - timedelta(days=1)).entries
-        assert entry in case.on(entry.known).entries
+        assert entry not in formation.on(entry.known - timedelta(days=1)).entries
+        assert entry in formation.on(entry.known).entries

@@ -26,4 +26,5 @@ def test_the_page_has_a_dot_for_each_parliament() -> None:
     dots = len(comparable_parliaments())
     assert since_page().count("Belgium 2010: 541 days, Elio Di Rupo") >= 3
     assert sum(row["parliaments"] for row in since_1945().table("decade").rows) == dots
-    assert 'href="denmark-1975.html"' in since_page()
+    assert 'href="denmark.html#governments-1975"' in since_page()
+    assert 'href="belgium-2010.html"' in since_page()

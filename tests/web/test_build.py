@@ -10,9 +10,9 @@ from shutil import copytree
 import feedparser
 
 from formateur.record.library import LIBRARY
-from formateur.web.build import Site, write_pages
+from formateur.web.build import MANIFEST, Manifest, Site, write_pages
 from formateur.web.fingerprint import ALL
-from formateur.web.pages import pages
+from formateur.web.pages import Files, Page, pages
 
 TODAY = date(2026, 12, 25)
 PRINTS = f"""
@@ -52,18 +52,51 @@ def test_a_wait_changes_all_pages_since_any_may_compare_with_it(tmp_path: Path) 
 def test_a_page_is_kept_until_its_day_passes_or_a_file_is_gone(tmp_path: Path) -> None:
     def write(day: date) -> Site:
         return write_pages(
-            tmp_path, [pages(day)[name] for name in ("follow-angola", "denmark-1975")]
+            tmp_path, [pages(day)[name] for name in ("follow-sweden", "law-iraq-2005")]
         )
 
     assert [write(TODAY), write(TODAY)] == [Site(2, 0), Site(0, 2)]
-    (tmp_path / "denmark-1975.json").unlink()
+    (tmp_path / "law-iraq-2005.json").unlink()
     assert [write(TODAY), write(date(2026, 12, 26))] == [Site(1, 1), Site(1, 1)]
 
 
 def test_with_its_address_a_feed_has_whole_links() -> None:
-    url = "https://example.org/desk/"
+    url = "https://example.org/politics/"
     feed = feedparser.parse(
         dict(pages(TODAY, url)["follow-hungary"].files())["follow-hungary.atom"]
     )
-    assert feed.feed.link == f"{url}follow-hungary.html"
-    assert {one.link[: len(url)] for one in feed.entries} == {url}
+    assert feed.feed.link == f"{url}hungary.html"
+    assert {entry.link[: len(url)] for entry in feed.entries} == {url}
+
+
+def empty_files(*endings: str) -> Files:
+    return [(ending, "") for ending in endings]
+
+
+def file_names(folder: Path) -> set[str]:
+    return {path.name for path in folder.glob("[abc]*.x*")}
+
+
+def test_a_file_that_a_page_no_longer_writes_is_deleted(tmp_path: Path) -> None:
+    (tmp_path / "a.x-own").touch()
+    write_pages(tmp_path, [Page("a", ALL, empty_files, ".x1", ".x2")])
+    write_pages(tmp_path, [Page("a", ALL, empty_files, ".x1")])
+    assert file_names(tmp_path) == {"a.x1", "a.x-own"}
+
+
+def test_the_files_of_a_former_page_are_deleted_unless_another_has_them(tmp_path: Path) -> None:
+    write_pages(tmp_path, [Page("ab", ALL, empty_files, ".x1", ".x2")])
+    write_pages(tmp_path, [Page("a", ALL, empty_files, "ab.x1")])
+    assert file_names(tmp_path) == {"ab.x1", "ab.x2"}
+    Manifest(tmp_path).keep_only(["a"])
+    assert file_names(tmp_path) == {"ab.x1"}
+    assert (tmp_path / "search.js").exists()
+
+
+def test_a_manifest_cannot_delete_anything_outside_its_folder(tmp_path: Path) -> None:
+    (outside := tmp_path / "notes.txt").touch()
+    (site := tmp_path / "site").mkdir()
+    entry = {"from": "", "files": ["../notes.txt", str(outside), ""]}
+    (site / MANIFEST).write_text(json.dumps({"old": entry}), encoding="utf-8")
+    Manifest(site).keep_only([])
+    assert outside.exists()

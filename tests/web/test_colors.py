@@ -11,7 +11,7 @@ from formateur.record.situation import Situation
 from formateur.report.counts import chamber_count
 from formateur.storage.files import load
 from formateur.web.colors import GREY_INK, Ink, inks
-from formateur.web.seating import Group, groups_of
+from formateur.web.seating import KeyEntry, Seating
 
 PAPERS = {"light": "#ffffff", "dark": "#15171b"}
 # Of any two, and of neighbours.
@@ -35,10 +35,11 @@ def apart(one: str, other: str, eye: str = "") -> float:
     return seen(one, eye).delta_e(seen(other, eye), method="2000")
 
 
-def groups_on(day: Situation) -> list[Group]:
+def groups_on(day: Situation) -> list[KeyEntry]:
     """The groups of a chamber that have a colour of their own."""
     count = chamber_count(day)
-    return [group for group in (groups_of(count, day) if count else ()) if group.ink != GREY_INK]
+    entries = Seating(count, day).entries if count else ()
+    return list({entry.party.id: entry for entry in entries if entry.ink != GREY_INK}.values())
 
 
 def houses() -> dict[tuple[Ink, ...], str]:
@@ -84,7 +85,7 @@ def test_all_groups_of_every_house_can_be_seen_and_told_apart() -> None:
 def test_a_party_is_known_by_its_colour(name: str, party: str, looks: str, paper: str) -> None:
     case = load(name)
     day = case.on(case.begins)
-    (ink,) = (group.ink for group in groups_on(day) if group.name == party)
+    (ink,) = (group.ink for group in groups_on(day) if group.party.name == party)
     named = (
         "gold",
         "darkgoldenrod",

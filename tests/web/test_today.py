@@ -43,8 +43,8 @@ def test_every_country_is_on_the_map_and_in_one_list(html: str) -> None:
     )
     # The map has Germany as one, and the Union's members.
     unmapped = {f"{country(code).slug}.html" for code in countries() if code[:3] in ("DE-", "EUU")}
-    assert {one["href"] for one in page.select(".world a")} == {*pages} - unmapped
-    assert sorted(one["href"] for one in page.select(".dated a, .roll a")) == pages
+    assert {item["href"] for item in page.select(".world a")} == {*pages} - unmapped
+    assert sorted(item["href"] for item in page.select(".standings a, .roll a")) == pages
 
 
 def test_it_begins_with_what_is_open_and_says_what_is_old(html: str) -> None:
@@ -53,17 +53,30 @@ def test_it_begins_with_what_is_open_and_says_what_is_old(html: str) -> None:
         page.select("h1")[0].text
         == "At the last count, eight countries and regions were waiting for a government."
     )
-    sweden = next(one.text for one in page.select("section li") if "Sweden" in one.text)
+    sweden = next(item.text for item in page.select("section li") if "Sweden" in item.text)
     assert all(
-        one in sweden for one in ("as of 25 November", "30 November 2026", "That day has passed")
+        item in sweden for item in ("as of 25 November", "30 November", "That day has passed")
     )
     assert "Assimi Goïta (junta)" in page.select("#uncounted")[0].text
+
+
+def test_what_is_open_due_and_changed_comes_first_and_nothing_twice(html: str) -> None:
+    page = BeautifulSoup(html, "html.parser")
+    sections = [section["id"] for section in page.select("main section")]
+    assert sections == ["open", "due", "changed", "countries"]
+    due, changed = (
+        [time["datetime"] for time in page.select(f"#{name} time")] for name in ("due", "changed")
+    )
+    assert str(TODAY) <= due[0] <= due[-1]
+    assert str(TODAY) >= changed[0] >= changed[-1]
+    waiting = {link.text for link in page.select("#open a")}
+    assert waiting.isdisjoint(link.text for link in page.select(".agenda li a"))
 
 
 def test_it_is_sent_in_less_than_100_kb(html: str) -> None:
     linked = BeautifulSoup(html, "html.parser").select("link[rel=stylesheet], script[src]")
     files = [
         (STATIC / name).read_bytes()
-        for name in (FONT, *(one.get("href") or one["src"] for one in linked))
+        for name in (FONT, *(item.get("href") or item["src"] for item in linked))
     ]
-    assert sum(len(gzip.compress(one)) for one in (html.encode(), *files)) < 100_000
+    assert sum(len(gzip.compress(item)) for item in (html.encode(), *files)) < 100_000

@@ -15,7 +15,6 @@ from formateur.cli.options import (
     job_runner,
     load_formation,
     print_text,
-    progress_line,
     reject_options,
     save_page,
     split_date,
@@ -38,6 +37,10 @@ def serve(
     no_browser: Annotated[
         bool, typer.Option("--no-browser", help="Only print the address.")
     ] = False,
+    url: Annotated[
+        str | None,
+        typer.Option(metavar="ADDRESS", help="Your public site, for links that are shared."),
+    ] = None,
 ) -> None:
     """All pages in your browser, with scenarios and your own events."""
     import webbrowser
@@ -54,7 +57,7 @@ def serve(
 
     text = " ".join(place or ())
     words, day = split_date([text] if Path(text).is_file() else text.split())
-    run_server(" ".join(words), day, port, announce)
+    run_server(" ".join(words), day, announce, port=port, url=url)
 
 
 def page(
@@ -105,24 +108,21 @@ def _write_page(
 ) -> None:
     from formateur.errors import FormateurError
     from formateur.storage.atomic_write import save
-    from formateur.web.day import picture
-    from formateur.web.formation_page import formation_page
+    from formateur.web.pictures import picture
+    from formateur.web.polity_page import PolityPage
 
     formation, day = load_formation(place, date, overlay)
-    day = day or today()
+    situation = formation.on(day or today())
     if output and output.suffix == ".svg":
-        save(output, picture(formation.on(min(day, formation.ends)), for_print=for_print))
+        save(output, picture(situation, for_print=for_print))
         print_text(output.resolve().as_uri())
         return
     if for_print:
         raise FormateurError("--print goes with a picture; add -o house.svg")
     if output and output.suffix not in ("", ".html", ".htm"):
         raise FormateurError(f"{output}: a page is written as .html, and the picture alone as .svg")
-    with progress_line("working out") as progress:
-        content = formation_page(formation, day, progress=lambda other: progress(str(other)))
-    save_page(
-        output or Path(f"{formation.id}-{content.current.situation.day}.html"), content.html()
-    )
+    content = PolityPage(situation)
+    save_page(output or Path(f"{content.place}-{situation.day}.html"), content.html())
 
 
 def _write_site(folder: Path, url: str | None, workers: int | None, scheduler: str | None) -> None:

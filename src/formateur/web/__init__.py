@@ -1,4 +1,4 @@
-"""HTML and SVG: the pages, the static site of the whole library, and the local server.
+"""HTML and SVG: pages, the static site, and the local server.
 
-``pages.py`` lists every page. Start with ``formation_page.py``, the page of a formation.
+Start with ``polity_page.py``, which draws a polity's report; ``pages.py`` lists all pages.
 """

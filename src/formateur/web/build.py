@@ -1,25 +1,25 @@
-"""The site of the whole library: plain files for any host, made anew only where they change."""
+"""The site of the whole library: plain files for any host, written anew only where they change."""
 
 import json
 import re
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable, Mapping
 from concurrent.futures import Executor
-from contextlib import closing
+from contextlib import closing, suppress
 from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
-from shutil import copyfile
 from time import monotonic
-from typing import Any
 
 from formateur.errors import FormateurError
 from formateur.parallel import JobRunner
 from formateur.storage.atomic_write import save
 from formateur.web.pages import Page, pages
+from formateur.web.redirects import Redirects
 from formateur.web.render import STATIC
 
-MADE = "made.json"  # what each page was made from, to know whether it has to be made again
-NOTED = 1  # seconds after which that is written anew: no more is lost if a run is killed
+MANIFEST = "made.json"
+STATIC_FILES = ""  # the entry in the manifest for styles, scripts and the font
+SAVE_INTERVAL_SECONDS = 1  # no more work than this is lost if a run is killed
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +30,68 @@ class Site:
     kept: int
 
 
+class Manifest:
+    """The files that each page has written into a folder, and the fingerprint that it had then.
+
+    No file is ever deleted that the manifest does not list.
+    """
+
+    def __init__(self, folder: Path) -> None:
+        self._folder = folder
+        self._files: dict[str, list[str]] = {}
+        self._fingerprints: dict[str, str] = {}
+        self._saved_at = monotonic()
+        # Without a manifest that can be read, every page is written anew.
+        with suppress(OSError, ValueError, KeyError, TypeError, AttributeError):
+            for name, entry in json.loads((folder / MANIFEST).read_text("utf-8")).items():
+                self._files[name] = [file for file in entry["files"] if _is_inside(file)]
+                self._fingerprints[name] = entry["from"]
+
+    def is_current(self, name: str, fingerprint: str) -> bool:
+        """True if a page was written with this fingerprint, and all its files are there."""
+        return self._fingerprints.get(name) == fingerprint and all(
+            (self._folder / file).exists() for file in self._files[name]
+        )
+
+    def invalidate(self, names: Iterable[str]) -> None:
+        """Mark pages as out of date; their files stay listed, so that they can be deleted."""
+        self._fingerprints.update(dict.fromkeys(names, ""))
+        self.save()
+
+    def write(self, name: str, fingerprint: str, files: Mapping[str, bytes]) -> None:
+        """Write a page's files, and delete those that it wrote earlier and has no more."""
+        for file, content in files.items():
+            path = self._folder / file
+            if not (path.is_file() and path.read_bytes() == content):
+                path.parent.mkdir(parents=True, exist_ok=True)
+                save(path, content)
+        former_files = set(self._files.get(name, ())) - files.keys()
+        self._files[name], self._fingerprints[name] = list(files), fingerprint
+        self._delete(former_files)
+        if monotonic() > self._saved_at + SAVE_INTERVAL_SECONDS:
+            self.save()
+
+    def keep_only(self, names: Collection[str]) -> None:
+        """Delete the files of all other pages."""
+        others = self._files.keys() - {*names, STATIC_FILES}
+        self._delete({file for name in others for file in self._files.pop(name)})
+        self.save()
+
+    def save(self) -> None:
+        """Write the manifest itself."""
+        entries = {
+            name: {"from": self._fingerprints.get(name, ""), "files": files}
+            for name, files in self._files.items()
+        }
+        save(self._folder / MANIFEST, json.dumps(entries, sort_keys=True))
+        self._saved_at = monotonic()
+
+    def _delete(self, files: set[str]) -> None:
+        """Delete files, except those that another page has taken over."""
+        for file in files.difference(*self._files.values()):
+            (self._folder / file).unlink(missing_ok=True)
+
+
 def write_site(
     folder: Path,
     today: date,
@@ -37,81 +99,59 @@ def write_site(
     url: str | None = None,
     executor: Executor | JobRunner | None = None,
 ) -> Site:
-    """Write the site of the library into a folder.
+    """Write the site of the library into a folder, and delete the pages that it has no more.
 
     ``url`` is the address at which it will stand.
     """
-    url = _address(url) if url else None
-    return write_pages(folder, pages(today, url).values(), url=url, executor=executor)
+    url = site_address(url) if url else None
+    site_pages = [*pages(today, url).values(), Redirects()]
+    site = write_pages(folder, site_pages, url=url, executor=executor)
+    Manifest(folder).keep_only([page.name for page in site_pages])
+    return site
 
 
 def write_pages(
     folder: Path,
-    some: Iterable[Page],
+    selection: Iterable[Page],
     *,
     url: str | None = None,
     executor: Executor | JobRunner | None = None,
 ) -> Site:
     """Write the pages that have changed; workers send their bytes, and need not see the folder."""
     folder.mkdir(parents=True, exist_ok=True)
-    for path in STATIC.iterdir():
-        copyfile(path, folder / path.name)
-    some = list(some)
-    made = _read_manifest(folder)
-    due = [page for page in some if made.get(page.name, {}).get("from") != page.fingerprint(url)]
-    for page in due:
-        made.pop(page.name, None)
-    noted = _write_manifest(folder, made)  # before any file is replaced
+    manifest = Manifest(folder)
+    manifest.write(STATIC_FILES, "", {path.name: path.read_bytes() for path in STATIC.iterdir()})
+    selection = list(selection)
+    due = [page for page in selection if not manifest.is_current(page.name, page.fingerprint(url))]
+    manifest.invalidate(page.name for page in due)  # before any file is replaced
     jobs = dict(enumerate((page, url) for page in due))
     try:
         with closing(JobRunner.wrap(executor).map_unordered(_files, jobs)) as finished:
             for number, files in finished:
-                _write(folder, files)
-                made[due[number].name] = {"from": due[number].fingerprint(url), "files": [*files]}
-                if monotonic() > noted + NOTED:
-                    noted = _write_manifest(folder, made)
+                manifest.write(due[number].name, due[number].fingerprint(url), files)
     finally:  # what is done stays done if the work is broken off
-        _write_manifest(folder, made)
-    return Site(len(due), len(some) - len(due))
+        manifest.save()
+    return Site(len(due), len(selection) - len(due))
 
 
-def _address(url: str) -> str:
+def site_address(url: str) -> str:
     """Return the address of a site so that the name of a page can follow.
 
-    >>> _address("https://example.org/desk")
-    'https://example.org/desk/'
+    >>> site_address("https://example.org/politics")
+    'https://example.org/politics/'
     """
     if not re.fullmatch(r"https?://[^\s/?#][^\s?#]*", url):
         raise FormateurError(
-            f"--url: {url!r} is not the address of a site; write it whole: https://example.org/desk/"
+            f"--url: {url!r} is not the address of a site; write it whole: https://example.org/politics/"
         )
     return f"{url.rstrip('/')}/"
 
 
-def _read_manifest(folder: Path) -> dict[str, Any]:
-    """Return what the pages in a folder were made from, as far as all their files are there."""
-    try:
-        known: dict[str, Any] = json.loads((folder / MADE).read_text(encoding="utf-8"))
-        return {name: one for name, one in known.items() if _all_exist(folder, one["files"])}
-    except (OSError, ValueError, KeyError):
-        return {}
-
-
-def _all_exist(folder: Path, files: Iterable[str]) -> bool:
-    return all((folder / file).exists() for file in files)
-
-
-def _write_manifest(folder: Path, made: dict[str, Any]) -> float:
-    """Write down what is made, and return when."""
-    save(folder / MADE, json.dumps(made, sort_keys=True))
-    return monotonic()
+def _is_inside(file: str) -> bool:
+    """True if a listed name cannot lead out of the site's folder."""
+    path = Path(file)
+    return bool(path.parts) and not path.anchor and ".." not in path.parts
 
 
 def _files(page: Page, url: str | None) -> dict[str, bytes]:
     return dict(page.files(url))
-
-
-def _write(folder: Path, files: dict[str, bytes]) -> None:
-    for name, content in files.items():
-        (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        save(folder / name, content)

@@ -28,6 +28,7 @@ TURNS = (0, -18, 18)  # degrees of hue by which a colour may move
 RED_TURNS = (0, -6, -12)  # the other way it would be orange, and faded it would be brown
 LEMON = 100  # the hue beyond which a darkened yellow looks green
 YELLOW = 0.72  # the lightness below which yellow is ochre
+MAX_YELLOWS = 3  # more cannot be told apart
 FADES = (1, 0.7)  # of its strength
 STEPS = 12  # of lightness
 CROWDING = 1.0  # what it costs to look alike, against moving away from one's own colour
@@ -81,8 +82,8 @@ DARK = Background("#15171b", GREY_INK.dark, darkest=0.58, lightest=0.93, lift=0.
 def inks(colours: Iterable[str | None]) -> tuple[Ink, ...]:
     """Return the inks of the groups of a house.
 
-    A missing colour is chosen. So is another for the same yellow a second time, as yellow has no
-    darker shade.
+    A missing colour is chosen. So is another for a fourth yellow, or the same one a second time, as
+    yellow has no darker shade.
     """
     return _inks(tuple(colours))
 
@@ -90,9 +91,12 @@ def inks(colours: Iterable[str | None]) -> tuple[Ink, ...]:
 @lru_cache(1024)
 def _inks(colours: tuple[str | None, ...]) -> tuple[Ink, ...]:
     own: list[str | None] = []
-    for at, colour in enumerate(colours):
-        is_second_yellow = colour and _yellow(colour) and colour in colours[:at]
-        own.append(None if is_second_yellow else colour)
+    yellows: list[str] = []
+    for colour in colours:
+        is_yellow = colour is not None and _yellow(colour)
+        is_spare = is_yellow and (colour in yellows or len(yellows) == MAX_YELLOWS)
+        own.append(None if is_spare else colour)
+        yellows += [colour] if colour and is_yellow and not is_spare else []
     for at, colour in enumerate(own):
         own[at] = colour or _most_distinct_color([_perceived_colors(one) for one in own if one])
     known = [*filter(None, own)]

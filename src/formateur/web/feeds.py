@@ -3,73 +3,143 @@
 No clock is read: the same record gives the same bytes.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta
+from heapq import merge
 from uuid import NAMESPACE_URL, UUID, uuid5
 
 from feedgenerator import Atom1Feed
 from icalendar import Calendar, Event, Timezone, TimezoneStandard
 
-from formateur.report.follow import Evening, FollowedCountry, describe_coverage
+from formateur.record.formation import Formation
+from formateur.record.situation import Situation
+from formateur.report.follow import Evening, FollowedCountry, describe_coverage, evenings_of
 from formateur.report.messages import format_day, join, phrase
+from formateur.report.sections import Sentence
 from formateur.report.upcoming import UpcomingDate
+from formateur.web.addresses import FEED_PREFIX, day_address
 from formateur.web.render import templates
 
 MAX_NAMED = 5
 
 
-def latest(
-    followed: Sequence[FollowedCountry], limit: int | None
-) -> list[tuple[FollowedCountry, Evening]]:
-    """Return the last evenings with news, the newest first."""
-    pairs = [(country, evening) for country in followed for evening in country.evenings]
-    return sorted(pairs, key=lambda pair: pair[1].day, reverse=True)[:limit]
+@dataclass(frozen=True, slots=True)
+class NewsItem:
+    """An evening with news in a country."""
+
+    country: FollowedCountry
+    evening: Evening
+
+    @property
+    def sentence(self) -> Sentence:
+        """The weightiest news of the evening."""
+        return max(reversed(self.evening.lines), key=lambda line: line.weight).sentences[0]
+
+    @property
+    def headline(self) -> str:
+        """That news after the name of its country, marked if the user's own events play a part."""
+        return _headline(self.country, self.sentence, self.evening.situation)
+
+    @property
+    def address(self) -> str:
+        """Where the static site shows it."""
+        return day_address(self.evening.formation, self.evening.day)
 
 
-def link(evening: Evening) -> str:
-    """Return where the site shows an evening."""
-    return f"{evening.formation.id}.html#{evening.day}"
+def latest_news(followed: Sequence[FollowedCountry]) -> Iterator[NewsItem]:
+    """Yield the evenings with news in some countries, the newest first and however old.
+
+    A formation is built, and an evening worded, only when the iteration reaches it.
+    """
+    items = merge(*map(_evenings_backwards, followed), key=_day_of, reverse=True)
+    return (item for item in items if item.evening.lines)
 
 
-def headline(country: FollowedCountry, evening: Evening) -> str:
-    """Return the weightiest news of an evening, after the name of its country."""
-    sentence = max(reversed(evening.lines), key=lambda line: line.weight).sentences[0]
-    return phrase("feed-item", place=country.title, text=sentence.text, is_own=sentence.is_assumed)
+def _evenings_backwards(country: FollowedCountry) -> Iterator[NewsItem]:
+    formations: Iterable[Formation] = country.records
+    if polity := country.latest.formation.polity:
+        ranges = (days for days in reversed(polity.ranges) if days.begins <= country.until)
+        formations = (polity.formation(days.id) for days in ranges)
+    for formation in formations:
+        evenings = reversed(list(evenings_of(formation)))
+        yield from (
+            NewsItem(country, evening) for evening in evenings if evening.day <= country.until
+        )
+
+
+def _day_of(item: NewsItem) -> date:
+    return item.evening.day
 
 
 def atom(
-    followed: Sequence[FollowedCountry], *, page: str = "", most: int | None = None, url: str = ""
+    followed: Sequence[FollowedCountry],
+    news: Sequence[NewsItem] | None = None,
+    *,
+    name: str = "",
+    url: str = "",
 ) -> str:
     """Write a feed with an entry for each country and evening.
 
-    ``page`` stands beside it in the site at ``url``.
+    Parameters
+    ----------
+    followed
+        The countries.
+    news
+        The entries, the newest first; by default all news of the days that are followed.
+    name, url
+        The feed's name in a site, and the site's address. Without a name it links to no page.
     """
+    if news is None:
+        items = (NewsItem(country, evening) for country in followed for evening in country.evenings)
+        news = sorted(items, key=_day_of, reverse=True)
     feed = Atom1Feed(
         title=_title(followed),
-        link=page and f"{url}{page}.html",
-        feed_url=f"{url}{page}.atom" if page else None,
-        feed_guid=_id(page or " ".join(country.id for country in followed)).urn,
+        link=name and f"{url}{name.removeprefix(FEED_PREFIX)}.html",
+        feed_url=f"{url}{name}.atom" if name else None,
+        feed_guid=_id(name or " ".join(country.id for country in followed)).urn,
         description=" ".join([phrase("feed-description"), *map(str, describe_coverage(followed))]),
         author_name="Formateur",
         language="en-GB",
     )
-    shown = latest(followed, most)
-    days = [country.last_covered_day for country in followed] + [item.day for _, item in shown]
+    days = [*(country.last_covered_day for country in followed), *map(_day_of, news)]
     # A feed without entries would take the clock's time.
     feed.latest_post_date = lambda: _noon(max(days))
-    for country, evening in shown:
+    template = templates().get_template("evening.html.j2")
+    for item in news:
+        evening = item.evening
         feed.add_item(
-            title=headline(country, evening),
-            link=page and url + link(evening),
+            title=item.headline,
+            link=name and url + item.address,
             description=None,
-            content=templates().get_template("evening.html.j2").render(evening=evening),
-            unique_id=_id(country.id, evening.day).urn,
+            content=template.render(evening=evening, note=_own_note(evening.situation)),
+            unique_id=_id(item.country.id, evening.day).urn,
             pubdate=_noon(evening.day),
-            categories=[country.title],
+            categories=[item.country.title],
         )
     text: str = feed.writeString("utf-8")
     # Without a site there is no page to lead to.
     return text.replace('<link href="" rel="alternate"/>', "") + "\n"
+
+
+def _has_own_events(situation: Situation) -> bool:
+    """True if the user has added to the record; any later count or deadline may rest on that."""
+    is_own_file = situation.formation.polity is None
+    return is_own_file or any(entry.overlay for entry in situation.entries)
+
+
+def _own_note(situation: Situation) -> str:
+    return phrase("feed-own-note") if _has_own_events(situation) else ""
+
+
+def _headline(country: FollowedCountry, sentence: Sentence, situation: Situation) -> str:
+    origin = "mixed" if _has_own_events(situation) else "record"
+    return phrase(
+        "feed-item",
+        place=country.title,
+        text=sentence.text,
+        origin="own" if sentence.is_assumed else origin,
+    )
 
 
 def ics(followed: Sequence[FollowedCountry]) -> str:
@@ -100,9 +170,7 @@ def _utc() -> Timezone:
 def _event(country: FollowedCountry, due: UpcomingDate) -> Event:
     situation, sentence = country.latest.situation, due.sentence
     urls = [url for name in sentence.sources if (url := situation.formation.sources[name].url)]
-    summary = phrase(
-        "feed-item", place=country.title, text=sentence.text, is_own=sentence.is_assumed
-    )
+    summary = _headline(country, sentence, situation)
     if due.precision != "day":  # a calendar needs a day, which must not pass for the real one
         summary = phrase("feed-period", text=summary.rstrip("."), when=due.to_line().when)
     known = phrase("feed-known", date=format_day(country.last_covered_day))
@@ -113,7 +181,7 @@ def _event(country: FollowedCountry, due: UpcomingDate) -> Event:
         "dtstart": due.day,
         "dtend": due.day + timedelta(days=1),
         "summary": summary.rstrip("."),
-        "description": "\n".join([sentence.text, known, *urls]),
+        "description": "\n".join(filter(None, [sentence.text, _own_note(situation), known, *urls])),
         "status": "CONFIRMED" if due.is_fixed else "TENTATIVE",
         "categories": ["fixed" if due.is_fixed else "due by"],
         "transp": "TRANSPARENT",  # the reader is not busy that day

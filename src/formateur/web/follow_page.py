@@ -1,49 +1,86 @@
-"""The pages by which one follows the world and each country, with feeds and calendars."""
+"""The feeds and calendars of the world and of each polity, and the page that lists them."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
+from dataclasses import dataclass
 from datetime import date, timedelta
+from itertools import islice
 
 from formateur.report.follow import FollowedCountry, describe_coverage, follow, follow_all
 from formateur.report.messages import phrase
-from formateur.web.feeds import atom, headline, ics, latest, link
+from formateur.storage.files import load_polity
+from formateur.web.addresses import FEED_PREFIX
+from formateur.web.feeds import atom, ics, latest_news
 from formateur.web.render import render
+from formateur.web.today import next_dates
 
 WORLD = "follow"
-A_YEAR = timedelta(days=365)
-MOST = 10  # evenings and dates on a page, and entries in the feed of a country
-MOST_OF_THE_WORLD = 50
+ONE_DAY = timedelta(days=1)
+MAX_ENTRIES = 10  # on the page, and in the feed of a polity
+MAX_WORLD_ENTRIES = 50
 
 
-def follow_files(
-    code: str | None, today: date, url: str | None = None
-) -> Iterator[tuple[str, str]]:
-    """Yield the page, the feed and the calendar of a country, or of the world."""
-    some = [follow(code, today - A_YEAR, today)] if code else follow_all(today - A_YEAR, today)
-    page = f"{WORLD}-{some[0].id}" if code else WORLD
-    yield ".html", _page(page, some, today)
-    yield ".atom", atom(some, page=page, most=MOST if code else MOST_OF_THE_WORLD, url=url or "")
-    yield ".ics", ics(some)
+@dataclass(frozen=True, slots=True)
+class FeedLink:
+    """A feed or a calendar: its address in the site, its media type, and the text of a link."""
+
+    href: str
+    media_type: str
+    title: str
 
 
-def _page(page: str, some: Sequence[FollowedCountry], today: date) -> str:
-    alone = None if page == WORLD else some[0]
-    of_the_world = f"What has changed in {len(some)} countries, and what is to come"
-    dates = [(one, due) for one in some for due in one.dates]
-    dates.sort(key=lambda pair: pair[1])
-    return render(
+def feed_links(polity_id: str, today: date) -> list[FeedLink]:
+    """Return the feeds that the site has for a polity.
+
+    It has an Atom feed if any news is on record, and a calendar if any date is. A page passes the
+    result to its template as ``feeds``, and the page's head then announces them.
+
+    Examples
+    --------
+    >>> [link.href for link in feed_links("sweden", date(2026, 11, 24))]
+    ['follow-sweden.atom', 'follow-sweden.ics']
+    """
+    return _links(_follow(polity_id, today))
+
+
+def _links(country: FollowedCountry) -> list[FeedLink]:
+    name, links = FEED_PREFIX + country.id, []
+    if next(latest_news([country]), None):
+        links.append(FeedLink(f"{name}.atom", "application/atom+xml", "Feed"))
+    if country.dates:
+        links.append(FeedLink(f"{name}.ics", "text/calendar", "Calendar"))
+    return links
+
+
+def _follow(polity_id: str, today: date) -> FollowedCountry:
+    return follow(load_polity(polity_id), today - ONE_DAY, today)
+
+
+def polity_feeds(polity_id: str, today: date, url: str | None = None) -> Iterator[tuple[str, str]]:
+    """Yield the feed and the calendar of a polity, unless they would be empty."""
+    country = _follow(polity_id, today)
+    if news := list(islice(latest_news([country]), MAX_ENTRIES)):
+        yield ".atom", atom([country], news, name=FEED_PREFIX + polity_id, url=url or "")
+    if country.dates:
+        yield ".ics", ics([country])
+
+
+def world_files(today: date, url: str | None = None) -> Iterator[tuple[str, str]]:
+    """Yield the page, the feed and the calendar of the world."""
+    followed = follow_all(today - ONE_DAY, today)
+    news = list(islice(latest_news(followed), MAX_WORLD_ENTRIES))
+    page = render(
         "follow.html.j2",
         beside=True,
-        title=alone.latest.outlook.lead[0].text if alone else of_the_world,
-        description=" ".join(map(str, describe_coverage(some))),
-        here=f"{page}.html",
-        follow=page,
-        about=alone.title if alone else "The world",
-        as_of=alone.last_covered_day if alone else today,
-        alone=alone,
-        some=some,
-        dates=dates[:MOST],
-        evenings=[(one, evening, link(evening)) for one, evening in latest(some, MOST)],
-        today=today,
-        headline=headline,
+        title=f"What has changed in {len(followed)} countries and regions, and what is to come",
+        description=" ".join(map(str, describe_coverage(followed))),
+        here=f"{WORLD}.html",
+        about="The world",
+        as_of=today,
+        countries=[(country, _links(country)) for country in followed],
+        dates=next_dates(followed, today)[:MAX_ENTRIES],
+        news=news[:MAX_ENTRIES],
         only=phrase("timeline-only"),
     )
+    yield ".html", page
+    yield ".atom", atom(followed, news, name=WORLD, url=url or "")
+    yield ".ics", ics(followed)

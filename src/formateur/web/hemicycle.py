@@ -1,88 +1,206 @@
-"""The hemicycle: seats as dots in the colours of their parties."""
+"""The hemicycle: seats as dots in the colours of their parties, for page, print and preview.
 
-from collections.abc import Sequence
+This is the only code that places a seat. The builder's script repaints the dots in their order,
+and turns the line to one of the angles that `cuts` gives it.
+"""
+
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import lru_cache
-from html import escape
-from math import cos, floor, pi, sin
+from itertools import islice, pairwise
+from math import cos, degrees, floor, pi, radians, sin
 from operator import itemgetter
-from typing import Any, Literal
+from typing import Literal
+
+from markupsafe import Markup
 
 from formateur.report.messages import phrase
 from formateur.web.colors import Ink
 
 X, Y, OUTER, INNER = 380, 392, 330, 150
-RIM = OUTER + 17
-LEFT = 0.12  # the cosine of an angle that is not at the top
+RIM = OUTER + 19
 FEW, ROW, FEW_LARGEST = 12, 265, 56  # so few members sit in one row: its radius, and a dot
 LARGEST = 16  # a dot of a small chamber
-BOX = f"24 -8 712 {Y + 20}"
-ROOM = 1.15  # the angle below which a label would leave the screen of a phone
-EDGE = 1.0  # the same, for the smaller label of the line
-NEAR = 0.3  # an angle: there the label of the gap stands above that of the line
+OUTLINE = 2.2  # of a hollow dot
+FRAME = (24, -8, 712, Y + 44)  # left, top, width and height
+BOX = " ".join(map(str, FRAME))
+STYLES = ("sure", "unsaid", "away")  # solid, pale and hollow, in the order in which they are seated
 Kind = Literal["quorum", "for", "against"]
 Topic = Literal["vote", "result", "government", "coalition", "chamber"]
+Paint = Callable[[Ink], Markup]
+"""Returns the attribute that gives dots their colour."""
 
 
 @dataclass(frozen=True, slots=True)
 class Slice:
-    """A group of the chamber.
-
-    ``seats`` are how many are counted, how many still may be, and how many will not be.
-    """
+    """Members of one party; ``side`` is the index of their style in `STYLES`."""
 
     name: str
     ink: Ink
-    seats: tuple[int, int, int]
+    seats: int
+    side: int
 
 
 @dataclass(frozen=True, slots=True)
 class View:
     """What the picture counts.
 
-    ``need`` is where the line stands, None without one; ``most`` counts all who have not refused;
-    ``held`` is how many came, or voted so, once a vote has been held.
+    Attributes
+    ----------
+    line, line_label
+        After how many seats the vote is decided, and what stands there; None for no line.
+    counts_pale
+        True if the number in the middle includes the pale dots.
+    held
+        How many came, or voted so, once a vote has been held.
+    has_gap
+        False where abstentions move the line, so that the distance to it means nothing.
     """
 
     members: int
     kind: Kind
-    parts: tuple[Slice, ...]
-    need: int | None = None
-    most: bool = False
-    held: int | None = None
+    slices: tuple[Slice, ...]
     topic: Topic = "vote"
+    line: int | None = None
+    line_label: str = ""
+    counts_pale: bool = False
+    held: int | None = None
+    has_gap: bool = True
 
     @property
-    def reach(self) -> int:
+    def total(self) -> int:
         """The number in the middle."""
         if self.held is not None:
             return self.held
         if self.topic == "chamber":
             return self.members
-        return sum(sum(part.seats[: 2 if self.most else 1]) for part in self.parts)
+        return sum(part.seats for part in self.slices if part.side <= self.counts_pale)
 
     @property
-    def says(self) -> str:
+    def caption(self) -> str:
         """What the number in the middle counts."""
-        return phrase(f"page-count-{self.topic}", kind=self.kind, most=self.most, seats=self.reach)
+        return phrase(f"page-count-{self.topic}", kind=self.kind, most=self.counts_pale)
 
     @property
     def side_labels(self) -> list[str]:
         """What the members on each of the three sides do."""
         kind = self.kind if self.topic in ("vote", "result") else "government"
-        return [phrase(f"page-side-{kind}", side=side) for side in range(3)]
+        return [phrase(f"page-side-{kind}", side=side) for side in range(len(STYLES))]
 
-    def data(self) -> dict[str, Any]:
-        """Return the view as the browser reads it; names and colours of groups stand elsewhere."""
-        return {
-            "members": self.members,
-            "kind": self.kind,
-            "need": self.need,
-            "most": self.most,
-            "held": self.held,
-            "topic": self.topic,
-            "seats": [part.seats for part in self.parts],
-        }
+
+def paint_with_variables(ink: Ink) -> Markup:
+    """Leave the choice between the inks for light and dark paper to a page's style sheet."""
+    return Markup('style="--c:{0.light};--d:{0.dark}"').format(ink)
+
+
+def draw(view: View, paint: Paint = paint_with_variables) -> Markup:
+    """Return what stands inside an SVG whose ``viewBox`` is `BOX`.
+
+    Examples
+    --------
+    >>> view = View(5, "for", (Slice("Reds", Ink("#c00", "#f66"), 3, 0),), line=3)
+    >>> '<title>Reds: 3</title>' in draw(view), '>just reached<' in draw(view)
+    (True, True)
+    """
+    outline = min(OUTLINE, _places(view.members)[1] / 2)
+    seats = Markup("").join(_seats(view, outline, paint))
+    return Markup("\n").join(
+        (
+            Markup('<g class="seats" stroke-width="{:.1f}">{}</g>').format(outline, seats),
+            _threshold(view),
+            _text("big", Y - 40, str(view.total)),
+            _text("mid", Y - 8, view.caption),
+            _text(f"margin {_tone(view)}", Y + 26, _describe_gap(view)),
+        )
+    )
+
+
+def _seats(view: View, outline: float, paint: Paint) -> Iterator[Markup]:
+    """Yield one path for each slice. Every dot is a subpath: an arc of nearly a whole turn."""
+    spots, size = _places(view.members)
+    radius = round(size - outline / 2, 1)
+    dots = iter(
+        f"M{X - distance * cos(angle):.1f} {Y - distance * sin(angle) - radius:.1f}"
+        f"a{radius:g} {radius:g} 0 1 0 .1 0z"
+        for angle, distance in spots
+    )
+    if view.held:
+        yield Markup('<path class="came" d="{}"/>').format("".join(islice(dots, view.held)))
+    for part in sorted(view.slices, key=lambda part: part.side):
+        yield Markup('<path class="p {}" {} d="{}"><title>{}: {}</title></path>').format(
+            STYLES[part.side],
+            paint(part.ink),
+            "".join(islice(dots, part.seats)),
+            part.name,
+            part.seats,
+        )
+    if rest := "".join(dots):
+        yield Markup('<path class="gone" d="{}"/>').format(rest)
+
+
+def _threshold(view: View) -> Markup:
+    """Draw the line where the vote is decided, and along the rim how far the count is from it."""
+    angles = cuts(view.members)
+    line, total = (angles[min(seats, view.members)] for seats in (view.line or 0, view.total))
+    low, high = sorted((line, total))
+    rim = f"M{X - RIM} {Y}A{RIM} {RIM} 0 0 1 {X + RIM} {Y}"
+    return Markup(
+        '<g class="threshold" display="{display}">'
+        '<path class="rim" d="{rim}" stroke-dasharray="{reached}"/>'
+        '<path class="gap {tone}" d="{rim}" stroke-dasharray="{gap}"/>'
+        '<g class="line" transform="rotate({turn:g} {x} {y})">'
+        '<path d="M{x} {inner}V{outer}"/>{label}</g></g>'
+    ).format(
+        display="inline" if view.line else "none",
+        rim=rim,
+        reached=_dashes(0, low),
+        gap=_dashes(low, high if view.has_gap else low),
+        tone=_tone(view),
+        turn=round(line - 90, 1),
+        x=X,
+        y=Y,
+        inner=Y - INNER + 8,
+        outer=Y - RIM - 12,
+        label=_text("needed", Y - RIM - 21, view.line_label),
+    )
+
+
+def _dashes(start: float, end: float) -> str:
+    """Return the pattern that shows the rim only between two angles, in degrees."""
+    return f"0 {radians(start) * RIM:.1f} {radians(end - start) * RIM:.1f} {pi * RIM:.0f}"
+
+
+def _tone(view: View) -> str:
+    """Return ``go`` for a count that has reached the line; enough votes against are no success."""
+    is_reached = view.total >= (view.line or 0)
+    if view.kind == "against":
+        return "stop" if is_reached else "calm"
+    if is_reached:
+        return "go"
+    return "stop" if view.total else "calm"
+
+
+def _describe_gap(view: View) -> str:
+    if not (view.line and view.total and view.has_gap):
+        return ""
+    short = view.line - view.total
+    state = "over" if view.kind == "against" else "spare"
+    if short == 0:
+        state = "reached"
+    elif short > 0:
+        state = "short" if view.counts_pale or view.held is not None else "open"
+    return phrase("page-gap", state=state, seats=abs(short))
+
+
+def _text(name: str, y: int, text: str) -> Markup:
+    return Markup('<text class="{}" x="{}" y="{}">{}</text>').format(name, X, y, text)
+
+
+@lru_cache
+def cuts(members: int) -> tuple[float, ...]:
+    """Return, for 0 to ``members`` seats, the angle in degrees that has so many on its left."""
+    angles = (angle for angle, _ in _places(members)[0])
+    return 0, *(round(degrees(left + right) / 2, 1) for left, right in pairwise(angles)), 180
 
 
 @lru_cache
@@ -93,18 +211,18 @@ def _places(members: int) -> tuple[tuple[tuple[float, float], ...], float]:
     row.
     """
     if 0 < members <= FEW:
-        one_row = tuple((pi * (at + 0.5) / members, ROW) for at in range(members))
-        return one_row, min(0.4 * pi * ROW / members, FEW_LARGEST)
+        single_row = tuple((pi * (seat + 0.5) / members, ROW) for seat in range(members))
+        return single_row, min(0.4 * pi * ROW / members, FEW_LARGEST)
     _, radii, dot = min((_row_layout(members, rows) for rows in range(2, 25)), key=itemgetter(0))
     share = [members * radius / sum(radii) for radius in radii]
-    row = [floor(one) for one in share]
-    order = sorted(range(len(row)), key=lambda at: row[at] - share[at])
-    for at in order[: members - sum(row)]:
-        row[at] += 1
+    row = [floor(seats) for seats in share]
+    order = sorted(range(len(row)), key=lambda index: row[index] - share[index])
+    for index in order[: members - sum(row)]:
+        row[index] += 1
     spots = [
-        (pi * at / (number - 1) if number > 1 else pi / 2, radius)
+        (pi * seat / (number - 1) if number > 1 else pi / 2, radius)
         for number, radius in zip(row, radii, strict=True)
-        for at in range(number)
+        for seat in range(number)
     ]
     return tuple(sorted(spots, key=lambda spot: (round(spot[0], 9), -spot[1]))), dot
 
@@ -115,113 +233,3 @@ def _row_layout(members: int, rows: int) -> tuple[float, list[float], float]:
     radii = [INNER + gap * row for row in range(rows)]
     step = pi * sum(radii) / max(members - rows, 1)
     return abs(step - gap), radii, min(step * 0.4, gap * 0.4, LARGEST)
-
-
-def draw(view: View) -> str:
-    """Return what stands inside the SVG."""
-    spots, dot = _places(view.members)
-    size = round(dot, 1)
-    rest = list(spots)
-    out = []
-
-    def take(number: int) -> Sequence[tuple[float, float]]:
-        taken = rest[:number]
-        del rest[:number]
-        return taken
-
-    if view.held is not None:
-        out.append(f'<path class="came" d="{_dots(take(view.held), size)}"/>')
-    for at, state in enumerate(("sure", "unsaid", "away")):
-        for part in view.parts:
-            if part.seats[at] and (view.held is None or state == "away"):
-                radius = round(size - 1.1, 1) if state == "away" else size
-                dots = _dots(take(part.seats[at]), radius)
-                ink = f"--c:{part.ink.light};--d:{part.ink.dark}"
-                title = f"<title>{escape(part.name)}: {part.seats[at]}</title>"
-                out.append(f'<path class="p {state}" style="{ink}" d="{dots}">{title}</path>')
-    if rest:
-        out.append(f'<path class="gone" d="{_dots(rest, round(size * 0.4, 1))}"/>')
-    if view.need:
-        out += _line(view, view.need, spots)
-    out.append(f'<text class="big" x="{X}" y="{Y - 40}">{view.reach}</text>')
-    out.append(f'<text class="mid" x="{X}" y="{Y - 12}">{escape(view.says)}</text>')
-    return "\n".join(out)
-
-
-def _line(view: View, need: int, spots: Sequence[tuple[float, float]]) -> list[str]:
-    """Draw the line where the vote is decided, and how far it is."""
-    reach = view.reach
-    short = need - reach
-    line, end = _cut(spots, need), _cut(spots, reach)
-    against = view.kind == "against"
-    tone = "gap" if short > 0 or against else "over"  # enough votes against are no success
-    out = [f'<path class="rim" d="{_arc(0, min(end, line))}"/>'] if reach else []
-    if short > 0:
-        name = "gap" if reach else "gap calm"
-        out.append(f'<path class="{name}" d="{_arc(end, line)}"/>')
-    elif short < 0:
-        out.append(f'<path class="{tone}" d="{_arc(line, end)}"/>')
-    out.append(f'<path class="need" d="M{_point(line, INNER - 8)}L{_point(line, RIM + 12)}"/>')
-    out.append(_threshold_label(line, "t-need", phrase("page-line", seats=need, kind=view.kind)))
-    if not reach:  # nobody has promised anything: the line says it all
-        return out
-    words = _describe_gap(view, short)
-    angle = min(max((end + line) / 2, ROOM), pi - ROOM)
-    from_the_line = line - angle if short > 0 else angle - line
-    if from_the_line <= NEAR:
-        return [*out, _threshold_label(line, f"t-need t-{tone} above", words)]
-    return [*out, _rim_label(angle, f"t-{tone}", words)]
-
-
-def _describe_gap(view: View, short: int) -> str:
-    """Say how far the number in the middle is from the line."""
-    state = "over" if view.kind == "against" else "spare"
-    if short == 0:
-        state = "reached"
-    elif short > 0:
-        state = "short" if view.most or view.held is not None else "open"
-    return phrase("page-gap", state=state, seats=abs(short))
-
-
-def _rim_label(angle: float, name: str, text: str) -> str:
-    """Write a label outside the rim."""
-    anchor = "middle"
-    if abs(cos(angle)) > LEFT:
-        anchor = "end" if cos(angle) > 0 else "start"
-    x = X - (RIM + 18) * cos(angle)
-    y = Y - (RIM + 18) * sin(angle) + 5
-    return f'<text class="{name}" text-anchor="{anchor}" x="{x:.0f}" y="{y:.0f}">{text}</text>'
-
-
-def _threshold_label(angle: float, name: str, text: str) -> str:
-    """Write a label at the upper end of the line."""
-    angle = min(max(angle, EDGE), pi - EDGE)
-    left = cos(angle) > LEFT
-    x = X - (RIM + 16) * cos(angle) + (-6 if left else 6)
-    y = Y - (RIM + 16) * sin(angle) + 7
-    anchor = ' text-anchor="end"' if left else ""
-    return f'<text class="{name}"{anchor} x="{x:.0f}" y="{y:.0f}">{text}</text>'
-
-
-def _cut(spots: Sequence[tuple[float, float]], count: int) -> float:
-    """Return the angle that has exactly ``count`` seats on its left."""
-    if count <= 0:
-        return 0
-    return pi if count >= len(spots) else (spots[count - 1][0] + spots[count][0]) / 2
-
-
-def _point(angle: float, radius: float) -> str:
-    return f"{X - radius * cos(angle):.1f} {Y - radius * sin(angle):.1f}"
-
-
-def _arc(start: float, end: float) -> str:
-    return f"M{_point(start, RIM)}A{RIM} {RIM} 0 0 1 {_point(end, RIM)}"
-
-
-def _dots(spots: Sequence[tuple[float, float]], size: float) -> str:
-    """Draw dots as one path: for each an arc of nearly the whole way round, closed."""
-    circle = f"a{size:g} {size:g} 0 1 0 .1 0z"
-    return "".join(
-        f"M{X - radius * cos(angle):.1f} {Y - radius * sin(angle) - size:.1f}{circle}"
-        for angle, radius in spots
-    )

@@ -1,6 +1,5 @@
-"""The pages beside those of cases: home, constitutions, and a parliament of your own."""
+"""The pages beside those of polities: past formations, constitutions, and lists."""
 
-import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from operator import itemgetter
@@ -13,58 +12,57 @@ from formateur.record.countries import countries, country_of
 from formateur.record.formation import Formation
 from formateur.report.formations import GOVERNMENT, longest_of, waits
 from formateur.report.naming import color_of
+from formateur.web.addresses import day_address
 from formateur.web.colors import inks
-from formateur.web.day import Day
-from formateur.web.hemicycle import BOX, draw
-from formateur.web.render import TAKE, render, typeset
+from formateur.web.hemicycle import BOX
+from formateur.web.polity_page import PolityPage
+from formateur.web.render import TAKE, render
 
 MOST_PARTIES = 10
 DAYS_OF_A_MONTH = 30.44
 ALMOST_ALL = 99  # per cent: what is left has no room for a bar
 
 
-def formation_row(case: Formation) -> dict[str, Any] | None:
-    """Return a case as a row: its longest wait, the votes that failed, the parties by size."""
-    wait = longest_of(waits(case))
+def formation_row(formation: Formation) -> dict[str, Any] | None:
+    """Return a formation as a row: its longest wait, the votes that failed, the parties by size."""
+    wait = longest_of(waits(formation))
     if wait is None:
         return None
     office = ""
     if wait["waited_for"] != GOVERNMENT:
-        office = f", for a {case.constitution.base.offices[wait['waited_for']].plain}"
+        office = f", for a {formation.constitution.base.offices[wait['waited_for']].plain}"
     lost = []
     if wait["lost"]:
         lost.append(f"{wait['lost']} without quorum")
     if wait["failed"]:
         lost.append(f"{wait['failed']} lost")
     began = date.fromisoformat(wait["from"])
-    name = country_label(case.constitution.base)
+    name = country_label(formation.constitution.base)
     return {
-        "id": case.id,
+        "id": formation.id,
         "country": name,
         "when": f"{began:%b %Y}{office}",
         "name": f"{name} {began.year}{office}".lower(),
         "from": wait["from"],
-        "to": wait["to"] or case.ends.isoformat(),
+        "to": wait["to"] or formation.ends.isoformat(),
         "days": wait["days"],
         "ended": wait["to"] is not None,
-        "open": wait["to"] is None and case.file.as_of is not None,
+        "open": wait["to"] is None and formation.file.as_of is not None,
         "votes": ", ".join(lost),
-        "seats": list(_seats(case)),
+        "seats": list(_seats(formation)),
     }
 
 
-def home_page(formations: Sequence[Mapping[str, Any]], lead: Day, today: date) -> str:
-    """Write "Past formations" from the cases' rows; ``lead`` is the day drawn in full."""
-    from markupsafe import Markup
-
-    rows = sorted(formations, key=lambda one: -int(one["days"]))
-    half = round(median(one["days"] for one in rows) / DAYS_OF_A_MONTH)
-    last = max((one for one in rows if one["ended"]), key=itemgetter("to"))
-    open_now = [one for one in rows if one["open"]]
+def home_page(formations: Sequence[Mapping[str, Any]], lead: PolityPage, today: date) -> str:
+    """Write "Past formations" from their rows; ``lead`` is the day drawn in full."""
+    rows = sorted(formations, key=lambda row: -int(row["days"]))
+    half = round(median(row["days"] for row in rows) / DAYS_OF_A_MONTH)
+    last = max((row for row in rows if row["ended"]), key=itemgetter("to"))
+    open_now = [row for row in rows if row["open"]]
     state = "Still open: none."
     if open_now:
-        seen = date.fromisoformat(max(one["to"] for one in open_now))
-        names = ", ".join(sorted(one["country"] for one in open_now))
+        seen = date.fromisoformat(max(row["to"] for row in open_now))
+        names = ", ".join(sorted(row["country"] for row in open_now))
         state = f"Still open on {format_date(seen)}: {names}."
     ended = format_date(date.fromisoformat(last["to"]))
     long = "a month" if half <= 1 else f"{spell_number(half)} months"
@@ -82,22 +80,23 @@ def home_page(formations: Sequence[Mapping[str, Any]], lead: Day, today: date) -
         about="Past formations",
         as_of=today,
         lead=lead,
+        lead_address=day_address(lead.situation.formation, lead.situation.day),
         where=f"{country_label(lead.situation.procedure)}, {format_date(lead.situation.day)}",
         box=BOX,
-        picture=Markup(draw(lead.view)),  # noqa: S704 - drawn with escaped names
+        picture=lead.hemicycle,
         state=state,
         latest=f"The latest to end was {last['country']}, on {ended}.",
         today=today.isoformat(),
-        first=min(one["from"] for one in rows),
+        first=min(row["from"] for row in rows),
         longest=rows[0]["days"],
         rows=rows,
     )
 
 
-def _seats(case: Formation) -> Iterator[dict[str, Any]]:
+def _seats(formation: Formation) -> Iterator[dict[str, Any]]:
     """Yield the parties by size as parts of a bar; small ones and individuals are its grey rest."""
-    house = case.on(case.begins).composition()
-    parties = case.file.parties
+    house = formation.on(formation.begins).composition()
+    parties = formation.file.parties
     sizes = [(seats, party) for party, seats in house.parties.items() if not parties[party].pool]
     largest = sorted(sizes, reverse=True)[:MOST_PARTIES]
     shades = inks(color_of(parties[party]) for _, party in largest)
@@ -113,7 +112,7 @@ def _seats(case: Formation) -> Iterator[dict[str, Any]]:
 def law_page(data: Mapping[str, Any], formations: Mapping[str, str]) -> str:
     """Write the page of a constitution from its ``constitution_data``.
 
-    ``formations`` are the titles of the cases under it, by their ids.
+    ``formations`` are the titles of those under it, by their ids.
     """
     steps = {step["id"]: step for step in data["steps"]}
     return render(
@@ -125,9 +124,16 @@ def law_page(data: Mapping[str, Any], formations: Mapping[str, str]) -> str:
         slug=countries()[country_of(data["id"])].slug,
         about=capitalize(data["country"]),
         law=data,
+        sources=[*map(_split_citation, data["sources"])],
         ladder=[steps[name] for name in data["way"]],
         formations=formations,
     )
+
+
+def _split_citation(citation: str) -> tuple[str, str | None]:
+    """Return a source's title, and its address if it ends in one."""
+    title, _, address = citation.rpartition(", ")
+    return (title, address) if address.startswith(("https://", "http://")) else (citation, None)
 
 
 def list_page(
@@ -137,47 +143,3 @@ def list_page(
     return render(
         "list.html.j2", beside=True, title=title, description=text, here=here, rows=list(rows)
     )
-
-
-def parliament_page(examples: Iterable[tuple[Day, str]], *, beside: bool = False) -> str:
-    """Write the page; each example is a day of a case and what its vote hangs on."""
-    from markupsafe import Markup
-
-    shown = list(examples)
-    data = json.dumps(
-        [_chamber_data(day) for day, _ in shown], ensure_ascii=False, separators=(",", ":")
-    )
-    return render(
-        "parliament.html.j2",
-        "house.js",
-        "parliament.js",
-        *TAKE,
-        beside=beside,
-        title="Your parliament",
-        description=(
-            "Type parties and seats, and see whether the vote can succeed. "
-            "Nothing is sent anywhere."
-        ),
-        here="parliament.html",
-        box=BOX,
-        examples=[
-            {
-                "title": f"{country_label(day.situation.procedure)}, {day.situation.day.year}",
-                "text": text,
-            }
-            for day, text in shown
-        ],
-        data=Markup(data.replace("<", "\\u003c")),  # noqa: S704 - nothing in it can end the script
-    )
-
-
-def _chamber_data(day: Day) -> list[object]:
-    """Return a house as the page reads it: title, what decides, how many, members, parties."""
-    view = day.view
-    parties = []
-    for part in view.parts:
-        for does, seats in enumerate(part.seats):
-            if seats:
-                parties.append([typeset(part.name), seats, does, part.ink.light])
-    title = f"{country_label(day.situation.procedure)}, {format_date(day.situation.day)}"
-    return [title, view.kind, view.need or "half", view.members, parties]

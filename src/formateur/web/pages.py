@@ -4,46 +4,47 @@ The site and the server both go by it.
 """
 
 import json
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from functools import cache
 from operator import itemgetter
 from typing import Any
 
-from formateur.formatting import capitalize, format_date
 from formateur.news.reading import read_report
 from formateur.record.countries import country
 from formateur.record.library import (
     LIBRARY,
     library_constitutions,
     library_formations,
-    library_polities,
     polity_id_of,
 )
 from formateur.report.constitution_report import constitution_data
+from formateur.report.coverage import coverage_report
 from formateur.report.follow import countries_on_record
+from formateur.report.sections import Report
 from formateur.report.since import since_1945
 from formateur.report.track_record_report import track_record_report
 from formateur.storage.audit import library_audits
-from formateur.storage.files import load_constitution, load_formation
+from formateur.storage.files import load_constitution, load_formation, load_polity
 from formateur.storage.lookup import formation_headers
-from formateur.storage.polities import library_polity
 from formateur.storage.yaml_reader import read_yaml
-from formateur.web.country import country_page
-from formateur.web.day import Day
+from formateur.web.about import corrections_page, coverage_page, llms_text, method_page
+from formateur.web.addresses import FEED_PREFIX, POLL_SUFFIX, day_page, published_days
 from formateur.web.fingerprint import ALL, fingerprint
-from formateur.web.follow_page import follow_files
-from formateur.web.formation_page import FormationPage, formation_page
-from formateur.web.home import formation_row, home_page, law_page, list_page, parliament_page
-from formateur.web.preview import preview_png
+from formateur.web.follow_page import FeedLink, feed_links, polity_feeds, world_files
+from formateur.web.home import formation_row, home_page, law_page, list_page
+from formateur.web.missing_page import missing_page
+from formateur.web.pictures import preview_png
+from formateur.web.polity_page import PolityPage
+from formateur.web.poll_page import poll_page, takes_polls
 from formateur.web.render import templates
 from formateur.web.report_page import report_page
-from formateur.web.search import llms_text, missing_page, search_index
+from formateur.web.search import index_scripts
 from formateur.web.since_page import since_page
 from formateur.web.today import today_data, today_page
 from formateur.web.track_record_page import track_record_page
 
-# Each file goes by what follows the name of its page: ".html", or "/a.js" in a folder.
+# A file goes by what follows the name of its page (".html", "-poll.html"), or by its whole name.
 Files = Iterable[tuple[str, str | bytes]]
 
 
@@ -70,7 +71,8 @@ class Page:
         """
         templates().globals.update(url=url, page_name=self.name)
         for ending, content in self.make(*self.arguments):
-            yield f"{self.name}{ending}", content.encode() if isinstance(content, str) else content
+            name = self.name + ending if ending[0] in ".-" else ending
+            yield name, content.encode() if isinstance(content, str) else content
 
 
 def pages(today: date, url: str | None = None) -> dict[str, Page]:
@@ -81,61 +83,66 @@ def pages(today: date, url: str | None = None) -> dict[str, Page]:
     followed = {country(code).slug: code for code in countries_on_record(today)}
     table = (
         Page("index", ALL, _today, today),
-        Page("names", ALL, _names),
+        Page("names", ALL, index_scripts),
+        Page("method", ALL, _method),
+        Page("coverage", ALL, _coverage, today),
+        Page("corrections", ALL, _corrections),
         Page("404", ALL, _missing),
         Page("formations", ALL, _formations, today),
-        Page("follow", ALL, follow_files, None, today, url),
+        Page("follow", ALL, world_files, today, url),
         Page("llms", ALL, _llms_file),
         Page("laws", ALL, _constitutions),
         Page("reports", ALL, _reports),
         Page("since-1945", ALL, _waits_since_1945),
         Page("track-record", ALL, _track_record),
-        Page("parliament", ALL, _your_parliament),
         *(Page(name, ALL, _report, name) for name in library_audits()),
-        *(
-            Page(days.id, polity, _formation, days.id)
-            for polity in library_polities()
-            for days in library_polity(polity).ranges
-        ),
+        *(Page(name, polity_id_of(name), _formation, name) for name in library_formations()),
         *(
             Page(f"law-{name}", polity_id_of(name), _constitution, name)
             for name in library_constitutions()
         ),
-        *(Page(slug, slug, _country, code, today) for slug, code in followed.items()),
-        *(
-            Page(f"follow-{slug}", slug, follow_files, code, today, url)
-            for slug, code in followed.items()
-        ),
+        *(Page(slug, slug, _polity, slug, today) for slug in followed),
+        *(Page(FEED_PREFIX + slug, slug, polity_feeds, slug, today, url) for slug in followed),
     )
     return {page.name: page for page in table}
 
 
 def _formation(name: str) -> Files:
+    """Yield a formation's last day under its own name, and each of its days under theirs."""
     formation = load_formation(name)
-    page = formation_page(formation, every_day=formation.is_day_by_day)
-    return _formation_files(page, wants_preview=formation.is_day_by_day)
+    days = [PolityPage(formation.on(day)) for day in published_days(formation)]
+    yield from _polity_files(days[-1], days=[_answer(page.report) for page in days])
+    for page in days:
+        day_name = day_page(page.place, page.situation.day)
+        yield f"{day_name}.html", page.html(beside=True, page_name=day_name)
 
 
-def _country(code: str, today: date) -> Files:
-    return _formation_files(country_page(code, today), wants_preview=True)
+def _answer(report: Report) -> dict[str, Any]:
+    answer = Report(report.kind, report.title, answer=report.answer).to_data()["answer"]
+    return {"date": str(report.date), "headline": report.headline, "answer": answer}
 
 
-def _formation_files(page: FormationPage, *, wants_preview: bool) -> Files:
-    # A preview is found only by its full address.
-    has_preview = wants_preview and bool(templates().globals["url"])
-    yield ".html", page.html(beside=True, has_preview=has_preview)
-    yield ".json", _json(page.data())
+def _polity(polity_id: str, today: date) -> Files:
+    page = PolityPage(load_polity(polity_id).on(today))
+    yield from _polity_files(page, feed_links(polity_id, today))
+    if takes_polls(page.situation):
+        name = polity_id + POLL_SUFFIX
+        yield f"{POLL_SUFFIX}.html", poll_page(page.situation, page_name=name)
+
+
+def _polity_files(page: PolityPage, feeds: Sequence[FeedLink] = (), **more: Any) -> Files:
+    has_preview = bool(templates().globals["url"])  # it is found only by its full address
+    yield ".html", page.html(beside=True, has_preview=has_preview, feeds=feeds)
+    yield ".json", _json(page.data() | more)
     if has_preview:
-        situation = page.current.situation
-        dateline = f"{capitalize(situation.procedure.country)}, {format_date(situation.day)}"
-        yield ".png", preview_png(page.current, dateline)
+        yield ".png", preview_png(page.situation, page.report)
 
 
 def _constitution(name: str) -> Files:
     data = constitution_data(load_constitution(name))
     under = {
-        case: head["title"]
-        for case, head in formation_headers().items()
+        formation_id: head["title"]
+        for formation_id, head in formation_headers().items()
         if head["constitution"] == name
     }
     yield ".html", law_page(data, under)
@@ -153,8 +160,18 @@ def _today(today: date) -> Files:
     yield ".json", _json(today_data(today))
 
 
-def _names() -> Files:
-    yield ".js", search_index()
+def _method() -> Files:
+    yield ".html", method_page()
+
+
+def _coverage(today: date) -> Files:
+    report = coverage_report(today)
+    yield ".html", coverage_page(report)
+    yield ".json", report.render("json")
+
+
+def _corrections() -> Files:
+    yield ".html", corrections_page()
 
 
 def _missing() -> Files:
@@ -165,7 +182,9 @@ def _formations(today: date) -> Files:
     formations = [
         row for name in library_formations() if (row := formation_row(load_formation(name)))
     ]
-    yield ".html", home_page(formations, _day(_front()["lead"]), today)
+    lead = _front()["lead"]
+    page = PolityPage(load_formation(lead["case"]).on(str(lead["date"])))
+    yield ".html", home_page(formations, page, today)
     yield ".json", _json(formations)
 
 
@@ -202,18 +221,9 @@ def _track_record() -> Files:
     yield ".json", track_record_report().render("json")
 
 
-def _your_parliament() -> Files:
-    examples = [(_day(one), one["text"]) for one in _front()["votes"]]
-    yield ".html", parliament_page(examples, beside=True)
-
-
 @cache
 def _front() -> Mapping[str, Any]:
     return read_yaml(LIBRARY / "front.yaml").data
-
-
-def _day(one: Mapping[str, Any]) -> Day:
-    return Day(load_formation(one["case"]).on(str(one["date"])))
 
 
 def _json(data: object) -> str:

@@ -2,7 +2,6 @@
 
 import re
 from base64 import b64encode
-from collections.abc import Container, Iterable
 from datetime import date
 from functools import cache
 from hashlib import sha256
@@ -19,17 +18,9 @@ if TYPE_CHECKING:
 HERE = Path(__file__).parent
 STATIC = HERE / "static"
 FONT = "libre-franklin.woff2"
-STYLES = ("formateur.css", "take.css")
+STYLES = ("formateur.css", "site.css", "polity.css", "forecast.css", "take.css")
 # The scripts of a page with figures. Such a page says what they are ``about``, and ``as_of`` when.
 TAKE = ("trace.js", "take.js")
-LINKS = (
-    ("index.html", "Today"),
-    ("formations.html", "Past formations"),
-    ("follow.html", "Follow"),
-    ("since-1945.html", "Since 1945"),
-    ("reports.html", "A report, checked"),
-    ("parliament.html", "Your parliament"),
-)
 
 
 def typeset(text: str) -> str:
@@ -49,22 +40,6 @@ def typeset_plain(text: str) -> str:
     return typeset(str(text))
 
 
-class SourceNumbers:
-    """Numbers the sources of a formation in the order in which a page first cites them."""
-
-    def __init__(self, known: Container[str]) -> None:
-        self._known = known
-        self.numbers: dict[str, int] = {}
-
-    def marks(self, sources: Iterable[str]) -> "Markup":
-        """Return small numbers that lead to some sources in the page's list."""
-        from markupsafe import Markup
-
-        known = (name for name in sources if name in self._known)
-        numbers = (self.numbers.setdefault(name, len(self.numbers) + 1) for name in known)
-        return Markup().join(map(Markup('<a class="s" href="#s{0}">{0}</a>').format, numbers))
-
-
 def short_day(day: str) -> str:
     """Write a day of plain data for a narrow column."""
     written = date.fromisoformat(day)
@@ -76,22 +51,22 @@ def templates() -> "Environment":
     """Return the templates of the pages; all escape what they are given."""
     from jinja2 import Environment, FileSystemLoader
 
-    made = Environment(
+    environment = Environment(
         loader=FileSystemLoader(HERE / "templates"),
         autoescape=True,
         trim_blocks=True,
         lstrip_blocks=True,
     )
     # Keys are not sorted, so that columns keep their order.
-    made.policies["json.dumps_kwargs"] = {"ensure_ascii": False, "separators": (",", ":")}
-    made.filters |= {
+    environment.policies["json.dumps_kwargs"] = {"ensure_ascii": False, "separators": (",", ":")}
+    environment.filters |= {
         "prose": prose,
         "plainly": typeset_plain,
         "day": format_date,
         "short_day": short_day,
         "sentence": sentence,
     }
-    return made
+    return environment
 
 
 def render(template: str, *scripts: str, beside: bool, **data: Any) -> str:
@@ -102,8 +77,7 @@ def render(template: str, *scripts: str, beside: bool, **data: Any) -> str:
         script=script(*scripts, beside=beside),
         policy=security_policy(*scripts, beside=beside),
         home="index.html" if beside else None,
-        links=LINKS,
-        made=version_note(),
+        version=version_note(),
         **data,
     )
 

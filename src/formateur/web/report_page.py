@@ -10,9 +10,12 @@ from formateur.formatting import format_date
 from formateur.news.audit_report import Audit
 from formateur.news.reading import Reading
 from formateur.record.formation import Formation
-from formateur.web.day import Day
+from formateur.report.messages import phrase
+from formateur.report.sections import SeatCount
+from formateur.web.addresses import day_address
 from formateur.web.hemicycle import BOX, draw
 from formateur.web.render import TAKE, render
+from formateur.web.seating import Seating
 
 MOST_EVENINGS = 5
 
@@ -20,7 +23,9 @@ MOST_EVENINGS = 5
 def report_page(reading: Reading | Audit, *, beside: bool = False) -> str:
     """Return the HTML of a reading or audit; with ``beside``, styles are linked, not embedded."""
     situation = reading.situation
-    day = Day(situation, is_explained=False)
+    count = next(iter(reading.brief.find(SeatCount)), None)
+    seating = Seating(count, situation, answer=reading.brief.answer) if count else None
+    publishers = dict.fromkeys(source.publisher or source.title for source in reading.brief.sources)
     return render(
         "audit.html.j2" if isinstance(reading, Audit) else "reading.html.j2",
         *TAKE,
@@ -32,8 +37,10 @@ def report_page(reading: Reading | Audit, *, beside: bool = False) -> str:
         as_of=situation.day,
         reading=reading,
         box=BOX,
-        picture=draw(day.view) if situation.parties else "",
-        who=day.fragments["who"],
+        seating=seating,
+        picture=draw(seating.view) if seating else "",
+        source_line=phrase("page-source", publishers="; ".join(publishers) or None),
+        day_address=day_address(situation.formation, situation.day),
         evenings=[*_evenings(situation.formation, situation.day)][-MOST_EVENINGS:],
     )
 
@@ -41,7 +48,9 @@ def report_page(reading: Reading | Audit, *, beside: bool = False) -> str:
 def _evenings(case: Formation, day: date) -> Iterator[dict[str, Any]]:
     """Yield the best possible count on each evening before a vote, and the attendance."""
     last: dict[str, Any] = {}
-    evenings = {max(one.day, one.known, case.begins) for one in case.entries if one.known < day}
+    evenings = {
+        max(entry.day, entry.known, case.begins) for entry in case.entries if entry.known < day
+    }
     for evening in sorted(evenings):
         answer = analyze(case.on(evening), "sitting")
         test = answer.threshold if answer and answer.question.day == day else None

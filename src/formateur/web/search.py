@@ -1,160 +1,238 @@
-"""What can be searched for in a site, and the page for an address that leads nowhere."""
+"""The search index, in parts: a small one for most searches, and the rest for when it is needed."""
 
 import json
-from collections.abc import Iterable, Iterator, Mapping
-from operator import itemgetter
+import unicodedata
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass, replace
+from functools import cache
+from itertools import groupby
+from operator import attrgetter
 from typing import Any
 
 from formateur.formatting import ASCII_LETTERS, capitalize
-from formateur.record.countries import countries, country, country_of, places
+from formateur.record.countries import countries, country, places
 from formateur.record.events import GovernmentChange
-from formateur.record.library import library_constitutions, library_formations, library_polities
+from formateur.record.library import library_constitutions, library_formations, polity_id_of
 from formateur.record.situation import Situation
 from formateur.report.naming import Names
-from formateur.report.outlook import Outlook
 from formateur.storage.audit import library_audits
 from formateur.storage.lookup import formation_headers
 from formateur.storage.polities import library_polity
-from formateur.web.render import render, templates
+from formateur.storage.summary import polities
 
 PAGES = {
     "formations": "Past formations",
-    "follow": "Follow the world",
+    "follow": "Feeds and calendars",
     "laws": "The rules, country by country",
     "since-1945": "Every parliament since 1945",
     "track-record": "The forecast's track record",
     "reports": "Reports, checked by hand",
-    "parliament": "Your parliament",
+    "method": "Method",
+    "coverage": "Coverage",
+    "corrections": "Corrections",
 }
+LATIN = ("LATIN", "MODIFIER")  # how Unicode's names of its letters begin
+POLITY = "Today"  # the kind of a polity's own entry; search.js knows it too
 
-Entry = tuple[str, ...]  # the page, what it is, its name, and other names
+
+@dataclass(frozen=True, slots=True)
+class SearchEntry:
+    """Something that can be searched for.
+
+    Attributes
+    ----------
+    polity
+        The id of its polity; empty for a page of the whole site.
+    kind
+        What it is, as shown under its name: ``Party``, ``Chancellor``.
+    names
+        Its English name, then other spellings.
+    page
+        The name of its page, if that is not the polity's.
+    since
+        The first day of a past leader's first government, which names its row.
+    """
+
+    polity: str
+    kind: str
+    names: tuple[str, ...]
+    page: str = ""
+    since: str = ""
+
+    @property
+    def address(self) -> str:
+        """Where the site shows it."""
+        anchor = self.since and f"#government-{self.since}"
+        return f"{self.page or self.polity}.html{anchor}"
+
+    @property
+    def place(self) -> str:
+        """What a command takes to answer for it: a formation's id, or else its polity's."""
+        return self.page if self.page in library_formations() else self.polity
 
 
-def entries() -> list[Entry]:
-    """Return all names, what matters most first."""
-    return list(
-        _merge_entries(
-            [*_countries(), *_current_entries(), *_pages(), *_formation_entries(), *_past_entries()]
-        )
+@cache
+def main_entries() -> tuple[SearchEntry, ...]:
+    """Return polities, their leaders and chambers, and pages: in English, the weightiest first."""
+    return merge_entries([*_polities(), *_leaders(), *_chambers(), *_pages()])
+
+
+@cache
+def other_entries() -> tuple[SearchEntry, ...]:
+    """Return places in other languages, parties, and the people of the past."""
+    leaders = {(entry.polity, entry.names[0]): entry for entry in _leaders()}
+    entries = merge_entries([*_places(), *_parties(), *_past_leaders(), *_formation_actors()])
+    kept = []
+    for entry in entries:
+        leader = leaders.get((entry.polity, entry.names[0]))
+        if leader is None:
+            kept.append(entry)
+        elif len(entry.names) > 1:  # other spellings of somebody who leads today
+            kept.append(replace(leader, names=entry.names))
+    return tuple(kept)
+
+
+def merge_entries(entries: Iterable[SearchEntry]) -> tuple[SearchEntry, ...]:
+    """Return each name of a polity once: with its first page, and all its spellings."""
+    merged: dict[tuple[str, str], SearchEntry] = {}
+    for entry in entries:
+        key = entry.polity, entry.names[0]
+        first = merged.get(key, entry)
+        names = dict.fromkeys(filter(None, (*first.names, *entry.names)))
+        merged[key] = replace(first, names=tuple(names))
+    return tuple(merged.values())
+
+
+def index_scripts() -> Iterator[tuple[str, str]]:
+    """Yield the three parts of the index, each by the ending of its file's name.
+
+    The main entries come first. The others are split by alphabet, since nobody types in two.
+    """
+    yield ".js", _script(main_entries())
+    others = other_entries()
+    yield "-latin.js", _script(_with_spellings(others, _is_latin))
+    yield "-other.js", _script(_with_spellings(others, lambda name: not _is_latin(name)))
+
+
+def _is_latin(name: str) -> bool:
+    return all(
+        unicodedata.name(letter, "").startswith(LATIN) for letter in name if letter.isalpha()
     )
 
 
-def search_index() -> str:
-    """Write all names as a script, because a page on a disk may not read JSON."""
-    letters = {chr(letter): chr(letter).translate(ASCII_LETTERS) for letter in ASCII_LETTERS}
-    data = {"letters": letters, "entries": entries()}
-    return f"var NAMES = {json.dumps(data, ensure_ascii=False, separators=(',', ':'))};\n"
-
-
-def missing_page() -> str:
-    """Write the page that a host sends for an address which it does not have."""
-    title = "There is no page at this address."
-    text = "It may have moved, or be spelled another way."
-    return render("missing.html.j2", "search.js", beside=True, title=title, description=text)
-
-
-def _merge_entries(entries: Iterable[Iterable[str | None]]) -> Iterator[Entry]:
-    """Yield each name of a country once: with its first page, and all its spellings."""
-    found: dict[tuple[str, str], list[str]] = {}
+def _with_spellings(
+    entries: Iterable[SearchEntry], is_wanted: Callable[[str], bool]
+) -> Iterator[SearchEntry]:
+    """Yield the entries that have a wanted spelling, with only those and the English name."""
     for entry in entries:
-        page, what, *names = filter(None, entry)
-        if names:
-            found.setdefault((country_of(page) or page, names[0]), [page, what]).extend(names)
-    return ((page, what, *dict.fromkeys(names)) for page, what, *names in found.values())
+        if spellings := [*filter(is_wanted, entry.names)]:
+            yield replace(entry, names=tuple(dict.fromkeys([entry.names[0], *spellings])))
+
+
+def _script(entries: Iterable[SearchEntry]) -> str:
+    """Write entries as a script, because a page on a disk may not read JSON."""
+    letters = {chr(letter): chr(letter).translate(ASCII_LETTERS) for letter in ASCII_LETTERS}
+    groups = [
+        (polity_id, kind, [*map(_row, group)])
+        for (polity_id, kind), group in groupby(entries, key=attrgetter("polity", "kind"))
+    ]
+    data = {"letters": letters, "groups": groups}
+    return f"Search.add({json.dumps(data, ensure_ascii=False, separators=(',', ':'))});\n"
+
+
+def _row(entry: SearchEntry) -> tuple[str, ...]:
+    return entry.page or entry.since, *entry.names
 
 
 def _title(name: str) -> str:
     return capitalize(name.removeprefix("the "))
 
 
-def _record(name: str) -> str:
-    """Name a record by its country and year."""
-    own = country(country_of(name))
-    year = name.removeprefix(f"{own.slug}-")
-    return f"{_title(own.name)} {year}"
+def _dated_title(name: str) -> str:
+    """Name a formation or a constitution by its polity and year."""
+    polity = library_polity(polity_id_of(name))
+    year = name.removeprefix(f"{polity.id}-")
+    return f"{_title(polity.name)} {year}"
 
 
-def _countries() -> Iterator[Entry]:
-    for one in sorted(places(), key=lambda one: not one.has_government):
-        if one.code in countries():
-            what = "Today" if one.has_government else f"See {country(one.code).name}"
-            yield country(one.code).slug, what, _title(one.name), *one.aliases
+def _names(actor: Mapping[str, Any]) -> tuple[str, ...]:
+    return actor["name"], actor.get("short", ""), actor.get("native", ""), *actor.get("aliases", ())
 
 
+@cache
 def _latest_situations() -> dict[str, Situation]:
-    polities = map(library_polity, library_polities())
-    return {polity.id: polity.on(polity.ends) for polity in polities}
+    """Return how each polity stands, the larger parliament first: Macron of France, not Andorra."""
+    situations = [(polity.id, polity.on(polity.ends)) for polity in polities()]
+    return dict(sorted(situations, key=lambda pair: -pair[1].composition().whole.members))
 
 
-def _current_entries() -> Iterator[Entry]:
-    """Yield who leads each country, then its parties, the largest first."""
-    situations = _latest_situations()
-    parties = []
-    # The larger parliament first: Macron of France, then of Andorra.
-    for slug in sorted(situations, key=lambda slug: -situations[slug].composition().whole.members):
-        situation, polity = situations[slug], library_polity(slug)
-        title = _title(polity.name)
-        office = polity.file.head_of_government.title
-        yield slug, f"{office}, {title}", Names(situation).head or ""
-        yield slug, title, Names(situation).named(situation.head_of_state) or ""
-        parties += [
-            (
-                -situation.lower_seats_of(party_id),
-                (slug, f"Party, {title}", *_names(party.model_dump())),
-            )
-            for party_id, party in situation.parties.items()
-            if situation.lower_seats_of(party_id) and not party.pool
-        ]
-    yield from (entry for _, entry in sorted(parties, key=itemgetter(0)))
+def _polities() -> Iterator[SearchEntry]:
+    for place in countries().values():
+        abbreviations = (name for name in place.aliases if name.isascii() and name.isupper())
+        yield SearchEntry(place.slug, POLITY, (_title(place.name), *abbreviations))
 
 
-def _pages() -> Iterator[Entry]:
-    yield from ((page, "Page", name, page) for page, name in PAGES.items())
-    yield from ((name, "Day by day", _record(name)) for name in reversed(library_formations()))
+def _places() -> Iterator[SearchEntry]:
+    """Yield polities with all their names, then regions and former countries."""
+    for place in sorted(places(), key=lambda place: not place.has_government):
+        if place.code in countries():
+            kind = POLITY if place.has_government else "Region or former country"
+            yield SearchEntry(country(place.code).slug, kind, (_title(place.name), *place.aliases))
+
+
+def _leaders() -> Iterator[SearchEntry]:
+    for polity_id, situation in _latest_situations().items():
+        names = Names(situation)
+        if names.head:
+            office = library_polity(polity_id).file.head_of_government.title
+            yield SearchEntry(polity_id, capitalize(office), (names.head,))
+        if head_of_state := names.named(situation.head_of_state):
+            yield SearchEntry(polity_id, "Head of state", (head_of_state,))
+
+
+def _chambers() -> Iterator[SearchEntry]:
+    for polity_id, situation in _latest_situations().items():
+        in_law = (chamber.name for chamber in situation.procedure.chambers.values())
+        for name in (*library_polity(polity_id).file.chambers.values(), *in_law):
+            yield SearchEntry(polity_id, "Chamber", (_title(name),))
+
+
+def _pages() -> Iterator[SearchEntry]:
+    for page, title in PAGES.items():
+        yield SearchEntry("", "Page", (title, page), page)
+    for name in reversed(library_formations()):
+        yield SearchEntry(polity_id_of(name), "Day by day", (_dated_title(name),), name)
     for name in library_constitutions():
-        yield f"law-{name}", "The rules", f"Law of {_record(name)}"
-    yield from ((name, "A report, checked", name) for name in library_audits())
-    for own in countries().values():
-        yield f"follow-{own.slug}", "Feed and calendar", f"Follow {own.name}"
+        title = f"Law of {_dated_title(name)}"
+        yield SearchEntry(polity_id_of(name), "The rules", (title,), f"law-{name}")
+    for name in library_audits():
+        yield SearchEntry("", "A report, checked", (name,), name)
 
 
-def _formation_entries() -> Iterator[Entry]:
-    """Yield the people and parties of the cases, the latest case first."""
-    for name, head in reversed([*formation_headers().items()]):
-        for person in (head.get("people") or {}).values():
-            yield name, _record(name), *_names(person)
-        for party in head["parties"].values():
-            if not party.get("pool"):
-                yield name, f"Party, {_record(name)}", *_names(party)
-                yield name, _record(name), party.get("leader")
+def _parties() -> Iterator[SearchEntry]:
+    """Yield the parties that have seats today."""
+    for polity_id, situation in _latest_situations().items():
+        for party_id, party in situation.parties.items():
+            if situation.lower_seats_of(party_id) and not party.pool:
+                yield SearchEntry(polity_id, "Party", _names(party.model_dump()))
 
 
-def _names(one: Mapping[str, Any]) -> Entry:
-    return one["name"], one.get("short", ""), one.get("native", ""), *one.get("aliases", ())
-
-
-def _past_entries() -> Iterator[Entry]:
-    """Yield past parliaments, and who governed before."""
-    for polity in map(library_polity, library_polities()):
-        for days in reversed(polity.ranges):
-            if not days.is_day_by_day and days.until:
-                yield days.id, "Past parliament", _record(days.id)
-        for entry in reversed(polity.history):
+def _past_leaders() -> Iterator[SearchEntry]:
+    for polity in map(library_polity, _latest_situations()):
+        for entry in polity.history:
             if isinstance(entry.what, GovernmentChange) and entry.what.head:
-                page = polity.range_on(entry.day).id
-                yield page, _record(page), polity.file.people[entry.what.head].name
+                name = polity.file.people[entry.what.head].name
+                yield SearchEntry(polity.id, "Past leader", (name,), since=str(entry.day))
 
 
-def llms_text() -> str:
-    """Write what a site has, for a language model that reads it (llmstxt.org)."""
-    rows = [
-        (
-            slug,
-            capitalize(library_polity(slug).name),
-            Outlook(situation).standing,
-            situation.day,
-        )
-        for slug, situation in _latest_situations().items()
-    ]
-    template = templates().get_template("llms.txt.j2")
-    return template.render(rows=rows, cases=formation_headers())
+def _formation_actors() -> Iterator[SearchEntry]:
+    """Yield the people and parties of the day-by-day formations, the latest first."""
+    for name, header in reversed([*formation_headers().items()]):
+        polity_id = polity_id_of(name)
+        for person in (header.get("people") or {}).values():
+            yield SearchEntry(polity_id, "Politician", _names(person), name)
+        for party in header["parties"].values():
+            if not party.get("pool"):
+                yield SearchEntry(polity_id, "Party", _names(party), name)
+                if party.get("leader"):
+                    yield SearchEntry(polity_id, "Politician", (party["leader"],), name)

@@ -1,17 +1,22 @@
-"""The hemicycle of a report's count of seats: its groups in political order, and their sides."""
+"""A report's count of seats as a hemicycle and its key: who sits where, and in which colour."""
 
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from functools import cached_property
 from math import inf, isfinite
 
 from formateur.formatting import join_list
 from formateur.record.situation import Situation
-from formateur.report.sections import PartySeats, SeatCount, SeatRow, Side
+from formateur.report.coalition_builder import Builder
+from formateur.report.messages import format_short_day, phrase
+from formateur.report.sections import Answer, PartySeats, SeatCount, SeatRow, Side
 from formateur.web.colors import GREY_INK, Ink, inks
-from formateur.web.hemicycle import Kind, Slice, Topic, View
+from formateur.web.hemicycle import STYLES, Kind, Slice, Topic, View
 
 MAX_COLORS = 12  # more cannot be told apart; the smallest groups are grey
 MAX_LEADERS = 2
+PLACED = 0.85  # of the seats must have a place from left to right, or all sit by size
+MAX_UNFOLDED = 12  # rows of a key
 COUNTED, OPEN, EXCLUDED = range(3)  # the sides of a picture, in the order in which it is filled
 KINDS: Mapping[str, Kind] = {"in_favour": "for", "present": "quorum", "against": "against"}
 # By kind of picture: the sides of a `SeatRow` that are counted, and those that still may be.
@@ -23,143 +28,169 @@ SIDES: Mapping[Kind, tuple[set[Side], set[Side]]] = {
 
 
 @dataclass(frozen=True, slots=True)
-class Group:
-    """A party, a bloc or several small parties, with its ``entries`` in the rows of a count.
+class KeyEntry:
+    """The members of a party or bloc who are in one row of a count.
 
-    It has more than one where its members are divided, the largest first. ``actor`` is None for
-    several small parties.
+    ``id`` is that of the builder's group, if there is a builder.
     """
 
-    id: str
-    actor: str | None
-    name: str
-    leaders: str
+    id: str | None
+    party: PartySeats
+    position: str
+    side: int
     ink: Ink
-    entries: tuple[tuple[SeatRow, PartySeats], ...]
+    note: str
 
     @property
-    def seats(self) -> int:
-        """How many they are."""
-        return sum(party.seats for _, party in self.entries)
-
-    @property
-    def parties(self) -> dict[str, int]:
-        """The seats of each of its parties."""
-        seats: dict[str, int] = {}
-        for _, entry in self.entries:
-            seats |= {
-                party: seats.get(party, 0) + number for party, number in entry.parties.items()
-            }
-        return seats
+    def style(self) -> str:
+        """The class of its dots."""
+        return STYLES[self.side]
 
 
-def groups_of(count: SeatCount, situation: Situation) -> tuple[Group, ...]:
-    """Return the groups of a count from left to right, or else by size."""
-    entries: dict[str, list[tuple[SeatRow, PartySeats]]] = {}
-    for row in count.rows:
-        for party in row.parties:
-            entries.setdefault(party.id or f"smaller-{row.key}", []).append((row, party))
-    for listed in entries.values():
-        listed.sort(key=lambda entry: -entry[1].seats)
-    largest = {key: listed[0][1] for key, listed in entries.items()}
-    by_size = sorted(largest, key=lambda key: -largest[key].seats)
-    pools = {party for party, spec in situation.parties.items() if spec.pool}
-    distinct = [key for key in by_size if largest[key].id and key not in pools][:MAX_COLORS]
-    places = {key: _place(largest[key], situation) for key in by_size}
-    is_placed = all(isfinite(places[key]) for key in distinct)
-    order = sorted(
-        by_size, key=places.__getitem__ if is_placed else lambda key: key not in distinct
-    )
-    colored = [key for key in order if key in distinct]
-    shades = dict(zip(colored, inks(largest[key].color for key in colored), strict=True))
-    return tuple(
-        Group(
-            key,
-            largest[key].id,
-            largest[key].name,
-            _name_leaders(largest[key], situation),
-            shades.get(key, GREY_INK),
-            tuple(entries[key]),
-        )
-        for key in order
-    )
+@dataclass(frozen=True, eq=False)
+class Seating:
+    """The picture of a count. With a ``builder``, even the smallest parties have an entry.
 
-
-def _place(entry: PartySeats, situation: Situation) -> float:
-    """Return where a group sits: as the record seats it, else by its largest party's position."""
-    party = max(entry.parties, key=entry.parties.__getitem__)
-    if entry.id is None:
-        return inf
-    if seating := situation.formation.file.seating:
-        blocs = (bloc.id for bloc in situation.blocs.values() if party in bloc.members)
-        places = (seating.index(actor) for actor in (entry.id, party, *blocs) if actor in seating)
-        return next(places, len(seating) / 2)
-    position = situation.parties[party].left_right
-    return inf if position is None else position
-
-
-def _name_leaders(entry: PartySeats, situation: Situation) -> str:
-    """Name who leads a party or the largest parties of a bloc."""
-    if entry.id is None:
-        return ""
-    largest = sorted(entry.parties, key=lambda party: -entry.parties[party])[:MAX_LEADERS]
-    leaders = dict.fromkeys(filter(None, (situation.parties[party].leader for party in largest)))
-    return ", ".join(leaders) or (join_list(map(situation.name, largest)) if largest[1:] else "")
-
-
-def kind_of(count: SeatCount) -> Kind:
-    """Return what a picture counts: votes in favour, votes against, or members present.
-
-    Where votes against decide and there are none, it shows the votes in favour, without a line.
+    ``answer`` is that of the report, which tells whether a vote is won as it stands.
     """
-    if count.threshold and (count.threshold.counts != "against" or count.seats("against")):
-        return KINDS[count.threshold.counts]
-    return "quorum" if count.seats("attends") else "for"
 
+    count: SeatCount
+    situation: Situation = field(repr=False)
+    builder: Builder | None = None
+    answer: Answer | None = None
 
-def side_of(row: SeatRow, count: SeatCount) -> int:
-    """Return the side of the picture on which the members of a row sit."""
-    if count.topic == "government":
-        return {"government": COUNTED, "support": OPEN}.get(row.key, EXCLUDED)
-    if count.topic == "chamber":
-        return COUNTED if row.side == "for" or is_plain(count) else EXCLUDED
-    counted, still_open = SIDES[kind_of(count)]
-    if row.side in counted:
-        return COUNTED
-    return OPEN if row.side in still_open else EXCLUDED
+    @cached_property
+    def entries(self) -> tuple[KeyEntry, ...]:
+        """The parties from left to right, or else by size."""
+        listed: list[tuple[str | None, SeatRow, PartySeats]]
+        if self.builder:
+            listed = [(group.id, group.row, group.party) for group in self.builder.groups]
+        else:
+            listed = [(None, row, party) for row in self.count.rows for party in row.parties]
+        colors = self._colors(party for *_, party in listed)
+        order = [*colors]
+        listed.sort(key=lambda item: order.index(item[2].id))
+        return tuple(
+            KeyEntry(
+                key,
+                party,
+                "" if self.is_plain else row.label,
+                self._side(row),
+                colors[party.id],
+                " · ".join(self._notes(party)),
+            )
+            for key, row, party in listed
+        )
 
+    @property
+    def key(self) -> tuple[list[KeyEntry], list[KeyEntry]]:
+        """The entries by side and size: those that are always shown, and the smallest."""
+        by_size = sorted(self.entries, key=lambda entry: -entry.party.seats)
+        cut = MAX_UNFOLDED if len(by_size) > MAX_UNFOLDED + 2 else len(by_size)
+        return sorted(by_size[:cut], key=lambda entry: entry.side), by_size[cut:]
 
-def is_plain(count: SeatCount) -> bool:
-    """True for a chamber without a vote, a government or a coalition to show."""
-    return count.topic == "chamber" and all(row.key != "coalition" for row in count.rows)
+    @property
+    def party_inks(self) -> dict[str, Ink]:
+        """The colour of each bloc and party that has one of its own, by id."""
+        colored = (entry for entry in self.entries if entry.ink != GREY_INK)
+        return {key: e.ink for e in colored for key in (str(e.party.id), *e.party.parties)}
 
+    @property
+    def is_plain(self) -> bool:
+        """True for a chamber without a vote, a government or a coalition to show."""
+        rows = self.count.rows
+        return self.count.topic == "chamber" and all(row.key != "coalition" for row in rows)
 
-def view_of(count: SeatCount, groups: tuple[Group, ...], *, is_secured: bool = False) -> View:
-    """Return the picture of a count; ``is_secured`` says that its vote is won as it stands."""
-    kind, threshold = kind_of(count), count.threshold
-    has_line = threshold and not threshold.is_plurality and KINDS[threshold.counts] == kind
-    need = threshold.seats if threshold and has_line else None
-    if count.topic == "result":
-        held = count.seats(*SIDES[kind][COUNTED])
-        parts = tuple(Slice(group.name, group.ink, (0, 0, 0)) for group in groups)
-        return View(count.members, kind, parts, need, held=held, topic="result")
-    parts = tuple(_slices(count, groups))
-    if is_plain(count):
-        return View(count.members, kind, parts, topic="chamber")
-    if count.topic != "vote":
-        topic: Topic = "government" if count.topic == "government" else "coalition"
-        return View(count.members, kind, parts, need, most=True, topic=topic)
-    counted = sum(part.seats[COUNTED] for part in parts)
-    still_open = sum(part.seats[OPEN] for part in parts)
-    if need and is_secured and kind == "for" and counted < need:
-        need = None  # abstentions have lowered it, so the line would show a gap that is none
-    is_out_of_reach = kind == "quorum" and counted + still_open < (need or 0)
-    return View(count.members, kind, parts, need, most=is_out_of_reach)
+    @cached_property
+    def kind(self) -> Kind:
+        """What is counted. Where votes against decide and there are none, it is those in favour."""
+        count, threshold = self.count, self.count.threshold
+        if threshold and (threshold.counts != "against" or count.seats("against")):
+            return KINDS[threshold.counts]
+        return "quorum" if count.seats("attends") else "for"
 
+    @cached_property
+    def view(self) -> View:
+        """What the hemicycle shows."""
+        count, kind, threshold = self.count, self.kind, self.count.threshold
+        slices = tuple(
+            Slice(entry.party.name, entry.ink, entry.party.seats, entry.side)
+            for entry in self.entries
+        )
+        if self.is_plain:
+            return View(count.members, kind, slices, "chamber")
+        has_line = threshold and not threshold.is_plurality and KINDS[threshold.counts] == kind
+        line, label = (threshold.seats, threshold.label) if threshold and has_line else (None, "")
+        if count.topic == "result":
+            held = count.seats(*SIDES[kind][COUNTED])
+            return View(count.members, kind, (), "result", line, label, held=held)
+        if count.topic != "vote":
+            topic: Topic = "government" if count.topic == "government" else "coalition"
+            return View(count.members, kind, slices, topic, line, label, counts_pale=True)
+        counted, still_open = (count.seats(*sides) for sides in SIDES[kind])
+        is_secured = self.answer is not None and self.answer.verdict in ("will", "on paper")
+        if line and is_secured and kind == "for" and counted < line:
+            line = None  # abstentions have lowered it, so it would show a gap that is none
+        is_out_of_reach = kind == "quorum" and counted + still_open < (line or 0)
+        is_fixed = (threshold and threshold.is_fixed) or not count.seats("abstains", "boycotts")
+        return View(
+            count.members, kind, slices, "vote", line, label, is_out_of_reach, has_gap=is_fixed
+        )
 
-def _slices(count: SeatCount, groups: tuple[Group, ...]) -> Iterator[Slice]:
-    for group in groups:
-        seats = [0, 0, 0]
-        for row, party in group.entries:
-            seats[side_of(row, count)] += party.seats
-        yield Slice(group.name, group.ink, (seats[COUNTED], seats[OPEN], seats[EXCLUDED]))
+    def _side(self, row: SeatRow) -> int:
+        if self.count.topic == "government":
+            return {"government": COUNTED, "support": OPEN}.get(row.key, EXCLUDED)
+        if self.count.topic == "chamber":
+            return COUNTED if row.side == "for" or self.is_plain else EXCLUDED
+        counted, still_open = SIDES[self.kind]
+        if row.side in counted:
+            return COUNTED
+        return OPEN if row.side in still_open else EXCLUDED
+
+    def _colors(self, parties: Iterable[PartySeats]) -> dict[str | None, Ink]:
+        """Return the ink of each party or bloc, in the order of their seats in the chamber."""
+        largest: dict[str | None, PartySeats] = {}
+        for party in sorted(parties, key=lambda party: -party.seats):
+            largest.setdefault(party.id, party)
+        pools = {key for key, party in self.situation.parties.items() if party.pool}
+        distinct: list[str | None] = [key for key in largest if key and key not in pools]
+        del distinct[MAX_COLORS:]
+        places = {key: self._place(party) for key, party in largest.items()}
+        placed = sum(largest[key].seats for key in distinct if isfinite(places[key]))
+        is_placed = placed >= PLACED * sum(largest[key].seats for key in distinct)
+        order = sorted(
+            largest, key=places.__getitem__ if is_placed else lambda k: k not in distinct
+        )
+        colored = [key for key in order if key in distinct]
+        shades = dict(zip(colored, inks(largest[key].color for key in colored), strict=True))
+        return {key: shades.get(key, GREY_INK) for key in order}
+
+    def _place(self, entry: PartySeats) -> float:
+        """Return where a group sits: as the record seats it, or by its largest party's position."""
+        situation, party = self.situation, max(entry.parties, key=entry.parties.__getitem__)
+        if entry.id is None:
+            return inf
+        if seating := situation.formation.file.seating:
+            blocs = (bloc.id for bloc in situation.blocs.values() if party in bloc.members)
+            actors = (actor for actor in (entry.id, party, *blocs) if actor in seating)
+            return next(map(seating.index, actors), len(seating) / 2)
+        position = situation.parties[party].left_right
+        return inf if position is None else position
+
+    def _notes(self, entry: PartySeats) -> Iterator[str]:
+        """Yield who leads a group, since when it holds its position, and how that is known."""
+        situation = self.situation
+        largest = sorted(entry.parties, key=lambda party: -entry.parties[party])[:MAX_LEADERS]
+        leaders = dict.fromkeys(filter(None, (situation.parties[key].leader for key in largest)))
+        if entry.id and leaders:
+            yield ", ".join(leaders)
+        elif entry.id and largest[1:]:
+            yield join_list(map(situation.name, largest))
+        if entry.since:
+            yield format_short_day(entry.since, situation.day)
+        marks = {
+            "inferred": entry.is_inferred,
+            "conditional": entry.is_conditional,
+            "assumed": entry.is_assumed,
+        }
+        yield from (phrase("page-mark", mark=mark) for mark, applies in marks.items() if applies)

@@ -9,10 +9,12 @@ from math import sqrt
 from typing import Any
 
 from formateur.formatting import capitalize, count
-from formateur.record.countries import country_in_sentence
+from formateur.record.countries import country, country_in_sentence
+from formateur.record.library import library_formations
 from formateur.report.messages import phrase
 from formateur.report.since import Group, comparable_parliaments, describe_trend, groups
 from formateur.storage.summary import Wait, all_waits
+from formateur.web.addresses import year_address
 from formateur.web.render import TAKE, render
 
 MARKS = ((7, "a week"), (30, "a month"), (90, "3 months"), (180, "6 months"), (365, "a year"))
@@ -51,13 +53,13 @@ def _data() -> dict[str, Any]:
     }
     marks = [{"x": place(days), "says": says} for days, says in MARKS]
     title, text = describe_trend()
-    called = {by: phrase("waits-by", by=by) for by in kinds}
+    headings = {by: phrase("waits-by", by=by) for by in kinds}
     return {
         "title": title,
         "description": text.text,
         "kinds": kinds,
         "marks": marks,
-        "called": called,
+        "headings": headings,
     }
 
 
@@ -75,4 +77,11 @@ def _countries() -> Iterator[dict[str, Any]]:
     countries = {name: [*waits] for name, waits in by_country}
     for name, waits in countries.items():
         if any(wait.is_in_parlgov for wait in waits):
-            yield {"name": capitalize(name), "waits": waits}
+            yield {"name": capitalize(name), "waits": [(wait, _address(wait)) for wait in waits]}
+
+
+def _address(wait: Wait) -> str:
+    """Return the page of a wait's formation, or else its polity's governments when it ended."""
+    if wait.formation in library_formations():
+        return f"{wait.formation}.html"
+    return year_address(country(wait.country).slug, wait.end_day.year)

@@ -1,21 +1,25 @@
-"""The home page: how every country stands today, as a map and as a list."""
+"""The home page: what is open, what is due and what changed; then how every country stands."""
 
 import json
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
+from itertools import islice
 from typing import Any
 
 from formateur.formatting import capitalize, spell_number
 from formateur.record.countries import country_of, sovereign_of
 from formateur.report.follow import FollowedCountry, describe_coverage, follow_all
+from formateur.report.messages import format_day
 from formateur.report.overview import name_leader, state_of
 from formateur.report.upcoming import UpcomingDate
+from formateur.web.feeds import NewsItem, latest_news
 from formateur.web.render import HERE, TAKE, render
 
 MAP = HERE / "map.json"  # written by tools/world_map.py
 A_DAY = timedelta(days=1)
 FRESH = timedelta(days=7)  # of an older record the headline speaks in the past
+MAX_DATES, MAX_NEWS = 6, 5
 STYLES = {  # what the style sheet calls each state
     "forming": "open",
     "caretaker": "until",
@@ -59,8 +63,15 @@ class Tile:
     due: UpcomingDate | None
     kept_to: date
 
+    @property
+    def is_due_in_headline(self) -> bool:
+        """True if the headline already names the day that is next."""
+        return (
+            self.due is not None and f" {format_day(self.due.day, self.due.day)}" in self.headline
+        )
 
-def tile(country: FollowedCountry) -> Tile:
+
+def tile_of(country: FollowedCountry) -> Tile:
     """Return how a country stands on the last day that it is followed."""
     situation = country.latest.situation
     leader = name_leader(situation) or ""
@@ -81,9 +92,9 @@ def headline(waiting: Sequence[Tile], today: date) -> str:
     if not waiting:
         return "No country is on record as waiting for a government."
     who, is_, was = ("country", "is", "was") if len(waiting) == 1 else ("countries", "are", "were")
-    if any(sovereign_of(one.code) != one.code for one in waiting):
+    if any(sovereign_of(tile.code) != tile.code for tile in waiting):
         who = "countries and regions" if waiting[1:] else "region"
-    if all(today - one.kept_to <= FRESH for one in waiting):
+    if all(today - tile.kept_to <= FRESH for tile in waiting):
         return f"{capitalize(spell_number(len(waiting)))} {who} {is_} waiting for a government."
     return f"At the last count, {spell_number(len(waiting))} {who} {was} waiting for a government."
 
@@ -92,35 +103,52 @@ def today_data(today: date) -> list[dict[str, Any]]:
     """Return what the home page says of each country, as plain data."""
     return [
         {
-            "country": one.code,
-            "name": one.name,
-            "page": f"{one.slug}.html",
-            "state": one.state,
-            "headline": one.headline,
-            "next": one.due and {"date": one.due.day.isoformat(), "what": one.due.sentence.text},
-            "as_of": one.kept_to.isoformat(),
+            "country": tile.code,
+            "name": tile.name,
+            "page": f"{tile.slug}.html",
+            "state": tile.state,
+            "headline": tile.headline,
+            "next": tile.due and {"date": tile.due.day.isoformat(), "what": tile.due.sentence.text},
+            "as_of": tile.kept_to.isoformat(),
         }
-        for one in map(tile, follow_all(today - A_DAY, today))
+        for tile in map(tile_of, follow_all(today - A_DAY, today))
     ]
+
+
+def next_dates(
+    followed: Sequence[FollowedCountry], today: date
+) -> list[tuple[FollowedCountry, UpcomingDate]]:
+    """Return the dates of some countries that have not passed, the earliest first."""
+    dates = [(country, due) for country in followed for due in country.dates]
+    return sorted((pair for pair in dates if pair[1].day >= today), key=lambda pair: pair[1])
+
+
+def _latest_of_each(followed: Sequence[FollowedCountry]) -> Iterator[NewsItem]:
+    """Yield the latest news of each country, the newest first."""
+    seen = set()
+    for item in latest_news(followed):
+        if item.country.id not in seen:
+            seen.add(item.country.id)
+            yield item
 
 
 def today_page(today: date) -> str:
     """Write the home page."""
     followed = follow_all(today - A_DAY, today)
-    world = [*map(tile, followed)]
+    world = [*map(tile_of, followed)]
     by_state: dict[str, list[Tile]] = {state: [] for state in STATES}
-    for one in world:
-        by_state[one.state].append(one)
-    dated = ("open", "until", "election")
-    for state in dated:
-        by_state[state].sort(key=lambda one: one.due.day if one.due else date.max)
+    for tile in world:
+        by_state[tile.state].append(tile)
+    waiting = sorted(by_state["open"], key=lambda tile: tile.kept_to, reverse=True)
+    # An open formation has its news and its next date in its own row.
+    waiting_ids = {tile.slug for tile in waiting}
+    others = [country for country in followed if country.id not in waiting_ids]
     return render(
         "today.html.j2",
-        "search.js",
         *TAKE,
         beside=True,
         here="index.html",
-        title=headline(by_state["open"], today),
+        title=headline(waiting, today),
         description=(
             "Who governs in every country, how firmly, and where a government has yet to be formed."
         ),
@@ -128,9 +156,11 @@ def today_page(today: date) -> str:
         about="The world",
         as_of=today,
         kept=" ".join(map(str, describe_coverage(followed))),
+        waiting=waiting,
+        dates=next_dates(others, today)[:MAX_DATES],
+        news=list(islice(_latest_of_each(others), MAX_NEWS)),
         world=world,
         states=STATES,
         by_state=by_state,
-        dated=dated,
         map=json.loads(MAP.read_text(encoding="utf-8")),
     )

@@ -1,33 +1,65 @@
 "use strict";
-/* Find a formation, put them in order, and see which were open on a day. */
+/* Past formations: find one, put them in order, and see which were open on a day. */
 (() => {
-  const $ = id => document.getElementById(id), list = $("waits"), items = [...list.children], DAY = 864e5;
-  const longest = Math.max(...items.map(li => +li.dataset.days)), today = $("asof").value, known = $("open").innerHTML;
-  const long = iso => new Date(iso).toLocaleDateString("en-GB", { day: "numeric", month: "long", year: "numeric", timeZone: "UTC" });
-  document.documentElement.classList.add("js");
-  const rows = new Map(items.map(li => [li, JSON.parse(li.dataset.row)])), FIELDS = ["asof", "order", "find"];
+  const DAY_MILLISECONDS = 24 * 60 * 60 * 1000;
+  const [list, summary, dayField, orderField, textField] = ["waits", "open", "asof", "order", "find"]
+    .map(id => document.getElementById(id));
+  const today = dayField.value;
+  const summaryOfToday = summary.innerHTML;
+  const formations = [...list.children].map(item => ({
+    item,
+    row: JSON.parse(item.dataset.row),
+    name: item.dataset.name,
+    from: item.dataset.from,
+    to: item.dataset.to,
+    days: Number(item.dataset.days),
+  }));
+  const longest = Math.max(...formations.map(formation => formation.days));
+  const ORDERS = {
+    days: (a, b) => b.days - a.days,
+    from: (a, b) => b.from.localeCompare(a.from),
+    name: (a, b) => a.name.localeCompare(b.name),
+  };
+
+  function formatDay(day) {
+    return new Date(day).toLocaleDateString("en-GB", { dateStyle: "long", timeZone: "UTC" });
+  }
+
+  /** Draw a formation as it stood on a day, and return it with its state then. */
+  function draw(formation, day, text) {
+    const { item, row, name, from, to } = formation;
+    const isRunning = day !== today && from <= day && day < to;
+    const age = Math.round((Date.parse(day) - Date.parse(from)) / DAY_MILLISECONDS);
+    const days = isRunning ? age : formation.days;
+    item.hidden = from > day || !name.includes(text);
+    item.classList.toggle("running", isRunning);
+    item.querySelector("i").style.setProperty("--w", days / longest);
+    item.querySelector(".wait b").textContent = days.toLocaleString("en");
+    item.dataset.row = JSON.stringify(isRunning ? { ...row, days, formed: false, failed: "" } : row);
+    return { ...formation, isRunning, age };
+  }
+
   function show() {
-    const on = $("asof").value || today, words = $("find").value.toLowerCase().trim(), open = [];
-    for (const li of items) {
-      const { from, to, days, name } = li.dataset, running = on !== today && from <= on && on < to, age = Math.round((Date.parse(on) - Date.parse(from)) / DAY);
-      li.hidden = from > on || !name.includes(words);
-      li.classList.toggle("running", running);
-      li.querySelector("i").style.setProperty("--w", (running ? age : days) / longest);
-      li.querySelector(".wait b").textContent = (running ? age : +days).toLocaleString("en");
-      li.dataset.row = JSON.stringify({ ...rows.get(li), ...running && { days: age, formed: false, failed: "" } });
-      if (running) open.push([li, age]);
-    }
-    if (on === today) $("open").innerHTML = known;
-    else $("open").textContent = `Open on ${long(on)}: ${open.map(([li, age]) => `${li.querySelector("a").textContent} (day ${age})`).join(", ") || "none"}.`;
-    const by = $("order").value, value = li => by === "days" ? +li.dataset.days : li.dataset[by];
-    list.append(...items.sort((a, b) => b.classList.contains("running") - a.classList.contains("running")
-      || (by === "name" ? value(a).localeCompare(value(b)) : by === "from" ? value(b).localeCompare(value(a)) : value(b) - value(a))));
-    document.body.dataset.dated = long(on);
-    document.body.dataset.hash = `#${on}/${by}/${encodeURIComponent(words)}`;
+    const day = dayField.value || today;
+    const text = textField.value.toLowerCase().trim();
+    const drawn = formations.map(formation => draw(formation, day, text));
+    const running = drawn
+      .filter(formation => formation.isRunning)
+      .map(({ item, age }) => `${item.querySelector("a").textContent} (day ${age})`);
+    if (day === today) summary.innerHTML = summaryOfToday;
+    else summary.textContent = `Open on ${formatDay(day)}: ${running.join(", ") || "none"}.`;
+    drawn.sort((a, b) => b.isRunning - a.isRunning || ORDERS[orderField.value](a, b));
+    list.append(...drawn.map(formation => formation.item));
+    document.body.dataset.dated = formatDay(day);
+    document.body.dataset.hash = `#${day}/${orderField.value}/${encodeURIComponent(text)}`;
     document.dispatchEvent(new Event("shown"));
   }
-  for (const id of FIELDS) $(id).addEventListener("input", show);
-  const asked = location.hash.match(/^#(\d{4}-\d\d-\d\d)(?:\/(days|from|name)\/(.*))?$/) ?? [];
-  asked.slice(1).forEach((value, at) => { if (value) $(FIELDS[at]).value = decodeURIComponent(value); });
+
+  const linked = location.hash.match(/^#(\d{4}-\d\d-\d\d)(?:\/(days|from|name)\/(.*))?$/) ?? [];
+  [dayField, orderField, textField].forEach((field, index) => {
+    if (linked[index + 1]) field.value = decodeURIComponent(linked[index + 1]);
+    field.addEventListener("input", show);
+  });
+  document.documentElement.classList.add("js");
   show();
 })();

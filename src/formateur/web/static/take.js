@@ -7,50 +7,65 @@
   const $ = query => document.querySelector(query), all = (query, root = document) => [...root.querySelectorAll(query)];
   const page = document.body.dataset, isSite = !!document.currentScript.src, isServed = /^http/.test(location.protocol);
   const isPublic = isSite && isServed && !["localhost", "127.0.0.1"].includes(location.hostname);
-  const home = isPublic ? location.origin + location.pathname : $("link[rel=canonical]")?.href ?? "";
-  const address = (query = "") => home && home + query + (page.hash ?? "");
+  const { caveat, provenance = "record" } = $("main").dataset;  // of the whole page: a scenario, or the user's own facts
+  // The public site has no typed scenario, and none of the user's facts; the seats of a poll are in its address.
+  const hasPublicTwin = provenance === "record" || $(".poll");
+  const canonical = hasPublicTwin ? $("link[rel=canonical]")?.href : "";
+  const home = isPublic ? location.origin + location.pathname : canonical ?? "";
+
+  function address(figure, fields = {}) {
+    const sentences = caveat ? [...new URLSearchParams(location.search)].filter(([key]) => key === "if") : [];
+    const query = new URLSearchParams([...Object.entries(fields), ...sentences]);
+    const isUnchanged = $("#builder") && !figure?.matches("[data-portable]");  // by what the builder is set to
+    return home && home + (query.size ? `?${query}` : "") + (isUnchanged ? "" : page.hash ?? "");
+  }
+
   const today = () => new Date().toLocaleDateString("en-GB", { dateStyle: "long" });
   const joined = (by, ...parts) => parts.filter(Boolean).join(by);
   const make = (tag, fields, ...children) => {
-    const made = Object.assign(document.createElement(tag), fields);
-    made.append(...children.filter(Boolean));
-    return made;
+    const element = Object.assign(document.createElement(tag), fields);
+    element.append(...children.filter(Boolean));
+    return element;
   };
 
   // --- what goes with a figure ---------------------------------------------------------------------------------------
 
   // The words of an element without its links and buttons.
-  const words = node => [...node?.childNodes ?? []]
-    .filter(one => !one.matches?.("a, button")).map(one => one.textContent).join("").trim();
-  const sentences = () => all("#sentences li").map(words).map(text => text.replace(/\.?$/, ".")).join(" ");
-
+  const words = (element, without = "a, button") => [...element?.childNodes ?? []]
+    .filter(node => !node.matches?.(without)).map(node => node.textContent).join("").trim();
   const headline = $("h1");
+  // Of others' data, such as polls, the source line names the licence. A user's file is theirs.
+  const hasOwnLicence = figure => "source" in figure.dataset || provenance === "file";
 
   function about(figure) {
-    const heading = figure.closest("section")?.querySelector(":scope > h2");
+    const heading = figure.id === "seats" ? null : figure.closest("section")?.querySelector(":scope > h2");
     const key = words(heading ? heading.parentNode.querySelector(":scope > h2 + p") ?? headline : $(".stand"));
-    const isAssumed = $(".assumed") || figure.id === "scenarios";  // these two say themselves what they suppose
-    const supposed = figure.id !== "scenarios" && sentences();
+    const own = figure.dataset.assumption ?? "";
     return {
       title: figure.dataset.title ?? words(heading ?? headline),
-      key: figure.dataset.key ?? key.replace("Your assumption, not the record.", "").trim(),
+      key: figure.dataset.key ?? key,
       dateline: joined(", ", page.place, page.dated || `retrieved ${today()}`),
-      assumption: isAssumed ? joined(" ", "An assumption, not the record.", supposed) : figure.dataset.assumption,
-      caveat: $(".added") && "Seats are added up; what else the parties have said is not weighed.",
-      credit: joined(", from ", "Formateur", figure.dataset.source),
+      assumption: caveat && own.startsWith(caveat) ? own : joined(" ", caveat, own),
+      source: figure.querySelector(":scope > figcaption.source")?.cloneNode(true),
     };
   }
 
+  function sourceLine(figure) {
+    const line = about(figure).source;
+    for (const control of line?.querySelectorAll(".control") ?? []) control.remove();
+    return line?.textContent.replace(/\s+/g, " ").trim() ?? "Source: Formateur.";
+  }
+
   function framing(figure) {
-    const { title, key, dateline, assumption, caveat, credit } = about(figure);
+    const { title, key, dateline, assumption, source } = about(figure);
     const line = (className, text) => text && make("p", { className }, text);
     const link = (href, text) => make("a", { href, target: "_blank" }, text);
     return [
       make("div", { className: "framing" },
-        line("dateline", dateline), make("h1", {}, title), line("assumption", assumption), line("key", key)),
+        line("dateline", dateline), make("h1", {}, title), line("assumption", assumption), line("lede", key)),
       make("p", { className: "framing credit" },
-        caveat && `${caveat} `, link(address(), joined(" · ", credit, home.replace(/^.*?\/\//, ""))),
-        " · Data: ", link(LICENCE, "CC BY 4.0")),
+        !source && `${sourceLine(figure)} `, link(address(figure), joined(" · ", "Formateur", home.replace(/^.*?\/\//, ""))),
+        ...hasOwnLicence(figure) ? [] : [" · Data: ", link(LICENCE, "CC BY 4.0")]),
     ];
   }
 
@@ -63,13 +78,12 @@
     return `data:font/woff2;base64,${btoa(String.fromCharCode(...new Uint8Array(await answer.arrayBuffer())))}`;
   }
 
-  // Only text can be traced: not the value of a field, nor the words that a style adds.
+  // Only text can be traced, not the words that a style adds.
   function spellOut(sheet) {
-    for (const one of all("details:not([open]) > :not(summary)", sheet)) one.remove();
-    for (const one of all("input[type=number]", sheet)) one.replaceWith(one.value);
-    for (const one of all("b", sheet)) {
-      const { content, display } = getComputedStyle(one, "::before");
-      if (content.startsWith('"')) one.prepend(make(display === "block" ? "div" : "span", {}, content.slice(1, -1)));
+    for (const node of all("details:not([open]) > :not(summary)", sheet)) node.remove();
+    for (const node of all("b", sheet)) {
+      const { content, display } = getComputedStyle(node, "::before");
+      if (content.startsWith('"')) node.prepend(make(display === "block" ? "div" : "span", {}, content.slice(1, -1)));
     }
     sheet.classList.add("spelt");
   }
@@ -100,25 +114,33 @@
     return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
   }
 
+  // The rows of a drawing carry their data; those of a table are read as they stand.
+  function rowsOf(figure) {
+    const drawn = all("[data-row]", figure.closest(figure.dataset.rowsIn ?? "figure"));
+    if (drawn.length) return drawn.filter(row => !row.closest("[hidden]")).map(row => JSON.parse(row.dataset.row));
+    const heads = all("thead th", figure).map(head => words(head));
+    const fields = row => [...row.cells].map((cell, index) => [heads[index], words(cell, ".s")]);
+    return all("tbody tr", figure).map(row => Object.fromEntries(fields(row)));
+  }
+
   function csv(figure) {
     const { assumption } = about(figure);
-    const rows = all("[data-row]", figure.closest(figure.dataset.rowsIn ?? "figure"))
-      .filter(row => !row.closest("[hidden]"))
-      .map(row => ({ ...JSON.parse(row.dataset.row), ...assumption && { assumption } }));
+    const rows = rowsOf(figure).map(row => ({ ...row, ...assumption && { assumption }, source: sourceLine(figure) }));
     const columns = [...new Set(rows.flatMap(Object.keys))];
     const lines = [columns, ...rows.map(row => columns.map(column => row[column]))];
     return new Blob(["\ufeff", ...lines.map(line => `${line.map(cell).join(",")}\r\n`)], { type: "text/csv" });
   }
 
   function citation(figure) {
-    const { title, dateline, assumption, credit } = about(figure);
-    const what = `${credit}: “${title.replace(/\.?$/, ".")}”`;
+    const { title, dateline, assumption } = about(figure);
+    const what = `Formateur: “${title.replace(/(?<![.?])$/, ".")}”`;
     const retrieved = page.dated && `Retrieved ${today()}.`;
-    return joined(" ", what, `${dateline}.`, assumption, retrieved, "Data: CC BY 4.0.", address());
+    const licence = !hasOwnLicence(figure) && "Data: CC BY 4.0.";
+    return joined(" ", what, `${dateline}.`, assumption, sourceLine(figure), retrieved, licence, address(figure));
   }
 
   function embed(figure) {
-    const frame = make("iframe", { src: address(`?embed=${figure.id}`), title: about(figure).title, height: 600 });
+    const frame = make("iframe", { src: address(figure, { embed: figure.id }), title: about(figure).title, height: 600 });
     frame.style = "width: 100%; min-width: 320px; max-width: 600px; border: 0";
     return frame.outerHTML + make("script", { async: true, src: new URL("embed.js", home) }).outerHTML;
   }
@@ -126,7 +148,7 @@
   // --- the line under a figure ---------------------------------------------------------------------------------------
 
   async function save(figure, form) {
-    const name = joined(" ", page.place, page.dated, figure.id, $(".assumed") && "assumed");
+    const name = joined(" ", page.place, page.dated, figure.id, about(figure).assumption && "assumed");
     const download = `${name.toLowerCase().replace(/[^\p{L}\d]+/gu, "-")}.${form.name}`;
     const href = URL.createObjectURL(await form(figure));
     make("a", { href, download }).click();
@@ -149,21 +171,24 @@
   }
 
   function offer(figure) {
-    const said = make("p", { ariaLive: "polite" }), failed = () => ["This browser could not make it."];
+    const status = make("p", { ariaLive: "polite" }), failed = () => ["This browser could not make it."];
     const button = (text, act) => make("button", {
-      onclick: async () => said.replaceChildren(...await act().catch(failed)),
+      onclick: async () => status.replaceChildren(...await act().catch(failed)),
     }, text);
     const ways = make("div", {},
       button("Copy the picture", () => copyPicture(figure)),
       ...[png, svg, csv].map(form => button(form.name.toUpperCase(), () => save(figure, form))),
-      home && button("Embed", () => copy(embed(figure))),
+      home && (!caveat || ($(".poll") && "portable" in figure.dataset)) && button("Embed", () => copy(embed(figure))),
+      "portable" in figure.dataset && button("Link", () => copy(address(figure) || location.href)),
       button("Cite", () => copy(citation(figure))),
-      make("span", {}, "Free to use with credit. Data: ", make("a", { href: LICENCE }, "CC BY 4.0")));
-    figure.after(make("details", { className: "take" }, make("summary", {}, "Copy, save or cite"), ways, said));
+      hasOwnLicence(figure)
+        ? make("span", {}, "Free to use with its source line.")
+        : make("span", {}, "Free to use with credit. Data: ", make("a", { href: LICENCE }, "CC BY 4.0")));
+    figure.after(make("details", { className: "take" }, make("summary", {}, "Copy, save or cite"), ways, status));
   }
 
   function offerAll() {
-    for (const said of all(".take p")) said.replaceChildren();  // it was of another day or scenario
+    for (const status of all(".take p")) status.replaceChildren();  // it was of another day or scenario
     all("figure[id]").filter(figure => !figure.nextElementSibling?.matches(".take")).forEach(offer);
   }
 
@@ -173,22 +198,23 @@
     for (const old of all(".framing")) old.remove();
     $(".taken")?.classList.remove("taken");
     document.body.classList.remove("embedded");
-    const isShown = one => getComputedStyle(one.closest("section, main")).display !== "none";
-    const figure = all("figure").find(one => one.id === wanted && isShown(one));
+    const figure = all("figure").find(candidate => candidate.id === wanted && !candidate.hidden);
     document.body.classList.add("embedded");
     if (!figure) {
-      const link = make("a", { href: address(), target: "_blank" }, "See the page at Formateur");
-      const why = sentences() ? `Not yet worked out: ${sentences()} ` : "The record no longer has this figure. ";
-      $("main").prepend(make("p", { className: "framing" }, why, link));
+      const link = make("a", { href: address(figure), target: "_blank" }, "See the page at Formateur");
+      $("main").prepend(make("p", { className: "framing" }, "The record no longer has this figure. ", link));
       return;
     }
-    const [head, foot] = framing(figure), waiting = !$(".assumed") && sentences();
-    if (waiting) head.append(make("p", { className: "assumption" }, `Not yet worked out: ${waiting}`));
-    if ($(".added")) foot.firstChild.remove();  // the status says it
+    for (let fold = figure.closest("details"); fold; fold = fold.parentNode.closest("details")) fold.open = true;
+    const [head, foot] = framing(figure), notice = $("#notice")?.textContent.trim();
+    if (notice) head.append(make("p", { className: "assumption" }, notice));
     figure.classList.add("taken");
-    figure.before(head, ...all("#status").filter(status => status.parentNode === figure.parentNode));
+    figure.before(head);
     figure.after(foot);
-    for (const link of all("a", figure)) link.setAttribute("target", "_blank");
+    for (const link of all("a", figure)) {
+      link.setAttribute("target", "_blank");
+      if (link.getAttribute("href")?.startsWith("#")) link.href = location.origin + location.pathname + link.hash;
+    }
   }
 
   const darkRules = new Set();

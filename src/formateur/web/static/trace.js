@@ -114,9 +114,11 @@ const trace = (() => {
       ...Object.fromEntries(own),
       fill: paint(style.fill),
       "fill-opacity": style.fillOpacity,
+      opacity: style.opacity < 1 ? style.opacity : null,
+      "stroke-dasharray": style.strokeDasharray === "none" ? null : style.strokeDasharray.replaceAll("px", ""),
       stroke: paint(style.stroke),
       "stroke-width": parseFloat(style.strokeWidth) / (style.vectorEffect === "none" ? 1 : node.getCTM().a),
-      transform: style.transform === "none" ? null : style.transform,
+      transform: node.getAttribute("transform") ?? (style.transform === "none" ? null : style.transform),
     };
     if (name !== "text") return tag(name, fields, shapes(node));
     return tag(name, { ...fields, ...type(style), "text-anchor": style.textAnchor }, escape(node.textContent));

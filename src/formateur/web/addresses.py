@@ -1,0 +1,95 @@
+"""The names of pages. A site is one flat folder, so a page's address is its name and ``.html``."""
+
+import re
+from datetime import date, timedelta
+
+from formateur.record.events import HeldBallot, LostSitting
+from formateur.record.formation import Formation
+from formateur.record.library import is_library_polity, library_formations
+
+DAY_PAGE = re.compile(r"(.+)-(\d{4}-\d\d-\d\d)")
+POLL_SUFFIX = "-poll"
+FEED_PREFIX = "follow-"
+RANGE_NAME = re.compile(r"(\D+)-(\d{4})(?:-(?:0[1-9]|1[0-2]))?", re.ASCII)
+
+
+def place_of(formation: Formation) -> str:
+    """Return the id of a formation's polity; its own id for a user's file that has no polity."""
+    return formation.polity.id if formation.polity else formation.id
+
+
+def day_page(place: str, day: date) -> str:
+    """Return the name of the page that shows a place on a day.
+
+    Examples
+    --------
+    >>> day_page("iraq", date(2022, 2, 6))
+    'iraq-2022-02-06'
+    """
+    return f"{place}-{day}"
+
+
+def parse_day_page(name: str) -> tuple[str, date] | None:
+    """Return the place and the day in the name of a page; None if it does not end in a valid day.
+
+    Examples
+    --------
+    >>> parse_day_page("iraq-2022-02-06"), parse_day_page("iraq-2022-02-30")
+    (('iraq', datetime.date(2022, 2, 6)), None)
+    """
+    match = DAY_PAGE.fullmatch(name)
+    try:
+        return (match[1], date.fromisoformat(match[2])) if match else None
+    except ValueError:
+        return None
+
+
+def published_days(formation: Formation) -> list[date]:
+    """Return the days that have a page in the static site, in order.
+
+    They are those on which something became known, the evening before every vote, and the last.
+    A formation that is not followed day by day has none.
+    """
+    if not formation.is_day_by_day:
+        return []
+    days = {formation.ends, *(max(entry.day, entry.known) for entry in formation.entries)}
+    votes = (
+        entry for entry in formation.entries if isinstance(entry.what, HeldBallot | LostSitting)
+    )
+    days |= {entry.day - timedelta(days=1) for entry in votes}
+    return sorted(day for day in days if formation.begins <= day <= formation.ends)
+
+
+def day_address(formation: Formation, day: date) -> str:
+    """Return the address of a day's page if the static site has one, or else of the polity's."""
+    place = place_of(formation)
+    return f"{day_page(place, day) if day in published_days(formation) else place}.html"
+
+
+def year_address(polity_id: str, year: int) -> str:
+    """Return the address of a polity's governments, opened at a year."""
+    return f"{polity_id}.html#governments-{year}"
+
+
+def successor(name: str) -> str | None:
+    """Return the address that has taken the place of a former page; None for any other name.
+
+    A name that ends in a full date has no successor, because it is the name of a day's page.
+    No record is loaded.
+
+    Examples
+    --------
+    >>> successor("denmark-1975"), successor("follow-sweden")
+    ('denmark.html#governments-1975', 'sweden.html#history')
+    >>> successor("iraq-2021"), successor("iraq-2022-12-04"), successor("atlantis-1975")
+    (None, None, None)
+    """
+    if name == "parliament":
+        return "method.html#own-parliament"
+    if name.startswith(FEED_PREFIX):
+        polity_id = name.removeprefix(FEED_PREFIX)
+        return f"{polity_id}.html#history" if is_library_polity(polity_id) else None
+    match = RANGE_NAME.fullmatch(name)
+    if match and is_library_polity(match[1]) and name not in library_formations():
+        return year_address(match[1], int(match[2]))
+    return None

@@ -1,0 +1,65 @@
+"use strict";
+/* A polity's page: links within it, its sources, and addresses that were made for an earlier version. */
+(() => {
+  const $ = query => document.querySelector(query), all = query => [...document.querySelectorAll(query)];
+  const main = $("main");
+
+  function reveal(target) {
+    for (let fold = target.closest("details"); fold; fold = fold.parentNode.closest("details")) fold.open = true;
+    target.scrollIntoView();
+    target.tabIndex = -1;
+    target.focus({ preventScroll: true });
+  }
+
+  // A source is shown where the reader is.
+  function showSource(item) {
+    if (!$("#source")) main.append(Object.assign(document.createElement("p"), { id: "source", popover: "auto" }));
+    const box = $("#source");
+    box.replaceChildren(...item.cloneNode(true).childNodes);
+    box.showPopover();
+    box.querySelector("a")?.focus();
+  }
+
+  // A link within the page must not take a scenario out of the address.
+  document.addEventListener("click", event => {
+    const target = document.getElementById(event.target.closest('a[href^="#"]')?.hash.slice(1));
+    if (!target || event.target.target) return;
+    event.preventDefault();
+    if (target.matches(".sources li") && target.showPopover) showSource(target);
+    else reveal(target);
+  });
+
+  function revealYear() {
+    const year = location.hash.match(/^#governments-(\d{4})$/)?.[1], rows = all(".governments tbody tr");
+    if (!year || !rows.length) return;
+    const began = row => row.id.replace("government-", "").slice(0, 4);
+    reveal(rows.findLast(row => began(row) === year) ?? rows.find(row => began(row) < year) ?? rows.at(-1));
+  }
+
+  // Once a page had all its days, and a scenario stood after "#": #2022-02-06/if/A+sentence
+  function followOldAddress() {
+    const [, day, sentences = ""] = location.hash.match(/^#(\d{4}-\d\d-\d\d)?\/?(?:if\/(.*))?$/) ?? [];
+    const query = sentences.split("/beside/")[0].split("/").filter(Boolean).map(sentence => `if=${sentence}`).join("&");
+    const isEarlier = day && Date.parse(day) < Date.parse(`${document.body.dataset.dated} UTC`);
+    const pages = all(".band a").map(link => link.getAttribute("href"));
+    const page = isEarlier ? pages.findLast(href => href.slice(-15, -5) <= day) ?? pages[0] : null;
+    const search = [location.search.slice(1), query].filter(Boolean).join("&");
+    if (page || query) location.replace((page ?? "") + (search && `?${search}`));
+    else if (isEarlier) tell(`This link is of ${day}, which has no page here. For any day, run: formateur serve`);
+  }
+
+  function tell(sentence) {
+    $("#notice").dataset.kept = sentence;  // the builder writes its own notices after it
+    $("#notice").prepend(`${sentence} `);
+  }
+
+  const sentences = new URLSearchParams(location.search).getAll("if");
+  if (sentences.length && !("served" in main.dataset) && !main.matches(".poll")) {
+    const quoted = sentences.join(" ").replace(/^(.{60}).+/su, "$1…");
+    tell(`This page shows the record, not the scenario in its address: “${quoted}”. That needs formateur serve.`);
+  }
+  followOldAddress();
+  revealYear();
+  addEventListener("hashchange", revealYear);
+  document.documentElement.classList.add("js");
+})();

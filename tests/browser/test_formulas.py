@@ -1,0 +1,343 @@
+"""The builder's script against the model, on random choices.
+
+The script evaluates exported formulas. The model's side uses none of them: a ballot is judged as a
+recorded one is, and pledges by `broken_commitments` on a random way to settle what a choice leaves
+open. Where the builder is meant to differ from that, a function below states the rule.
+"""
+
+import json
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
+from random import Random
+from typing import Any
+
+import pytest
+from playwright.sync_api import Browser, Page
+
+import formateur as fm
+from formateur.analysis.candidates import party_of
+from formateur.analysis.choices import IN_FAVOR, Assignment, Choice, ChoiceModel, truth_under
+from formateur.analysis.effects import ActionEffect, Linkage
+from formateur.analysis.formulas import DecidedAt, evaluate
+from formateur.analysis.members import MemberRange
+from formateur.analysis.outcome import Outcome, ProjectedBallot, VotingUnit, broken_commitments
+from formateur.record.situation import Situation
+from formateur.report.coalition_builder import CHOICES, Builder, Setting, builder_of
+from formateur.report.outlook import Outlook
+from formateur.voting.evaluation import Truth, evaluate_condition
+from formateur.voting.rules import MostVotes
+from formateur.voting.tally import Action, Cell
+from formateur.web.addresses import published_days
+from formateur.web.builder_data import builder_data
+from formateur.web.render import STATIC
+from formateur.web.seating import Seating
+from formations import formation
+
+DAYS = (
+    ("iraq-2021", "2022-02-06"),  # a quorum, with blocs and independents
+    ("iraq-2010", "2010-12-16"),  # votes on conditions
+    ("israel-2026", "2026-11-27"),  # refusals to rely on a party
+    ("israel-2021", "2021-06-12"),  # rebels
+    ("sweden-2018", "2018-11-13"),  # negative parliamentarism
+    ("sweden-2018", "2019-01-17"),
+    ("spain-2016", "2016-08-30"),  # a majority of the members
+    ("spain-2016", "2016-10-28"),  # more for than against
+    ("northern-ireland-2022", "2022-05-29"),  # thresholds in groups
+    ("thuringia-2019", "2020-02-19"),  # most votes win
+    ("nepal-2026", "2026-03-12"),
+    ("germany-2017", "2017-11-21"),
+    ("netherlands-2021", "2021-04-02"),  # talks without a candidate
+    ("sweden-2018", "2018-12-11"),
+    ("bosnia-2018", "2018-11-12"),
+    ("netherlands-2023", "2025-08-22"),
+    ("germany", "2026-11-01"),
+    ("britain", "2026-11-01"),
+    ("india", "2026-11-01"),
+    ("united-states", "2026-11-01"),
+)
+SCRIPT = """text => {
+  const [model, lists] = JSON.parse(text);
+  return JSON.stringify(lists.map(list => Formulas.outcome(model, new Map(list))));
+}"""
+
+
+@pytest.fixture(scope="module")
+def page(browser: Browser) -> Iterator[Page]:
+    with browser.new_page() as page:
+        page.add_script_tag(path=STATIC / "formulas.js")
+        yield page
+
+
+# --- whether it passes ----------------------------------------------------------------------------
+
+
+def passes(model: ChoiceModel, assignment: Assignment) -> bool:
+    """Judge a ballot whatever the undeclared do."""
+    question, ballot = model.effects.question, model.ballot
+    vote = question.votes[ballot.vote]
+    rule = vote.rule(question.procedure, ballot.ballot)
+    assert rule
+    must_fail = rule.votes_on == "rejection"
+    yes, no = (Cell.AGAINST, Cell.IN_FAVOUR) if must_fail else (Cell.IN_FAVOUR, Cell.AGAINST)
+    cells_of = {
+        **dict.fromkeys(IN_FAVOR, frozenset({yes})),
+        Choice.ABSTAINS: frozenset({Cell.ABSTAINING}),
+        Choice.ATTENDS: frozenset({yes, no}),
+        Choice.UNDECLARED: frozenset(Cell),
+        Choice.AGAINST: frozenset({no}),
+        Choice.ABSENT: frozenset({Cell.ABSENT}),
+    }
+    winner = model.holders.get(vote.fills or "")
+    on_paper = question.rivals_at(vote, ballot.ballot, question.procedure)
+    rivals = tuple(rival for rival in on_paper if rival is None or rival != winner)
+    units = []
+    for members, choices in zip(model.units, assignment, strict=True):
+        # To refuse one candidate is no vote for a rival whom they have refused too.
+        refused = {r for r in rivals if members not in model.effects.voters_for(r, ballot)}
+        for choice, seats in choices.items():
+            cells = cells_of[Choice(choice)]
+            if rivals and refused == {*rivals}:
+                cells = cells - {Cell.AGAINST} or frozenset({Cell.ABSTAINING})
+            group = dict(members.places)[ballot.vote]
+            units.append(VotingUnit(seats, cells, group, frozenset(refused)))
+    checks = [(rule.quorum, Truth.TRUE)] if rule.quorum else []
+    is_anybody_enough = isinstance(rule.needs, MostVotes) and question.accepts_any_winner(vote)
+    if not (checks and model.counts_attendance) and not is_anybody_enough:
+        checks.append((rule.needs, Truth.FALSE if must_fail else Truth.TRUE))
+    projected = ProjectedBallot(tuple(units), rivals or (None,))
+    composition = question.compositions[ballot.vote]
+    return all(
+        evaluate_condition(condition, composition, projected, rule.conditions).truth is expected
+        for condition, expected in checks
+    )
+
+
+def with_undeclared_in_favor(assignment: Assignment) -> Assignment:
+    members = (Counter(choices).elements() for choices in assignment)
+    return [Counter(Choice.FOR if c == Choice.UNDECLARED else c for c in unit) for unit in members]
+
+
+# --- what it breaks -------------------------------------------------------------------------------
+
+
+def overlap(members: MemberRange, other: MemberRange) -> bool:
+    is_apart = members.last < other.first or other.last < members.first
+    return members.party == other.party and not is_apart
+
+
+def choices_by_range(model: ChoiceModel, assignment: Assignment) -> dict[MemberRange, Counter[str]]:
+    """Return the choices of the model's own ranges, which may be cut otherwise than the units."""
+    by_member: dict[str, dict[int, str]] = {}
+    for unit, choices in zip(model.units, assignment, strict=True):
+        listed = Counter(choices).elements()
+        by_member.setdefault(unit.party, {}).update(enumerate(listed, unit.first))
+    return {
+        members: Counter(
+            by_member[members.party][number] for number in range(members.first, members.last + 1)
+        )
+        for members in model.effects.question.members
+        if members.is_counted(model.ballot.vote)
+    }
+
+
+def action_of(choice: str, model: ChoiceModel) -> Action | None:
+    """Rule: a vote against is no help, nor is absence where only attendance is counted."""
+    if model.counts_attendance:
+        return Action.ATTENDS if choice == Choice.ATTENDS else None
+    others = {"abstains": Action.ABSTAINS, "absent": Action.STAYS_AWAY, "attends": Action.ATTENDS}
+    return Action.FOR if choice in IN_FAVOR else others.get(choice)
+
+
+def settle(model: ChoiceModel, choices: Mapping[MemberRange, Counter[str]], rng: Random) -> Outcome:
+    """Return an outcome with these choices, in which chance decides all that they leave open."""
+    question, ballot = model.effects.question, model.ballot
+    is_about_cabinet = question.votes[ballot.vote].leads and not model.counts_attendance
+    may_join = {Choice.FOR, Choice.UNDECLARED} if model.holders else {Choice.FOR}
+    cabinet, actions = set(), Counter[tuple[MemberRange, int, Action]]()
+    for members, numbers in choices.items():
+        is_open = not is_about_cabinet or not may_join.isdisjoint(numbers)
+        if not members.is_individual and (
+            numbers[Choice.CABINET] or (is_open and rng.random() < 0.5)
+        ):
+            cabinet.add(members.party)
+        for choice, seats in numbers.items():
+            if action := action_of(choice, model):
+                actions[members, ballot.vote, action] += seats
+    holders = {office: rng.choice(who) for office, who in question.candidates.items() if who}
+    inside = [who for who in model.leaders if party_of(question.situation, who) in cabinet]
+    if inside and question.leading:
+        holders[question.leading] = inside[0]
+    ballots = {
+        DecidedAt(vote, rng.choice(conditions).ballot)
+        for vote, conditions in enumerate(question.winning_conditions())
+        if conditions and vote != ballot.vote
+    }
+    holders |= model.holders
+    return Outcome(holders, frozenset(cabinet), frozenset({ballot, *ballots}), actions)
+
+
+def is_relied_on(separation: Linkage, model: ChoiceModel, assignment: Assignment) -> bool:
+    """Rule: a government relies on a party that is in it, or without whose help it would fail."""
+    is_other = [any(overlap(unit, other) for other in separation.others) for unit in model.units]
+    pairs = list(zip(is_other, assignment, strict=True))
+    theirs = {choice for is_theirs, choices in pairs if is_theirs for choice in choices}
+    without = [{Choice.UNDECLARED: sum(c.values())} if is_theirs else c for is_theirs, c in pairs]
+    helps = not theirs.isdisjoint(IN_FAVOR) or passes(model, assignment)
+    return Choice.CABINET in theirs or (helps and not passes(model, without))
+
+
+def is_honored(promise: ActionEffect, choice: str, model: ChoiceModel) -> bool:
+    """Rule: a promise is broken by doing less than the most that it promised."""
+    actions = promise.actions
+    if choice in (*IN_FAVOR, Choice.ATTENDS, Choice.UNDECLARED) or actions == {Action.STAYS_AWAY}:
+        return True
+    if Action.FOR in actions:
+        return False
+    if choice == Choice.ABSENT:
+        return Action.STAYS_AWAY in actions
+    return choice == Choice.ABSTAINS or Action.ABSTAINS not in actions or model.counts_attendance
+
+
+def broken_besides(
+    model: ChoiceModel, choices: Mapping[MemberRange, Counter[str]], outcome: Outcome
+) -> Iterator[str]:
+    """Yield what only the builder counts: promises not honoured, and boycotters who vote against."""
+    for members, numbers in choices.items():
+        promises, refusals = (
+            [
+                e
+                for e in table.get((members, model.ballot.vote), ())
+                if evaluate(e.holds, outcome.truth)
+            ]
+            for table in (model.effects.promises, model.effects.refusals)
+        )
+        for promise in promises:
+            is_excused = any(promise.actions & refusal.actions for refusal in refusals)
+            if not is_excused and not all(is_honored(promise, c, model) for c in numbers):
+                yield promise.source
+        for refusal in refusals:
+            is_boycott = refusal.actions & {Action.ATTENDS, Action.STAYS_AWAY} == {Action.ATTENDS}
+            if is_boycott and numbers[Choice.AGAINST]:
+                yield refusal.source
+
+
+def at_stake_elsewhere(model: ChoiceModel, outcome: Outcome) -> set[str]:
+    """Rule: what binds members at another vote is never shown as kept."""
+    return {
+        effect.source
+        for table in (model.effects.promises, model.effects.refusals)
+        for (_, vote), effects in table.items()
+        for effect in effects
+        if vote != model.ballot.vote and evaluate(effect.holds, outcome.truth)
+    }
+
+
+def compare_pledges(builder: Builder, result: Any, assignment: Assignment, rng: Random) -> None:
+    """What the script calls broken is so in any outcome, and what it calls kept in none."""
+    model = builder.model
+    choices = choices_by_range(model, assignment)
+    outcome = settle(model, choices, rng)
+    relying = [s for s in model.effects.separations if is_relied_on(s, model, assignment)]
+    broken = {*broken_commitments(replace(model.effects, separations=relying), outcome)}
+    broken.update(broken_besides(model, choices, outcome))
+    kept = builder.pledges.keys() - {*result["broken"], *result["undecided"]}
+    assert {*result["broken"]} - broken == set()
+    assert kept & (broken | at_stake_elsewhere(model, outcome)) == set()
+    on_record = broken & builder.situation.commitments.keys()
+    assert on_record - model.breaches.keys() == set()
+
+
+# --- the comparison -------------------------------------------------------------------------------
+
+
+def random_settings(builder: Builder, rng: Random) -> dict[str, Setting]:
+    """Move a few groups or nearly all, some with rebels; half the time towards a majority."""
+    share, offered = rng.choice((0.15, 0.5, 0.95)), CHOICES[builder.mode]
+    offered += offered[:1] * rng.choice((0, len(offered)))
+    return {
+        group.id: (
+            rng.choice((*offered, group.start)),
+            rng.randint(1, group.party.seats) if rng.random() < 0.15 else 0,
+        )
+        for group in builder.groups
+        if rng.random() < share
+    }
+
+
+def compare(page: Page, situation: Situation, number: int) -> Iterator[str]:
+    """Compare so many settings of a day's builder, and yield a word for each thing that occurs."""
+    outlook, rng = Outlook(situation), Random(f"{situation.formation.id} {situation.day}")
+    if not (builder := builder_of(outlook)):
+        return
+    model, data = (
+        builder.model,
+        builder_data(builder, Seating(outlook.counts[0], situation, builder)),
+    )
+    trials = [{}, *(random_settings(builder, rng) for _ in range(number - 1))]
+    lists = [
+        [(key, {"choice": choice, "rebels": rebels}) for key, (choice, rebels) in settings.items()]
+        for settings in trials
+    ]
+    results = json.loads(page.evaluate(SCRIPT, json.dumps([data, lists])))
+    for settings, result in zip(trials, results, strict=True):
+        assignment = [+Counter(choices) for choices in result["assignment"]]
+        try:
+            assert assignment == [+Counter(choices) for choices in builder.assignment(settings)]
+            assert [choices.total() for choices in assignment] == [u.seats for u in model.units]
+            assert (result["verdict"] == "passes") == passes(model, assignment)
+            if result["verdict"] in ("open", "fails"):
+                can_pass = passes(model, with_undeclared_in_favor(assignment))
+                assert (result["verdict"] == "open") == can_pass
+            if result["verdict"] == "unmet":  # the line is reached, and yet it does not pass
+                assert builder.requirement is not None
+                assert truth_under(model.inequality(builder.requirement), assignment)
+            assert result["broken"] == builder.broken(assignment)
+            compare_pledges(builder, result, assignment, rng)
+        except AssertionError as error:
+            error.add_note(f"{situation.formation.id}, {situation.day}, {builder.mode}: {settings}")
+            raise
+        yield from ("settings", builder.mode, result["verdict"], *features(builder))
+        yield from ["broken"] * len(result["broken"]) + ["undecided"] * len(result["undecided"])
+        yield from ["kept"] * (len(builder.pledges) - len(result["broken"] + result["undecided"]))
+        yield from ["rebels"] * any(rebels for _, rebels in settings.values())
+
+
+def features(builder: Builder) -> Iterator[str]:
+    rules = [rule for condition in builder.model.conditions for rule in condition.requirements]
+    present = {
+        "negative": any(rule.counts == "against" for rule in rules),
+        "contest": any(rule.rivals for rule in rules),
+        "group threshold": any(rule.group for rule in rules),
+        "bloc": any(len(group.party.parties) > 1 for group in builder.groups),
+        "independents": any(unit.is_individual for unit in builder.model.units),
+        "separation": bool(builder.model.effects.separations),
+        "unity": bool(builder.model.effects.unities),
+    }
+    return (name for name, is_present in present.items() if is_present)
+
+
+def compare_all(page: Page, situations: Iterable[Situation], number: int) -> Counter[str]:
+    return Counter(word for situation in situations for word in compare(page, situation, number))
+
+
+@pytest.mark.browser
+def test_script_and_model_agree_on_thousands_of_random_choices(page: Page) -> None:
+    counts = compare_all(page, (fm.load(name).on(day) for name, day in DAYS), 120)
+    counts += compare_all(page, map(formation, range(125)), 25)
+    expected = (
+        *CHOICES,
+        *("passes", "open", "fails", "broken", "undecided", "kept", "rebels"),
+        *("negative", "contest", "group threshold", "bloc", "independents", "separation", "unity"),
+    )
+    assert counts["settings"] >= 5000
+    assert [word for word in expected if counts[word] < 100] == []
+    assert counts["unmet"] > 0  # rare: it takes a quorum or a group that fails by itself
+    assert counts["undecided"] < counts["broken"] + counts["kept"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", fm.library_formations())
+def test_they_agree_on_every_published_day(page: Page, name: str) -> None:
+    record = fm.load(name)
+    compare_all(page, map(record.on, published_days(record)), 20)

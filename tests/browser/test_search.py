@@ -1,0 +1,179 @@
+"""The header's search, old addresses and the general pages, in a real browser."""
+
+import os
+import re
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import Browser, Page, Route, expect
+
+from formateur.formatting import fold_text
+from formateur.record.countries import countries
+from formateur.web.redirects import Redirects
+
+pytestmark = pytest.mark.browser
+
+SITE = Path(__file__).parents[2] / os.environ.get("FORMATEUR_SITE", "build/sample-site")
+HOST = "http://site.test/"
+PHONE = {"width": 390, "height": 844}
+SOUGHT = {
+    "pol": "poland", "ita": "italy", "spa": "spain", "fra": "france",
+    "Knesset": "israel", "Bundestag": "germany", "Sejm": "poland", "senate france": "france",
+    "Sverige": "sweden", "germny": "germany", "Swedne": "sweden", "cote d'ivoire": "ivory-coast",
+    "العراق": "iraq", "UK": "britain", "u.s.": "united-states", "Holland": "netherlands",
+    "Türkiye": "turkey", "日本": "japan", "Россия": "russia", "Bayern": "bavaria",
+    "SPD": "germany", "labour norway": "norway", "Fratelli d’Italia": "italy",
+    "Merz": "germany", "erdogan": "turkey", "store": "norway", "Zelenski": "ukraine",
+    "Macron": "france", "Iraq 2021": "iraq-2021", "method": "method",
+}  # fmt: skip
+SOUGHT_IN_THE_PAST = {
+    "Denmark 1975": "denmark.html#governments-1975",
+    "Danmark 1976": "denmark.html#governments-1976",
+    "Merkel": "germany.html#government-2005-11-22",
+    "Thatcher": "britain.html#government-1979-05-04",
+}
+
+
+def serve(route: Route) -> None:
+    """Answer as a static host does."""
+    path = SITE / route.request.url.removeprefix(HOST)
+    route.fulfill(path=path if path.is_file() else SITE / "404.html")
+
+
+@pytest.fixture
+def page(browser: Browser) -> Iterator[Page]:
+    errors: list[str] = []
+    with browser.new_context(viewport=PHONE) as context:
+        context.route("**/*", serve)
+        page = context.new_page()
+        page.on("pageerror", lambda error: errors.append(str(error)))
+        page.goto(f"{HOST}method.html")
+        yield page
+    assert errors == []
+
+
+def search(page: Page, text: str) -> list[str]:
+    page.locator("#search-field").fill(text)
+    page.wait_for_selector("#search-results:not([aria-busy])", state="attached")
+    links = page.locator("#search-results a")
+    return list(links.evaluate_all("links => links.map(link => link.getAttribute('href'))"))
+
+
+def loaded_indexes(page: Page) -> list[str]:
+    scripts = page.locator("script[src^=names]").all()
+    return [str(script.get_attribute("src")) for script in scripts]
+
+
+def test_countries_chambers_parties_and_leaders_are_found_in_any_spelling(page: Page) -> None:
+    expected = {text: f"{name}.html" for text, name in SOUGHT.items()} | SOUGHT_IN_THE_PAST
+    assert {text: search(page, text)[0] for text in expected} == expected
+    assert Axe().run(page, options={"preload": False}).response["violations"] == []
+
+
+def test_three_letters_find_the_polities_that_begin_so_before_anything_else(page: Page) -> None:
+    search(page, "Sverige")  # with every rival loaded
+    by_prefix: dict[str, set[str]] = {}
+    for place in countries().values():
+        prefix = fold_text(place.name).removeprefix("the ")[:3]
+        by_prefix.setdefault(prefix, set()).add(f"{place.slug}.html")
+    results = {text: set(search(page, text)[: len(hrefs)]) for text, hrefs in by_prefix.items()}
+    assert results == by_prefix
+
+
+def test_the_index_is_loaded_only_as_far_as_it_is_needed(page: Page) -> None:
+    assert loaded_indexes(page) == []
+    search(page, "pol")
+    assert loaded_indexes(page) == ["names.js"]
+    search(page, "SPD")
+    assert loaded_indexes(page) == ["names.js", "names-latin.js"]
+
+
+def test_search_works_from_a_disk(browser: Browser) -> None:
+    with browser.new_context() as context:
+        page = context.new_page()
+        page.goto((SITE / "method.html").as_uri())
+        assert search(page, "Sverige")[0] == "sweden.html"
+
+
+def test_search_needs_only_the_keyboard(page: Page) -> None:
+    page.keyboard.type("/iraq")
+    second = page.get_by_role("option").nth(1).get_attribute("href")
+    page.keyboard.press("ArrowDown")
+    with page.expect_request(f"**/{second}"):
+        page.keyboard.press("Enter")
+
+
+def test_a_slash_in_another_field_is_typed(page: Page) -> None:
+    page.goto(f"{HOST}formations.html")
+    page.locator("#find").press_sequentially("a/b")
+    expect(page.locator("#find")).to_have_value("a/b")
+
+
+def test_the_header_is_compact_on_a_phone(page: Page) -> None:
+    assert page.evaluate("document.querySelector('header').offsetHeight") <= 100
+    expect(page.get_by_role("link", name="All countries")).to_have_count(0)
+
+
+def test_without_script_there_is_a_list_and_old_addresses_lead_on(browser: Browser) -> None:
+    redirect = dict(Redirects().files())["parliament.html"]
+    with browser.new_context(java_script_enabled=False) as context:
+        context.route("**/*", serve)
+        context.route(
+            "**/parliament.html",
+            lambda route: route.fulfill(body=redirect, content_type="text/html"),
+        )
+        page = context.new_page()
+        page.goto(f"{HOST}parliament.html", wait_until="commit")
+        page.wait_for_url("**/method.html#own-parliament")
+        expect(page.locator("#search-field")).to_be_hidden()
+        page.locator("header noscript a").click()
+        expect(page.get_by_role("link", name="Poland")).to_be_visible()
+
+
+def test_a_misspelt_address_leads_to_the_nearest_page(page: Page) -> None:
+    for name, meant in {"swedn": "sweden", "iraq-2021-2022-02-06": "iraq-2021"}.items():
+        page.goto(f"{HOST}{name}.html")
+        expect(page.locator("#nearest a").first).to_have_attribute("href", f"{meant}.html")
+    for name, meant in {
+        "Iraq_2021.htm": "iraq-2021.html",
+        "denmark-1976.html": "denmark.html#governments-1976",
+    }.items():
+        with page.expect_request(f"**/{meant.partition('#')[0]}"):
+            page.goto(HOST + name, wait_until="commit")
+        page.wait_for_url(HOST + meant)
+
+
+@pytest.mark.parametrize(
+    ("name", "nearest"),
+    [
+        ("iraq-2022-02-11", r"iraq-2022-02-(0[7-9]|10)\.html"),
+        ("iraq-2024-05-05", r"iraq\.html#governments-2024"),
+        ("poland-1990-05-05", r"poland\.html#governments-1990"),
+    ],
+)
+def test_a_day_without_a_page_offers_the_one_before(name: str, nearest: str, page: Page) -> None:
+    page.goto(f"{HOST}{name}.html")
+    expect(page.locator("#nearest a").first).to_have_attribute("href", re.compile(nearest))
+    expect(page.locator("#any-day")).to_contain_text(f"--date {name[-10:]}")
+
+
+def test_the_key_of_the_map_opens_its_list(page: Page) -> None:
+    page.goto(f"{HOST}index.html")
+    page.locator(".legend").get_by_role("link", name="Minority").click()
+    expect(page.locator("#short")).to_be_in_viewport()
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.parametrize("name", ["index", "follow", "method", "coverage", "corrections", "404"])
+def test_a_general_page_fits_a_phone_and_shuts_nobody_out(
+    name: str, scheme: Any, page: Page
+) -> None:
+    page.emulate_media(color_scheme=scheme)
+    page.goto(f"{HOST}{name}.html")
+    page.evaluate("document.querySelectorAll('details').forEach(list => list.open = true)")
+    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    violations = Axe().run(page).response["violations"]
+    assert [(item["id"], item["nodes"][0]["html"][:90]) for item in violations] == []

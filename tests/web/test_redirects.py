@@ -1,0 +1,71 @@
+"""An old address leads to its successor, and every page to method, coverage and corrections."""
+
+from datetime import date
+
+import pytest
+from bs4 import BeautifulSoup
+
+from formateur.record.library import library_formations, library_polities
+from formateur.storage.files import load_formation
+from formateur.web.addresses import day_page, parse_day_page, place_of, published_days, successor
+from formateur.web.pages import pages
+from formateur.web.redirects import Redirects, redirects
+from formateur.web.render import render
+
+TODAY = date(2026, 12, 25)
+
+
+def parse_page(name: str) -> BeautifulSoup:
+    return BeautifulSoup(dict(pages(TODAY)[name].files())[f"{name}.html"], "html.parser")
+
+
+@pytest.mark.parametrize(
+    "name",
+    ["", "follow", "follow-atlantis", "iraq", "iraq-2021", "israel-2019-04", "../iraq-1990"],
+)
+def test_a_page_or_an_unknown_name_has_no_successor(name: str) -> None:
+    assert successor(name) is None
+
+
+def test_the_site_and_the_server_agree_except_on_days() -> None:
+    for name, target in redirects().items():
+        assert successor(name) == (None if parse_day_page(name) else target), name
+
+
+def test_no_redirect_takes_the_place_of_a_page() -> None:
+    names = {*library_polities(), *library_formations()}
+    for formation in map(load_formation, library_formations()):
+        names |= {day_page(place_of(formation), day) for day in published_days(formation)}
+    assert names.isdisjoint(redirects())
+
+
+def test_a_redirect_needs_no_script() -> None:
+    files = dict(Redirects().files("https://example.org/"))
+    page = BeautifulSoup(files["denmark-1975.html"], "html.parser")
+    target = "denmark.html#governments-1975"
+    assert page.select("meta[http-equiv=refresh]")[0]["content"] == f"0; url={target}"
+    assert page.select("link[rel=canonical]")[0]["href"] == "https://example.org/denmark.html"
+    assert page.select("a")[0]["href"] == target
+    assert b"method.html#own-parliament" in files["parliament.html"]
+    assert parse_page("method").select("#own-parliament")
+
+
+@pytest.mark.parametrize("name", ["method", "coverage", "since-1945", "law-iraq-2005", "index"])
+def test_a_page_has_the_footer_and_each_figure_its_source(name: str) -> None:
+    page = parse_page(name)
+    links = {link["href"] for link in page.select("footer a")}
+    assert {"method.html", "coverage.html", "corrections.html", "track-record.html"} <= links
+    for figure in page.select("figure[id]"):
+        assert figure.select(":scope > figcaption.source:last-child")[0].text.startswith("Source: ")
+
+
+def test_coverage_leads_to_every_polity() -> None:
+    links = {link["href"] for link in parse_page("coverage").select("#countries a")}
+    assert links == {f"{polity_id}.html" for polity_id in library_polities()}
+
+
+def test_a_single_file_links_to_no_site_and_says_where_the_method_is() -> None:
+    html = render("list.html.j2", beside=False, title="", description="", rows=[])
+    page = BeautifulSoup(html, "html.parser")
+    assert not page.select("[role=search], footer a, script[src]")
+    assert "formateur list --coverage" in page.select("footer")[0].text

@@ -1,0 +1,137 @@
+"""The server's work is bounded in size and time, and stops when the client leaves."""
+
+import os
+import socket
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack
+from dataclasses import dataclass, replace
+from functools import partial
+from pathlib import Path
+from threading import Thread
+from time import monotonic, sleep
+from typing import Any
+
+import pytest
+import uvicorn
+from fastapi import Request
+from httpx2 import Client
+
+from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
+from formateur.web.server.app import MAX_FORM_BYTES, application
+from formateur.web.server.user_files import UserFiles
+from formateur.web.server.workers import MAX_WORKERS, Workers
+
+ENDLESS = "import os, pathlib, time; pathlib.Path({!r}, str(os.getpid())).touch(); time.sleep(600)"
+
+
+class EndlessWorkers(Workers):
+    """In place of each task, runs one that leaves its process id in a folder and never ends."""
+
+    def __init__(self, folder: Path) -> None:
+        super().__init__()
+        self.folder, self.calls = folder, 0
+
+    async def run(self, request: Request, task: Callable[[], Any]) -> Any:  # noqa: ARG002
+        self.calls += 1
+        return await super().run(request, partial(exec, ENDLESS.format(str(self.folder)), {}))
+
+    def alive(self) -> int:
+        return sum(is_alive(int(path.name)) for path in self.folder.iterdir())
+
+
+@dataclass
+class Running:
+    client: Client
+    workers: EndlessWorkers
+
+    def send(self, start: str, *headers: str) -> socket.socket:
+        """Begin a request, and leave its connection open."""
+        connection = socket.create_connection(("127.0.0.1", self.client.base_url.port), 60)
+        lines = [f"{start} HTTP/1.1", "Host: localhost", *headers, "", ""]
+        connection.sendall("\r\n".join(lines).encode())
+        return connection
+
+
+def is_alive(process_id: int) -> bool:
+    try:
+        os.kill(process_id, 0)
+    except ProcessLookupError:
+        return False
+    return True
+
+
+def wait_until(condition: Callable[[], bool]) -> None:
+    deadline = monotonic() + 60
+    while not condition():
+        assert monotonic() < deadline
+        sleep(0.02)
+
+
+@pytest.fixture
+def server(tmp_path: Path) -> Iterator[Running]:
+    app, workers = application(UserFiles()), EndlessWorkers(tmp_path)
+    app.state.server = replace(app.state.server, workers=workers)
+    listener = socket.create_server(("127.0.0.1", 0))
+    config = uvicorn.Config(app, log_config=None, lifespan="off", ws="none")
+    server = uvicorn.Server(config)
+    thread = Thread(target=server.run, args=[[listener]])
+    address = f"http://127.0.0.1:{listener.getsockname()[1]}"
+    thread.start()
+    with Client(base_url=address, timeout=60, trust_env=False) as client:
+        yield Running(client, workers)
+    server.should_exit = server.force_exit = True
+    thread.join()
+
+
+def test_an_unknown_address_or_an_overlong_one_starts_no_work(server: Running) -> None:
+    statuses = {
+        "iraq-2021.a": 404,
+        "iraq-2021.atom": 404,
+        "iraq-2022-02-06.png": 404,
+        "index.js": 404,
+        "iraq-2022-02-30.json": 404,
+        "iraq-9999-12-31.json": 404,
+        "qqqq.html": 404,
+        "swedn.html": 303,
+        "iraq.html?" + "if=a&" * 21: 422,
+        "iraq.json?if=" + "a" * 501: 422,
+        "iraq.html?a=" + "a" * 16_000: 414,
+    }
+    assert {path: server.client.get(path).status_code for path in statuses} == statuses
+    assert server.workers.calls == 0
+
+
+@pytest.mark.skipif(os.name == "nt", reason="signal 0 does not probe a process there")
+def test_busy_workers_block_nothing_else_and_die_when_their_clients_leave(server: Running) -> None:
+    with ExitStack() as connections:
+        for _ in range(MAX_WORKERS + 1):
+            connections.enter_context(server.send("GET /iraq-2021.html"))
+        wait_until(lambda: server.workers.alive() >= MAX_WORKERS)
+        assert server.client.get("/server.css").status_code == 200
+        assert server.client.get("/iraq-2021.a").status_code == 404
+        assert (server.workers.calls, server.workers.alive()) == (MAX_WORKERS + 1, MAX_WORKERS)
+    wait_until(lambda: server.workers.alive() == 0)
+
+
+@pytest.mark.skipif(os.name == "nt", reason="signal 0 does not probe a process there")
+def test_a_worker_is_killed_when_its_time_is_up(server: Running) -> None:
+    server.workers.time_limit_seconds = 0.25
+    while not any(server.workers.folder.iterdir()):  # until there is time for a worker to start
+        server.workers.time_limit_seconds *= 2
+        answer = server.client.get("/iraq.json")
+        assert answer.status_code == 422
+        assert "stopped after" in answer.json()["error"]
+    assert server.workers.alive() == 0
+
+
+@pytest.mark.parametrize(
+    ("path", "limit"), [("/keep", MAX_FORM_BYTES), ("/read.html", MAX_REPORT_BYTES)]
+)
+def test_a_chunked_body_is_refused_before_it_ends(server: Running, path: str, limit: int) -> None:
+    headers = ("Transfer-Encoding: chunked", "Content-Type: multipart/form-data; boundary=b")
+    opening = b'--b\r\nContent-Disposition: form-data; name="file"; filename="a"\r\n\r\n'
+    with server.send(f"POST {path}", *headers) as connection:
+        for chunk in (opening, b"a" * limit):
+            connection.sendall(b"%x\r\n%s\r\n" % (len(chunk), chunk))
+        assert connection.recv(100).startswith(b"HTTP/1.1 413")
+    assert server.workers.calls == 0
