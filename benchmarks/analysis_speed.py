@@ -3,8 +3,8 @@
     git worktree add ../old a1dd4fb
     python benchmarks/analysis_speed.py ../old
 
-Both checkouts are measured in one run, in turn, with this interpreter, after a run that fills
-their caches. There are three measures:
+Both checkouts are measured in one run, in turn, after a run that fills their caches.
+There are three measures:
 
 the command, whole process
     ``formateur why Belgium --date 2020-01-15``.
@@ -16,22 +16,17 @@ the sample
     They are drawn from the older library, so they stay the same as ours grows. Loading is apart.
 """
 
-import argparse
 import io
-import json
 import os
 import random
 import statistics
-import subprocess
-import sys
-import tempfile
 import time
 from contextlib import redirect_stdout
 from datetime import timedelta
-from pathlib import Path
 from typing import Any
 
-ROOT = Path(__file__).resolve().parent.parent
+from checkouts import HEADER, Checkout, checkouts_of, make_parser, run_script, show
+
 COMMAND = ["why", "Belgium", "--date", "2020-01-15"]
 WARM_UP = ["why", "Germany", "--date", "2017-11-20"]
 SEED = 35
@@ -98,68 +93,32 @@ def time_evenings(evenings: list[tuple[str, str]]) -> dict[str, Any]:
     return {"loading": loading, "reports": reports}
 
 
-TASKS = {task.__name__: task for task in (draw_evenings, fill_caches, time_command, time_evenings)}
-
-
-def run_python(checkout: Path, *arguments: str) -> str:
-    """Run Python on the code of a checkout, without the user's own files; return its output."""
-    sources = os.pathsep.join(str(checkout / name) for name in ("src", "packages/votegames/src"))
-    with tempfile.TemporaryDirectory() as home:
-        settings = {"PYTHONPATH": sources, "FORMATEUR_HOME": home, "OPENBLAS_NUM_THREADS": "1"}
-        process = subprocess.run(
-            [sys.executable, *arguments],
-            env=os.environ | settings,
-            cwd=home,
-            capture_output=True,
-            text=True,
-            check=False,
-        )
-    if process.returncode and (process.stderr or not process.stdout):
-        sys.exit(f"{checkout} failed:\n{process.stderr}")
-    return process.stdout
-
-
-def run_task(checkout: Path, task: str, argument: object) -> Any:
-    script = str(Path(__file__).resolve())
-    return json.loads(run_python(checkout, script, "--task", task, json.dumps(argument)))
-
-
-def time_process(checkout: Path) -> float:
+def time_process(checkout: Checkout) -> float:
     start = os.times()
-    run_python(checkout, "-m", "formateur", *COMMAND)
+    checkout.run_python("-m", "formateur", *COMMAND)
     return sum(os.times()[2:4]) - sum(start[2:4])
 
 
-def show(measure: str, old_seconds: float, new_seconds: float) -> None:
-    ratio = old_seconds / new_seconds
-    print(f"{measure:48}{old_seconds:8.2f}{new_seconds:8.2f}{ratio:15.2f}", flush=True)
-
-
 def main() -> None:
-    parser = argparse.ArgumentParser(
-        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
-    )
-    parser.add_argument("old", type=Path, help="a checkout of the older commit")
+    parser = make_parser(__doc__)
     parser.add_argument("--evenings", type=int, default=60, help="size of the sample (60)")
     parser.add_argument("--runs", type=int, default=1, help="take the median of so many (1)")
     arguments = parser.parse_args()
-    if not (arguments.old / "src" / "formateur").is_dir():
-        parser.error(f"{arguments.old} is not a checkout of Formateur")
     if min(arguments.evenings, arguments.runs) < 1:
         parser.error("--evenings and --runs must be at least 1")
-    checkouts = (arguments.old.resolve(), ROOT)
-    evenings = run_task(checkouts[0], "draw_evenings", arguments.evenings)
+    checkouts = checkouts_of(arguments)
+    evenings = checkouts[0].run_task(draw_evenings, arguments.evenings)
     for checkout in checkouts:
-        run_task(checkout, "fill_caches", [name for name, _ in evenings])
+        checkout.run_task(fill_caches, [name for name, _ in evenings])
 
-    print(f"{'processor seconds':48}{'old':>8}{'new':>8}{'times as fast':>15}")
+    print(HEADER)
     for title, measure in (
         ("whole process", time_process),
-        ("after start-up", lambda checkout: run_task(checkout, "time_command", COMMAND)),
+        ("after start-up", lambda checkout: checkout.run_task(time_command, COMMAND)),
     ):
         runs = [[measure(checkout) for checkout in checkouts] for _ in range(arguments.runs)]
         show(f"{' '.join(COMMAND)}, {title}", *map(statistics.median, zip(*runs, strict=True)))
-    old, new = (run_task(checkout, "time_evenings", evenings) for checkout in checkouts)
+    old, new = (checkout.run_task(time_evenings, evenings) for checkout in checkouts)
     for title, summarize in (
         (f"brief and why on {len(evenings)} evenings", sum),
         ("  the median evening", statistics.median),
@@ -172,7 +131,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    if sys.argv[1:2] == ["--task"]:
-        print(json.dumps(TASKS[sys.argv[2]](json.loads(sys.argv[3]))))
-    else:
-        main()
+    run_script(main, draw_evenings, fill_caches, time_command, time_evenings)

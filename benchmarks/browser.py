@@ -1,6 +1,8 @@
-"""Measures the site in Chromium: its size, the first page over a slow line, the answer to a tap.
+"""Measure the site in Chromium: the bytes of a first visit, and the time of a tap in the builder.
 
-make site && python benchmarks/browser.py
+    make site && python benchmarks/browser.py [FOLDER]
+
+A page that the folder does not have is reported as missing.
 """
 
 import sys
@@ -11,62 +13,82 @@ from statistics import median
 
 from playwright.sync_api import Browser, Route, sync_playwright
 
-PAGES = ("index", "netherlands", "israel", "iraq-2021")
+VISITED = (
+    *("index", "germany", "israel", "india", "china"),
+    *("iraq-2021", "iraq-2022-02-06", "coverage", "since-1945"),
+)
+TAPPED = ("germany", "israel", "india", "iraq-2022-02-06")
+SLOWDOWNS = (1, 4)  # of the processor; the second stands for a phone
+PHONE = {"width": 390, "height": 844}
 RUNS = 7
-LINE = 50_000  # bytes a second: 400 kbit/s
+# The first tap on a fresh page is the slowest. Reading a height forces style and layout.
 TAP = """async () => {
-  const list = document.querySelector("#who select"), began = performance.now();
-  const shown = new Promise(done => document.addEventListener("shown", done));
-  list.querySelector("option[data-side]:not([hidden])").selected = true;
-  list.dispatchEvent(new Event("change", {bubbles: true}));
-  await shown;
-  return performance.now() - began;
+  await document.fonts.ready;
+  await new Promise(done => requestAnimationFrame(() => setTimeout(done)));
+  const button = document.querySelector("#seats [data-group] > button"), began = performance.now();
+  button.click();
+  const height = document.getElementById("outcome").offsetHeight, took = performance.now() - began;
+  if (!height) throw new Error("The tap had no answer.");
+  return took;
 }"""
 
 
-def packed(browser: Browser, site: Path, name: str) -> dict[str, int]:
-    """Bytes of each file that a first visit asks for, compressed as any host does."""
-    sizes = {}
+def first_visit(browser: Browser, site: Path, name: str) -> list[Path]:
+    """Return the files that a first visit asks for."""
+    files = []
 
     def send(route: Route) -> None:
-        path = site / route.request.url.rpartition("/")[2]
-        sizes[path.name] = len(compress(path.read_bytes(), 6))
-        route.fulfill(path=path)
+        files.append(site / route.request.url.rpartition("/")[2])
+        route.fulfill(path=files[-1])
 
     with browser.new_page() as page:
         page.route("**/*", send)
         page.goto(f"https://example.org/{name}.html", wait_until="networkidle")
         page.evaluate("document.body.offsetHeight && document.fonts.ready.then(() => null)")
-    return sizes
+    return files
 
 
-def tap(browser: Browser, address: str) -> float:
-    """Milliseconds until a tap has its new headline."""
-    with browser.new_page() as page:
-        page.goto(address)
-        page.wait_for_selector("html.js")
+def tap_ms(browser: Browser, file: Path, slowdown: int) -> float:
+    """Return the milliseconds on the clock of a tap on the first party, with style and layout."""
+    with browser.new_page(viewport=PHONE) as page:
+        page.goto(file.as_uri())
+        session = page.context.new_cdp_session(page)
+        session.send("Emulation.setCPUThrottlingRate", {"rate": slowdown})
         return float(page.evaluate(TAP))
+
+
+def existing(site: Path, names: tuple[str, ...]) -> list[str]:
+    found = [name for name in names if (site / f"{name}.html").is_file()]
+    if missing := [name for name in names if name not in found]:
+        print("missing:", ", ".join(missing))
+    return found
+
+
+def show_visits(browser: Browser, site: Path) -> None:
+    print(f"{'a first visit, KB (promised: 100)':36}{'with gzip':>12}{'without':>12}")
+    for name in existing(site, VISITED):
+        contents = [file.read_bytes() for file in first_visit(browser, site, name)]
+        compressed = sum(len(compress(content, 6)) for content in contents)
+        print(f"{name:36}{compressed / 1000:12.0f}{sum(map(len, contents)) / 1000:12.0f}")
+
+
+def show_taps(browser: Browser, site: Path) -> None:
+    print(f"{'a tap, ms (promised: 16)':36}", *(f"{f'CPU / {n}':>12}" for n in SLOWDOWNS), sep="")
+    for name in existing(site, TAPPED):
+        file = site / f"{name}.html"
+        times = (median(tap_ms(browser, file, n) for _ in range(RUNS)) for n in SLOWDOWNS)
+        print(f"{name:36}", *(f"{time_ms:12.1f}" for time_ms in times), sep="", flush=True)
 
 
 def main(site: Path) -> None:
     files = [path for path in site.rglob("*") if path.is_file()]
-    pages, size = (
-        sum(one.suffix == ".html" for one in files),
-        sum(one.stat().st_size for one in files),
-    )
-    print(f"{pages} pages, {len(files)} files, {size / 1e6:.0f} MB")
-    with sync_playwright() as player:
-        browser = player.chromium.launch(executable_path=which("chromium"))
-        for name in PAGES:
-            sizes = packed(browser, site, name)
-            first = sum(size for file, size in sizes.items() if file.endswith((".html", ".css")))
-            print(
-                f"{name:12} readable after {first / 1000:3.0f} KB, {first / LINE:.1f} s; "
-                f"with font and scripts {sum(sizes.values()) / 1000:3.0f} KB (promised 100)"
-            )
-        for name in ("netherlands.html", "iraq-2021.html#2022-02-06"):
-            took = median(tap(browser, f"{site.as_uri()}/{name}") for _ in range(RUNS))
-            print(f"{name:26} a tap {took:4.1f} ms (promised 16)")
+    pages = sum(file.suffix == ".html" for file in files)
+    size = sum(file.stat().st_size for file in files)
+    print(f"{pages} pages and redirects, {len(files)} files, {size / 1e6:.0f} MB")
+    with sync_playwright() as playwright:
+        browser = playwright.chromium.launch(executable_path=which("chromium"))
+        show_visits(browser, site)
+        show_taps(browser, site)
         browser.close()
 
 

@@ -18,12 +18,12 @@ from datetime import timedelta
 from pathlib import Path
 
 import formateur as fm
-from formateur.web.formation_page import formation_page
+from formateur.web.polity_page import PolityPage
 
 COMMAND = Path(sys.executable).parent / "formateur"
 RUNS = 3
 EVE = ("iraq-2021", "--date", "2022-02-06")
-PAGES = ("iraq-2021", *fm.library_formations()[::6])  # cases whose page is made
+PAGES = ("iraq-2021", *fm.library_formations()[::6])  # formations whose last day is drawn
 TIMES = {
     ("brief", "Iraq"): 4,
     ("brief", *EVE): 4,
@@ -59,7 +59,7 @@ def every_seventh_day() -> Iterator[fm.Situation]:
             yield case.on(case.begins + timedelta(weeks=week))
 
 
-def anew(situation: fm.Situation) -> fm.Answer | None:
+def anew(situation: fm.Situation) -> fm.Analysis | None:
     """Work out the verdict on a government, without what is kept of other days."""
     situation.formation.answers.clear()
     return fm.analyze(situation)
@@ -93,11 +93,10 @@ def main() -> None:
     days = [took(lambda day=day: anew(day)) for day in every_seventh_day()]
     show(f"the verdict on every seventh day of the library ({len(days):,})", sum(days), 60.0)
     show("  the slowest of them", max(days), 1.0)
-    pages = sorted(
-        took(lambda case=case: formation_page(case).html()) for case in map(fm.load, PAGES)
-    )
-    show("a page of a case that has been read, with all its days", statistics.median(pages), 1.0)
-    show("  the slowest: 116 days of Iraq", pages[-1], 10.0)
+    last_days = (formation.on(formation.ends) for formation in map(fm.load, PAGES))
+    pages = [took(lambda day=day: PolityPage(day).html()) for day in last_days]
+    show("the page of a formation's last day, once it is read", statistics.median(pages), 1.0)
+    show("  the slowest of them", max(pages), 10.0)
     alone = seconds(lambda: anew(hardest))
     print(f"{'all reasons against the verdict alone':60}{reasons / alone:9.0f} times as long")
 

@@ -14,17 +14,17 @@ from http.client import HTTPConnection
 from pathlib import Path
 from statistics import median, quantiles
 from tempfile import TemporaryDirectory
-from time import perf_counter, sleep
+from time import perf_counter
 from urllib.parse import urlsplit
 
 READERS, ROUNDS = 50, 10
-PAGES = ("index", "germany", "sweden", "denmark-1975", "law-iraq-2005", "iraq-2021")
+PAGES = ("index", "germany", "sweden", "denmark-1975-06-01", "law-iraq-2005", "iraq-2021")
 
 
 @contextmanager
-def running(home: Path, *words: str) -> Iterator[str]:
+def running(home: Path, *arguments: str) -> Iterator[str]:
     """Start the command in a folder of its own, yield its address, and end it as a user does."""
-    command = [sys.executable, "-m", "formateur", "serve", *words, "--port", "0", "--no-browser"]
+    command = [sys.executable, "-m", "formateur", "serve", "--port=0", "--no-browser", *arguments]
     settings = {**os.environ, "FORMATEUR_HOME": str(home)}
     with subprocess.Popen(command, env=settings, stdout=subprocess.PIPE, text=True) as server:
         try:
@@ -34,9 +34,9 @@ def running(home: Path, *words: str) -> Iterator[str]:
 
 
 def get(address: str, path: str) -> bytes:
-    with closing(HTTPConnection(urlsplit(address).netloc)) as line:
-        line.request("GET", path)
-        answer = line.getresponse()
+    with closing(HTTPConnection(urlsplit(address).netloc)) as connection:
+        connection.request("GET", path)
+        answer = connection.getresponse()
         if answer.status != 200:
             sys.exit(f"{path}: {answer.status}")
         return answer.read()
@@ -51,13 +51,7 @@ def wait(address: str, page: str) -> float:
 def main() -> None:
     with TemporaryDirectory() as home, running(Path(home)) as address:
         for page in PAGES:
-            start, first = perf_counter(), wait(address, page)
-            while b'"whole":true' not in get(address, f"/api/state?page={page}"):
-                sleep(0.1)
-            print(
-                f"{page}, the first time: shown after {first:.1f} s, "
-                f"whole after {perf_counter() - start:.1f} s"
-            )
+            print(f"{page}, the first time: {wait(address, page):.1f} s")
         with ThreadPoolExecutor(READERS) as readers:
             waits = [
                 *readers.map(lambda page: 1000 * wait(address, page), PAGES * READERS * ROUNDS)
