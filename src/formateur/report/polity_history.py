@@ -25,13 +25,13 @@ MAX_EVENTS, MAX_VISITS = 20, 6
 END_OF_WAR = date(1945, 9, 2)
 
 
-def history_sections(situation: Situation, told: Sequence[Sentence] = ()) -> Iterator[Section]:
+def history_sections(situation: Situation, above: Sequence[Sentence] = ()) -> Iterator[Section]:
     """Yield the past as it was known on a day, the latest first.
 
     The topics are ``events``, ``visits``, ``ballots``, ``seat_changes`` and ``governments``. The
-    news of the day and its eve are left out if some sentences have ``told`` them.
+    news of the day and its eve are left out if the sentences ``above`` give them.
     """
-    lines = {"events": islice(_events(situation, told), MAX_EVENTS), "visits": _visits(situation)}
+    lines = {"events": islice(_events(situation, above), MAX_EVENTS), "visits": _visits(situation)}
     for topic, dated in lines.items():
         yield Chronology(topic, phrase("page-title", topic=topic), tuple(dated))
     ballots = [_ballot(ballot, situation) for ballot in reversed(situation.ballots)]
@@ -64,13 +64,13 @@ def _evenings(formation: Formation) -> tuple[Evening, ...]:
     return evenings
 
 
-def _events(situation: Situation, told: Sequence[Sentence]) -> Iterator[DatedLine]:
+def _events(situation: Situation, above: Sequence[Sentence]) -> Iterator[DatedLine]:
     """Yield the lines of ``timeline``, the latest first."""
     past = [evening for evening in _evenings(situation.formation) if evening.day <= situation.day]
     for evening in reversed(past):
         is_fresh = (situation.day - evening.day).days <= 1
         for line in reversed(evening.lines):
-            if not (is_fresh and any(_is_same_news(line.sentences[0], other) for other in told)):
+            if not (is_fresh and any(_is_same_news(line.sentences[0], other) for other in above)):
                 yield DatedLine(evening.day, format_day(evening.day), line.sentences)
 
 

@@ -67,8 +67,8 @@ def polity_report(outlook: Outlook) -> Report:
         *_routes(outlook, explanation),
         *_procedure(outlook, explanation),
     ]
-    told = [part for part in walk(tuple(sections)) if isinstance(part, Sentence)]
-    sections += history_sections(situation, told)
+    above = [part for part in walk(tuple(sections)) if isinstance(part, Sentence)]
+    sections += history_sections(situation, above)
     return build_report("page", situation, sections, outlook.analysis)
 
 

@@ -98,7 +98,9 @@ def _inks(colours: tuple[str | None, ...]) -> tuple[Ink, ...]:
         own.append(None if is_spare else colour)
         yellows += [colour] if colour and is_yellow and not is_spare else []
     for at, colour in enumerate(own):
-        own[at] = colour or _most_distinct_color([_perceived_colors(one) for one in own if one])
+        own[at] = colour or _most_distinct_color(
+            [_perceived_colors(chosen) for chosen in own if chosen]
+        )
     known = [*filter(None, own)]
     return tuple(map(Ink, _spread(known, LIGHT), _spread(known, DARK)))
 
@@ -106,7 +108,8 @@ def _inks(colours: tuple[str | None, ...]) -> tuple[Ink, ...]:
 def _most_distinct_color(taken: Sequence[Sequence[Triple]]) -> str:
     """Choose the colour that is least like those which are taken."""
     return min(
-        SPARE, key=lambda colour: sum(_similarity(_perceived_colors(colour), one) for one in taken)
+        SPARE,
+        key=lambda colour: sum(_similarity(_perceived_colors(colour), other) for other in taken),
     )
 
 
@@ -119,9 +122,9 @@ def _spread(colours: Sequence[str], paper: Background) -> list[str]:
         before = list(chosen)
         for at in reversed(range(len(choices))):
             others = []
-            for place, one in enumerate(chosen):
+            for place, shade in enumerate(chosen):
                 if place != at:
-                    others.append((one, BESIDE if abs(place - at) == 1 else 1))
+                    others.append((shade, BESIDE if abs(place - at) == 1 else 1))
             # Grey gets a neighbour's room: OKLab overrates the distance between two near-greys.
             chosen[at] = _best(choices[at], [(grey, BESIDE), *others])
         if chosen == before:
@@ -143,12 +146,12 @@ def _best(shades: Sequence[Shade], others: Sequence[tuple[Shade, float]]) -> Sha
     return best
 
 
-def _similarity(one: Sequence[Triple], other: Sequence[Triple], room: float = 1) -> float:
+def _similarity(first: Sequence[Triple], second: Sequence[Triple], room: float = 1) -> float:
     """Return how alike two colours look to the eye that fares worst.
 
     It is 0 if they are far enough apart, and 1 if they are the same.
     """
-    nearest: float = min(map(truediv, map(dist, one, other), APART))
+    nearest: float = min(map(truediv, map(dist, first, second), APART))
     return max(1 - nearest / room, 0) ** 4
 
 
@@ -166,14 +169,14 @@ def _shades(colour: str, paper: Background) -> tuple[Shade, ...]:
     lights = [darkest + (paper.lightest - darkest) * at / STEPS for at in range(STEPS + 1)]
     is_red = 18 < hue < 35
     fades, turns = ((1,), RED_TURNS) if is_red else (FADES, TURNS)
-    found = {
-        _hex(one, strength * fade, hue + turn)
-        for one, fade, turn in product([light, *lights], fades, turns)
+    candidates = {
+        _hex(lightness, strength * fade, hue + turn)
+        for lightness, fade, turn in product([light, *lights], fades, turns)
     }
     if yellow:
-        found = {one for one in found if _yellow(one)}
-    visible = (one for one in found if Color(one).contrast(paper.colour) >= contrast)
-    return tuple(sorted(Shade(dist(own, _oklab(one)) ** 2, one) for one in visible))
+        candidates = {shade for shade in candidates if _yellow(shade)}
+    visible = (shade for shade in candidates if Color(shade).contrast(paper.colour) >= contrast)
+    return tuple(sorted(Shade(dist(own, _oklab(shade)) ** 2, shade) for shade in visible))
 
 
 def _yellow(colour: str) -> bool:
