@@ -111,6 +111,7 @@ def test_a_scenario_that_only_closes_the_first_route_says_so_and_gives_the_next(
         ("The CDU, the CSU and the AfD form a government", "360 of 630 seats, a majority", True),
         ("The SPD, the Greens and the Left form the cabinet", "269 of 630 seats, 47 short", False),
         ("The SPD and the Greens form a minority government", "205 of 630", False),
+        ("The SPD forms a minority government", "120 of 630", False),
         ("CDU/CSU and Greens form a coalition supported by the SSW", "294 of 630", True),
     ],
 )

@@ -322,7 +322,7 @@ def _interpret_resignation_notice(sentence: Sentence, slots: Data) -> Interpreta
         "| ~ (deal | agreement) (to govern | <to form> | on <cabinet>) "
         "| deal) "
         "| agree (to form | on) <cabinet> "
-        "| form ~ [minority | majority] (coalition [government] | government)) "
+        "| form ~ [minority | majority] (coalition [government] | government) {forms=yes}) "
         "[with {others:actors}] [(under | (led | headed) by) {under:person}] "
         "[supported by {support:actors}] [until {until:day}] <conditions>"
     ),
@@ -334,7 +334,8 @@ def _interpret_resignation_notice(sentence: Sentence, slots: Data) -> Interpreta
 def _interpret_coalition_agreement(sentence: Sentence, slots: Data) -> Interpretations:
     """Yield the event for parties signing an agreement to govern together."""
     parties = [*slots["parties"], *slots.pop("others", ())]
-    if len(sentence.situation.parties_of(parties)) > 1 or "support" in slots:
+    governs_alone = slots.pop("forms", False) and sentence.is_assumption
+    if len(sentence.situation.parties_of(parties)) > 1 or "support" in slots or governs_alone:
         yield {"agreement": {**slots, "parties": parties}}
 
 
