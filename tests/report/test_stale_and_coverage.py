@@ -82,3 +82,8 @@ def test_coverage_has_every_polity_and_counts_as_the_files_do() -> None:
     )
     assert rows["kenya"]["leaders_from"] == "1963-12-12"
     assert all(row["linked"] <= row["sourced"] <= row["events"] for row in rows.values())
+
+
+def test_check_of_a_place_names_the_options_that_take_places(capsys: Captured) -> None:
+    assert run(["check", "Nepal"]) == 2
+    assert "add --stale or --replay" in capsys.readouterr().err

@@ -438,6 +438,10 @@ def _validate(files: list[Path], *, library: bool) -> None:
     paths = [*files, *(library_files() if library else ())]
     if not paths:
         raise typer.BadParameter("name at least one file, or --library")
+    if places := [path for path in files if not (path.suffix or path.exists())]:
+        raise typer.BadParameter(
+            f"there is no file '{places[0]}'; to check a place, add --stale or --replay"
+        )
     has_errors = False
     for path in paths:
         problems = check_file(path, strict=library, other_files=paths)
