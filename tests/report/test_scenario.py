@@ -124,6 +124,12 @@ def test_another_coalition_is_counted_and_not_given_to_the_head_in_office(
     assert any(section.obstacles for section in report.find(Obstacles)) == breaks_a_pledge
 
 
+def test_a_headline_does_not_pass_off_conditional_votes_as_certain() -> None:
+    sentence = "The Greens will back Merz if the AfD joins the government"
+    report = fm.what_if(scenario_of(("Germany", "2025-05-05"), sentence))
+    assert "413 of 630 in favour (85 of them on conditions)" in report.headline
+
+
 def test_an_assumed_deadline_that_is_long_past_dissolves_parliament_on_the_day() -> None:
     scenario = scenario_of(IRAQ, "Parliament is dissolved after 90 days without a government")
     assert scenario.after.state.dissolution.since == scenario.before.day

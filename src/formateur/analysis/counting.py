@@ -169,6 +169,14 @@ class VoteCount:
             if position.kind in kinds and position.members.is_counted(self.vote, group)
         )
 
+    def conditional_seats(self, kind: Position) -> int:
+        """Return how many members have a position only on conditions."""
+        return sum(
+            position.seats
+            for position in self.positions
+            if position.kind is kind and position.is_conditional
+        )
+
     def free_seats(self, group: str | None = None) -> int:
         """Return how many members can vote in favour without breaking a commitment."""
         return sum(

@@ -204,9 +204,9 @@ class VoteLead:
             "needed": votes_needed(count),
             "members": count.composition.whole.members,
             "backing": count.seats(Position.FOR),
-            "conditional": _seats(self._conditional(Position.FOR)),
+            "conditional": count.conditional_seats(Position.FOR),
             "against": _seats(self._opponents),
-            "against_conditional": _seats(self._conditional(Position.AGAINST)),
+            "against_conditional": count.conditional_seats(Position.AGAINST),
             "shortfall": count.shortfall,
             "small_body": self.names.chamber(count.composition.chamber) if is_small else None,
             "is_inferred": any(
@@ -221,9 +221,6 @@ class VoteLead:
         opposed = self.positions_with(Position.AGAINST)
         declared = [position for position in opposed if position.basis is not Basis.PRESUMED]
         return opposed if self.analysis.is_blocked else declared
-
-    def _conditional(self, kind: Position) -> list[MemberPosition]:
-        return [position for position in self.positions_with(kind) if position.is_conditional]
 
     def _draft(self, key: str, positions: Iterable[MemberPosition] = (), **more: Argument) -> Draft:
         return draft(key, *_statements(positions), **(self._arguments | more))
@@ -457,10 +454,9 @@ class VoteLead:
 
     def _conditions(self) -> Iterator[Draft]:
         """Name a party whose conditional opposition would decide the vote."""
-        for position in sorted(
-            self._conditional(Position.AGAINST), key=lambda position: -position.seats
-        ):
-            if self.count.passes_if([position.party], Action.ABSTAINS):
+        opposed = self.positions_with(Position.AGAINST)
+        for position in sorted(opposed, key=lambda position: -position.seats):
+            if position.is_conditional and self.count.passes_if([position.party], Action.ABSTAINS):
                 commitment = position.grounds[0].commitment
                 condition = describe_conditions(commitment.unless, commitment.when, self.situation)
                 parties, condition = self._parties([position]), condition.removeprefix(",")

@@ -259,6 +259,7 @@ def _describe_vote(was: Analysis | None, now: Analysis, who: str | None = None) 
             against = chamber.whole.seated - votes - now.count.seats(Position.ABSTAINS)
             common |= {"against": against, "required": votes_needed(now.count)}
             return _change("scenario-unblocked", **common)
+        common["conditional"] = now.count.conditional_seats(Position.FOR)
         return _change("scenario-secured", is_secret=now.is_secret, **common)
     if (
         not now.shortfall and now.routes and now.routes[0].parties

@@ -118,7 +118,10 @@ scenario-secured = { $who } would { $was ->
    *[no] { "" }
 }{ $votes ->
     [0] .
-   *[other] , with { $votes } of { $members } in favour{ $abstaining ->
+   *[other] , with { $votes } of { $members } in favour{ $conditional ->
+        [0] { "" }
+       *[other] { " " }({ $conditional } of them on conditions)
+    }{ $abstaining ->
         [0] .
        *[other] { " " }and { SPELL($abstaining) } abstaining.
     }
