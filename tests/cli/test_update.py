@@ -3,6 +3,7 @@
 import re
 import subprocess
 import sys
+from datetime import date
 from pathlib import Path
 
 import pytest
@@ -27,6 +28,12 @@ GOOD = sparql(
 def _own_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("FORMATEUR_HOME", str(tmp_path / "own"))
     monkeypatch.chdir(tmp_path)
+
+
+@pytest.fixture(autouse=True)
+def _fixed_day(monkeypatch: pytest.MonkeyPatch) -> None:
+    for module in ("ask", "records"):
+        monkeypatch.setattr(f"formateur.cli.{module}.today", lambda: date(2026, 12, 27))
 
 
 def update_from(text: str, encoding: str = "utf-8") -> int:

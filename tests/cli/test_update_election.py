@@ -1,5 +1,6 @@
 """``formateur update --from`` a Wikipedia article: an election's result, or why it is not kept."""
 
+from datetime import date
 from pathlib import Path
 
 import pytest
@@ -61,8 +62,9 @@ def seats_today() -> dict[str, int]:
 
 
 def test_a_result_becomes_an_election_that_cites_the_revision(
-    service: Service, capsys: Captured
+    service: Service, capsys: Captured, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    monkeypatch.setattr("formateur.cli.records.today", lambda: date(2026, 12, 21))  # still news
     assert update(service, PAGE) == 0
     output = " ".join(capsys.readouterr().out.split())
     assert "The brief says: Christian Stocker leads" in output

@@ -106,7 +106,9 @@ def test_every_ruling_that_is_offered_can_be_switched_off(name: str) -> None:
 
 def test_a_poll_leads_to_the_same_page_from_the_form_and_from_a_sentence(client: Client) -> None:
     offered = re.findall(r'name="party" value="([^"]*)"', client.get("/germany.html").text)
-    assert {*POLL, "BSW", ""} <= {*offered}
+    # Parties without seats are offered only while the polls on record are recent, which is
+    # tested on a fixed day in the example of `polled_parties`.
+    assert {*POLL, ""} - {"FDP"} <= {*offered}
     form = {"party": offered, "share": [POLL.get(party, "") for party in offered]}
     address = client.get("/germany.html", params=form).headers["location"]
     assert address.startswith("/germany-poll.html?if=")
