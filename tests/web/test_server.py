@@ -15,7 +15,8 @@ import formateur as fm
 from formateur.cli import run
 from formateur.storage.template import copy_formation
 from formateur.web.polity_page import PolityPage
-from formateur.web.server.tools import revocable_rulings
+from formateur.web.server.routing import today
+from formateur.web.server.tools import polled_parties, revocable_rulings
 
 EVENT = {"event": "SPD leaves the cabinet", "source": "https://example.org/a", "day": "2026-12-01"}
 POLL = {"CDU/CSU": "26", "AfD": "25", "SPD": "14", "Greens": "12", "Left": "10.5", "FDP": "6"}
@@ -104,11 +105,14 @@ def test_every_ruling_that_is_offered_can_be_switched_off(name: str) -> None:
         assert len(revocable_rulings(fm.assume(situation, sentence).after)) == len(rulings) - 1
 
 
+def test_the_poll_form_offers_polled_parties_that_have_no_seats() -> None:
+    assert {*POLL, "BSW"} <= {*polled_parties(fm.load("Germany").on("2026-12-01"))}
+
+
 def test_a_poll_leads_to_the_same_page_from_the_form_and_from_a_sentence(client: Client) -> None:
     offered = re.findall(r'name="party" value="([^"]*)"', client.get("/germany.html").text)
-    # Parties without seats are offered only while the polls on record are recent, which is
-    # tested on a fixed day in the example of `polled_parties`.
-    assert {*POLL, ""} - {"FDP"} <= {*offered}
+    expected = polled_parties(fm.load("Germany").on(today()))  # it changes as the polls age
+    assert {*offered} == {*expected, ""}
     form = {"party": offered, "share": [POLL.get(party, "") for party in offered]}
     address = client.get("/germany.html", params=form).headers["location"]
     assert address.startswith("/germany-poll.html?if=")
