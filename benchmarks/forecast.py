@@ -17,6 +17,7 @@ from pathlib import Path
 
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # the workers are the parallelism
 
+from formateur.editing.importers.poll_reader import read_polls
 from formateur.errors import FormateurError
 from formateur.forecasting.backtest.aggregation import summarize
 from formateur.forecasting.backtest.fitting import VINTAGES, fit_vintage
@@ -26,8 +27,7 @@ from formateur.forecasting.backtest.scoring import score_polity
 from formateur.forecasting.track_record import TRACK_RECORD_FILE
 from formateur.forecasting.weights import WEIGHTS_FILE, Weights, format_weights
 from formateur.parallel import JobRunner
-from formateur.storage.atomic_write import save
-from formateur.storage.importers.poll_reader import read_polls
+from formateur.storage.formats.atomic_write import save
 
 RESULTS = Path(__file__).with_name("election_results.csv")
 

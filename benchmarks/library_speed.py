@@ -7,7 +7,7 @@ from datetime import timedelta
 from functools import partial
 
 import formateur as fm
-from formateur.web.polity_page import PolityPage
+from formateur.web.views.polity_page import PolityPage
 
 HARDEST_DAY = "2022-04-26"  # of Iraq's formation: it has the most correction sets
 DRAWN = ("iraq-2021", *fm.library_formations()[::6])  # formations whose last day's page is timed

@@ -37,7 +37,7 @@ def is_old() -> bool:
 
 
 def table_of_pages() -> dict[str, Any]:
-    module = import_module("formateur.site.pages" if is_old() else "formateur.web.pages")
+    module = import_module("formateur.site.pages" if is_old() else "formateur.web.site.pages")
     return module.pages(TODAY)
 
 

@@ -14,7 +14,7 @@ import yaml
 
 import formateur as fm
 from formateur.storage.lookup import find_formation
-from formateur.storage.syntax.parser import parse_free_text
+from formateur.syntax.parser import parse_free_text
 
 
 def main() -> None:

@@ -16,13 +16,13 @@ from typer.main import get_command
 
 from formateur.cli import run
 from formateur.cli.commands import app
+from formateur.export.data_package import load_codebook, render_codebook
 from formateur.formatting import with_article
 from formateur.record.library import LIBRARY
-from formateur.report.data_package import load_codebook, render_codebook
-from formateur.report.layout import Typesetter
-from formateur.report.markdown import escape_markdown
-from formateur.report.sections import Passage, Table
-from formateur.report.sentence_list import sentence_list
+from formateur.report.document.layout import Typesetter
+from formateur.report.document.markdown import escape_markdown
+from formateur.report.document.sections import Passage, Table
+from formateur.report.listings.sentence_list import sentence_list
 
 Schema = dict[str, Any]
 NOTEBOOKS = Path(__file__).parent.parent / "notebooks"

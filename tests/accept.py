@@ -10,11 +10,11 @@ from pathlib import Path
 
 from schemas import FOLDER, KINDS, file_name, report_schema_text, schema_text
 
-from formateur.storage.atomic_write import save
+from formateur.storage.formats.atomic_write import save
 from report.test_golden import COMMANDS, current_text
 from report.test_golden import FOLDER as GOLDEN
-from storage.test_malformed import FOLDER as MALFORMED
-from storage.test_malformed import NAMES, messages
+from storage.checks.test_malformed import FOLDER as MALFORMED
+from storage.checks.test_malformed import NAMES, messages
 
 Producer = Callable[[], str]
 

@@ -55,7 +55,7 @@ def browser() -> Iterator["Browser"]:
 
 @pytest.fixture
 def service(monkeypatch: pytest.MonkeyPatch) -> Iterator[Service]:
-    monkeypatch.setattr("formateur.storage.importers.http.PAUSE_SECONDS", 0.01)
+    monkeypatch.setattr("formateur.editing.importers.http.PAUSE_SECONDS", 0.01)
     with Service() as server:
         Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         yield server

@@ -18,18 +18,19 @@ from typing import Any
 from unittest.mock import patch
 
 import formateur as fm
-from formateur.analysis import integer_program, positions
+from formateur.analysis import integer_program
+from formateur.analysis.counts import positions
+from formateur.analysis.counts.positions import Basis, Position
 from formateur.analysis.election import SURE
-from formateur.analysis.pending_votes import called_vote
-from formateur.analysis.positions import Basis, Position
+from formateur.analysis.goals.pending_votes import called_vote
+from formateur.analysis.goals.question import build_question, decision_questions
 from formateur.analysis.queries import next_election
-from formateur.analysis.question import build_question, decision_questions
 from formateur.analysis.results import Analysis, Solver, Verdict
-from formateur.analysis.routes import Route
+from formateur.analysis.routing.routes import Route
 from formateur.record.commitments import commitment
 from formateur.record.events import Act, Election, HeldBallot
 from formateur.record.situation import ActiveCommitment, Situation
-from formateur.report.route_list import RouteText, routes_section
+from formateur.report.parts.route_list import RouteText, routes_section
 from formations import random_situation
 
 WHILE_FORMING = ("government", "sitting")

@@ -10,7 +10,7 @@ from formateur.record.formation import Formation
 from formateur.record.schema import FormationFile
 from formateur.record.situation import Situation
 from formateur.storage.files import build_formation, load_formation
-from formateur.storage.yaml_reader import parse_yaml
+from formateur.storage.formats.yaml_reader import parse_yaml
 
 CONSTITUTION_HEADER = """
 constitution: small

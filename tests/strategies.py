@@ -4,7 +4,7 @@ from fractions import Fraction
 
 from hypothesis import strategies as st
 
-from formateur.analysis.outcome import VotingUnit
+from formateur.analysis.counts.outcome import VotingUnit
 from formateur.voting.chamber import Composition, Size
 from formateur.voting.rules import AllOf, AnyOf, Base, Bound, Comparison, Rule, Threshold
 from formateur.voting.tally import Cell, Figure, Tally

@@ -41,7 +41,7 @@ def test_nothing_heavy_is_loaded(code: str) -> None:
 def test_a_cached_formation_loads_neither_yaml_nor_the_sentence_syntax() -> None:
     code, names = (
         "import formateur as fm; fm.load('sweden-2018')",
-        (*HEAVY, "formateur.storage.syntax"),
+        (*HEAVY, "formateur.syntax"),
     )
     loaded_by(code, names)
     assert loaded_by(code, names) == ["formateur.storage.files", "pydantic"]

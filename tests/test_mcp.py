@@ -19,7 +19,7 @@ from formateur.mcp.assistant import SCHEMA_URI, Assistant
 from formateur.record.commitments import KINDS as COMMITMENTS
 from formateur.record.event import KINDS
 from formateur.web.addresses import day_page, place_of, published_days
-from formateur.web.pages import pages
+from formateur.web.site.pages import pages
 
 EVE = {"place": "Iraq", "day": "2022-02-06"}
 GERMANY, ISRAEL = {"place": "Germany"}, {"place": "Israel", "day": "2026-11-27"}

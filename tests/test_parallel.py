@@ -27,8 +27,8 @@ from formateur.parallel import JobRunner
 from formateur.processes import WorkerContext
 from formateur.record.cache import CacheKey, cache_key
 from formateur.record.library import LIBRARY
-from formateur.web.build import write_pages
-from formateur.web.pages import pages
+from formateur.web.site.build import write_pages
+from formateur.web.site.pages import pages
 
 OVERLAY = """
 overlay: mine
@@ -41,7 +41,7 @@ sources:
 """
 KILLED = """
 import os, sys, formateur as fm
-from formateur.report.chronology import timeline_report
+from formateur.report.timeline.chronology import timeline_report
 from formateur.parallel import JobRunner
 runner = JobRunner(workers=2, checkpoints=sys.argv[1], progress=lambda _: os.kill(os.getpid(), 9))
 timeline_report(fm.load("spain-2016"), executor=runner)

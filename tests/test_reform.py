@@ -8,8 +8,8 @@ import pytest
 import formateur as fm
 from formateur.cli.research import reform as reform_command
 from formateur.reform import Reform, _load_cached, deadlock_status, evaluate_batch
-from formateur.report.sections import Passage
-from formateur.web.reform_page import reform_page
+from formateur.report.document.sections import Passage
+from formateur.web.views.reform_page import reform_page
 
 HALF = "a president is elected by more than half of the members present"
 

@@ -11,7 +11,7 @@ from markdown_it import MarkdownIt
 
 import formateur as fm
 from formateur.cli import run
-from formateur.report.sections import Lead, Report, Sentence, Table
+from formateur.report.document.sections import Lead, Report, Sentence, Table
 
 ROOT = Path(__file__).parents[1]
 FORMULA = '=HYPERLINK("http://example.org","a")'

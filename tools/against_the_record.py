@@ -15,14 +15,14 @@ from typing import Any
 import typer
 
 import formateur as fm
-from formateur.analysis.pending_votes import called_vote
+from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.queries import next_election
 from formateur.analysis.results import Verdict
 from formateur.cli.options import Scheduler, Workers, job_runner
 from formateur.record.events import HeldBallot, LostSitting
 from formateur.record.formation import Formation
-from formateur.report.drafts import compose
-from formateur.report.lead_vote import VoteLead
+from formateur.report.lead.lead_vote import VoteLead
+from formateur.report.wording.drafts import compose
 
 PAGE = Path(__file__).resolve().parents[1] / "docs" / "explanation" / "accuracy.md"
 VERDICT_LABELS = {

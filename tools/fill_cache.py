@@ -8,10 +8,10 @@ from shutil import rmtree
 from formateur.record.cache import CACHE_FOLDER
 from formateur.record.countries import places
 from formateur.record.library import library_polities
-from formateur.report.chronology import timeline_report
-from formateur.report.coverage import coverage_report
-from formateur.report.overview import overview_rows
-from formateur.report.wait_precedents import hung_parliament_waits
+from formateur.report.listings.coverage import coverage_report
+from formateur.report.listings.overview import overview_rows
+from formateur.report.listings.wait_precedents import hung_parliament_waits
+from formateur.report.timeline.chronology import timeline_report
 from formateur.storage.lookup import actor_names, formation_headers
 from formateur.storage.polities import library_polity
 

@@ -21,12 +21,12 @@ from formateur.record.library import (
     formation_files,
     user_folder,
 )
-from formateur.storage.atomic_write import save
 from formateur.storage.files import load_polity
+from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.yaml_edit import append_events, to_flow_yaml
+from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.polities import library_polity
 from formateur.storage.polity_checks import polity_problems
-from formateur.storage.yaml_edit import append_events, to_flow_yaml
-from formateur.storage.yaml_reader import read_yaml
 from formateur.voting.references import find_references
 
 Data = dict[str, Any]

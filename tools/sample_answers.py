@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 
 import formateur as fm
-from formateur.report.sections import SeatCount, walk
+from formateur.report.document.sections import SeatCount, walk
 from formateur.storage.files import load_formation
 
 

@@ -11,10 +11,10 @@ from formateur.parallel import JobRunner, cpu_count
 from formateur.record.library import polity_id_of
 from formateur.storage.files import load_formation
 from formateur.web.addresses import day_page
-from formateur.web.build import write_pages
-from formateur.web.pages import Files, Page, pages
-from formateur.web.polity_page import PolityPage
 from formateur.web.redirects import Redirects
+from formateur.web.site.build import write_pages
+from formateur.web.site.pages import Files, Page, pages
+from formateur.web.views.polity_page import PolityPage
 
 # The slowest come first, so that the workers finish together.
 SAMPLE = (

@@ -13,7 +13,7 @@ from formateur.forecasting.saved import (
     open_forecasts,
     saved_forecasts,
 )
-from formateur.storage.atomic_write import save
+from formateur.storage.formats.atomic_write import save
 from formateur.storage.summary import polities
 
 

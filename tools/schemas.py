@@ -31,9 +31,9 @@ from formateur.record.events.seats import BLOC_VERBS
 from formateur.record.library import LIBRARY
 from formateur.record.polity import HistoryFile, PolityFile
 from formateur.record.schema import FormationFile, OverlayFile
-from formateur.report.sections import Report
+from formateur.report.document.sections import Report
 from formateur.storage.audit import AuditFile
-from formateur.storage.yaml_reader import read_yaml
+from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.voting.scalars import FrozenModel, Id
 from formateur.voting.tally import CELLS_BY_COUNT
 

@@ -35,7 +35,7 @@ from pathlib import Path
 import numpy as np
 
 import formateur as fm
-from formateur.analysis.route_costs import DEFAULT_COSTS
+from formateur.analysis.routing.route_costs import DEFAULT_COSTS
 from formateur.analysis.timeline import timeline_days
 from formateur.record.commitment_terms import Candidacy, Commitment, Fact, Holding
 

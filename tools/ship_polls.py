@@ -11,11 +11,11 @@ from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 from pathlib import Path
 
+from formateur.editing.importers.poll_reader import read_polls
 from formateur.forecasting.poll_average import average_polls, last_election, newest_polls
 from formateur.record.polity import Polity
 from formateur.record.polls import Poll, PollAverage
-from formateur.storage.atomic_write import save
-from formateur.storage.importers.poll_reader import read_polls
+from formateur.storage.formats.atomic_write import save
 from formateur.storage.polities import library_polity
 from formateur.storage.poll_files import LICENCES, SHIPPED_POLLS, format_averages, format_polls
 

@@ -18,8 +18,8 @@ import formateur as fm
 from formateur.record.descriptions import describe_authors, describe_terms
 from formateur.record.event import Entry
 from formateur.record.events import Commit
-from formateur.report.replay import final_situation
-from formateur.report.tables import build_table, table_report
+from formateur.report.document.tables import build_table, table_report
+from formateur.report.listings.replay import final_situation
 
 FOLDER = Path(__file__).parent / "codings"
 MAX_DAYS_APART = 31  # days within which two coders may date the same statement

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from formateur.record.countries import code_of, countries
-from formateur.web.home_page import MAP
+from formateur.web.views.home_page import MAP
 
 Point = tuple[float, float]
 Ring = list[Point]

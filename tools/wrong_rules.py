@@ -16,12 +16,12 @@ from fractions import Fraction
 from functools import partial
 
 import formateur as fm
-from formateur.analysis.required_votes import full_composition
-from formateur.constitution.examples import example_composition
+from formateur.analysis.goals.required_votes import full_composition
+from formateur.constitution.checks.examples import example_composition
 from formateur.constitution.procedure import Example, Procedure
 from formateur.constitution.steps import motion_key
-from formateur.report.replay import final_situation
-from formateur.report.tables import build_table, table_report
+from formateur.report.document.tables import build_table, table_report
+from formateur.report.listings.replay import final_situation
 from formateur.storage.files import read_constitution, read_examples
 from formateur.voting.chamber import Composition
 from formateur.voting.evaluation import evaluate_ballot

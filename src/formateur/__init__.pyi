@@ -1,10 +1,10 @@
 # The public API. `lazy_loader` reads this file, and imports each name at its first use.
 
-from .analysis.game import ballot_at as ballot_at
+from .analysis.power.game import ballot_at as ballot_at
 from .analysis.queries import analyze as analyze
 from .analysis.results import Analysis as Analysis
-from .analysis.route_costs import RouteCosts as RouteCosts
-from .analysis.routes import Route as Route
+from .analysis.routing.route_costs import RouteCosts as RouteCosts
+from .analysis.routing.routes import Route as Route
 from .analysis.timeline import timeline as timeline
 from .constitution.constitution import Constitution as Constitution
 from .errors import FormateurError as FormateurError
@@ -16,6 +16,8 @@ from .errors import RecordError as RecordError
 from .errors import SentenceError as SentenceError
 from .errors import SolverLimitError as SolverLimitError
 from .errors import UnknownNameError as UnknownNameError
+from .export.dataset import tables as tables
+from .export.world import world_table as world_table
 from .record.formation import Formation as Formation
 from .record.library import library_constitutions as library_constitutions
 from .record.library import library_formations as library_formations
@@ -23,18 +25,16 @@ from .record.library import library_polities as library_polities
 from .record.polity import Polity as Polity
 from .record.situation import Situation as Situation
 from .reform import evaluate_reform as evaluate_reform
-from .report.assumptions import assume as assume
-from .report.brief import brief as brief
-from .report.dataset import tables as tables
-from .report.forecast import Forecast as Forecast
-from .report.forecast import forecast as forecast
-from .report.scenario_report import what_if as what_if
-from .report.sections import Report as Report
-from .report.sections import Table as Table
-from .report.why import why as why
-from .report.world import world_table as world_table
+from .report.answers.assumptions import assume as assume
+from .report.answers.brief import brief as brief
+from .report.answers.forecast import Forecast as Forecast
+from .report.answers.forecast import forecast as forecast
+from .report.answers.scenario_report import what_if as what_if
+from .report.answers.why import why as why
+from .report.document.sections import Report as Report
+from .report.document.sections import Table as Table
+from .scenarios.scenario import Scenario as Scenario
 from .storage.files import load as load
 from .storage.files import load_constitution as load_constitution
-from .storage.scenario import Scenario as Scenario
 from .version import __version__ as __version__
-from .web.pictures import picture as picture
+from .web.figures.pictures import picture as picture

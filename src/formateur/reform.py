@@ -14,9 +14,9 @@ from itertools import groupby
 from operator import itemgetter
 from typing import Any
 
-from formateur.analysis.pending_votes import next_vote, votes_to_government
+from formateur.analysis.goals.pending_votes import next_vote, votes_to_government
+from formateur.analysis.goals.required_votes import required_vote, steps_to_government
 from formateur.analysis.queries import analyze
-from formateur.analysis.required_votes import required_vote, steps_to_government
 from formateur.constitution.procedure import NO_QUORUM, Amendment, Procedure
 from formateur.constitution.state import Track
 from formateur.constitution.step_text import is_deputy_step, step_label
@@ -26,14 +26,14 @@ from formateur.formatting import capitalize
 from formateur.parallel import JobRunner
 from formateur.record.library import library_constitutions
 from formateur.record.situation import RecordedBallot, Situation
-from formateur.report.messages import format_day, phrase, say
-from formateur.report.route_list import RouteText
-from formateur.report.sections import Passage, Report, Sentence, Table
-from formateur.report.tables import build_table, table_report
+from formateur.report.document.messages import format_day, phrase, say
+from formateur.report.document.sections import Passage, Report, Sentence, Table
+from formateur.report.document.tables import build_table, table_report
+from formateur.report.parts.route_list import RouteText
 from formateur.storage.files import load_formation
 from formateur.storage.lookup import find_constitution, find_polity, formation_headers
-from formateur.storage.syntax.parser import ASSUMPTION, parse_sentence
-from formateur.storage.syntax.rule_patterns import EVERYWHERE, RUN_OFF, assumed_deadline
+from formateur.syntax.parser import ASSUMPTION, parse_sentence
+from formateur.syntax.rule_patterns import EVERYWHERE, RUN_OFF, assumed_deadline
 from formateur.voting.evaluation import Outcome
 from formateur.voting.rules import thresholds_of
 

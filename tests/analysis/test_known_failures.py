@@ -3,7 +3,7 @@
 import pytest
 
 import formateur as fm
-from formateur.analysis.positions import Position
+from formateur.analysis.counts.positions import Position
 from formateur.analysis.queries import next_election
 from formateur.analysis.stability import assess_stability
 

@@ -9,11 +9,11 @@ from pathlib import Path
 import pytest
 
 import oracle
-from formateur.analysis.candidates import Candidate, UnnamedCandidate
-from formateur.analysis.counting import VoteCount
+from formateur.analysis.counts.counting import VoteCount
+from formateur.analysis.counts.positions import Basis
 from formateur.analysis.election import analyze_election
-from formateur.analysis.positions import Basis
-from formateur.analysis.question import build_question
+from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate
+from formateur.analysis.goals.question import build_question
 from formateur.analysis.results import Analysis
 from formateur.record.commitments import KINDS
 from formations import build_situation, goals, random_formation

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 import formateur as fm
-from formateur.analysis.conflicts import hitting_sets
+from formateur.analysis.program.conflicts import hitting_sets
 from properties import PROPERTIES, Results, check, check_library, check_random
 from sweeps import sweep
 

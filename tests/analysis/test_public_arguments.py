@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 import formateur as fm
-from formateur.analysis.players import PlayerLevel
+from formateur.analysis.power.players import PlayerLevel
 
 
 @pytest.mark.parametrize("level", PlayerLevel)

@@ -7,7 +7,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser
 
 import formateur as fm
-from formateur.web.forecast_figures import forecast_html
+from formateur.web.figures.forecast_figures import forecast_html
 from formateur.web.render import style
 
 pytestmark = pytest.mark.browser

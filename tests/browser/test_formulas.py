@@ -16,22 +16,32 @@ import pytest
 from playwright.sync_api import Browser, Page
 
 import formateur as fm
-from formateur.analysis.candidates import party_of
-from formateur.analysis.choices import IN_FAVOR, Assignment, Choice, ChoiceModel, truth_under
-from formateur.analysis.effects import ActionEffect, Linkage
-from formateur.analysis.formulas import DecidedAt, evaluate
-from formateur.analysis.members import MemberRange
-from formateur.analysis.outcome import Outcome, ProjectedBallot, VotingUnit, broken_commitments
+from formateur.analysis.counts.choices import IN_FAVOR, Assignment, Choice, ChoiceModel, truth_under
+from formateur.analysis.counts.effects import ActionEffect, Linkage
+from formateur.analysis.counts.formulas import DecidedAt, evaluate
+from formateur.analysis.counts.outcome import (
+    Outcome,
+    ProjectedBallot,
+    VotingUnit,
+    broken_commitments,
+)
+from formateur.analysis.goals.candidates import party_of
+from formateur.analysis.goals.members import MemberRange
 from formateur.record.situation import Situation
-from formateur.report.coalition_builder import CHOICES, CoalitionBuilder, Setting, create_builder
-from formateur.report.outlook import Outlook
+from formateur.report.lead.outlook import Outlook
+from formateur.report.polity.coalition_builder import (
+    CHOICES,
+    CoalitionBuilder,
+    Setting,
+    create_builder,
+)
 from formateur.voting.evaluation import Truth, evaluate_condition
 from formateur.voting.rules import MostVotes
 from formateur.voting.tally import Action, Cell
 from formateur.web.addresses import published_days
-from formateur.web.builder_data import builder_data
+from formateur.web.figures.builder_data import builder_data
+from formateur.web.figures.seating import Seating
 from formateur.web.render import STATIC
-from formateur.web.seating import Seating
 from formations import random_situation
 
 DAYS = (

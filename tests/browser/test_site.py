@@ -13,10 +13,10 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, BrowserContext, Page, expect
 
 import formateur as fm
-from formateur.web.polity_page import PolityPage
-from formateur.web.poll_page import poll_address
 from formateur.web.redirects import redirects
 from formateur.web.render import typeset
+from formateur.web.views.polity_page import PolityPage
+from formateur.web.views.poll_page import poll_address
 
 pytestmark = pytest.mark.browser
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from formateur.analysis.players import Player, weights
+from formateur.analysis.power.players import Player, weights
 from formateur.cli import run
 from formateur.errors import ModelError
 

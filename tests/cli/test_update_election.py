@@ -7,9 +7,9 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
+from formateur.editing.importers import wikipedia
+from formateur.editing.importers.wikitext import ElectionArticle, PartyResult
 from formateur.record.library import user_record
-from formateur.storage.importers import wikipedia
-from formateur.storage.importers.wikitext import ElectionArticle, PartyResult
 from services import Answer, Service, article, revision
 from sweeps import sweep
 

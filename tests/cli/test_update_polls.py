@@ -8,10 +8,10 @@ import pytest
 
 from formateur.cli import run
 from formateur.cli.options import today
+from formateur.editing.importers.poll_reader import read_polls
 from formateur.errors import RecordError
 from formateur.record.library import user_folder
 from formateur.record.polls import Poll
-from formateur.storage.importers.poll_reader import read_polls
 from formateur.storage.poll_files import DAWUM_CREDIT, SWEDISH_POLLS_CREDIT, user_polls
 from services import Answer, Service
 

@@ -7,10 +7,10 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
+from formateur.editing.upgrade import upgrade_document
 from formateur.record.library import LIBRARY, library_constitutions, library_path, user_folder
 from formateur.storage.files import load_constitution
-from formateur.storage.upgrade import upgrade_document
-from formateur.storage.yaml_reader import parse_yaml
+from formateur.storage.formats.yaml_reader import parse_yaml
 from sweeps import sweep
 
 Captured = pytest.CaptureFixture[str]

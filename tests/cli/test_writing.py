@@ -13,11 +13,11 @@ import pytest
 from schemas import schema_text
 
 from formateur.cli import run
+from formateur.editing.template import copy_formation
 from formateur.record.event import Subject
 from formateur.record.library import user_record
 from formateur.storage.audit import check_file
 from formateur.storage.files import load
-from formateur.storage.template import copy_formation
 from sweeps import sweep
 
 URL = "https://www.shafaq.com/en/news/1"
@@ -267,7 +267,7 @@ def test_a_new_head_is_added_and_the_world_export_says_that_it_lacks_them(
     sentence = "2026-12-20: Jane Doe becomes prime minister"
     assert run(["add", "United Kingdom", sentence, "--source", URL, "--yes"]) == 0
     assert load("United Kingdom").on("2026-12-20").government.head == "jane_doe"
-    monkeypatch.setattr("formateur.report.world.export", lambda _: [])  # the real one is slow
+    monkeypatch.setattr("formateur.export.world.export", lambda _: [])  # the real one is slow
     assert run(["export", "--world", "-o", "world"]) == 0
     assert f"left out: {user_record('britain')}" in capsys.readouterr().err
 
@@ -638,7 +638,7 @@ def test_a_full_disk_is_reported(
     def fail_with_full_disk(*_: object) -> None:
         raise OSError(28, "No space left on device")
 
-    monkeypatch.setattr("formateur.storage.atomic_write.os.fsync", fail_with_full_disk)
+    monkeypatch.setattr("formateur.storage.formats.atomic_write.os.fsync", fail_with_full_disk)
     assert run(["new", "overlay", "Iraq"]) == 2
     assert capsys.readouterr().err.endswith(
         ": No space left on device; make room there, or name another place\n"

@@ -9,7 +9,7 @@ import formateur as fm
 from formateur.extras import EXTRAS
 from formateur.record.commitments import KINDS as COMMITMENTS
 from formateur.record.event import KINDS as EVENTS
-from formateur.storage.syntax.grammar import SENTENCE_PATTERNS
+from formateur.syntax.grammar import SENTENCE_PATTERNS
 
 ROOT = Path(__file__).parents[2]
 

@@ -13,7 +13,7 @@ from pydantic import ValidationError
 
 import formateur as fm
 from formateur.mcp import build_server
-from formateur.storage.syntax.grammar import SENTENCE_PATTERNS
+from formateur.syntax.grammar import SENTENCE_PATTERNS
 from test_mcp import SCRIPT
 
 pytestmark = pytest.mark.slow

@@ -10,13 +10,13 @@ from pathlib import Path
 import pytest
 
 import formateur as fm
-from formateur.analysis.candidates import UnnamedCandidate
-from formateur.analysis.positions import Position
+from formateur.analysis.counts.positions import Position
+from formateur.analysis.goals.candidates import UnnamedCandidate
 from formateur.analysis.queries import analyses_by_leader
 from formateur.analysis.results import Analysis, Verdict
 from formateur.record.situation import Situation
-from formateur.report.brief import describe_outcome
-from formateur.report.sections import SeatCount
+from formateur.report.answers.brief import describe_outcome
+from formateur.report.document.sections import SeatCount
 
 INVENTED = Path(__file__).parents[1] / "data" / "invented"
 

@@ -9,8 +9,8 @@ import pytest
 
 import formateur as fm
 from formateur.record.descriptions import describe_event
-from formateur.report.messages import LOCALES
-from formateur.report.sections import SeatCount, SeatRow, walk
+from formateur.report.document.messages import LOCALES
+from formateur.report.document.sections import SeatCount, SeatRow, walk
 from properties import event_days
 from sweeps import FORMATIONS, POLITIES
 

@@ -8,7 +8,7 @@ from functools import cache
 import pytest
 
 import formateur as fm
-from formateur.web.polity_page import PolityPage
+from formateur.web.views.polity_page import PolityPage
 from sweeps import sweep
 
 WHOLE = ("iraq-2021", "spain-2016", "sweden-2018")  # formations whose every day is tried

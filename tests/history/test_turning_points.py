@@ -9,7 +9,7 @@ from functools import cache
 import pytest
 
 import formateur as fm
-from formateur.analysis.positions import Basis, Position
+from formateur.analysis.counts.positions import Basis, Position
 from formateur.analysis.queries import next_election
 from formateur.analysis.results import Analysis, Verdict
 from formateur.record.situation import Situation

@@ -17,7 +17,7 @@ from formateur.cli import run
 from formateur.errors import FormateurError
 from formateur.news.article import Article
 from formateur.news.reading import Reading, read_article
-from formateur.web.report_page import report_page
+from formateur.web.views.report_page import report_page
 
 TEXT = (
     "BAGHDAD, Feb 6 2022 - Iraq is to elect a president. The PUK denied that it would boycott the "

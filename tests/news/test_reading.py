@@ -12,7 +12,7 @@ import formateur as fm
 from formateur.news.article import Article
 from formateur.news.figures import Status
 from formateur.news.reading import Reading, read_article, read_report
-from formateur.web.report_page import report_page
+from formateur.web.views.report_page import report_page
 
 BY_HAND = read_report("newarab-2022-02-07")
 CLAIMS = {finding.statement: finding for finding in BY_HAND.findings}

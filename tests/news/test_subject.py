@@ -9,7 +9,7 @@ from formateur.errors import NoFormationError
 from formateur.news.article import Article
 from formateur.news.reading import Reading, read_article
 from formateur.news.topic import find_country
-from formateur.web.report_page import report_page
+from formateur.web.views.report_page import report_page
 
 TODAY = date(2026, 12, 25)
 WRONG = (

@@ -12,7 +12,7 @@ import formateur as fm
 from formateur.record import cache
 from formateur.record.cache import cached, files_in
 from formateur.record.library import LIBRARY
-from formateur.report.chronology import timeline_report
+from formateur.report.timeline.chronology import timeline_report
 from formateur.storage.polities import PolityFolder
 
 

@@ -17,7 +17,7 @@ from formateur.record.chambers import first_chamber_seats
 from formateur.record.event import Subject
 from formateur.record.events import Election
 from formateur.record.library import HISTORY_FILE, LIBRARY, formation_files, library_polities
-from formateur.storage.syntax.parser import parse_free_text
+from formateur.syntax.parser import parse_free_text
 from formateur.voting.scalars import parse_date
 from sweeps import POLITIES
 

@@ -11,7 +11,7 @@ from formateur.constitution.procedure import Procedure
 from formateur.record.library import LIBRARY
 from formateur.record.schema import FormationFile
 from formateur.storage.files import build_formation
-from formateur.storage.yaml_reader import read_yaml
+from formateur.storage.formats.yaml_reader import read_yaml
 from sweeps import sweep
 
 FORMATION = fm.load("iraq-2021").documents[""].data  # every sentence by its keys

@@ -6,12 +6,12 @@ from pathlib import Path
 import pytest
 
 import formateur as fm
-from formateur.analysis.game import PROCEDURE, ballot_at
+from formateur.analysis.power.game import PROCEDURE, ballot_at
 from formateur.analysis.stability import CabinetType, assess_stability
 from formateur.errors import FormateurError
 from formateur.record.event import Subject
 from formateur.record.library import library_polities
-from formateur.report.upcoming import upcoming_dates
+from formateur.report.parts.upcoming import upcoming_dates
 from formateur.storage.polity_checks import polity_problems
 
 POLITY = """\

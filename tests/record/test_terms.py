@@ -3,7 +3,7 @@
 from datetime import date
 
 import formateur as fm
-from formateur.report.upcoming import upcoming_dates
+from formateur.report.parts.upcoming import upcoming_dates
 from small import pending_steps, situation_on, small_constitution
 
 CONSTITUTION = """

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 import formateur as fm
-from formateur.report import dataset, world
+from formateur.export import dataset, world
 
 HERE = Path(__file__).parent
 

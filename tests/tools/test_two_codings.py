@@ -13,7 +13,7 @@ from two_codings import (
 
 import formateur as fm
 import small
-from formateur.report.replay import replay
+from formateur.report.listings.replay import replay
 from formateur.storage.audit import check_file
 
 CONSTITUTION = small.small_constitution("""

@@ -6,7 +6,7 @@ import formateur as fm
 import small
 from formateur.constitution.procedure import ExamplesFile
 from formateur.storage.files import read_constitution, read_examples
-from formateur.storage.yaml_reader import parse_yaml
+from formateur.storage.formats.yaml_reader import parse_yaml
 
 
 def constitution() -> fm.Constitution:

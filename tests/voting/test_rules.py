@@ -8,9 +8,9 @@ from math import ceil, floor
 from hypothesis import given
 from hypothesis import strategies as st
 
-from formateur.analysis.game import rule_game
-from formateur.analysis.outcome import ProjectedBallot, VotingUnit
-from formateur.analysis.players import Player
+from formateur.analysis.counts.outcome import ProjectedBallot, VotingUnit
+from formateur.analysis.power.game import rule_game
+from formateur.analysis.power.players import Player
 from formateur.voting.chamber import Composition
 from formateur.voting.evaluation import (
     Outcome,

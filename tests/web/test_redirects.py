@@ -14,9 +14,9 @@ from formateur.web.addresses import (
     published_days,
     redirect_target,
 )
-from formateur.web.pages import pages
 from formateur.web.redirects import Redirects, redirects
 from formateur.web.render import render
+from formateur.web.site.pages import pages
 
 TODAY = date(2026, 12, 25)
 

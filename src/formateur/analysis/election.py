@@ -9,9 +9,9 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import combinations
 
-from formateur.analysis.candidates import Candidate
-from formateur.analysis.positions import Position
-from formateur.analysis.question import Contest
+from formateur.analysis.counts.positions import Position
+from formateur.analysis.goals.candidates import Candidate
+from formateur.analysis.goals.question import Contest
 from formateur.analysis.results import Analysis, Verdict
 from formateur.constitution.steps import Ballot
 

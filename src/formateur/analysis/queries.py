@@ -3,16 +3,21 @@
 from collections.abc import Collection, Iterable
 from dataclasses import replace
 
-from formateur.analysis.candidates import Candidate, UnnamedCandidate, eligible_leaders, party_of
+from formateur.analysis.counts.formulas import DecidedAt
+from formateur.analysis.counts.grounding import ground
+from formateur.analysis.counts.outcome import Outcome, broken_commitments
 from formateur.analysis.election import ElectionOutlook, analyze_election
-from formateur.analysis.formulas import DecidedAt
-from formateur.analysis.grounding import ground
-from formateur.analysis.members import MemberRange
-from formateur.analysis.outcome import Outcome, broken_commitments
-from formateur.analysis.pending_votes import default_goal
-from formateur.analysis.question import Goal, build_question, decision_questions
+from formateur.analysis.goals.candidates import (
+    Candidate,
+    UnnamedCandidate,
+    eligible_leaders,
+    party_of,
+)
+from formateur.analysis.goals.members import MemberRange
+from formateur.analysis.goals.pending_votes import default_goal
+from formateur.analysis.goals.question import Goal, build_question, decision_questions
 from formateur.analysis.results import Analysis
-from formateur.analysis.route_costs import DEFAULT_COSTS, RouteCosts
+from formateur.analysis.routing.route_costs import DEFAULT_COSTS, RouteCosts
 from formateur.constitution.decisions import DecisionKind
 from formateur.record.commitment_terms import Firmness
 from formateur.record.situation import ActiveCommitment, Situation, require_situation

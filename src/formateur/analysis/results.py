@@ -7,16 +7,16 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
-from formateur.analysis.candidates import Candidate, eligible_leaders
-from formateur.analysis.conflicts import conflict_sets, correction_sets
-from formateur.analysis.counting import Side, ThresholdCount, VoteCount
-from formateur.analysis.formulas import evaluate
-from formateur.analysis.positions import MemberPosition, Position
-from formateur.analysis.question import Question
-from formateur.analysis.route_costs import DEFAULT_COSTS, RouteCosts
-from formateur.analysis.route_search import RouteSearch
-from formateur.analysis.routes import SHOWN, Route, RouteList
-from formateur.analysis.solver import Solver, Verdict
+from formateur.analysis.counts.counting import Side, ThresholdCount, VoteCount
+from formateur.analysis.counts.formulas import evaluate
+from formateur.analysis.counts.positions import MemberPosition, Position
+from formateur.analysis.goals.candidates import Candidate, eligible_leaders
+from formateur.analysis.goals.question import Question
+from formateur.analysis.program.conflicts import conflict_sets, correction_sets
+from formateur.analysis.program.solver import Solver, Verdict
+from formateur.analysis.routing.route_costs import DEFAULT_COSTS, RouteCosts
+from formateur.analysis.routing.route_search import RouteSearch
+from formateur.analysis.routing.routes import SHOWN, Route, RouteList
 from formateur.constitution.decisions import Prohibition
 from formateur.constitution.steps import End
 from formateur.record.situation import Situation

@@ -8,10 +8,10 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from functools import cached_property
 
-from formateur.analysis.candidates import party_of
-from formateur.analysis.counting import VoteCount
-from formateur.analysis.positions import MemberPosition, Position
-from formateur.analysis.question import build_question, majority_question
+from formateur.analysis.counts.counting import VoteCount
+from formateur.analysis.counts.positions import MemberPosition, Position
+from formateur.analysis.goals.candidates import party_of
+from formateur.analysis.goals.question import build_question, majority_question
 from formateur.analysis.results import Analysis
 from formateur.record.situation import Situation
 from formateur.voting.chamber import Composition

@@ -2,7 +2,7 @@
 
 from enum import StrEnum
 
-from formateur.analysis.pending_votes import called_vote
+from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.results import Analysis
 from formateur.record.situation import Situation
 

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 
+from formateur.analysis.goals.question import Goal
 from formateur.analysis.queries import analyze
-from formateur.analysis.question import Goal
 from formateur.analysis.results import Analysis
 from formateur.errors import FormateurError
 from formateur.record.event import Entry

@@ -30,7 +30,7 @@ from formateur.cli.options import (
 
 if TYPE_CHECKING:
     from formateur.record.situation import Situation
-    from formateur.report.sections import Report
+    from formateur.report.document.sections import Report
 
 ONLY_CHANGES = "does not go with --if, which shows only what changes: give one of them"
 
@@ -45,8 +45,8 @@ def brief(
     overlay: Overlay = None,
 ) -> None:
     """Who governs, or whether the next vote can pass."""
-    from formateur.report.brief import brief as build_brief
-    from formateur.report.brief import describe_outcome
+    from formateur.report.answers.brief import brief as build_brief
+    from formateur.report.answers.brief import describe_outcome
 
     if assumptions:
         reject_options({"--full": full}, ONLY_CHANGES)
@@ -103,8 +103,8 @@ def why(
 ) -> None:
     """The obstacles, and who would have to give up what."""
     from formateur.constitution.decisions import DECISION_KINDS
-    from formateur.report.why import failed_vote
-    from formateur.report.why import why as explain
+    from formateur.report.answers.why import failed_vote
+    from formateur.report.answers.why import why as explain
 
     if assumptions:
         reject_options({"--all": everything}, ONLY_CHANGES)
@@ -132,7 +132,7 @@ def _vote_report(
     explains: bool,
     everything: bool = False,
 ) -> "Report":
-    from formateur.report import decision_brief as decisions
+    from formateur.report.answers import decision_brief as decisions
 
     kind = decisions.parse_decision_kind(vote)
     if sentences:
@@ -145,8 +145,8 @@ def _vote_report(
 def _scenario_report(
     situation: "Situation", sentences: list[str], goal: str | None = None
 ) -> "Report":
-    from formateur.report.assumptions import assume
-    from formateur.report.scenario_report import what_if
+    from formateur.report.answers.assumptions import assume
+    from formateur.report.answers.scenario_report import what_if
 
     return what_if(resolve_ambiguity(sentences, partial(assume, situation, goal=goal)), goal)
 
@@ -171,13 +171,13 @@ def forecast(
 ) -> None:
     """Who will govern, and whether a cabinet will last."""
     if track_record:
-        from formateur.report.track_record_report import track_record_report
+        from formateur.report.listings.track_record_report import track_record_report
 
         others = {"a place": place, "--date": date, "--if": assumptions, "--overlay": overlay}
         reject_options(others, "does not go with --track-record: it covers all polities")
         print_report(track_record_report(), output_format)
         return
-    from formateur.report.forecast import forecast as build_forecast
+    from formateur.report.answers.forecast import forecast as build_forecast
 
     formation, day = load_formation(place, date, overlay)
     situation = formation.on(day or formation.file.until or today())
@@ -217,13 +217,13 @@ def list_library(
     """Who governs where; a country's formations; or the --sentences."""
     filters = {"--state": state, "--region": region}
     if coverage:
-        from formateur.report.coverage import coverage_report
+        from formateur.report.listings.coverage import coverage_report
 
         others = {"a place": places, "--formations": followed, "--sentences": sentences}
         reject_options({**others, **filters}, "does not go with --coverage: it lists all polities")
         print_report(coverage_report(today()), output_format)
     elif sentences:
-        from formateur.report.sentence_list import sentence_list
+        from formateur.report.listings.sentence_list import sentence_list
 
         reject_options(
             {"a place": places, "--formations": followed, **filters},
@@ -231,7 +231,7 @@ def list_library(
         )
         print_report(sentence_list(), output_format)
     elif places or followed:
-        from formateur.report.formations import formations_report
+        from formateur.report.listings.formations import formations_report
         from formateur.storage.files import load_formation as load_by_name
 
         reject_options(
@@ -244,6 +244,6 @@ def list_library(
             formations = [item for polity in polities for item in polity.formations()] + own
         print_report(formations_report(formations), output_format)
     else:
-        from formateur.report.overview import overview
+        from formateur.report.listings.overview import overview
 
         print_report(overview(today(), state, region), output_format)

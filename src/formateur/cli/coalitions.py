@@ -25,10 +25,10 @@ from formateur.cli.options import (
 if TYPE_CHECKING:
     from fractions import Fraction
 
-    from formateur.analysis.game import VotingGame
+    from formateur.analysis.power.game import VotingGame
     from formateur.constitution.decisions import DecisionKind
     from formateur.record.situation import Situation
-    from formateur.report.sections import Report
+    from formateur.report.document.sections import Report
 
 DEFAULT_LIMIT = 20
 NUMBER = re.compile(r"(?ai)[+-]?\d{1,60}(\.\d{1,60})?(/\d{1,60})?(e[+-]?\d{1,2})?")
@@ -138,11 +138,11 @@ def coalitions(
         of_vote = {"--vote": vote, "--ballot": ballot, "--players": players}
         of_record = {"--if": assumptions, "--date": date, "--overlay": overlay}
         reject_options({**of_vote, **of_record}, "needs a country or a formation")
-    from formateur.report import coalition_report
-    from formateur.report.assemble import has_own_events
-    from formateur.report.assumptions import assume
-    from formateur.report.decision_brief import parse_decision_kind
-    from formateur.report.power import power_report
+    from formateur.report.answers import coalition_report
+    from formateur.report.answers.assumptions import assume
+    from formateur.report.answers.decision_brief import parse_decision_kind
+    from formateur.report.answers.power import power_report
+    from formateur.report.wording.assemble import has_own_events
 
     kind = None if vote is None else parse_decision_kind(vote)
     scenario = None
@@ -194,7 +194,7 @@ def _list_coalitions(
     *,
     blocking: bool,
 ) -> "Report":
-    from formateur.report.power import coalitions_report
+    from formateur.report.answers.power import coalitions_report
     from votegames import THEORIES, predict
 
     if theory:  # theories know nothing of what the parties have said
@@ -209,7 +209,7 @@ def _list_coalitions(
 
 
 def _list_methods(*, power: bool) -> "Report":
-    from formateur.report.power import methods_report
+    from formateur.report.answers.power import methods_report
     from votegames import THEORIES
 
     if power:
@@ -259,11 +259,11 @@ def _load_situation(
 def _build_game(
     situation: "Situation", vote: "DecisionKind | None", ballot: str | None, players: str
 ) -> "VotingGame":
-    from formateur.analysis.game import ballot_at, question_game
-    from formateur.analysis.players import PlayerLevel
-    from formateur.analysis.question import build_question
+    from formateur.analysis.goals.question import build_question
+    from formateur.analysis.power.game import ballot_at, question_game
+    from formateur.analysis.power.players import PlayerLevel
     from formateur.errors import FormateurError
-    from formateur.report.decision_brief import explain_no_count
+    from formateur.report.answers.decision_brief import explain_no_count
 
     if vote is None:
         return ballot_at(situation, ballot, PlayerLevel(players))
@@ -284,7 +284,7 @@ def _player_of(name: str, game: "VotingGame", situation: "Situation | None") -> 
 
 def _parse_game(quota: str | None, weights: str | None) -> "VotingGame":
     """Return the weighted voting game of ``--quota`` and ``--weights``."""
-    from formateur.analysis.game import game_from_weights
+    from formateur.analysis.power.game import game_from_weights
     from formateur.errors import FormateurError
     from votegames import Game
 

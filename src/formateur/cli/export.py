@@ -64,11 +64,11 @@ def export(
 ) -> None:
     """The record as tables, printed or written into a folder."""
     from formateur.errors import FormateurError
+    from formateur.export.dataset import export as write_tables
+    from formateur.export.dataset import record_report, situation_report
+    from formateur.export.world import export as write_world
     from formateur.record.library import library_polities, user_record
-    from formateur.report.dataset import export as write_tables
-    from formateur.report.dataset import record_report, situation_report
-    from formateur.report.world import export as write_world
-    from formateur.storage.atomic_write import save
+    from formateur.storage.formats.atomic_write import save
 
     if world:
         unused = {"a place": places, "--table": table != "all", "--date": date}

@@ -25,8 +25,8 @@ from formateur.cli.options import (
 )
 
 if TYPE_CHECKING:
-    from formateur.report.follow import FollowedCountry
-    from formateur.report.sections import Report
+    from formateur.report.document.sections import Report
+    from formateur.report.timeline.follow import FollowedCountry
 
 DEFAULT_NEWS_DAYS = 7
 
@@ -82,7 +82,7 @@ def timeline(
         feed = atom(countries) if output_format == "atom" else ics(countries)
         typer.echo(feed.encode(), nl=False)  # as bytes, so that line ends stay as they are
         return
-    from formateur.report.chronology import news_report, upcoming_report
+    from formateur.report.timeline.chronology import news_report, upcoming_report
 
     print_report(upcoming_report(countries) if upcoming else news_report(countries), output_format)
 
@@ -100,7 +100,7 @@ def _formation_timeline(
     workers: int | None,
     scheduler: str | None,
 ) -> "Report":
-    from formateur.report.chronology import timeline_report
+    from formateur.report.timeline.chronology import timeline_report
 
     formation, _ = load_formation(place, date, overlay)
     _, until = split_date(" ".join(place or ()).split(), date)  # a bare year ends nothing
@@ -118,7 +118,7 @@ def _follow(
 ) -> "list[FollowedCountry]":
     """Return the records of the places named, or of all countries, between two evenings."""
     from formateur.errors import FormateurError
-    from formateur.report.follow import follow, follow_all
+    from formateur.report.timeline.follow import follow, follow_all
     from formateur.storage.files import load
 
     last = until or today()

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from formateur.parallel import JobRunner
     from formateur.record.formation import Formation
     from formateur.record.situation import Situation
-    from formateur.report.sections import Report
+    from formateur.report.document.sections import Report
 
 Parsed = TypeVar("Parsed")
 MAX_WIDTH = 120  # columns; longer lines are hard to read
@@ -57,7 +57,7 @@ def complete_vote(incomplete: str) -> list[str]:
 def complete_sentence_argument(context: typer.Context, incomplete: str) -> list[str]:
     """Return completions of a sentence about the place named earlier, or else of a place."""
     from formateur.errors import FormateurError
-    from formateur.storage.syntax.parser import complete_sentence
+    from formateur.syntax.parser import complete_sentence
 
     place = context.params.get("place") or context.params.get("words") or context.args
     try:
@@ -318,7 +318,7 @@ def _can_print_blocks() -> bool:
 
 def save_page(path: Path, html: str) -> None:
     """Write an HTML page to a file, and print its address."""
-    from formateur.storage.atomic_write import save
+    from formateur.storage.formats.atomic_write import save
 
     save(path, html)
     print_text(f"{path.resolve().as_uri()}\nOpen it in a browser, or send the file.")

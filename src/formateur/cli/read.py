@@ -99,7 +99,7 @@ def read(
             )
         reading = reading.ask_model(model, address)
     if page:
-        from formateur.web.report_page import report_page
+        from formateur.web.views.report_page import report_page
 
         save_page(
             Path(f"{reading.situation.formation.id}-{reading.day}-report.html"),
@@ -120,10 +120,10 @@ def read(
 
 def _confirm_and_write(reading: "Reading", name: str, overlay: Path, url: str | None) -> None:
     """Ask for each proposed event whether to keep it, and write them after a last yes."""
+    from formateur.editing.add import propose_event
     from formateur.errors import FormateurError
-    from formateur.report.scenario_report import describe_effect
-    from formateur.storage.add import propose_event
-    from formateur.storage.syntax.parser import ParsedSentence
+    from formateur.report.answers.scenario_report import describe_effect
+    from formateur.syntax.parser import ParsedSentence
 
     if not is_interactive():
         typer.echo("nothing is written: there is no terminal to ask on", err=True)

@@ -31,8 +31,8 @@ from formateur.cli.options import (
 )
 
 if TYPE_CHECKING:
-    from formateur.storage.importers import Imported, Importer
-    from formateur.storage.updates import Update
+    from formateur.editing.importers import Imported, Importer
+    from formateur.editing.updates import Update
 
 Anyway = Annotated[
     bool,
@@ -66,14 +66,14 @@ def new(
     ] = None,
 ) -> None:
     """Create your own file with a country's seats, cabinet and rules."""
-    from formateur.errors import FormateurError
-    from formateur.formatting import join_list
-    from formateur.storage.template import (
+    from formateur.editing.template import (
         new_constitution,
         new_formation,
         new_overlay,
         read_json_schema,
     )
+    from formateur.errors import FormateurError
+    from formateur.formatting import join_list
 
     arguments = " ".join(words or ()).split()
     if arguments[:1] in (["schema"], ["constitution"], ["overlay"]):
@@ -157,11 +157,11 @@ def add(
     yes: Annotated[bool, typer.Option("--yes", help="Write without asking.")] = False,
 ) -> None:
     """Add an event to your own file, after seeing what it changes."""
+    from formateur.editing.add import propose_event
     from formateur.errors import FormateurError
-    from formateur.report.scenario_report import describe_effect
-    from formateur.storage.add import propose_event
+    from formateur.report.answers.scenario_report import describe_effect
     from formateur.storage.lookup import find_formation
-    from formateur.storage.syntax.normalization import extract_date
+    from formateur.syntax.normalization import extract_date
 
     *place, text = words
     if not place or " " not in text.strip():
@@ -236,10 +236,10 @@ def update(
     yes: Annotated[bool, typer.Option("--yes", help="Accept every change without asking.")] = False,
 ) -> None:
     """Fetch newer facts, see what they change, keep what you accept."""
+    from formateur.editing.importers import choose_importer
+    from formateur.editing.importers.poll_reader import is_poll_file, poll_service
     from formateur.formatting import count
     from formateur.record.library import polity_id_of
-    from formateur.storage.importers import choose_importer
-    from formateur.storage.importers.poll_reader import is_poll_file, poll_service
     from formateur.storage.lookup import resolve_country
 
     address = poll_service(source, service)
@@ -270,9 +270,9 @@ def update(
 
 def _update_polls(places: Sequence[str], source: str, service: str | None, *, yes: bool) -> None:
     """Read polls from a service or else a file; show what they change, and keep it if accepted."""
+    from formateur.editing.importers.poll_reader import fetch_polls, read_poll_file
     from formateur.forecasting.poll_updates import credit_lines, find_poll_updates, omissions
     from formateur.record.library import polity_id_of
-    from formateur.storage.importers.poll_reader import fetch_polls, read_poll_file
     from formateur.storage.lookup import find_polity
 
     polity_ids = [*dict.fromkeys(find_polity(polity_id_of(place)) for place in places)]
@@ -299,10 +299,10 @@ def _update_polls(places: Sequence[str], source: str, service: str | None, *, ye
 
 def _show_updates(importer: "Importer", imported: "Imported") -> "list[Update]":
     """Compare what was read with the record; print each change, its effect and any objection."""
+    from formateur.editing.table_rows import UNDATED_COLUMNS
+    from formateur.editing.updates import find_updates
     from formateur.errors import RecordError
-    from formateur.report.brief import compare_briefs
-    from formateur.storage.table_rows import UNDATED_COLUMNS
-    from formateur.storage.updates import find_updates
+    from formateur.report.answers.brief import compare_briefs
 
     updates, is_own = list(find_updates(imported.rows, today())), not importer.service
     problems = [problem for update in updates for problem in update.problems]
@@ -407,7 +407,7 @@ def check(
 def _list_stale(places: Sequence[str], output_format: str) -> None:
     """Print what is overdue or old in some polities, or in all, with the user's own events."""
     from formateur.record.library import library_polities, polity_id_of
-    from formateur.report.stale import stale_report
+    from formateur.report.listings.stale import stale_report
     from formateur.storage.files import load_polity
     from formateur.storage.lookup import find_polity
 
@@ -417,9 +417,9 @@ def _list_stale(places: Sequence[str], output_format: str) -> None:
 
 def _upgrade(paths: list[Path]) -> None:
     """Upgrade files of an older format, or else the user's folder, and print what changes."""
+    from formateur.editing.upgrade import upgrade_file, upgrade_user_folder
     from formateur.errors import RecordError
     from formateur.record.library import user_folder
-    from formateur.storage.upgrade import upgrade_file, upgrade_user_folder
 
     if not paths:
         for change in upgrade_user_folder(today()):
@@ -465,7 +465,7 @@ def _replay(
 ) -> None:
     """Print each recorded ballot with its computed outcome; exit with 1 if they disagree."""
     from formateur.record.library import library_formations
-    from formateur.report.replay import ballots_report, library_report, replay_all
+    from formateur.report.listings.replay import ballots_report, library_report, replay_all
 
     # Workers load the library's formations themselves; any other is loaded here and sent to them.
     shipped = () if overlay else library_formations()

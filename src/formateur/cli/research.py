@@ -48,7 +48,7 @@ def reform(
     with job_runner("trying", workers, scheduler) as runner:
         report = evaluate_reform(" ".join(place), *(rules or ()), like=like, executor=runner)
     if page:
-        from formateur.web.reform_page import reform_page
+        from formateur.web.views.reform_page import reform_page
 
         save_page(page, reform_page(report))
     else:

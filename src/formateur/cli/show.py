@@ -108,9 +108,9 @@ def _write_page(
     for_print: bool,
 ) -> None:
     from formateur.errors import FormateurError
-    from formateur.storage.atomic_write import save
-    from formateur.web.pictures import picture
-    from formateur.web.polity_page import PolityPage
+    from formateur.storage.formats.atomic_write import save
+    from formateur.web.figures.pictures import picture
+    from formateur.web.views.polity_page import PolityPage
 
     formation, day = load_formation(place, date, overlay)
     situation = formation.on(day or today())
@@ -128,7 +128,7 @@ def _write_page(
 
 def _write_site(folder: Path, url: str | None, workers: int | None, scheduler: str | None) -> None:
     from formateur.parallel import cpu_count
-    from formateur.web.build import write_site
+    from formateur.web.site.build import write_site
 
     if workers is None and not scheduler:
         workers = cpu_count()

@@ -19,8 +19,8 @@ from formateur.record.countries import country, sovereign_of
 from formateur.record.polity import Polity
 from formateur.record.schema import Party
 from formateur.record.situation import Situation
+from formateur.scenarios.scenario import polity_of
 from formateur.storage.polities import library_polity
-from formateur.storage.scenario import polity_of
 
 Bools = NDArray[np.bool_]
 MAX_PARTIES = 12  # they make 4,095 cabinets

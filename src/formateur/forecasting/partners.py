@@ -1,6 +1,6 @@
 """Who would join whose cabinet: the coalition model, in the form in which it can price routes."""
 
-from formateur.analysis.route_costs import Chances
+from formateur.analysis.routing.route_costs import Chances
 from formateur.forecasting.cabinets import prior_chances
 from formateur.forecasting.opportunity import Opportunity
 from formateur.forecasting.prediction import Prediction

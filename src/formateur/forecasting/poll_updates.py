@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
+from formateur.editing.importers.poll_sources import ImportedPolls
 from formateur.forecasting.poll_average import average_with, last_election
 from formateur.formatting import capitalize, count, format_date
 from formateur.record.polity import Polity
 from formateur.record.polls import Poll, PollAverage
-from formateur.storage.importers.poll_sources import ImportedPolls
 from formateur.storage.polities import library_polity
 from formateur.storage.poll_files import LICENCES, add_user_polls, user_polls
 

@@ -30,7 +30,7 @@ from formateur.record.electoral_systems import ElectoralSystem, seats_from_poll
 from formateur.record.events import Scheduled
 from formateur.record.polls import MIN_TOTAL, Poll, PollAverage
 from formateur.record.situation import Situation
-from formateur.storage.scenario import chamber_size, electoral_system_of, polity_of
+from formateur.scenarios.scenario import chamber_size, electoral_system_of, polity_of
 from formateur.storage.summary import SMALL_PARTY, Wait, all_waits
 
 IMMINENT_DAYS = 90  # so shortly before an election, it decides who governs next

@@ -11,9 +11,9 @@ from operator import and_, or_
 
 import numpy as np
 
-from formateur.analysis.candidates import is_still_eligible, mandate_holders, party_of
-from formateur.analysis.credibility import collapsed_talks, current_talks
-from formateur.analysis.route_costs import recent_leavers
+from formateur.analysis.goals.candidates import is_still_eligible, mandate_holders, party_of
+from formateur.analysis.routing.credibility import collapsed_talks, current_talks
+from formateur.analysis.routing.route_costs import recent_leavers
 from formateur.forecasting.features import Feature, pariahs
 from formateur.forecasting.opportunity import Bools, Opportunity
 from formateur.forecasting.precedents import HALF

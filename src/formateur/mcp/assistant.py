@@ -29,16 +29,16 @@ from formateur.record.descriptions import describe_commitment, describe_event
 from formateur.record.event import KINDS
 from formateur.record.library import LIBRARY
 from formateur.record.situation import Situation
-from formateur.report.assemble import build_report, sources_of
-from formateur.report.assumptions import assume
-from formateur.report.brief import brief
-from formateur.report.coalition_report import routes_report
-from formateur.report.counts import chamber_count
-from formateur.report.forecast import forecast
-from formateur.report.messages import format_day, phrase, say
-from formateur.report.scenario_report import what_if
-from formateur.report.sections import Chronology, DatedLine, Lead, Report, Sentence, Table
-from formateur.report.why import why
+from formateur.report.answers.assumptions import assume
+from formateur.report.answers.brief import brief
+from formateur.report.answers.coalition_report import routes_report
+from formateur.report.answers.forecast import forecast
+from formateur.report.answers.scenario_report import what_if
+from formateur.report.answers.why import why
+from formateur.report.document.messages import format_day, phrase, say
+from formateur.report.document.sections import Chronology, DatedLine, Lead, Report, Sentence, Table
+from formateur.report.parts.counts import chamber_count
+from formateur.report.wording.assemble import build_report, sources_of
 from formateur.storage.files import load_formation
 from formateur.storage.lookup import find_formation, is_formation_id
 from formateur.version import __version__

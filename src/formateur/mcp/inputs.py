@@ -12,7 +12,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from formateur.constitution.decisions import DecisionKind
 from formateur.errors import FormateurError
-from formateur.storage.syntax.vote_patterns import motion_name
+from formateur.syntax.vote_patterns import motion_name
 
 Name = Annotated[str, Field(min_length=1, max_length=100)]
 Seats = Annotated[int, Field(ge=1, le=5000)]

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 
 from formateur.errors import FormateurError
 from formateur.news.language import UNSPACED
-from formateur.storage.yaml_reader import read_bytes
+from formateur.storage.formats.yaml_reader import read_bytes
 from formateur.voting.scalars import parse_date
 
 if TYPE_CHECKING:

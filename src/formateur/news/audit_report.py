@@ -14,11 +14,11 @@ from formateur.news.context import ReportInContext
 from formateur.record.descriptions import describe_event
 from formateur.record.formation import Formation
 from formateur.record.situation import Situation
-from formateur.report.brief import brief
-from formateur.report.constitution_report import describe_rule
-from formateur.report.messages import format_day, join, phrase, say
-from formateur.report.replay import ballot_row
-from formateur.report.sections import Passage, Section, Sentence, Table
+from formateur.report.answers.brief import brief
+from formateur.report.document.messages import format_day, join, phrase, say
+from formateur.report.document.sections import Passage, Section, Sentence, Table
+from formateur.report.listings.replay import ballot_row
+from formateur.report.parts.constitution_report import describe_rule
 from formateur.storage.audit import (
     Claim,
     ComputedFigure,

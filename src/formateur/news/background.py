@@ -10,8 +10,8 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from itertools import pairwise
 
-from formateur.analysis.members import bound_members
-from formateur.analysis.pending_votes import called_vote
+from formateur.analysis.goals.members import bound_members
+from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.queries import analyze
 from formateur.analysis.results import Analysis, Verdict
 from formateur.constitution.procedure import Amendment
@@ -21,12 +21,12 @@ from formateur.news.text import ParsedText
 from formateur.record.commitment_terms import Commitment
 from formateur.record.descriptions import confidence_mark, describe_conditions
 from formateur.record.situation import ActiveCommitment, RecordedBallot, Situation
-from formateur.report.messages import Name, format_day, join, phrase, say
-from formateur.report.naming import Names
-from formateur.report.news import decisive_ballot, describe_ballot, occasion_of
-from formateur.report.next_steps import describe_needs, next_steps_section
-from formateur.report.pledges import describe_subject, name_authors
-from formateur.report.sections import Sentence
+from formateur.report.document.messages import Name, format_day, join, phrase, say
+from formateur.report.document.sections import Sentence
+from formateur.report.parts.news import decisive_ballot, describe_ballot, occasion_of
+from formateur.report.parts.next_steps import describe_needs, next_steps_section
+from formateur.report.wording.naming import Names
+from formateur.report.wording.pledges import describe_subject, name_authors
 from formateur.voting.evaluation import quotas_of
 from formateur.voting.rules import Rule
 from formateur.voting.scalars import Source

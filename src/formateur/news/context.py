@@ -7,10 +7,9 @@ from functools import cached_property
 
 from formateur.news.background import collect_sources
 from formateur.record.situation import Situation
-from formateur.report.assemble import cite
-from formateur.report.brief import brief
-from formateur.report.messages import format_day, phrase
-from formateur.report.sections import (
+from formateur.report.answers.brief import brief
+from formateur.report.document.messages import format_day, phrase
+from formateur.report.document.sections import (
     Lead,
     Passage,
     RecordNote,
@@ -20,6 +19,7 @@ from formateur.report.sections import (
     Table,
     walk,
 )
+from formateur.report.wording.assemble import cite
 from formateur.voting.scalars import Source
 
 MAX_SOURCES = 2

@@ -7,7 +7,7 @@ from enum import IntEnum
 from fractions import Fraction
 from functools import partial
 
-from formateur.analysis.pending_votes import next_vote
+from formateur.analysis.goals.pending_votes import next_vote
 from formateur.constitution.deadlines import StartedDeadline
 from formateur.constitution.step_text import step_label
 from formateur.news.quantities import Unit
@@ -16,9 +16,9 @@ from formateur.record.descriptions import describe_event
 from formateur.record.events import Commit, EarlyElection
 from formateur.record.schema import split_of
 from formateur.record.situation import RecordedBallot, Situation
-from formateur.report.messages import Argument, format_day, join, phrase
-from formateur.report.naming import Names
-from formateur.report.upcoming import deadline_task
+from formateur.report.document.messages import Argument, format_day, join, phrase
+from formateur.report.parts.upcoming import deadline_task
+from formateur.report.wording.naming import Names
 from formateur.voting.chamber import Composition
 from formateur.voting.evaluation import quotas_of
 from formateur.voting.references import find_references

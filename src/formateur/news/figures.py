@@ -19,7 +19,7 @@ from formateur.news.language import normalize
 from formateur.news.quantities import YEAR, Quantity, Unit
 from formateur.news.text import ParsedText, Sentence
 from formateur.record.situation import Situation
-from formateur.report.messages import format_day, phrase
+from formateur.report.document.messages import format_day, phrase
 
 SMALL_COUNT = 12  # a count up to this is on record for something in most formations
 # The support that a fact needs in order to be shown, for an equal and for a near value.

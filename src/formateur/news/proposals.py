@@ -16,6 +16,7 @@ from typing import Any
 from pydantic import BaseModel, ValidationError, create_model
 
 from formateur.constitution.step_text import step_label
+from formateur.editing.add import apply_sentence
 from formateur.errors import FormateurError, RecordError
 from formateur.extras import requires_extra
 from formateur.formatting import format_date, join_list
@@ -25,9 +26,8 @@ from formateur.record.event import KINDS, EventBody
 from formateur.record.events import Commit, HeldBallot, LostSitting
 from formateur.record.formation import Formation
 from formateur.record.situation import Situation
-from formateur.report.scenario_report import describe_effect
-from formateur.storage.add import apply_sentence
-from formateur.storage.syntax.parser import ParsedSentence, build_event
+from formateur.report.answers.scenario_report import describe_effect
+from formateur.syntax.parser import ParsedSentence, build_event
 from formateur.timeout import call_with_timeout
 from formateur.voting.references import ReferenceKind, find_references
 from formateur.voting.scalars import parse_date

@@ -25,9 +25,9 @@ from formateur.news.subject import Subject, find_subject
 from formateur.news.text import ParsedText, parse_text
 from formateur.record.countries import country_in_sentence, country_of
 from formateur.record.formation import Formation
-from formateur.report.messages import format_day, phrase, say
-from formateur.report.news import decisive_ballot, describe_ballot
-from formateur.report.sections import Passage, Section, Sentence, Table
+from formateur.report.document.messages import format_day, phrase, say
+from formateur.report.document.sections import Passage, Section, Sentence, Table
+from formateur.report.parts.news import decisive_ballot, describe_ballot
 from formateur.storage.files import load_formation
 from formateur.voting.scalars import WEB_URL, Source
 

@@ -22,7 +22,7 @@ from formateur.version import __version__
 PACKAGE = LIBRARY.parent
 CACHE_FOLDER = PACKAGE / "cached"
 DERIVED = ("__pycache__", CACHE_FOLDER.name)  # folders of what is made from the other files
-READING_PACKAGES = ("voting", "constitution", "record", "storage")
+READING_PACKAGES = ("voting", "constitution", "record", "syntax", "storage")
 
 
 def cached(name: str, sources: Iterable[Path], compute: Callable[[], Any]) -> Any:

@@ -240,7 +240,7 @@ class Commitment(FrozenModel):
     *will* ``PROMISE_TEMPLATE``; their ``OBSTACLE_TEMPLATE`` is an obstacle; they *would*
     ``CONCESSION_TEMPLATE`` instead. A key in braces is replaced by its value. The templates are
     both printed and parsed; ``SYNONYM_PATTERNS`` has other accepted wordings, in the notation of
-    ``storage/syntax/grammar.py``.
+    ``syntax/grammar.py``.
     """
 
     PROMISE_TEMPLATE: ClassVar[str]

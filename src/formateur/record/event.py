@@ -2,7 +2,7 @@
 
 To add a kind of event, write a class in ``events/`` with its keys in a file, its validation
 (``check``), its effect (``apply``) and its sentence (``describe``). File parsing, the JSON Schema
-and the pages follow from that. Its sentence pattern belongs in ``storage/syntax/``.
+and the pages follow from that. Its sentence pattern belongs in ``syntax/``.
 """
 
 import datetime as dt

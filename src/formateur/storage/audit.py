@@ -26,6 +26,7 @@ from formateur.record.library import (
     library_polities,
 )
 from formateur.record.yaml_document import Document
+from formateur.storage.checks.validation import constitution_problems, record_problems
 from formateur.storage.documents import validate_file
 from formateur.storage.event_log import days_of
 from formateur.storage.files import (
@@ -37,9 +38,8 @@ from formateur.storage.files import (
     read_examples,
     read_overlay,
 )
+from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.polity_checks import polity_problems
-from formateur.storage.validation import constitution_problems, record_problems
-from formateur.storage.yaml_reader import read_yaml
 from formateur.voting.scalars import Day, FileId, FrozenModel, Id, Int, KeyPath, Source, Text
 
 Verdict = Literal["agrees", "differs", "not on record"]

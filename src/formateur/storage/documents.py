@@ -14,7 +14,7 @@ from formateur.record.event import entries_of, sort_entries
 from formateur.record.formation import Formation
 from formateur.record.schema import FormationFile
 from formateur.record.yaml_document import Document
-from formateur.storage.versions import check_format
+from formateur.storage.formats.versions import check_format
 from formateur.voting.scalars import FrozenModel
 
 File = TypeVar("File", bound=FrozenModel)
@@ -94,6 +94,6 @@ def validate_schema(document: Document, model: type[File]) -> File:
     try:
         return model.model_validate(document.data)
     except ValidationError as error:
-        from formateur.storage.schema_errors import schema_problems
+        from formateur.storage.formats.schema_errors import schema_problems
 
         raise RecordError(schema_problems(error, model, document)) from None

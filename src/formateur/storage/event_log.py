@@ -24,8 +24,8 @@ from formateur.record.event import KINDS, Entry, Event, Rank
 from formateur.record.formation import Formation
 from formateur.record.situation import Situation
 from formateur.record.yaml_document import Document, Place
-from formateur.storage.syntax.grammar import Data
-from formateur.storage.syntax.parser import ASSUMPTION, ParsedSentence, build_event, parse_sentence
+from formateur.syntax.grammar import Data
+from formateur.syntax.parser import ASSUMPTION, ParsedSentence, build_event, parse_sentence
 from formateur.voting.scalars import KeyPath, parse_date
 
 COMMITMENT_EVENTS = ("commits", "changes", "lifts")  # their ``id`` key identifies the commitment

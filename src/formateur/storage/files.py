@@ -34,6 +34,7 @@ from formateur.storage.documents import (
     validate_file,
     validate_schema,
 )
+from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.lookup import (
     YAML_SUFFIXES,
     YEAR,
@@ -43,7 +44,6 @@ from formateur.storage.lookup import (
     is_formation_id,
 )
 from formateur.storage.polities import library_polity, read_polity
-from formateur.storage.yaml_reader import read_yaml
 
 Overlays = Iterable[str | Path | Document]
 
@@ -171,7 +171,7 @@ def _load_formation(
 def _require_valid(formation: Formation) -> Formation:
     """Return the formation, or raise if it is inconsistent; library files are trusted."""
     if not all(document.shipped for document in formation.documents.values()):
-        from formateur.storage.validation import raise_on_errors, record_problems
+        from formateur.storage.checks.validation import raise_on_errors, record_problems
 
         raise_on_errors(record_problems(formation))
     return formation
@@ -312,7 +312,7 @@ def load_constitution(name: str | Path, *, folder: Path | None = None) -> Consti
     """
     constitution, document = read_constitution(name, folder=folder)
     if not document.shipped:
-        from formateur.storage.validation import constitution_problems, raise_on_errors
+        from formateur.storage.checks.validation import constitution_problems, raise_on_errors
 
         raise_on_errors(constitution_problems(constitution, document))
     return constitution

@@ -32,8 +32,8 @@ from formateur.record.library import (
     read_data,
 )
 from formateur.record.polity import Polity
+from formateur.storage.formats.yaml_reader import quote_value
 from formateur.storage.polities import library_polity
-from formateur.storage.yaml_reader import quote_value
 
 YEAR = re.compile(r"\b(?:19|20)\d\d\b")
 YAML_SUFFIXES = (".yaml", ".yml")

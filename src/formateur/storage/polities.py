@@ -45,7 +45,7 @@ from formateur.storage.documents import (
     validate_file,
     validate_schema,
 )
-from formateur.storage.yaml_reader import read_yaml
+from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.voting.scalars import Day, FileId, FrozenModel, parse_date
 
 

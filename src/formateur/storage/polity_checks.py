@@ -5,7 +5,7 @@ from datetime import date
 from itertools import chain, pairwise
 from pathlib import Path
 
-from formateur.constitution.cross_references import check_keys, check_names
+from formateur.constitution.checks.cross_references import check_keys, check_names
 from formateur.constitution.outline import expand_outline
 from formateur.constitution.procedure import Procedure
 from formateur.errors import Problem, suggest
@@ -13,9 +13,9 @@ from formateur.record.formation import Formation
 from formateur.record.library import HISTORY_FILE, OUTLINE_FILE, POLITY_FILE
 from formateur.record.polity import Polity
 from formateur.record.yaml_document import Document
-from formateur.storage.header_checks import RESERVED_IDS
+from formateur.storage.checks.header_checks import RESERVED_IDS
+from formateur.storage.checks.validation import raise_on_errors, record_problems
 from formateur.storage.polities import PolityFolder
-from formateur.storage.validation import raise_on_errors, record_problems
 from formateur.voting.references import ReferenceKind, find_references
 
 

@@ -13,7 +13,7 @@ from pathlib import Path
 from formateur.errors import Problem, RecordError
 from formateur.record.library import LIBRARY, user_poll_file
 from formateur.record.polls import Poll, PollAverage
-from formateur.storage.atomic_write import save
+from formateur.storage.formats.atomic_write import save
 
 SHIPPED_POLLS = LIBRARY / "polls"
 POLL_COLUMNS = ("date", "pollster", "sample_size", "credit")

@@ -1,9 +1,9 @@
 """The composition of a chamber, and the tallies that are compatible with what is known.
 
 A ballot has either been held and has reported figures (``RecordedTally``), or lies ahead and has a
-projected action for each party (``ProjectedBallot`` in ``analysis/outcome.py``). Both leave the
-exact count in each cell uncertain. They share the interface ``PossibleTallies``, so that the same
-code evaluates past and future ballots.
+projected action for each party (``ProjectedBallot`` in ``analysis/counts/outcome.py``). Both leave
+the exact count in each cell uncertain. They share the interface ``PossibleTallies``, so that the
+same code evaluates past and future ballots.
 """
 
 from collections.abc import Iterable, Mapping

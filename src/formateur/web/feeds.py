@@ -14,10 +14,15 @@ from icalendar import Calendar, Event, Timezone, TimezoneStandard
 
 from formateur.record.formation import Formation
 from formateur.record.situation import Situation
-from formateur.report.follow import Evening, FollowedCountry, describe_coverage, evenings_of
-from formateur.report.messages import format_day, join, phrase
-from formateur.report.sections import Sentence
-from formateur.report.upcoming import UpcomingDate
+from formateur.report.document.messages import format_day, join, phrase
+from formateur.report.document.sections import Sentence
+from formateur.report.parts.upcoming import UpcomingDate
+from formateur.report.timeline.follow import (
+    Evening,
+    FollowedCountry,
+    describe_coverage,
+    evenings_of,
+)
 from formateur.web.addresses import FEED_PREFIX, day_address
 from formateur.web.render import templates
 

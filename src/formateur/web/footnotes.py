@@ -4,9 +4,9 @@ from collections.abc import Iterable
 
 from markupsafe import Markup
 
-from formateur.report.layout import web_address
-from formateur.report.messages import phrase
-from formateur.report.sections import Citation
+from formateur.report.document.layout import web_address
+from formateur.report.document.messages import phrase
+from formateur.report.document.sections import Citation
 
 MAX_PUBLISHERS = 4
 

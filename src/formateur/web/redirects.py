@@ -6,8 +6,8 @@ from formateur.record.library import library_polities
 from formateur.storage.polities import library_polity
 from formateur.web.addresses import FEED_PREFIX, redirect_target, year_address
 from formateur.web.fingerprint import ALL
-from formateur.web.pages import Page
 from formateur.web.render import templates
+from formateur.web.site.pages import Page
 
 
 def redirects() -> dict[str, str]:

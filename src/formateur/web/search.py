@@ -14,7 +14,7 @@ from formateur.record.countries import countries, country, places
 from formateur.record.events import GovernmentChange
 from formateur.record.library import library_constitutions, library_formations, polity_id_of
 from formateur.record.situation import Situation
-from formateur.report.naming import Names
+from formateur.report.wording.naming import Names
 from formateur.storage.audit import library_audits
 from formateur.storage.lookup import formation_headers
 from formateur.storage.polities import library_polity

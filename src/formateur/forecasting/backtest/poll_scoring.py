@@ -35,8 +35,8 @@ from formateur.forecasting.weights import Weights, weights_on
 from formateur.record.electoral_systems import ElectoralSystem
 from formateur.record.polity import Polity
 from formateur.record.polls import Poll, PollAverage
+from formateur.scenarios.scenario import chamber_size
 from formateur.storage.polities import library_polity
-from formateur.storage.scenario import chamber_size
 
 HORIZONS = (1, 30, 180)  # days before the election
 WINDOW_DAYS = 14  # over which the baseline pools polls

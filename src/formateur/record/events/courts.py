@@ -119,7 +119,7 @@ class Ruling(EventBody):
 
     def _check_procedure(self, inspection: "Inspection") -> None:
         """Check that the ruling sets existing paths and leaves the procedure valid."""
-        from formateur.constitution.soundness import check_procedure
+        from formateur.constitution.checks.soundness import check_procedure
 
         constitution, day, builder = (
             inspection.formation.constitution,

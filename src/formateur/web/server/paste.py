@@ -10,7 +10,7 @@ from formateur.record.countries import normalize_name
 from formateur.storage.files import load_formation
 from formateur.storage.lookup import find_formation
 from formateur.web.render import render, templates
-from formateur.web.report_page import report_page
+from formateur.web.views.report_page import report_page
 
 
 def form_page(**filled: object) -> str:

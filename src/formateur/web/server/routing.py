@@ -13,8 +13,8 @@ from formateur.record.countries import country, find_place
 from formateur.record.library import library_formations, library_polities, polity_id_of
 from formateur.storage.lookup import YEAR
 from formateur.web.addresses import POLL_SUFFIX, day_page, parse_day_page
-from formateur.web.pages import Page, pages
 from formateur.web.server.user_files import UserFile, UserFiles
+from formateur.web.site.pages import Page, pages
 
 FIRST_DAY, LAST_DAY = date(1000, 1, 1), date(2999, 12, 31)
 MAX_NAME = 100  # characters

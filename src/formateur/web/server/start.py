@@ -13,11 +13,11 @@ from formateur.record.library import library_formations, polity_id_of
 from formateur.storage.lookup import find_formation, is_formation_id
 from formateur.storage.polities import library_polity
 from formateur.web.addresses import day_page
-from formateur.web.build import site_address
 from formateur.web.server import LOOPBACK, PORT
 from formateur.web.server.app import application
 from formateur.web.server.routing import site_pages
 from formateur.web.server.user_files import UserFile, UserFiles
+from formateur.web.site.build import site_address
 
 
 def serve(

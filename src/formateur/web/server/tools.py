@@ -5,17 +5,17 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
+from formateur.editing.add import Proposal, propose_event
+from formateur.editing.undo import UserEvent
 from formateur.errors import FormateurError, RecordError, SentenceError
 from formateur.forecasting.opportunity import known_parties
 from formateur.forecasting.poll_average import average_on
 from formateur.formatting import format_date, sentence
 from formateur.record.descriptions import describe_event
 from formateur.record.situation import Situation
-from formateur.report.scenario_report import describe_effect
-from formateur.storage.add import Proposal, propose_event
-from formateur.storage.scenario import electoral_system_of, polity_of
-from formateur.storage.syntax.normalization import extract_date
-from formateur.storage.undo import UserEvent
+from formateur.report.answers.scenario_report import describe_effect
+from formateur.scenarios.scenario import electoral_system_of, polity_of
+from formateur.syntax.normalization import extract_date
 from formateur.web.server.forms import MAX_SENTENCE, PageQuery
 from formateur.web.server.replies import page_address
 from formateur.web.server.user_files import UserFile

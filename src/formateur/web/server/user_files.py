@@ -5,10 +5,10 @@ from dataclasses import dataclass, field
 from hashlib import sha256
 from pathlib import Path
 
+from formateur.editing.writing import Draft
 from formateur.errors import FormateurError
 from formateur.record.library import is_library_polity, polity_id_of, user_folder, user_record
-from formateur.storage.writing import Draft
-from formateur.storage.yaml_reader import MAX_BYTES
+from formateur.storage.formats.yaml_reader import MAX_BYTES
 
 HEADER_KEY = re.compile(r"""(?am)^(formation|polity|constitution): *["']?([\w-]+)""")
 

@@ -7,21 +7,18 @@ from datetime import date
 from http import HTTPStatus
 from pathlib import Path
 
+from formateur.editing.undo import delete_events, user_events
+from formateur.editing.writing import Draft
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import format_date
 from formateur.record.formation import Formation
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
-from formateur.report.assumptions import assume
-from formateur.report.forecast import PER_CENT
+from formateur.report.answers.assumptions import assume
+from formateur.report.answers.forecast import PER_CENT
+from formateur.storage.checks.validation import record_problems
 from formateur.storage.files import load_polity
-from formateur.storage.undo import delete_events, user_events
-from formateur.storage.validation import record_problems
-from formateur.storage.writing import Draft
 from formateur.web.addresses import day_page
-from formateur.web.pages import Page
-from formateur.web.polity_page import PolityPage
-from formateur.web.poll_page import poll_address, poll_page, takes_polls
 from formateur.web.render import templates
 from formateur.web.server.forms import NewEvent, PageQuery, Undo
 from formateur.web.server.replies import Reply, notice, page_address, redirect
@@ -35,6 +32,9 @@ from formateur.web.server.tools import (
     propose,
     revocable_rulings,
 )
+from formateur.web.site.pages import Page
+from formateur.web.views.polity_page import PolityPage
+from formateur.web.views.poll_page import poll_address, poll_page, takes_polls
 
 Record = Polity | Formation
 

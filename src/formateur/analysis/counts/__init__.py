@@ -1,0 +1,1 @@
+"""From commitments to positions and counts."""

@@ -1,0 +1,291 @@
+"""The candidates for each office: the domain of the model's office variables.
+
+A candidate is anybody whom the record names for the office: nominated, given a mandate, proposed,
+named when a sitting was called, or backed or demanded in a commitment. Those who have withdrawn,
+are barred, or have used up their attempts are excluded. If nobody is left, an `UnnamedCandidate`
+takes their place.
+"""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+
+from formateur.analysis.goals.pending_votes import Vote, called_vote
+from formateur.constitution.procedure import Procedure
+from formateur.constitution.steps import GOVERNMENT_VOTES
+from formateur.record.commitment_terms import Candidacy, Commitment, Holding
+from formateur.record.events import Act
+from formateur.record.situation import Situation
+
+
+@dataclass(frozen=True, slots=True, order=True)
+class UnnamedCandidate:
+    """A placeholder for a candidate not yet named: of ``party``, or of any party if None."""
+
+    party: str | None = None
+
+
+Candidate = str | UnnamedCandidate
+
+
+def party_of(situation: Situation, candidate: Candidate | None) -> str | None:
+    """Return the party of a candidate; None if they have none, or it is not on record."""
+    if isinstance(candidate, UnnamedCandidate):
+        return candidate.party
+    person = situation.formation.people.get(candidate or "")
+    return person.party if person else None
+
+
+def candidates(
+    situation: Situation,
+    procedure: Procedure,
+    votes: tuple[Vote, ...],
+    leading: str | None,
+    commitments: Iterable[Commitment],
+    *,
+    is_sitting: bool,
+    under: Candidate | None = None,
+) -> dict[str, tuple[Candidate, ...]]:
+    """Return the possible winners of each office that the votes fill, and of ``leading``.
+
+    ``under`` fixes who leads the government. With ``is_sitting``, the votes are one sitting, at
+    which a nominee shuts out everybody else.
+    """
+    commitments = tuple(commitments)
+    domains: dict[str, tuple[Candidate, ...]] = {}
+    for office in dict.fromkeys([*(vote.fills for vote in votes), leading]):
+        if not office:
+            continue
+        if is_sitting:
+            named, is_closed = _sitting_candidates(situation, procedure, votes, office, leading)
+        else:
+            named, is_closed = _path_candidates(situation, procedure, votes, office)
+        if is_closed:
+            domains[office] = named
+            continue
+        named = (
+            *named,
+            *(
+                person
+                for commitment in commitments
+                for person in _candidates_named_by(commitment, office, leading)
+            ),
+        )
+        eligible = tuple(
+            person
+            for person in dict.fromkeys(named)
+            if is_still_eligible(situation, office, str(person))
+        )
+        domains[office] = eligible or unnamed_candidates(
+            situation, procedure, office, leading, commitments
+        )
+    if leading and under == UnnamedCandidate():
+        domains[leading] = unnamed_candidates(situation, procedure, leading, leading, commitments)
+    elif leading and under:
+        domains[leading] = (under,)
+    return domains
+
+
+def eligible_leaders(
+    situation: Situation, procedure: Procedure, leading: str, commitments: Iterable[Commitment]
+) -> tuple[str, ...]:
+    """Return everybody whom the record names and who can still lead a government."""
+    mandated = mandate_holders(situation, procedure)
+    votes = [name for name, step in procedure.steps.items() if step.fills == leading]
+    named = [
+        *mandated,
+        *nominated_leaders(situation, procedure, ()),
+        *(person for name in votes for person in situation.nominees_at(name)),
+    ]
+    named += [
+        person
+        for commitment in commitments
+        for person in _candidates_named_by(commitment, leading, leading)
+    ]
+    return tuple(
+        person for person in dict.fromkeys(named) if is_still_eligible(situation, leading, person)
+    )
+
+
+def is_still_eligible(situation: Situation, office: str | None, person: str) -> bool:
+    """True if somebody is not barred, withdrawn, or voted on as often as the law allows."""
+    return (
+        person in situation.formation.people
+        and situation.disqualifying_entry(person, office) is None
+    )
+
+
+def _is_vote_for_office(procedure: Procedure, step: str, office: str | None) -> bool:
+    """True if a vote is on somebody for an office."""
+    fills = procedure.steps[step].fills if step in procedure.steps else None
+    return fills == office or (fills is None and office == procedure.leading_office)
+
+
+# --- whom the record names ------------------------------------------------------------------------
+
+
+def _sitting_candidates(
+    situation: Situation,
+    procedure: Procedure,
+    votes: tuple[Vote, ...],
+    office: str,
+    leading: str | None,
+) -> tuple[tuple[Candidate, ...], bool]:
+    """Return who is named for an office at one sitting, and whether nobody else can get it."""
+    (vote,) = votes
+    if vote.must_fail:  # whoever governs, must survive
+        holder = situation.state.holders.get(office)
+        return (holder or UnnamedCandidate(),), True
+    step = procedure.steps.get(vote.step)
+    sitting = called_vote(situation)
+    nominee = sitting.candidate if sitting and sitting.step == vote.step else None
+    if step is None or step.votes_on != "candidates":
+        track = situation.state.track_at(vote.step)
+        mandated = mandate_holders(situation, procedure) if vote.leads else ()
+        nominee = (track.nominee if track else None) or nominee or next(iter(mandated), None)
+        chooses_nobody = step is None or step.votes_on in GOVERNMENT_VOTES
+        on_a_government = vote.leads and not vote.fills and chooses_nobody
+        heads = situation.state.heads
+        if nominee is None and on_a_government and heads and not situation.government.acting:
+            nominee = heads[-1].who  # nobody has a mandate: the vote is on the sitting government
+    if nominee:
+        return (nominee,), True
+    if step is None:
+        return (), False
+    named = tuple(situation.nominees_at(vote.step))
+    return named or (
+        nominated_leaders(situation, procedure, votes) if office == leading else ()
+    ), False
+
+
+def _path_candidates(
+    situation: Situation, procedure: Procedure, votes: tuple[Vote, ...], office: str
+) -> tuple[tuple[Candidate, ...], bool]:
+    """Return who is named for an office on the way to a goal, and whether nobody else can get it.
+
+    That somebody has been charged, or is about to be voted on, shuts nobody out: they may fail.
+    """
+    step = next((vote.step for vote in votes if vote.fills == office), None)
+    called = [
+        sitting.candidate
+        for sitting in situation.sittings
+        if sitting.candidate and _is_vote_for_office(procedure, sitting.step, office)
+    ]
+    named = [*(situation.nominees_at(step) if step else ()), *called]
+    if office != procedure.leading_office:
+        return tuple(named), False
+    if step is None and office in situation.state.filled:  # only the ministers are to be voted on
+        return (situation.state.holders.get(office) or UnnamedCandidate(),), True
+    return (
+        *named,
+        *nominated_leaders(situation, procedure, votes),
+        *mandate_holders(situation, procedure),
+    ), False
+
+
+def mandate_holders(situation: Situation, procedure: Procedure) -> tuple[str, ...]:
+    """Return the formateur: who holds the mandate to form a government, if anybody does.
+
+    An informateur, after whom somebody else is still to get a mandate, does not count.
+    """
+    track = situation.track
+    if track is None or track.nominee is None or _is_exploratory(procedure, track.step):
+        return ()
+    return (track.nominee,)
+
+
+def _is_exploratory(procedure: Procedure, start: str | None) -> bool:
+    """True if the path from a step to a government gives a further mandate: to a formateur."""
+    return any(
+        procedure.steps[name].chooses_person for name in procedure.path_to_government(start)[:-2]
+    )
+
+
+def nominated_leaders(
+    situation: Situation, procedure: Procedure, votes: tuple[Vote, ...]
+) -> tuple[str, ...]:
+    """Return who has been nominated, or given a mandate, to lead the cabinet in this formation.
+
+    That includes those who have returned their mandate.
+    """
+    steps = [name for name, step in procedure.steps.items() if step.kind == "act"]
+    steps += [vote.step for vote in votes if vote.is_nomination]
+    start = situation.state.formation_start or situation.formation.begins
+    acts = (
+        entry.what
+        for entry in situation.valid_entries
+        if isinstance(entry.what, Act) and entry.day >= start
+    )
+    named = [person for name in steps for person in situation.nominees_at(name)]
+    for act in acts:
+        step = procedure.steps.get(act.step)
+        if act.whom and step and step.chooses_person and not _is_exploratory(procedure, step.then):
+            named.append(act.whom)
+    return tuple(dict.fromkeys(named))
+
+
+def _candidates_named_by(commitment: Commitment, office: str, leading: str | None) -> Iterator[str]:
+    """Yield whom a commitment backs for an office, or demands in it."""
+    wanted = commitment.subject
+    if (
+        isinstance(wanted, Candidacy)
+        and commitment.is_supportive
+        and (wanted.office or leading) == office
+    ):
+        yield from wanted.candidate
+    elif isinstance(wanted, Holding) and wanted.office == office:
+        yield from wanted.in_
+
+
+# --- somebody not yet named -----------------------------------------------------------------------
+
+
+def unnamed_candidates(
+    situation: Situation,
+    procedure: Procedure,
+    office: str,
+    leading: str | None,
+    commitments: Iterable[Commitment],
+) -> tuple[Candidate, ...]:
+    """Return an `UnnamedCandidate` for each party that may get an office, or is backed for it."""
+    if office != leading:
+        wanted = set(situation.parties_of(_demanded_holders(office, commitments))) & set(
+            situation.parties
+        )
+        return (UnnamedCandidate(), *(UnnamedCandidate(party) for party in sorted(wanted)))
+    parties = [
+        party
+        for party in situation.composition().parties
+        if not situation.parties[party].independents
+    ]
+    entitled = _entitled_parties(situation, procedure, parties)
+    seats = situation.composition().parties
+    entitled.sort(key=lambda party: (-seats[party], party))
+    return tuple(UnnamedCandidate(party) for party in entitled) or (UnnamedCandidate(),)
+
+
+def _demanded_holders(office: str, commitments: Iterable[Commitment]) -> Iterator[str]:
+    """Yield the names of those for whom an office is demanded, or whose candidate is backed."""
+    for commitment in commitments:
+        subject = commitment.subject
+        if isinstance(subject, Holding) and subject.office == office:
+            yield from subject.in_
+        elif (
+            isinstance(subject, Candidacy) and subject.office == office and commitment.is_supportive
+        ):
+            yield from subject.of
+
+
+def _entitled_parties(situation: Situation, procedure: Procedure, parties: list[str]) -> list[str]:
+    """Return the parties whose candidate may get the mandate: all, or only the largest."""
+    for step in procedure.steps.values():
+        whom = str(step.whom or (step.mandates[0].whom if step.mandates else ""))
+        of_the_largest = whom.startswith(("nominee of the largest", "leader of the largest"))
+        if step.kind == "act" and len(step.mandates) < 2 and of_the_largest:
+            blocs = situation.blocs if step.sizes and "blocs" in step.sizes.of else {}
+            sizes = {bloc: situation.bloc_seats(bloc) for bloc in blocs}
+            sizes |= {party: situation.lower_seats_of(party) for party in parties}
+            # of several, any
+            largest = [actor for actor, size in sizes.items() if size == max(sizes.values())]
+            in_them = situation.parties_of(largest)
+            parties = [party for party in parties if party in in_them]
+    return parties

@@ -1,0 +1,255 @@
+"""The quotas and quorums on the way to a government, from the constitution alone."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+
+from formateur.analysis.goals.pending_votes import Vote, actor_of
+from formateur.analysis.goals.winning_conditions import Requirement, winning_conditions
+from formateur.constitution.procedure import Procedure
+from formateur.constitution.steps import RequiredAct
+from formateur.voting.chamber import Composition, Size
+from formateur.voting.rules import MostVotes, Rule, thresholds_of
+from formateur.voting.tally import Action
+
+# the strictest first
+DEADLINE_CONSEQUENCES = (
+    "dissolution",
+    "another step",
+    "somebody must act",
+    "nothing",
+    "no deadline",
+)
+
+
+@dataclass(frozen=True, slots=True)
+class RequiredVote:
+    """A vote that ``quota`` members pass whatever the others do, if ``quorum`` are present."""
+
+    step: str
+    kind: str
+    quota: int
+    quorum: int
+    cite: str | None
+
+    @property
+    def members_needed(self) -> int:
+        """The larger of the quota and the quorum."""
+        return max(self.quota, self.quorum)
+
+
+@dataclass(frozen=True, slots=True)
+class FormationPath:
+    """The steps from an election to a government in a hung parliament.
+
+    ``votes`` are all votes on the path. ``government_vote`` is the vote of investiture, or else the
+    motion that the government must survive; its chamber has ``members`` seats.
+    ``deadline_consequence`` is what follows if the strictest deadline is missed.
+    """
+
+    steps: tuple[str, ...]
+    votes: tuple[RequiredVote, ...]
+    government_vote: RequiredVote | None
+    members: int
+    deadline_consequence: str
+
+    @property
+    def hardest_vote(self) -> RequiredVote | None:
+        """The vote that asks for most members, the first of several."""
+        return max(self.votes, key=lambda vote: vote.members_needed, default=None)
+
+    @property
+    def blocking_size(self) -> int | None:
+        """Fewest members who can stop it somewhere, by staying away or by voting."""
+        heights = [vote.members_needed for vote in (*self.votes, self.government_vote) if vote]
+        return self.members - max(heights) + 1 if heights else None
+
+
+def formation_path(procedure: Procedure) -> FormationPath:
+    """Return the way to a government under a procedure.
+
+    A vote for whoever must act on the way counts as on it, unless the last holder stays until
+    then: without a president nobody in Lebanon can sign the decree that names a government.
+
+    Examples
+    --------
+    Iraq: 165 of 329 make a government, 220 must be there to elect the president; 110 can stop it.
+
+    >>> from datetime import date
+    >>> import formateur as fm
+    >>> path = formation_path(fm.load_constitution("iraq-2005").on(date(2022, 2, 7)))
+    >>> hardest = path.hardest_vote
+    >>> path.government_vote.quota, hardest.step, hardest.members_needed, path.blocking_size
+    (165, 'president', 220, 110)
+    """
+    steps = steps_to_government(procedure)
+    acting_offices = {
+        office for name in steps if (office := actor_of(procedure, procedure.steps[name]))
+    }
+    prerequisites = {
+        office
+        for office in acting_offices
+        if procedure.offices[office].until_filled != "outgoing holder"
+    }
+    voting = [name for name in steps if procedure.steps[name].ballots]
+    before = [
+        name
+        for name, step in procedure.steps.items()
+        if step.ballots and step.fills in prerequisites and name not in voting
+    ]
+    # a consultation puts nobody in office: who is chosen there has still to withstand parliament
+    sitting = [name for name in voting if procedure.steps[name].form == "sitting"]
+    leads = [
+        name for name in sitting if procedure.steps[name].fills in (None, procedure.leading_office)
+    ]
+    government_vote = max(
+        (required_vote(procedure, name) for name in reversed(leads)),
+        key=lambda vote: vote.quota,
+        default=_censure_motion(procedure),
+    )
+    chamber = (
+        procedure.chamber_of(procedure.steps[voting[-1]])
+        if voting
+        else next(iter(procedure.chambers))
+    )
+    votes = tuple(required_vote(procedure, name) for name in (*before, *voting))
+    return FormationPath(
+        steps,
+        votes,
+        government_vote,
+        procedure.members(chamber),
+        _strictest_consequence(procedure, (*before, *steps[:1])),
+    )
+
+
+def steps_to_government(procedure: Procedure) -> tuple[str, ...]:
+    """Return the steps from an election to a government, if all goes well in a hung parliament."""
+    leads = {
+        **procedure.leads_to_government,
+        **{name: name in procedure.government_ends for name in procedure.ends},
+    }
+    current = next((name for name in procedure.start_steps("election") if leads.get(name)), None)
+    steps: list[str] = []
+    while current in procedure.steps and current not in steps:
+        step = procedure.steps[current]
+        if step.only_if and step.only_if.seats and step.otherwise:
+            current = step.otherwise
+            continue
+        steps.append(current)
+        targets = [
+            target
+            for target in (*step.success_targets(), step.not_moved)
+            if target and target != step.otherwise
+        ]
+        current = next((target for target in targets if leads[target]), None)
+    return tuple(steps)
+
+
+def required_vote(procedure: Procedure, name: str, *, must_fail: bool = False) -> RequiredVote:
+    """Return the quota and quorum of a motion, or of the easiest ballot of a step.
+
+    With ``must_fail``, the quota is the number of members who are sure to defeat the motion.
+    """
+    element = procedure.elements[name]
+    composition = full_composition(procedure, procedure.chamber_of(element))
+    ballots = tuple(ballot.id for ballot in getattr(element, "ballots", ())) or ("motion",)
+    vote = Vote(name, ballots, must_fail=must_fail)
+    rules = [vote.rule(procedure, ballot) for ballot in ballots]
+    return min(
+        (_ballot_requirement(name, rule, composition) for rule in rules if rule),
+        key=lambda required: required.quota,
+    )
+
+
+def _censure_motion(procedure: Procedure) -> RequiredVote | None:
+    """Return the motion that a government without a vote of investiture must withstand."""
+    name = next(
+        (name for end in procedure.government_ends for name in procedure.motions_to_survive(end)),
+        None,
+    )
+    return replace(required_vote(procedure, name, must_fail=True), kind="none") if name else None
+
+
+def _ballot_requirement(name: str, rule: Rule, composition: Composition) -> RequiredVote:
+    counts = {threshold.count for threshold in thresholds_of(rule.needs, rule.conditions)}
+    kind = "negative" if counts == {"against"} or rule.votes_on == "rejection" else "positive"
+    if isinstance(rule.needs, MostVotes):
+        kind = "plurality"
+    quorum = (
+        smallest_winning_count(Rule(rule.quorum, conditions=rule.conditions), composition)
+        if rule.quorum
+        else 0
+    )
+    return RequiredVote(
+        name,
+        kind,
+        smallest_winning_count(replace(rule, quorum=None), composition),
+        quorum,
+        rule.cite,
+    )
+
+
+def smallest_winning_count(rule: Rule, composition: Composition) -> int:
+    """Return the fewest members who carry a vote whatever all others do.
+
+    Those of several groups add up. A group that may be the whole chamber counts only where nothing
+    else is asked for.
+    """
+    counts = []
+    for condition in winning_conditions("", rule, composition):
+        whole = [
+            _members_needed(requirement, composition.whole.members)
+            for requirement in condition.requirements
+            if requirement.group is None
+        ]
+        sizes = [
+            (requirement, composition.size(requirement.group).members)
+            for requirement in condition.requirements
+            if requirement.group
+        ]
+        groups = [
+            _members_needed(requirement, size)
+            for requirement, size in sizes
+            if size < composition.whole.members or not whole
+        ]
+        counts.append(max(*whole, sum(groups), 0))
+    return min(counts)
+
+
+def _members_needed(requirement: Requirement, size: int) -> int:
+    """Return how many of a group must vote in favour if all the others do their worst."""
+    in_favour = requirement.weights[Action.FOR]
+    against = requirement.weights[Action.NO_SUPPORT]
+    return -(-(requirement.lower_bound - against * size) // (in_favour - against))
+
+
+def full_composition(procedure: Procedure, chamber: str) -> Composition:
+    """Return a chamber as the law has it, with every seat taken.
+
+    A group that members choose may be all of them.
+    """
+    members = procedure.members(chamber)
+    groups = dict.fromkeys(procedure.chambers[chamber].groups, members) | procedure.groups(chamber)
+    return Composition(
+        chamber, Size(members, members), {name: Size(size, size) for name, size in groups.items()}
+    )
+
+
+def _strictest_consequence(procedure: Procedure, starts: Iterable[str]) -> str:
+    """Return what the strictest deadline does when it runs out, even one that follows a failure."""
+    steps = [procedure.steps[name] for start in starts for name in procedure.reachable_steps(start)]
+    deadlines = [*procedure.deadlines.values(), *(step.deadline for step in steps if step.deadline)]
+    consequences = {"no deadline"}
+    if any(mandate.lasts for step in steps for mandate in step.mandates):
+        consequences.add("another step")  # the next mandate
+    for deadline in deadlines:
+        if isinstance(deadline.late, RequiredAct):
+            consequences.add("somebody must act")
+        elif deadline.late in procedure.ends and procedure.ends[deadline.late].end == "dissolution":
+            consequences.add("dissolution")
+        else:
+            consequences.add(
+                "another step"
+                if deadline.late in {*procedure.ends, *procedure.steps}
+                else "nothing"
+            )
+    return next(consequence for consequence in DEADLINE_CONSEQUENCES if consequence in consequences)

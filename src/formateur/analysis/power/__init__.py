@@ -1,0 +1,1 @@
+"""A ballot as a voting game."""

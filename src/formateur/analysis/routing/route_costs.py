@@ -1,0 +1,522 @@
+"""What a route costs, and which moves are too far-fetched to show unasked.
+
+A cost is what the parties give up, and no probability: history often takes none of the routes.
+"""
+
+from collections.abc import Callable, Collection, Iterable, Mapping
+from dataclasses import dataclass, fields
+from functools import cached_property
+from itertools import combinations, pairwise
+from math import inf, log
+
+from formateur.analysis.counts.positions import MemberPosition, Position
+from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate, party_of
+from formateur.analysis.goals.implied import CABINET, own_parties
+from formateur.analysis.goals.members import MemberRange
+from formateur.analysis.integer_program import Expression, linear_sum
+from formateur.analysis.program.model import Constraints, FormationModel, Mover
+from formateur.analysis.program.solver import ready_parties
+from formateur.errors import ModelError
+from formateur.record.commitment_terms import Candidacy, Commitment, Firmness, Holding
+from formateur.record.commitments import Custom, NeverWith, StaysAway
+from formateur.record.events import CabinetChange
+from formateur.record.situation import Situation
+from formateur.voting.tally import Action
+
+COST_UNIT = 10_000
+"""The objective of a route is its cost times this, in whole numbers."""
+TIE_BREAKS = 50  # the last units of each term are its place in a fixed order
+LEFT_RIGHT_POINTS = 10
+YEAR_DAYS = 365
+CORDON = 3  # parties that have ruled one out; more add nothing to its cost
+SEATING_POINTS = 8.5  # the parties of a chamber seldom span the whole scale
+LEAST_CHANCE = 0.01  # a smaller chance adds nothing more to a cost
+LEADER_WEIGHT = 0.01  # of the log of a party's chance to lead: just enough to break ties
+
+Chances = Mapping[str, Mapping[str, float]]
+"""``chances[leader][party]``: that the first party leads a cabinet which the second is in."""
+
+
+@dataclass(frozen=True, slots=True)
+class RouteCosts:
+    """The weights by which `analyze` ranks routes; equation (17) of the manual.
+
+    The first three are about the negative logarithm of the share of such commitments in the library
+    that were broken. The others are judgements. All are non-negative, and have no unit.
+
+    Attributes
+    ----------
+    open_door
+        Ending a boycott, or a commitment that names the condition on which it would end.
+    pledge, red_line
+        Breaking any other pledge or red line.
+    rule
+        Setting aside a ruling or a custom, or splitting a joint group such as the CDU/CSU.
+    own_candidate
+        Added if a party drops its own candidate, or yields to that of a smaller party.
+    distance
+        For each commitment broken and each party won over, times its distance from the winner's
+        party: 0 to 1 in the seating order, or else on the left-right scale.
+    share
+        Times the share of the chamber that is won over.
+    undeclared
+        For each party won over that had not ruled it out. With its distance, which counts in
+        proportion (but at least half) for a party below ``full_size`` of the chamber, it is halved
+        for a party that is ready, or on the winner's side of a sitting government.
+    individuals
+        The factor on ``share`` for members who must be won one by one.
+    outside
+        Added for a party that is won over, and that some commitment keeps out of the cabinet;
+        once for each party that has ruled it out, up to three times.
+    unknown_distance
+        The distance where a position is not on record.
+    margin, free_margin
+        Routes that cost more than the cheapest by this much are not shown by default; the second
+        applies if the cheapest breaks nothing.
+    far_from_leader, far_apart
+        Nor are those that win over a party so many points (of ten, from left to right) from the
+        winner's party, or from another party of the route.
+    across_the_floor, new_partner_size, successor_ceiling
+        For a successor to a sitting government: the most points to a new partner, its least
+        size as a fraction of ``full_size``, and the highest cost that is shown by default.
+    chances, surprise, kept_distance
+        A model of cabinets; none by default. Where it knows the leading party, an undeclared party
+        costs ``surprise`` times minus the log of its chance to join, and only ``kept_distance`` of
+        its distance (0 to 1). Ties then go to the likelier leader.
+
+    Raises
+    ------
+    ModelError
+        If a weight is negative or not finite, or if ``full_size`` is zero.
+
+    Examples
+    --------
+    If a ruling is as easily set aside as a boycott is ended, that route comes first in Iraq:
+
+    >>> import formateur as fm
+    >>> eve = fm.load("iraq-2021").on("2022-02-06")
+    >>> fm.analyze(eve, costs=fm.RouteCosts(rule=0.7)).routes[0].broken
+    ('quorum-220',)
+    """
+
+    open_door: float = 0.7
+    pledge: float = 1.8
+    red_line: float = 3.5
+    rule: float = 5.0
+    own_candidate: float = 2.0
+    distance: float = 3.0
+    share: float = 5.0
+    undeclared: float = 1.0
+    individuals: float = 5.0
+    outside: float = 1.8
+    full_size: float = 0.1
+    unknown_distance: float = 0.35
+    margin: float = 4.5
+    free_margin: float = 1.5
+    far_from_leader: float = 5.0
+    far_apart: float = 6.0
+    across_the_floor: float = 3.5
+    new_partner_size: float = 0.4
+    successor_ceiling: float = 8.0
+    chances: Callable[[Situation], Chances] | None = None
+    surprise: float = 1.0
+    kept_distance: float = 0.0
+
+    def __post_init__(self) -> None:
+        for name in (field.name for field in fields(self) if field.name != "chances"):
+            if not 0 <= (weight := getattr(self, name)) < inf:
+                raise ModelError(f"{name} is {weight}; give a finite number, 0 or more")
+        if self.full_size == 0:
+            raise ModelError("full_size is 0; give a share of the chamber above 0, such as 0.1")
+
+
+DEFAULT_COSTS = RouteCosts()
+
+
+def spectrum(situation: Situation) -> dict[str, float]:
+    """Return the place of each party from 0 (left) to 1 (right), where it is known.
+
+    It is the middle of its seats if the record has a seating order, else its left-right position.
+    """
+    seats = situation.composition().parties
+    order = [
+        party for party in situation.parties_of(situation.formation.file.seating) if party in seats
+    ]
+    if not order:
+        positions = (
+            (party, definition.left_right) for party, definition in situation.parties.items()
+        )
+        return {party: place / LEFT_RIGHT_POINTS for party, place in positions if place is not None}
+    total, passed, places = sum(seats[party] for party in order), 0, {}
+    for party in order:
+        places[party] = (passed + seats[party] / 2) / total
+        passed += seats[party]
+    return places
+
+
+def recent_leavers(situation: Situation) -> frozenset[str]:
+    """Return the parties that have left the government in the last year, and have not come back."""
+    actors: list[str] = []
+    for entry in situation.valid_entries:
+        change, is_recent = entry.what, (situation.day - entry.day).days <= YEAR_DAYS
+        if is_recent and isinstance(change, CabinetChange) and change.do in ("leave", "withdraw"):
+            actors += change.parties
+    return frozenset(
+        party for party in situation.parties_of(actors) if not situation.side_of(party)
+    )
+
+
+@dataclass(frozen=True, eq=False)
+class Pricing:
+    """The objective and the bounds of a search for routes under one leader.
+
+    ``leader`` is None where no one person is voted on. ``positions`` are those under that leader,
+    each with the index of its vote. ``chances`` is empty where no model of cabinets is used.
+    """
+
+    model: FormationModel
+    situation: Situation
+    leader: Candidate | None
+    positions: tuple[tuple[int, MemberPosition], ...]
+    costs: RouteCosts
+    chances: Chances
+
+    @cached_property
+    def objective(self) -> Expression:
+        """The cost of a route, in units of `COST_UNIT`."""
+        model, costs = self.model, self.costs
+        terms: list[tuple[Expression, float]] = [
+            (binary, self._cost_of_breaking(key)) for key, binary in sorted(model.broken.items())
+        ]
+        terms += [(binary, self._cost_of_moving(mover)) for mover, binary in model.moves.items()]
+        terms += [
+            (binary, self._cost_outside(party)) for party, binary in model.from_outside.items()
+        ]
+        total = [
+            binary * (TIE_BREAKS * round(cost * COST_UNIT / TIE_BREAKS) + place % TIE_BREAKS + 1)
+            for place, (binary, cost) in enumerate(terms)
+        ]
+        # Of members who act one by one and cost the same, the largest group is won over first.
+        individuals = [members for members in model.won_over if members.is_individual]
+        individuals.sort(key=lambda members: -members.seats)
+        for members, won_over in model.won_over.items():
+            place = individuals.index(members) if members.is_individual else 0
+            chamber = model.question.compositions[members.votes[0]].whole.members
+            per_seat = costs.share / chamber / len(self._chambers)
+            per_seat *= costs.individuals if members.is_individual else 1
+            if not self._comes_anyway(members):
+                total.append(won_over * (max(round(per_seat * COST_UNIT), 1) + place))
+        if self._anchor is not None and self._anchor in self.chances:
+            leads = max(self.chances[self._anchor][self._anchor], LEAST_CHANCE)
+            total.append(round(-log(leads) * LEADER_WEIGHT * COST_UNIT))
+        return linear_sum(total)
+
+    def plausibility_constraints(self) -> Constraints:
+        """Return the constraints that exclude politically implausible routes."""
+        model = self.model
+        given: Constraints = [
+            binary <= 0
+            for key, binary in model.broken.items()
+            if (commitment := model.question.commitment(key))
+            and (self._drops_own_candidate(commitment) or self._is_joint_group(commitment))
+        ]
+        if self._needs_only_presence:  # enemies do sit in one room
+            present = (Action.FOR, Action.ABSTAINS, Action.ATTENDS)
+            free = (
+                position.members
+                for _, position in self.positions
+                if self._comes_anyway(position.members)
+            )
+            return given + [
+                model.supporters(members, 0, present) >= members.seats for members in free
+            ]
+        given += [  # an ally that has to walk out keeps no promise
+            model.actions[position.members, vote, Action.FOR] >= position.seats
+            for vote, position in self.positions
+            if position.kind is Position.FOR and model.question.votes[vote].leads
+        ]
+        moves = {
+            party: binary
+            for (party, is_individual), binary in model.moves.items()
+            if not is_individual
+        }
+        given += [binary <= 0 for party, binary in moves.items() if self._is_out_of_reach(party)]
+        given += [
+            binary <= 0
+            for party, binary in model.from_outside.items()
+            if self._is_shunned_rival(party, Firmness.PLEDGE)
+        ]
+        if model.question.replaces_government:
+            # Without a crisis, no red line is crossed and no independent is won over.
+            given += [
+                model.broken[commitment.id] <= 0
+                for commitment in model.question.commitments
+                if commitment.level is Firmness.RED_LINE and commitment.id in model.broken
+            ]
+            given += [
+                binary <= 0
+                for (party, is_individual), binary in model.moves.items()
+                if is_individual and party not in self.partners
+            ]
+        if model.question.chooses_cabinet:
+            given += [
+                moves[first] + moves[second] <= 1
+                for first, second in combinations(moves, 2)
+                if self._gap(first, second) >= self.costs.far_apart
+            ]
+        return given
+
+    # --- the terms --------------------------------------------------------------------------------
+
+    def _cost_of_breaking(self, key: str) -> float:
+        costs, commitment = self.costs, self.model.question.commitment(key)
+        if commitment is None or isinstance(commitment, Custom) or self._is_joint_group(commitment):
+            return costs.rule + costs.distance * costs.unknown_distance
+        if isinstance(commitment, StaysAway) or commitment.unless:
+            cost = costs.open_door
+        else:
+            cost = costs.red_line if commitment.level is Firmness.RED_LINE else costs.pledge
+        authors = self.situation.parties_of(commitment.by)
+        steps_aside = self._drops_own_candidate(commitment) or self._gives_way_to_smaller(authors)
+        return cost + costs.own_candidate * steps_aside + costs.distance * self._distance(authors)
+
+    def _cost_of_moving(self, mover: Mover) -> float:
+        party, is_individual = mover
+        is_opposed = any(
+            (members.party, members.is_individual) == mover for members in self._opposed
+        )
+        if (is_opposed and not is_individual) or self._needs_only_presence:
+            return 0  # an opponent pays for the distance with the commitment that it breaks
+        costs = self.costs
+        cost = costs.undeclared + self._reluctance(party)
+        if party not in self.partners and self._crosses_cordon(party):
+            cost += costs.pledge
+        return (
+            cost / 2 if party in self.partners else cost
+        ) + costs.own_candidate * self._gives_way_to_smaller([party])
+
+    def _reluctance(self, party: str) -> float:
+        """Return what an undeclared party costs for being far from the anchor, or unlikely."""
+        costs = self.costs
+        distance = costs.distance * self._distance([party]) * max(self._size(party), 1 / 2)
+        if self._anchor is None or self._anchor not in self.chances:
+            return distance
+        chances = self.chances[self._anchor]
+        # A party too small for the model is taken to be as unlikely as any that it knows.
+        joins = chances.get(party, min(chances.values())) / chances[self._anchor]
+        return costs.kept_distance * distance - costs.surprise * log(max(joins, LEAST_CHANCE))
+
+    def _cost_outside(self, party: str) -> float:
+        """Return the cost of support from outside; it rises with the parties that shun it."""
+        shunning = {
+            commitment.by
+            for commitment in self.model.question.commitments
+            if isinstance(commitment, NeverWith)
+            and party in self.situation.parties_of(commitment.never_with)
+        }
+        return self.costs.outside * self._size(party) * max(min(len(shunning), CORDON), 1)
+
+    def _crosses_cordon(self, party: str) -> bool:
+        """True if a party is radical right and the anchor not on the right, or the reverse."""
+        definitions = filter(None, map(self.situation.parties.get, (party, self._anchor or "")))
+        families = {definition.family for definition in definitions}
+        return "right" in families and not families <= {"right", "con", None}
+
+    @cached_property
+    def _leavers(self) -> frozenset[str]:
+        return recent_leavers(self.situation)
+
+    def _comes_anyway(self, members: MemberRange) -> bool:
+        """True for members who have not refused to attend a vote that only needs a quorum."""
+        return self._needs_only_presence and members not in self._opposed
+
+    def _is_joint_group(self, commitment: Commitment) -> bool:
+        """True for the unity of a bloc that was there before the formation, like the CDU/CSU."""
+        return (
+            commitment.kind == "together"
+            and commitment.by[0] in self.situation.formation.file.blocs
+        )
+
+    def _drops_own_candidate(self, commitment: Commitment) -> bool:
+        """True for a commitment to somebody of its author's own party."""
+        situation, subject = self.situation, commitment.subject
+        if commitment.id.startswith(CABINET) and situation.government.head:
+            names: Collection[str] = (situation.government.head,)
+        elif isinstance(subject, Holding):
+            names = subject.in_
+        elif isinstance(subject, Candidacy) and commitment.is_supportive:
+            names = (*subject.candidate, *subject.of)
+        else:
+            return False
+        parties = {*situation.parties_of(names), *(party_of(situation, name) for name in names)}
+        return not parties.isdisjoint(situation.parties_of(commitment.authors))
+
+    def _gives_way_to_smaller(self, parties: Collection[str]) -> bool:
+        """True if some parties are larger than the leader's, and could lead themselves."""
+        question = self.model.question
+        if not question.chooses_cabinet or self._anchor is None or self._anchor in parties:
+            return False
+        contenders = question.candidates.get(question.leading or "", ())
+        has_own = any(party_of(self.situation, person) in parties for person in contenders)
+        return has_own and self._seats_of(parties) > self._seats_of(self._leading_parties)
+
+    def _is_out_of_reach(self, party: str) -> bool:
+        """True for a party that only a far-fetched route wins over."""
+        question, anchor = self.model.question, self._anchor
+        if anchor is None or party in self._leading_parties:
+            return False
+        is_far = self._gap(party, anchor) >= self.costs.far_from_leader
+        if is_far and not self._sit_side_by_side(party, anchor):
+            return True
+        if not question.chooses_cabinet:
+            return self._is_far_from_government(party, anchor)
+        if self._is_shunned_rival(party, Firmness.RED_LINE):
+            return True
+        if isinstance(self.leader, UnnamedCandidate) and self._gives_way_to_smaller([party]):
+            return True  # the same parties are listed under the larger one
+        situation = self.situation
+        is_largest = party in self._parties_by_size[:1]
+        if not situation.state.government_since:  # the strongest party does not unseat its own head
+            return is_largest and party == party_of(situation, situation.government.head)
+        if {party, anchor} & self._leavers and situation.side_of(
+            party if anchor in self._leavers else anchor
+        ):
+            return True  # they have just parted
+        if party in self.partners:
+            return False
+        # New partners in a working parliament: only sizeable neighbours, and never the main rival.
+        is_placed = None not in (self._left_right.get(party), self._left_right.get(anchor))
+        is_near = (
+            is_placed
+            and self._gap(party, anchor) <= self.costs.across_the_floor
+            and not self._crosses_cordon(party)
+        )
+        is_sizeable = self._size(party) >= self.costs.new_partner_size
+        return not (is_near and is_sizeable) or {party, anchor} == {*self._parties_by_size[:2]}
+
+    def _sit_side_by_side(self, first: str, second: str) -> bool:
+        """True for neighbours in the record's seating order, which knows more than one scale."""
+        seating = self.situation.parties_of(self.situation.formation.file.seating)
+        return any({*pair} == {first, second} for pair in pairwise(seating))
+
+    def _is_shunned_rival(self, party: str, level: Firmness) -> bool:
+        """True for the main rival of the leader's party, if that has ruled it out so firmly."""
+        return {party, self._anchor} == {*self._parties_by_size[:2]} and any(
+            self._anchor in self.situation.parties_of(commitment.by)
+            and party in self.situation.parties_of(commitment.never_with)
+            for commitment in self.model.question.commitments
+            if isinstance(commitment, NeverWith) and commitment.level >= level
+        )
+
+    def _is_far_from_government(self, party: str, anchor: str) -> bool:
+        """True for a party that a government would hardly ask to pass a budget or a bill.
+
+        That is one far away on the other side of the centre, or one of unknown position.
+        """
+        question, home = self.model.question, self._left_right.get(anchor)
+        if question.path is None or question.votes[0].government_side != "for" or home is None:
+            return False
+        if (place := self._left_right.get(party)) is None:
+            return party in self._seats
+        centre = LEFT_RIGHT_POINTS / 2
+        is_opposite = (place - centre) * (home - centre) < 0
+        return is_opposite and abs(place - home) > self.costs.across_the_floor
+
+    # --- what the terms depend on -----------------------------------------------------------------
+
+    @cached_property
+    def _seats(self) -> Mapping[str, int]:
+        """The seats in the chamber that decides on the government, or else in the first to vote."""
+        question = self.model.question
+        pairs = zip(question.votes, question.compositions, strict=True)
+        leading = [composition for vote, composition in pairs if vote.leads]
+        return (leading[-1] if leading else question.compositions[0]).parties
+
+    @cached_property
+    def _chambers(self) -> set[str]:
+        return {composition.chamber for composition in self.model.question.compositions}
+
+    def _seats_of(self, parties: Iterable[str]) -> int:
+        return sum(self._seats.get(party, 0) for party in parties)
+
+    def _size(self, party: str) -> float:
+        """Return 1 for a party of full size, and its fraction of that for a smaller one."""
+        shares = (
+            composition.seats_of(party) / composition.whole.members
+            for composition in self.model.question.compositions
+        )
+        return min(max(shares) / self.costs.full_size, 1)
+
+    @cached_property
+    def _anchor(self) -> str | None:
+        """The party from which distances are measured: that of whoever wants the goal most."""
+        question, situation = self.model.question, self.situation
+        if not question.is_on_sitting_government:
+            return party_of(situation, self.leader)
+        wants_it = question.votes[0].government_side != "against"
+        side = [
+            party for party in self._parties_by_size if bool(situation.side_of(party)) == wants_it
+        ]
+        return next(iter(side), None)
+
+    @cached_property
+    def _leading_parties(self) -> frozenset[str]:
+        commitments = self.model.question.commitments
+        return own_parties(self.situation, UnnamedCandidate(self._anchor), commitments)
+
+    @cached_property
+    def _parties_by_size(self) -> list[str]:
+        parties = (party for party in self._seats if not self.situation.parties[party].independents)
+        return sorted(parties, key=lambda party: (-self._seats[party], party))
+
+    @cached_property
+    def _opposed(self) -> set[MemberRange]:
+        """The members who must break a commitment to attend or vote as the goal needs."""
+        needed = Action.ATTENDS if self._needs_only_presence else Action.FOR
+        return {
+            position.members for _, position in self.positions if needed not in position.allowed
+        }
+
+    @cached_property
+    def _needs_only_presence(self) -> bool:
+        return self.model.question.is_decided_by_attendance(0)
+
+    @cached_property
+    def partners(self) -> set[str]:
+        """The parties that are ready for this leader, or govern with their party now."""
+        ready = set(ready_parties(self.model, self.leader))
+        if self.model.question.replaces_government and self.situation.side_of(self._anchor or ""):
+            ready.update(filter(self.situation.side_of, self._seats))
+        return ready
+
+    @cached_property
+    def _places(self) -> Mapping[str, float]:
+        return spectrum(self.situation)
+
+    def _distance(self, parties: Iterable[str]) -> float:
+        """Return the distance, 0 to 1, of some parties' centre of gravity from the anchor."""
+        seats = {party: self._seats.get(party, 1) for party in parties if party in self._places}
+        if self._anchor not in self._places or not seats:
+            return self.costs.unknown_distance
+        centre = sum(self._places[party] * size for party, size in seats.items()) / sum(
+            seats.values()
+        )
+        return abs(centre - self._places[self._anchor or ""])
+
+    def _gap(self, first: str, second: str) -> float:
+        """Return the points between two parties from left to right; 0 if it is not known."""
+        left, right = (self._left_right.get(party) for party in (first, second))
+        if left is not None and right is not None:
+            return abs(left - right)
+        # Where parties sit by community, as in Iraq, the seating order is no such scale.
+        if (
+            first in self._places
+            and second in self._places
+            and not self.situation.formation.communities
+        ):
+            return abs(self._places[first] - self._places[second]) * SEATING_POINTS
+        return 0
+
+    @cached_property
+    def _left_right(self) -> Mapping[str, float | None]:
+        return {party: self.situation.parties[party].left_right for party in self._seats}

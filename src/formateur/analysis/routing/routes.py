@@ -1,0 +1,560 @@
+"""Routes: complete outcomes that reach the goal, ranked by what the parties must give up.
+
+A majority that breaks no commitment is a route, and so is the end of a deadlock. Routes are
+ranked first, with one solve each. Who does what is worked out only when a route is read.
+"""
+
+import heapq
+from collections import Counter
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from itertools import chain, islice
+from itertools import count as count_from
+from math import inf
+from typing import Any, NamedTuple
+
+from formateur.analysis.counts.formulas import DecidedAt, any_of, evaluate
+from formateur.analysis.counts.outcome import Outcome, broken_commitments
+from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate
+from formateur.analysis.goals.implied import is_implied
+from formateur.analysis.goals.members import MemberRange
+from formateur.analysis.goals.winning_conditions import Requirement, WinningCondition
+from formateur.analysis.integer_program import Constraint, Expression, Solution, linear_sum
+from formateur.analysis.program.model import Constraints, FormationModel, Mover
+from formateur.analysis.routing.route_costs import COST_UNIT, Pricing
+from formateur.record.commitment_terms import Candidacy, Commitment
+from formateur.record.commitments import Abstains, Attends, Backs, Votes
+from formateur.voting.tally import Action
+
+SHOWN = 3
+SOLVES_PER_ROUTE = 3  # the others go into routes that only swap a party
+MAJOR_PARTIES = 10  # by default, routes that differ only in smaller parties count as one
+STRENGTH = {Action.ATTENDS: 1, Action.ABSTAINS: 2, Action.STAYS_AWAY: 3, Action.FOR: 4}
+
+
+class Move(NamedTuple):
+    """An action that ``seats`` members of a party take without having promised it.
+
+    ``vote`` is an index into ``Question.votes``.
+    """
+
+    members: MemberRange
+    seats: int
+    vote: int
+    action: Action
+
+    @property
+    def party(self) -> str:
+        """The id of their party."""
+        return self.members.party
+
+
+class Swap(NamedTuple):
+    """A route that has the party ``replacement`` in the place of ``replaced``."""
+
+    replaced: str
+    replacement: str
+    route: "Route"
+
+
+@dataclass(frozen=True, eq=False)
+class Route:
+    """A complete outcome that reaches the goal, and the commitments that it breaks.
+
+    Routes come from `Analysis.routes` and `Analysis.find_routes`; `assume` turns one into a
+    scenario. Parties are given by their ids. If the goal takes several votes, the numbers of seats
+    are those at `vote`.
+
+    Attributes
+    ----------
+    model
+        The integer program that it solves.
+    leader
+        Who wins; None where no one person is voted on, or anybody may win.
+    broken
+        The ids of the commitments that it breaks and the rules that it drops, sorted.
+    won_over
+        How many members of each range do more than they have promised.
+    cost
+        What the parties give up; see `RouteCosts`. It ranks routes, and is no probability.
+    bounds
+        The further constraints under which it was found.
+    partners
+        The parties that would vote in favour even where abstaining is enough.
+    swaps
+        Costlier routes that differ from it in one party.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> route = fm.analyze(fm.load("Israel").on("2026-11-27")).routes[0]
+    >>> route.leader, route.votes_for, [move.party for move in route.moves]
+    ('eisenkot', 61, ['utj', 'shas'])
+    """
+
+    model: FormationModel = field(repr=False)
+    leader: Candidate | None
+    broken: tuple[str, ...]
+    won_over: Mapping[MemberRange, int] = field(repr=False)
+    cost: float
+    bounds: tuple[Constraint | bool, ...] = field(default=(), repr=False)
+    partners: frozenset[str] = field(default=frozenset(), repr=False)
+    swaps: tuple[Swap, ...] = field(default=(), repr=False)
+
+    @cached_property
+    def parties(self) -> frozenset[str]:
+        """The parties on which it depends: those that are won over, or break a commitment."""
+        situation = self.model.question.situation
+        authors = (author for commitment in self.broken_commitments for author in commitment.by)
+        won_over = (members.party for members in self.won_over)
+        return frozenset((*won_over, *situation.parties_of(authors))).intersection(
+            situation.parties
+        )
+
+    @property
+    def broken_commitments(self) -> tuple[Commitment, ...]:
+        """The commitments and customs that it breaks."""
+        return tuple(filter(None, map(self.model.question.commitment, self.broken)))
+
+    # --- who does what ----------------------------------------------------------------------------
+
+    @cached_property
+    def outcome(self) -> Outcome:
+        """The outcome in full; equation (18) of the manual.
+
+        Those won over only attend or abstain if that is enough, and otherwise vote in favour as far
+        as they may. Everybody else does all that they have promised.
+        """
+        model = self.model
+        given = [
+            *model.keep_all_except(self.broken),
+            *(model.broken[key] >= 1 for key in self.broken),
+        ]
+        given += self.bounds
+        given += [
+            number <= self.won_over.get(members, 0) for members, number in model.won_over.items()
+        ]
+        no_votes: Constraints = []
+        for vote in self._main_votes:
+            no_votes += [
+                model.supporters(members, vote, [Action.FOR]) <= 0 for members in self._reluctant
+            ]
+        solution = (
+            model.solve(self._action_objective(eager=False), given + no_votes) if no_votes else None
+        )
+        solution = solution or model.solve(self._action_objective(eager=True), given)
+        assert solution is not None  # noqa: S101 - the search has found one within these bounds
+        return model.outcome(solution)
+
+    @cached_property
+    def _reluctant(self) -> list[MemberRange]:
+        is_cabinet = self.model.question.chooses_cabinet
+        return [
+            members
+            for members in self.won_over
+            if not (is_cabinet and members.party in self.partners)
+        ]
+
+    @cached_property
+    def _main_votes(self) -> list[int]:
+        """The votes on the government, or all votes if none is."""
+        votes = list(enumerate(self.model.question.votes))
+        return [index for index, vote in votes if vote.leads] or [index for index, _ in votes]
+
+    def _action_objective(self, *, eager: bool) -> Expression:
+        """Return the objective that picks who does what. Seats come first, then party ids."""
+        model = self.model
+        scale = len(model.question.members) ** 2
+        order = {members: index for index, members in enumerate(model.question.members)}
+        terms = []
+        for (members, vote, action), number in model.actions.items():
+            is_reluctant = members in self._reluctant and not (eager and vote in self._main_votes)
+            # To stay away is no better than to abstain, unless the rule makes it so.
+            strength = STRENGTH[action] if is_reluctant else -STRENGTH[action]
+            strength = -1 if not is_reluctant and action is Action.STAYS_AWAY else strength
+            terms.append(number * (strength * (scale + order[members])))
+        seats = model.question.situation.composition().parties
+        terms += [joins * -seats.get(party, 1) for party, joins in model.in_cabinet.items()]
+        for binaries in model.wins.values():
+            terms += [wins * place for place, wins in enumerate(binaries.values())]
+        return linear_sum(terms)
+
+    @cached_property
+    def vote(self) -> int:
+        """The index in ``question.votes`` of the vote at which most members must be won over.
+
+        Of equals it is the last if a new government is formed, and otherwise the first.
+        """
+        moved = Counter[int]()
+        for move in self.moves:
+            moved[move.vote] += move.seats
+        step = -1 if self.model.question.chooses_cabinet else 1
+        return max(self._main_votes[::step], key=lambda vote: moved[vote])
+
+    @property
+    def ballot(self) -> str:
+        """The id of the ballot at which `vote` is decided."""
+        return self._ballot_of(self.vote).ballot
+
+    @property
+    def requirements(self) -> tuple[Requirement, ...]:
+        """The thresholds of `ballot`; of several ways to win it, the first that the route meets."""
+        return self._met_conditions(self.vote)[0].requirements
+
+    def seats_by_party(self, *actions: Action, vote: int | None = None) -> dict[str, int]:
+        """Return how many members of each party take any of some actions, the largest first.
+
+        Parameters
+        ----------
+        *actions
+            Members of ``formateur.voting.tally.Action``.
+        vote
+            An index into ``question.votes``; by default `vote`.
+        """
+        vote = self.vote if vote is None else vote
+        seats = Counter[str]()
+        for members in self.model.question.members:
+            numbers = self.outcome.action_counts(members, vote) if members.is_counted(vote) else {}
+            seats[members.party] += sum(numbers.get(action, 0) for action in actions)
+        return dict(sorted((+seats).items(), key=lambda pair: (-pair[1], pair[0])))
+
+    @cached_property
+    def supporters(self) -> dict[str, int]:
+        """The seats of each party that votes in favour, the largest first."""
+        return self.seats_by_party(Action.FOR)
+
+    @cached_property
+    def tolerating(self) -> dict[str, int]:
+        """The seats of each party that abstains or stays away, and so lets it pass."""
+        return self.seats_by_party(Action.ABSTAINS, Action.STAYS_AWAY)
+
+    @cached_property
+    def votes_for(self) -> int:
+        """How many members vote in favour; at a motion of no confidence, for the government."""
+        return sum(self.supporters.values())
+
+    @cached_property
+    def votes_against(self) -> int:
+        """How many members may vote against, or for somebody else, in the worst case."""
+        return sum(self.seats_by_party(Action.NO_SUPPORT, Action.ATTENDS).values())
+
+    @cached_property
+    def present(self) -> int:
+        """How many are sure to be present."""
+        return sum(self.seats_by_party(Action.FOR, Action.ABSTAINS, Action.ATTENDS).values())
+
+    @property
+    def outside(self) -> tuple[str, ...]:
+        """The parties that vote in favour, and that a commitment keeps out of the cabinet."""
+        able = self.model.in_cabinet.keys() - self.outcome.cabinet
+        return tuple(party for party in self.supporters if party in able)
+
+    @property
+    def circumvented(self) -> tuple[str, ...]:
+        """The ids of the refusals to govern together that it keeps only by support from outside."""
+        won_over = {members.party for members in self.won_over} & self.model.in_cabinet.keys()
+        wider = replace(self.outcome, cabinet=self.outcome.cabinet | won_over)
+        keys = broken_commitments(self.model.effects, wider) - {*self.broken}
+        commitments = filter(None, map(self.model.question.commitment, sorted(keys)))
+        return tuple(commitment.id for commitment in commitments if commitment.kind == "never_with")
+
+    @cached_property
+    def moves(self) -> tuple[Move, ...]:
+        """What members do beyond their promises, the largest first."""
+        moves = []
+        for (members, vote, action), seats in self.outcome.actions.items():
+            promises = self.model.effects.promises.get((members, vote), ())
+            kept = (promise for promise in promises if promise.source not in self.broken)
+            covering = (promise.holds for promise in kept if action in promise.actions)
+            if not evaluate(any_of(covering), self.outcome.truth):
+                moves.append(Move(members, seats, vote, action))
+        return tuple(sorted(moves, key=lambda move: (-move.seats, move.party, move.vote)))
+
+    @property
+    def defections(self) -> tuple[Move, ...]:
+        """The moves of members whom a broken commitment had bound."""
+        bound = self.model.question.bound
+        released = [bound[commitment.id] for commitment in self.broken_commitments]
+        return tuple(move for move in self.moves if any(map(move.members.is_among, released)))
+
+    def defectors_needed(self, vote: int | None = None) -> tuple[int, int]:
+        """Return how many defectors would be enough at a vote, and how many the route has.
+
+        Parties move as a whole, so a route often has more than it needs. The rest of the route is
+        taken to hold.
+
+        Parameters
+        ----------
+        vote
+            An index into ``question.votes``; by default `vote`.
+
+        Examples
+        --------
+        Of the 72 Sadrists who boycott the sitting, 45 would make the quorum:
+
+        >>> import formateur as fm
+        >>> fm.analyze(fm.load("iraq-2021").on("2022-02-06")).routes[1].defectors_needed()
+        (45, 72)
+        """
+        vote = self.vote if vote is None else vote
+        moves = [move for move in self.defections if move.vote == vote]
+        seats = sum(move.seats for move in moves)
+        return max(seats - min(map(self._spare_members, moves), default=0), 0), seats
+
+    def _spare_members(self, move: Move) -> int:
+        """Return how many members of a move could give no support without losing the vote."""
+        ballot = self._ballot_of(move.vote)
+
+        def spare(condition: WinningCondition) -> int:
+            numbers = []
+            for requirement, margin in self._margins(condition, move.vote).items():
+                weights = self.model.effects.weights(move.members, ballot, requirement)
+                loss = weights[move.action] - weights[Action.NO_SUPPORT]
+                if loss and move.members.is_counted(move.vote, requirement.group):
+                    numbers.append(margin // loss)
+            return min(numbers, default=move.seats)
+
+        return max(map(spare, self._met_conditions(move.vote)))
+
+    def _ballot_of(self, vote: int) -> DecidedAt:
+        return next(ballot for ballot in self.outcome.ballots if ballot.vote == vote)
+
+    def _met_conditions(self, vote: int) -> list[WinningCondition]:
+        """Return the ways in which the route wins a vote."""
+        conditions = self.model.question.winning_conditions(self.outcome.dropped_rules)[vote]
+        at_ballot = (
+            condition
+            for condition in conditions
+            if condition.ballot == self._ballot_of(vote).ballot
+        )
+        return [
+            condition
+            for condition in at_ballot
+            if min(self._margins(condition, vote).values(), default=0) >= 0
+        ]
+
+    def _margins(self, condition: WinningCondition, vote: int) -> dict[Requirement, int]:
+        """Return by how much the route meets each requirement of a way to win."""
+        effects, ballot = self.model.effects, self._ballot_of(vote)
+        winner = self.outcome.holders.get(effects.question.votes[vote].fills or "")
+        margins = {}
+        for requirement in condition.requirements:
+            if winner is not None and requirement.rival == winner:
+                continue
+            margins[requirement] = -requirement.lower_bound
+            for members in effects.question.members:
+                if members.is_counted(vote, requirement.group):
+                    weights = effects.weights(members, ballot, requirement)
+                    numbers = self.outcome.action_counts(members, vote).items()
+                    margins[requirement] += sum(
+                        weights[action] * number for action, number in numbers
+                    )
+        return margins
+
+    # --- as a scenario ----------------------------------------------------------------------------
+
+    @property
+    def lifted(self) -> tuple[str, ...]:
+        """The ids that a scenario must drop from the record to take this route."""
+        situation = self.model.question.situation
+        return tuple(key for key in self.broken if not is_implied(key, situation))
+
+    @cached_property
+    def assumptions(self) -> tuple[Commitment, ...]:
+        """The commitments that a scenario must add, after `lifted`, to take this route."""
+        situation, ids = self.model.question.situation, count_from(1)
+        moved = Counter[tuple[str, bool, int, Action]]()
+        for move in dict.fromkeys((*self.moves, *self._disloyalties())):
+            is_apart = move.members.is_individual and not self._is_with_whole_party(move)
+            moved[move.party, is_apart, move.vote, move.action] += move.seats
+        commitments: dict[object, Commitment] = {}
+        for (party, is_individual, vote, action), seats in moved.items():
+            fields: dict[str, Any] = {"id": "route", "by": (party,)}
+            composition = self.model.question.compositions[vote]
+            if is_individual and seats < composition.seats_of(party):
+                fields["members"] = seats
+                if composition.chamber != situation.composition().chamber:
+                    fields["chamber"] = composition.chamber
+            commitment = self._commitment_to(action, vote, fields)
+            commitments.setdefault(
+                commitment, commitment.model_copy(update={"id": f"route-{next(ids)}"})
+            )
+        return tuple(commitments.values())
+
+    def _disloyalties(self) -> Iterator[Move]:
+        """Yield the actions that break an implied commitment; a scenario must state them."""
+        implied = [self.model.question.bound[key] for key in {*self.broken} - {*self.lifted}]
+        for (members, vote, action), seats in self.outcome.actions.items():
+            if any(map(members.is_among, implied)):
+                yield Move(members, seats, vote, action)
+
+    def _is_with_whole_party(self, move: Move) -> bool:
+        """True if the whole party does the same, and a commitment of the party would bind them."""
+        question = self.model.question
+        seats = question.compositions[move.vote].seats_of(move.party)
+        own_lines = (
+            question.bound[commitment.id]
+            for commitment in question.commitments
+            if commitment.members
+            and commitment.id not in self.broken
+            and not isinstance(commitment, Attends)
+        )
+        is_whole = self.seats_by_party(move.action, vote=move.vote)[move.party] == seats
+        return is_whole and not any(map(move.members.is_among, own_lines))
+
+    def _commitment_to(self, action: Action, index: int, fields: dict[str, Any]) -> Commitment:
+        """Return the commitment that promises an action at a vote."""
+        question = self.model.question
+        vote = question.votes[index]
+        office = vote.fills or (question.leading if vote.leads else None)
+        if action is Action.ATTENDS and vote.step in question.procedure.steps:
+            return Attends(**fields, attends=vote.step)
+        if office in self.outcome.holders and not question.is_on_sitting_government:
+            winner = self.outcome.holders[office or ""]
+            if isinstance(winner, UnnamedCandidate):
+                candidacy = Candidacy(office=office, of=(winner.party,) if winner.party else ())
+            else:
+                candidacy = Candidacy(office=office, candidate=(winner,))
+            if action is Action.FOR:
+                return Backs(**fields, backs=candidacy)
+            return Abstains(**fields, abstains=candidacy)
+        in_favour, against = ("against", "for") if vote.must_fail else ("for", "against")
+        ways = {Action.FOR: in_favour, Action.ABSTAINS: "abstain", Action.STAYS_AWAY: "absent"}
+        return Votes.model_validate(
+            {**fields, "votes": ways.get(action, against), "motion": vote.topic}
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class RouteList:
+    """Routes, the cheapest first. ``is_complete`` is False if the search stopped at its limit."""
+
+    routes: tuple[Route, ...]
+    is_complete: bool
+
+
+def search_routes(
+    pricings: Sequence[Pricing],
+    given: Constraints,
+    *,
+    limit: int = SHOWN,
+    everything: bool = False,
+    is_plausible: bool = True,
+    is_wanted: Callable[[Route], bool] | None = None,
+) -> RouteList:
+    """Return the cheapest routes under some leaders, one `Pricing` for each.
+
+    Each named leader's first route has a place, since another candidate is the usual solution.
+    By default other routes far above the cheapest are left out, as are absurd ones if
+    ``is_plausible``, and routes that only swap one party are merged. With ``everything``, every
+    route is listed by itself, unless it merely adds to a cheaper one.
+
+    Raises
+    ------
+    SolverLimitError
+        If HiGHS reaches its time limit.
+    """
+    streams = []
+    for pricing in pricings:
+        bounds = (
+            given + pricing.plausibility_constraints() if is_plausible and not everything else given
+        )
+        streams.append(_routes_under(pricing, bounds, everything=everything))
+    if everything:
+        routes = list(islice(heapq.merge(*streams, key=_cost), limit + 1))
+        return RouteList(tuple(routes[:limit]), is_complete=len(routes) <= limit)
+    firsts = {route: stream for stream in streams if (route := next(stream, None))}
+    named = (route for route in firsts if isinstance(route.leader, str))
+    reserved = sorted(named, key=_cost)[:limit]
+    ranked = heapq.merge(*(chain([route], rest) for route, rest in firsts.items()), key=_cost)
+    costs = pricings[0].costs
+    routes, is_complete = list(reserved), True
+    ceiling = costs.successor_ceiling if is_wanted else inf
+    for solves, route in enumerate(ranked, 1):
+        ceiling = min(
+            ceiling, route.cost + (costs.margin if route.broken or is_wanted else costs.free_margin)
+        )
+        # A deadlock gets a second route, whatever that costs.
+        is_second_route = len(routes) == 1 and routes[0].broken and not is_wanted
+        if route.cost > ceiling and not is_second_route:
+            break
+        if route not in reserved and (is_wanted is None or is_wanted(route)):
+            _merge(route, routes)
+        if len(routes) >= limit or solves == limit * SOLVES_PER_ROUTE:
+            is_complete = False
+            break
+    return RouteList(tuple(sorted(routes[:limit], key=_cost)), is_complete)
+
+
+def _cost(route: Route) -> float:
+    return route.cost
+
+
+def _routes_under(pricing: Pricing, given: Constraints, *, everything: bool) -> Iterator[Route]:
+    """Yield the routes under one leader, the cheapest first, each excluding its supersets."""
+    model, leader = pricing.model, pricing.leader
+    bounds = (*given, *(model.restrict_winner([leader]) if leader else ()))
+    cuts = list(bounds)
+    while solution := model.solve(pricing.objective, cuts):
+        won_over = {members: solution[number] for members, number in model.won_over.items()}
+        yield Route(
+            model,
+            leader,
+            broken=tuple(sorted(model.broken_ids(solution))),
+            won_over={members: number for members, number in won_over.items() if number},
+            cost=solution[pricing.objective] / COST_UNIT,
+            bounds=bounds,
+            partners=frozenset(pricing.partners),
+        )
+        cuts += _blocking_cuts(model, solution, everything=everything)
+
+
+def _blocking_cuts(model: FormationModel, solution: Solution, *, everything: bool) -> Constraints:
+    """Return the constraints that exclude a solution, and every route that only adds to it.
+
+    By default that is every route which breaks the same commitments or, if it breaks none, wins
+    over the same major parties, with any minor ones if it needs these.
+    """
+    broken = [binary for binary in model.broken.values() if solution[binary]]
+    moved = {mover: binary for mover, binary in model.moves.items() if solution[binary]}
+    chosen: Collection[Expression] = [*broken, *moved.values()]
+    if not everything and chosen:
+        major = _major_movers(model)
+        chosen = broken or [binary for mover, binary in moved.items() if mover in major]
+        if not broken and len(chosen) < len(moved):
+            # Another major party may replace the small ones.
+            minor = (binary for mover, binary in model.moves.items() if mover not in major)
+            return [linear_sum([*chosen, binary]) <= len(chosen) for binary in minor]
+    return [linear_sum(chosen) <= len(chosen) - 1]
+
+
+def _major_movers(model: FormationModel) -> list[Mover]:
+    seats = Counter[Mover]()
+    for members in model.question.members:
+        if not members.is_individual:
+            seats[members.party, False] += members.seats
+    return sorted(seats, key=lambda mover: (-seats[mover], mover))[:MAJOR_PARTIES]
+
+
+def _merge(route: Route, routes: list[Route]) -> None:
+    """Add a route to a list, as a swap of an earlier one if it differs in only one party."""
+    for index, earlier in enumerate(routes):
+        replaced, added = earlier.parties - route.parties, route.parties - earlier.parties
+        is_alike = earlier.leader == route.leader and _rules(earlier) == _rules(route)
+        partners = {members.party for members in route.won_over}
+        has_same_partners = partners == {members.party for members in earlier.won_over}
+        is_repeat = has_same_partners and bool(partners) and route.leader is not None
+        if is_alike and (is_repeat or not (replaced or added)):
+            return  # the same parties, at a higher price
+        is_swap = len(replaced) == len(added) == 1 and len(route.parties) > 1
+        if is_alike and is_swap:
+            swap = Swap(min(replaced), min(added), route)
+            routes[index] = replace(earlier, swaps=(*earlier.swaps, swap))
+            return
+    routes.append(route)
+
+
+def _rules(route: Route) -> set[str]:
+    """Return the rules and customs that a route sets aside."""
+    return {*route.broken} - route.model.question.situation.commitments.keys()

@@ -1,0 +1,148 @@
+"""Read a table as spreadsheets save it: in any usual encoding, with commas, semicolons or tabs."""
+
+import csv
+import re
+from codecs import BOM_UTF16_BE, BOM_UTF16_LE
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import date
+from io import StringIO
+from pathlib import Path
+
+from formateur.editing.importers import Imported
+from formateur.editing.table_rows import (
+    COMMON_COLUMNS,
+    GOVERNMENT_COLUMNS,
+    SEAT_COLUMNS,
+    UNDATED_COLUMNS,
+    Cells,
+    Row,
+    country_code,
+)
+from formateur.errors import Problem, RecordError, suggest
+from formateur.storage.formats.yaml_reader import MAX_BYTES, read_bytes
+
+WESTERN, CENTRAL = "cp1252", "cp1250"
+# A word without any ASCII letter is Cyrillic, Greek or the like, in a code page of its own.
+NON_LATIN_WORD = re.compile(rb"(?<![a-zA-Z\x80-\xff])[\x80-\xff]{4,}(?![a-zA-Z\x80-\xff])")
+# The countries whose languages Windows writes in code page 1250.
+CENTRAL_EUROPE = (
+    "ALB", "BIH", "CZE", "HRV", "HUN", "MDA", "MNE", "POL", "ROU", "SRB", "SVK", "SVN", "XKX",
+)  # fmt: skip
+
+
+@dataclass(frozen=True)
+class SpreadsheetImporter:
+    """Reads the user's own table of seats (it has a column ``seats``) or of governments."""
+
+    path: Path
+    service = None
+    is_one_table = True
+
+    def read(self, codes: Sequence[str], today: date) -> Imported:
+        """Return the rows of some polities; raise `RecordError` with every wrong cell."""
+        columns, lines = read_spreadsheet(self.path)
+        rows = [Row(cells, str(self.path), line) for line, cells in lines.items()]
+        problems = list(_column_problems(str(self.path), columns))
+        if problems := problems or [problem for row in rows for problem in row.problems(today)]:
+            raise RecordError(problems)
+        return Imported([row for row in rows if not codes or country_code(row.cells) in codes])
+
+
+def _column_problems(file: str, columns: list[str]) -> Iterator[Problem]:
+    """Yield a problem for each column that is unknown, stands twice, or is missing."""
+    has_seats = "seats" in columns
+    valid = (*COMMON_COLUMNS, *(SEAT_COLUMNS if has_seats else GOVERNMENT_COLUMNS))
+    for number, column in enumerate(columns, 1):
+        if column not in (*valid, *UNDATED_COLUMNS):
+            message = f"no column of a table of {'seats' if has_seats else 'governments'}"
+            hint = suggest(column, (*valid, "seats"))
+            yield Problem(file, 1, number, column or "(no name)", f"{message}; {hint}")
+        elif column in columns[: number - 1]:
+            yield Problem(file, 1, number, column, "this column stands twice; delete one")
+    head = "president" if "president" in columns else "head"
+    required = ("country", "party", "members") if has_seats else ("country", head)
+    for column in required:
+        if column not in columns:
+            yield Problem(file, 1, 1, column, "this column is missing")
+
+
+def read_spreadsheet(path: Path) -> tuple[list[str], dict[int, Cells]]:
+    """Read a table whose first line names its columns.
+
+    Parameters
+    ----------
+    path
+        A text file in UTF-8, UTF-16, Windows-1250 or Windows-1252. The two code pages give the same
+        bytes to different letters (č and è), so a row is read in that of its country.
+
+    Returns
+    -------
+    columns : list of str
+        In lower case.
+    rows : dict
+        The stripped cells by column, by the number of their line. Empty rows are left out.
+
+    Raises
+    ------
+    RecordError
+        If the file is no such table, with every row that has more or fewer cells than columns.
+    """
+    text, is_unicode = _decode(path)
+    text = re.sub(r"\Asep=.(?=\r?\n)", "", text)  # Excel's own line
+    first_line = text.strip().partition("\n")[0]
+    reader = csv.reader(StringIO(text, newline=""), delimiter=max(",;\t", key=first_line.count))
+    try:
+        numbered = [(reader.line_num, line) for line in reader]
+    except csv.Error as error:
+        raise _file_error(path, f"is no table ({error}); save it as CSV") from None
+    lines = {number: line for number, line in numbered if "".join(line).strip()}
+    if not lines:
+        raise _file_error(path, "is empty; name the columns on its first line")
+    columns = [name.strip().lower() for name in lines.pop(min(lines))]
+    while not columns[-1]:
+        columns.pop()
+    rows: dict[int, Cells] = {}
+    problems = []
+    for number, line in lines.items():
+        if len(line) < len(columns) or "".join(line[len(columns) :]).strip():
+            message = f"has {len(line)} cells for {len(columns)} columns; give one for each"
+            problems.append(Problem(str(path), number, 1, "row", message))
+        row = dict(zip(columns, line, strict=False))
+        if not is_unicode:
+            is_central = country_code(_recode(row, CENTRAL, WESTERN)) in CENTRAL_EUROPE
+            row = _recode(row, *((CENTRAL, WESTERN) if is_central else (WESTERN, CENTRAL)))
+        rows[number] = {column: " ".join(cell.split()) for column, cell in row.items()}
+    if problems:
+        raise RecordError(problems)
+    return columns, rows
+
+
+def _decode(path: Path) -> tuple[str, bool]:
+    """Return a file's text and True; or, if it is not Unicode, its bytes as Latin-1 and False."""
+    content = read_bytes(path, MAX_BYTES + 1)
+    if content.startswith((BOM_UTF16_LE, BOM_UTF16_BE)):
+        encoding = "utf-16"
+    else:
+        encoding = {0: "utf-16-be", 1: "utf-16-le"}.get(content.find(b"\0"), "utf-8-sig")
+    try:
+        text, is_unicode = content.decode(encoding), True
+    except UnicodeDecodeError:
+        text, is_unicode = content.decode("latin-1"), False
+    is_binary = len(content) > MAX_BYTES or re.search(r"[\x00-\x08\x0e-\x1f]", text)
+    if is_binary or (not is_unicode and NON_LATIN_WORD.search(content)):
+        raise _file_error(path, "is no table in a known encoding; save it as CSV in UTF-8")
+    return text, is_unicode
+
+
+def _recode(row: Cells, code_page: str, fallback: str) -> dict[str, str]:
+    """Return cells that were read as Latin-1 in a code page; in the other if it lacks a byte."""
+    cells = {column: cell.encode("latin-1") for column, cell in row.items()}
+    with suppress(UnicodeDecodeError):
+        return {column: cell.decode(code_page) for column, cell in cells.items()}
+    return {column: cell.decode(fallback, "replace") for column, cell in cells.items()}
+
+
+def _file_error(path: Path, message: str) -> RecordError:
+    return RecordError([Problem(str(path), 1, 1, "(file)", message)])

@@ -1,0 +1,299 @@
+"""Reading an election's day, country and tables of seats from an article's wikitext.
+
+Results stand in the template ``Election results``, in a hand-written table, or in the infobox.
+Only the lead and the sections on results are read: others show the outgoing parliament, and polls.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import date
+from itertools import count, dropwhile, takewhile, zip_longest
+
+from formateur.dates import find_dates
+from formateur.editing.importers import printable
+from formateur.extras import requires_extra
+from formateur.record.countries import code_of
+
+with requires_extra("update"):
+    import mwparserfromhell
+    from mwparserfromhell.nodes import Tag, Template
+    from mwparserfromhell.wikicode import Wikicode
+
+Fields = Mapping[str, Wikicode]
+EMPTY = Wikicode([])
+MAX_NAME = 100  # characters
+MAX_SPAN = 100  # of a cell, in rows or columns, and the columns of a table
+ALL_REPORTING = 100  # per cent of the polling stations
+# Templates whose first argument is the text that they show.
+TEXT_TEMPLATES = ("nowrap", "abbr", "small", "nobr", "nts", "ill", "composition bar", "plainlist")
+LIST_TEMPLATES = ("ubl", "unbulleted list", "hlist")  # which show all their arguments
+PARTY_CELLS = re.compile("(full )?party name with colou?r")  # a cell of colour, and one of text
+CHAMBER_SIZE = re.compile(r"\d+\b(?! seats? (?:\w+ )?needed)")  # not that of a majority
+RESULTS_HEADING = re.compile(r"(?!.*(previous|last|notional)).*result", re.IGNORECASE)
+# In brackets behind a title, these tell articles apart; anything else belongs to the name.
+DISAMBIGUATION = re.compile(r"\b(\d{4}|party|coalition|alliance|list|group|electoral|UK|US)\b")
+
+
+@dataclass(frozen=True)
+class PartyResult:
+    """A party as the table shows it (``label``) and as its article is called (``name``)."""
+
+    label: str
+    name: str
+    seats: int
+    votes: int = 0
+
+
+@dataclass(frozen=True)
+class ResultsTable:
+    """The parties that won seats.
+
+    ``stated_total`` is 0 if the table states none. ``unelected`` seats are appointed or vacant.
+    """
+
+    parties: tuple[PartyResult, ...]
+    stated_total: int = 0
+    unelected: int = 0
+
+    @classmethod
+    def from_results(cls, results: Iterable[PartyResult], stated_total: int = 0) -> "ResultsTable":
+        """Build a table, summing the rows of a party that is listed several times."""
+        parties: dict[PartyResult, PartyResult] = {}
+        for result in results:
+            if result.seats and result.label:
+                party = replace(result, seats=0, votes=0)
+                known = parties.get(party, party)
+                seats, votes = known.seats + result.seats, known.votes + result.votes
+                parties[party] = replace(known, seats=seats, votes=votes)
+        return cls(tuple(parties.values()), stated_total)
+
+    @property
+    def total(self) -> int:
+        """The seats of all its parties."""
+        return sum(party.seats for party in self.parties)
+
+
+@dataclass(frozen=True)
+class ElectionArticle:
+    """What an article says of an election; ``sizes`` are those of the chambers in its infobox.
+
+    ``is_ongoing`` if it says that the count is not finished.
+
+    Examples
+    --------
+    >>> article = ElectionArticle.parse('''
+    ... {{Infobox election|country=Malta|election_date=3–4 May 2026|seats_for_election=All 5 seats}}
+    ... {{Election results|party1=[[Labour Party (Malta)|PL]]|seats1=3|party2=Blues|seats2=2}}''')
+    >>> str(article.day), article.sizes, article.tables[0].parties[0]
+    ('2026-05-04', (5,), PartyResult(label='PL', name='Labour Party', seats=3, votes=0))
+    """
+
+    country: str
+    day: date | None
+    sizes: tuple[int, ...]
+    tables: tuple[ResultsTable, ...]
+    is_ongoing: bool = False
+
+    @classmethod
+    def parse(cls, text: str) -> "ElectionArticle":
+        """Read wikitext; what it lacks is empty."""
+        page = mwparserfromhell.parse(_lead_and_results(text), skip_style_tags=True)
+        templates = [(_name_of(template), template) for template in page.filter_templates()]
+        infoboxes = [
+            _fields(template) for name, template in templates if re.match("infobox.*election", name)
+        ]
+        # A general election has one for the president too, whose second round is later.
+        infoboxes.sort(key=lambda fields: not _text(fields.get("seats_for_election", EMPTY)))
+        results = [_fields(template) for name, template in templates if name == "election results"]
+        tables = [
+            *map(_template_table, results),
+            *(_wikitable(tag) for tag in page.filter_tags() if tag.tag == "table"),
+            *map(_template_table, infoboxes),
+        ]
+
+        def values(key: str) -> list[Wikicode]:
+            return [fields[key] for fields in (*infoboxes, *results) if key in fields]
+
+        sizes = re.findall(CHAMBER_SIZE, " ".join(map(_text, values("seats_for_election"))))
+        return cls(
+            next(filter(None, map(_text, values("country"))), "").partition(" (")[0],
+            next(filter(None, map(_last_day, values("election_date"))), None),
+            tuple(int(size[:9]) for size in sizes),
+            tuple(table for table in tables if table.parties),
+            "yes" in map(_text, values("ongoing")[:1])
+            or any(0 < _number(share) < ALL_REPORTING for share in values("reporting")),
+        )
+
+    def table_for(self, size: int) -> ResultsTable | None:
+        """Return the results of the chamber nearest to ``size`` seats; if 0, of the first one."""
+        wanted = self._nearest_size(size)
+        return min(self.tables, key=lambda table: abs(table.total - wanted), default=None)
+
+    def size_of(self, table: ResultsTable, former_size: int) -> int:
+        """Return the expected total of a table, given the chamber's size before the election."""
+        size = self._nearest_size(former_size) if self.sizes else former_size
+        is_complete = size in (0, table.total - table.unelected)
+        return table.stated_total or (table.total if is_complete else size)
+
+    def _nearest_size(self, size: int) -> int:
+        sizes = self.sizes or [table.total for table in self.tables] or [0]
+        return min(sizes, key=lambda stated: abs(stated - size)) if size else sizes[0]
+
+
+def _lead_and_results(text: str) -> str:
+    """Return an article without the sections whose heading does not announce results."""
+    lead, *parts = re.split(r"(?m)^==([^=\n].*)==[ \t]*$", text)
+    sections = zip(parts[::2], parts[1::2], strict=True)
+    return lead + "".join(body for heading, body in sections if RESULTS_HEADING.match(heading))
+
+
+def _name_of(template: Template) -> str:
+    return " ".join(template.name.strip_code().replace("_", " ").lower().split())
+
+
+def _fields(template: Template) -> Fields:
+    return {parameter.name.strip_code().strip(): parameter.value for parameter in template.params}
+
+
+def _text(code: Wikicode) -> str:
+    """Return what a reader sees, without footnotes, pictures and characters that do not print."""
+    pieces = []
+    for node in code.nodes:
+        if isinstance(node, Template):
+            pieces.append(" ".join(map(_text, _shown_arguments(node))))
+        elif isinstance(node, Tag):
+            is_note = node.tag in ("ref", "sup")
+            pieces.append("" if is_note else f" {_text(node.contents)} ")
+        elif not re.match(r"\[\[(File|Image):", str(node)):
+            pieces.append(Wikicode([node]).strip_code() or " " * str(node).isspace())
+    return printable(re.sub("'''?", "", "".join(pieces)))
+
+
+def _shown_arguments(template: Template) -> list[Wikicode]:
+    name = _name_of(template)
+    arguments = [value for key, value in _fields(template).items() if key.isdecimal()]
+    if name in LIST_TEMPLATES:
+        return arguments
+    return arguments[:1] if name in TEXT_TEMPLATES or PARTY_CELLS.match(name) else []
+
+
+def _number(code: Wikicode) -> int:
+    digits = re.match(r"[0-9]{1,12}", _text(code).replace(",", ""))
+    return int(digits[0]) if digits else 0
+
+
+def _party(code: Wikicode, seats: int, votes: int) -> PartyResult:
+    label = name = _text(code)
+    links = [link for link in code.filter_wikilinks() if link.text != ""]
+    links = [link for link in links if (shown := _text(link.text or link.title)) and shown in label]
+    # Behind a party's link, its abbreviation may follow.
+    if len(links) == 1:
+        shown = _text(links[0].text or links[0].title)
+        if label == shown or label.startswith(f"{shown} ("):
+            title, _, section = _text(links[0].title).partition("#")
+            label, name = shown, shown if section else title
+    return PartyResult(_plain_title(label), _plain_title(name or label), seats, votes)
+
+
+def _plain_title(title: str) -> str:
+    """Return ``Labour Party`` for ``Labour Party (Malta)``, but keep ``Janata Dal (United)``."""
+    name, _, remark = title[:MAX_NAME].removesuffix(")").rpartition(" (")
+    is_remark = name and (DISAMBIGUATION.search(remark) or code_of(remark))
+    return name if is_remark else title[:MAX_NAME]
+
+
+def _last_day(code: Wikicode) -> date | None:
+    """Return the last day of an election, which may take several days or two rounds."""
+    text = re.sub(r"\d\d?\s*(–|-|and)\s*(?=\d\d? )", "", _text(code))
+    dated = (mention for mention in find_dates(text) if mention.day and mention.day[0])
+    days = [mention.resolve(date.min) for mention in dated]
+    for template in code.filter_templates():
+        if re.match("(start|end)( and end)? date", _name_of(template)):
+            for keys in ("123", "456"):
+                year, month, day = (_number(_fields(template).get(key, EMPTY)) for key in keys)
+                with suppress(ValueError, OverflowError):
+                    days.append(date(year, month, day))
+    return max(filter(None, days), default=None)
+
+
+def _template_table(fields: Fields) -> ResultsTable:
+    """Read the numbered fields of ``Election results``, or of an infobox."""
+    columns = {
+        key.removeprefix("seattype"): _text(value).lower()
+        for key, value in fields.items()
+        if key.startswith("seattype")
+    }
+    totals = [f"st{column}t{{}}" for column, head in columns.items() if "total" in head]
+    # With rounds or tiers, the seats of each are in a field of their own, and the sum may be too.
+    rounds = ["seats{}", "seats{}_2", "seats{}_3"]
+    tiers = [f"st{column}t{{}}" for column, head in columns.items() if not re.search("[+±]", head)]
+    groups = (totals[:1], ["totseats{}"], ["seats_after{}"], rounds, tiers)
+
+    def result(line: str) -> PartyResult:
+        def values(keys: Iterable[str]) -> list[Wikicode]:
+            return [*filter(_text, (fields.get(key.format(line), EMPTY) for key in keys))]
+
+        seats = next(filter(None, map(values, groups)), [])
+        name, *_ = *values(["party{}", "ind{}", "row{}", "alliance{}"]), EMPTY
+        return _party(name, sum(map(_number, seats)), sum(map(_number, values(["votes{}"]))))
+
+    lines = (re.fullmatch(r"(?:party|ind|row|alliance)(\d+)", key) for key in fields)
+    results = {line[1]: result(line[1]) for line in lines if line}
+    table = ResultsTable.from_results(results.values(), _number(fields.get("total_seats", EMPTY)))
+    return replace(table, unelected=sum(r.seats for n, r in results.items() if f"row{n}" in fields))
+
+
+def _wikitable(table: Tag) -> ResultsTable:
+    """Read a table with columns for the party and the seats; any other has no parties."""
+    # A diagram of the chamber may stand above the heads.
+    grid = list(dropwhile(lambda row: not any(_text(cell.contents) for cell in row), _grid(table)))
+    header = list(takewhile(lambda row: all(cell.tag == "th" for cell in row), grid))
+    heads = [*map(_heading, zip_longest(*header))]
+    is_seats = re.compile(r"(^|\s)(total seats|seats( total| won)?)$").search
+    names = [column for column, head in enumerate(heads) if re.search(r"part(y|ies)|^list$", head)]
+    seats = [column for column, head in enumerate(heads) if is_seats(head)]
+    if not names or not seats:
+        return ResultsTable(())
+    # The first of a party's cells holds its colour, and the last column of seats their sum.
+    rows = [row for row in grid[len(header) :] if len(row) > max(names[-1], seats[-1])]
+    results = [_party(row[names[-1]].contents, _number(row[seats[-1]].contents), 0) for row in rows]
+    parties = list(takewhile(lambda result: not result.label.lower().startswith("total"), results))
+    return ResultsTable.from_results(
+        parties, next((r.seats for r in results[len(parties) :] if r.seats), 0)
+    )
+
+
+def _heading(cells: Iterable[Tag | None]) -> str:
+    """Return the heads above a column as one text: ``seats total``."""
+    return " ".join(dict.fromkeys(_text(cell.contents).lower() for cell in cells if cell))
+
+
+def _children(tag: Tag, *names: str) -> list[Tag]:
+    children = tag.contents.filter_tags(recursive=False)
+    # The parser takes a caption for a cell.
+    return [child for child in children if child.tag in names and not child.startswith("|+")]
+
+
+def _grid(table: Tag) -> Iterator[list[Tag]]:
+    """Yield a table's rows, with a cell repeated in every place that it spans."""
+    # The first row need not be marked as one.
+    cells_by_row = (_children(row, "td", "th") for row in (table, *_children(table, "tr")))
+    places: dict[tuple[int, int], Tag] = {}
+    for line, cells in enumerate(filter(None, cells_by_row)):
+        for cell in cells:
+            first = next(column for column in count() if (line, column) not in places)
+            for below in range(_span(cell, "rowspan")):
+                for column in range(first, min(first + _span(cell, "colspan"), MAX_SPAN)):
+                    places[line + below, column] = cell
+        width = next(column for column in count() if (line, column) not in places)
+        yield [places[line, column] for column in range(width)]
+
+
+def _span(cell: Tag, attribute: str) -> int:
+    templates = cell.contents.ifilter_templates(recursive=False)
+    if attribute == "colspan" and any(PARTY_CELLS.match(_name_of(t)) for t in templates):
+        return 2
+    value = cell.get(attribute).value if cell.has(attribute) else None
+    return min(_number(value or EMPTY) or 1, MAX_SPAN)

@@ -1,0 +1,132 @@
+"""A folder of tables as a Data Package: CSV files, and a codebook for people and programs.
+
+What a data set is called, how its tables hang together and what every column means stands in its
+codebook in the library.
+"""
+
+import json
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from formateur.errors import FormateurError
+from formateur.record.library import LIBRARY
+from formateur.storage.formats.atomic_write import save, working_files
+from formateur.storage.formats.yaml_reader import read_yaml
+from formateur.version import __version__, version_note
+
+CODEBOOK, PACKAGE = "codebook.md", "datapackage.json"
+FILE_MANAGER_FILES = {".DS_Store", "Thumbs.db", "desktop.ini"}  # left by looking at a folder
+Codebook = Mapping[str, Any]
+
+
+@cache
+def load_codebook(name: str) -> Codebook:
+    """Return one of the library's codebooks: ``codebook`` or ``world-codebook``."""
+    codebook: Codebook = read_yaml(LIBRARY / f"{name}.yaml").data
+    return codebook
+
+
+def _fields(codebook: Codebook, table: str) -> Iterator[dict[str, str]]:
+    """Yield name, type and description of every column of a table."""
+    for name, own in codebook["tables"][table]["columns"].items():
+        meaning = own or codebook["everywhere"][name]
+        ((kind, text),) = (meaning if isinstance(meaning, Mapping) else {"string": meaning}).items()
+        yield {"name": name, "type": kind, "description": text}
+
+
+def write_package(
+    folder: Path, codebook: Codebook, tables: Iterable[tuple[str, str]], about: str = ""
+) -> tuple[Path, ...]:
+    """Write tables, as pairs of name and CSV text, with their codebook into a folder.
+
+    Return the files written.
+
+    Parameters
+    ----------
+    folder
+        Made if it is not there. The files of an earlier export are replaced; a folder with others
+        is refused.
+
+    Notes
+    -----
+    Everything is worked out before the first file is written, and each file is written whole or not
+    at all.
+    """
+    if folder.exists() and not folder.is_dir():
+        raise FormateurError(f"{folder} is a file, not a folder; name a folder")
+    own = [CODEBOOK, PACKAGE, *(f"{name}.csv" for name in codebook["tables"])]
+    left_behind = [path.name for name in own for path in working_files(folder / name)]
+    allowed = {*FILE_MANAGER_FILES, *own, *left_behind}
+    others = sorted({path.name for path in folder.iterdir()} - allowed) if folder.is_dir() else []
+    if others:
+        raise FormateurError(
+            f"the folder {folder} has other files in it, such as {others[0]}; name another"
+        )
+    files = {f"{name}.csv": text for name, text in tables}
+    files[CODEBOOK] = render_codebook(codebook, about)
+    files[PACKAGE] = json.dumps(_package(codebook), ensure_ascii=False, indent=2) + "\n"
+    folder.mkdir(parents=True, exist_ok=True)
+    for name, text in files.items():
+        save(folder / name, text)
+    return tuple(folder / name for name in files)
+
+
+def render_codebook(codebook: Codebook, about: str = "") -> str:
+    """Return a codebook as Markdown: what every column of every table means."""
+    blocks = [
+        f"# {codebook['title']}",
+        f"{codebook['about']}\nTo cite: {_citation(codebook)}.",
+        about,
+    ]
+    for name, table in codebook["tables"].items():
+        rows = (
+            f"| {field['name']} | {field['description']} |" for field in _fields(codebook, name)
+        )
+        blocks += [f"## {name}.csv", f"One row is {table['row']}."]
+        blocks.append("\n".join(("| column | meaning |", "|---|---|", *rows)))
+    return "\n\n".join(filter(None, blocks)) + "\n"
+
+
+def _package(codebook: Codebook) -> dict[str, Any]:
+    """Return the description that programs read: https://datapackage.org."""
+    return {
+        "name": codebook["name"],
+        "title": codebook["title"],
+        "description": codebook["about"],
+        "version": __version__,
+        "created": f"{date.today()}T00:00:00Z",  # noqa: DTZ011 - with a time, by the standard
+        "bibliographicCitation": _citation(codebook),
+        "licenses": codebook["licenses"],
+        "sources": codebook["sources"],
+        "resources": [_resource(codebook, name) for name in codebook["tables"]],
+    }
+
+
+def _citation(codebook: Codebook) -> str:
+    return f"{codebook['cite']} {version_note()}"
+
+
+def _resource(codebook: Codebook, name: str) -> dict[str, Any]:
+    """Describe one table for ``datapackage.json``: its columns and keys."""
+    table = codebook["tables"][name]
+    schema = {"fields": [*_fields(codebook, name)], "missingValues": [""]}
+    if "key" in table:
+        schema["primaryKey"] = table["key"]
+    if "refers" in table:
+        schema["foreignKeys"] = [
+            {"fields": [*keys], "reference": {"resource": other, "fields": [*keys.values()]}}
+            for other, keys in table["refers"].items()
+        ]
+    return {
+        "name": name,
+        "path": f"{name}.csv",
+        "profile": "tabular-data-resource",  # R reads no other
+        "description": f"One row is {table['row']}.",
+        "format": "csv",
+        "mediatype": "text/csv",
+        "encoding": "utf-8",
+        "schema": schema,
+    }

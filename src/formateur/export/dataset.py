@@ -1,0 +1,521 @@
+"""The record as data: a table for each kind of thing, on a day or over time for a whole formation.
+
+What every column means stands in ``library/codebook.yaml``.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date, timedelta
+from operator import itemgetter
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from formateur.constitution.step_text import describe_consequence, step_label
+from formateur.errors import UnknownNameError
+from formateur.export.data_package import load_codebook, write_package
+from formateur.formatting import iso_date, join_list
+from formateur.record.builder import StateBuilder
+from formateur.record.commitment_terms import Commitment
+from formateur.record.countries import country_of
+from formateur.record.descriptions import describe_authors, describe_event, describe_terms
+from formateur.record.event import Entry, earliest_source_date
+from formateur.record.events import DeadlineSet
+from formateur.record.formation import Formation
+from formateur.record.situation import Situation
+from formateur.report.document.markdown import escape_markdown
+from formateur.report.document.sections import Report, Row, Table
+from formateur.report.document.tables import build_table
+from formateur.report.listings.formations import GOVERNMENT, formation_waits
+from formateur.report.listings.replay import ballot_row
+from formateur.report.parts.constitution_report import rule_rows
+from formateur.report.wording.assemble import dateline
+from formateur.voting.scalars import FrozenModel
+
+A_DAY = timedelta(days=1)
+IDENTIFIERS = ("parlgov", "partyfacts", "wikidata")
+# Keys whose values name parts of the law or of the record, never an actor.
+NOT_ACTORS = frozenset(
+    {"step", "ballot", "ballots", "office", "id", "applies", "annuls", "community", "sets"}
+)
+
+
+def _strings_in(value: Any) -> Iterator[str]:
+    """Yield every string in an event that may be the id of a party, bloc or person."""
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, FrozenModel):
+        for name in value.model_fields_set - NOT_ACTORS:
+            yield from _strings_in(getattr(value, name))
+    elif isinstance(value, Mapping):
+        yield from _strings_in(tuple(value.items()))
+    elif isinstance(value, tuple):
+        for part in value:
+            yield from _strings_in(part)
+
+
+def _provenance(entry: Entry | None) -> Row:
+    """Return the columns on where a row comes from: confidence, sources and overlay."""
+    event = entry.event if entry else None
+    return {
+        "confidence": event.confidence if event else None,
+        "sources": list(event.sources) if event else [],
+        "overlay": (entry.overlay if entry else None) or None,
+    }
+
+
+# --- actors ---------------------------------------------------------------------------------------
+
+
+def _parties(situation: Situation) -> Iterator[Row]:
+    composition = situation.composition()
+    for name, party in situation.parties.items():
+        by_group = situation.seats.get(name, {})
+        yield {
+            "party": name,
+            "name": party.name,
+            "short": party.short,
+            "native": party.native,
+            "leader": party.leader,
+            "seats": situation.lower_seats_of(name),
+            "in_chamber": composition.seats_of(name),
+            "side": situation.side_of(name),
+            "parts": [f"{group}={seats}" for group, seats in by_group.items() if group],
+            "group": party.group,
+            "community": party.community,
+            "independents": party.independents,
+            "blocs": [bloc.id for bloc in situation.blocs.values() if name in bloc.members],
+            **{key: party.ids.get(key) for key in IDENTIFIERS},
+        }
+
+
+def _blocs(situation: Situation) -> Iterator[Row]:
+    for name, bloc in situation.blocs.items():
+        yield {
+            "bloc": name,
+            "name": bloc.name,
+            "members": [
+                party if number is None else f"{party}={number}"
+                for party, number in bloc.members.items()
+            ],
+            "seats": situation.bloc_seats(name),
+            "claims": bloc.claims.used if bloc.claims else None,
+            "registered": iso_date(bloc.registered),
+            **_provenance(bloc.entry),
+        }
+
+
+def _people(situation: Situation) -> Iterator[Row]:
+    """Yield the people mentioned by that day; later names would be hindsight."""
+    holders = situation.state.holders
+    mentioned = {*situation.formation.file.holders.values()}
+    mentioned.update(_strings_in(tuple(entry.what for entry in situation.entries)))
+    for name, person in situation.formation.people.items():
+        if name in mentioned:
+            party = situation.parties.get(person.party or "")
+            steps = (step for step in situation.candidates if name in situation.candidates_at(step))
+            yield {
+                "person": name,
+                "name": person.name,
+                "native": person.native,
+                "party": person.party,
+                "community": person.community or (party.community if party else None),
+                "holds": [office for office, holder in holders.items() if holder == name],
+                "stands_at": list(steps),
+            }
+
+
+def _offices(situation: Situation) -> Iterator[Row]:
+    for name, office in situation.procedure.offices.items():
+        holder = situation.state.holders.get(name)
+        state = "held over" if holder else "vacant"
+        if situation.state.is_held(situation.procedure, name):
+            state = "held"
+        yield {
+            "office": name,
+            "name": office.name,
+            "state": state,
+            "holder": holder,
+            "holder_name": situation.name(holder) if holder else None,
+            "until_filled": office.until_filled,
+            "article": office.cite,
+        }
+
+
+def _candidates(situation: Situation) -> Iterator[Row]:
+    barred = situation.barred
+    for step, people in situation.candidates.items():
+        office = getattr(situation.procedure.steps.get(step), "fills", None)
+        for person, entry in people.items():
+            ruling = barred.get((person, office or "")) or barred.get((person, ""))
+            yield {
+                "step": step or None,
+                "office": office,
+                "person": person,
+                "name": situation.name(person),
+                "by": list(getattr(entry.what, "by", ())),
+                "barred_since": iso_date(ruling.day) if ruling else None,
+                **_provenance(entry),
+            }
+
+
+# --- commitments and events -----------------------------------------------------------------------
+
+
+def _seats(actors: Iterable[str], situation: Situation) -> int:
+    """Add up the seats of parties and blocs."""
+    return sum(
+        situation.bloc_seats(actor) if actor in situation.blocs else situation.lower_seats_of(actor)
+        for actor in actors
+    )
+
+
+def _commitments(situation: Situation) -> Iterator[Row]:
+    in_force: list[tuple[Commitment, date | None, Row]] = [
+        (active.commitment, active.entry.day, _provenance(active.latest))
+        for active in situation.commitments.values()
+    ]
+    in_force += [
+        (custom, custom.since, {**_provenance(None), "sources": list(custom.sources)})
+        for custom in situation.formation.file.customs
+        if custom.since is None or custom.since <= situation.day
+    ]
+    known = {*situation.parties, *situation.blocs}
+    for commitment, since, provenance in in_force:
+        actors = [actor for actor in commitment.by if actor in known]
+        seats = max(0, _seats(actors, situation) - commitment.except_) if actors else None
+        yield {
+            "commitment": commitment.id,
+            "actors": list(commitment.by),
+            "actor_names": describe_authors(commitment, situation),
+            "kind": commitment.kind,
+            "aimed_at": list(commitment.targets),
+            "text": describe_terms(commitment, situation),
+            "seats": commitment.members or seats,
+            "since": iso_date(since),
+            "sitting": iso_date(commitment.sitting),
+            "ends": iso_date(commitment.until),
+            "firmness": commitment.firmness,
+            "basis": commitment.basis,
+            "depth": getattr(commitment, "depth", None),
+            "says": commitment.says,
+            **provenance,
+        }
+
+
+def _events(situation: Situation) -> Iterator[Row]:
+    """Yield a row for every event, annulled ones too."""
+    formation = situation.formation
+    known = {*situation.parties, *situation.blocs, *formation.people, *formation.patrons}
+    for number, entry in enumerate(situation.entries, 1):
+        yield {
+            "event": number,
+            "date": iso_date(entry.day),
+            "known": iso_date(entry.known),
+            "kind": entry.event.kind,
+            "id": entry.id or None,
+            "actors": sorted(known.intersection(_strings_in(entry.what))),
+            "text": describe_event(entry, situation),
+            "note": entry.event.note,
+            **_provenance(entry),
+        }
+
+
+def _ballots(situation: Situation) -> Iterator[Row]:
+    """Yield every recorded ballot and inquorate sitting, with its outcome by that day's rule."""
+    for number, ballot in enumerate(situation.ballots, 1):
+        data = ballot_row(ballot)
+        cells = {name: cell for name, cell in ballot.tally if name not in ("votes", "groups")}
+        yield {
+            "number": number,
+            **{key: data[key] for key in data if key not in ("tally", "present", "sources")},
+            **{name: cell.used if cell else None for name, cell in cells.items()},
+            "held": ballot.held,
+            "candidate": ballot.candidate,
+            "elected": ballot.elected,
+            "members": ballot.composition.whole.members,
+            "seated": ballot.composition.whole.seated,
+            **_provenance(ballot.entry),
+        }
+
+
+def _votes(situation: Situation) -> Iterator[Row]:
+    """Yield the votes for each candidate at each contested ballot."""
+    for number, ballot in enumerate(situation.ballots, 1):
+        for candidate, figure in ballot.tally.votes.items():
+            yield {
+                "number": number,
+                "date": iso_date(ballot.day),
+                "step": ballot.step,
+                "ballot": ballot.ballot,
+                "candidate": candidate,
+                "votes": figure.used,
+                "other_figures": [str(reading) for reading in figure.alternatives()],
+            }
+
+
+# --- the law, and what is due ---------------------------------------------------------------------
+
+
+def _deadlines(situation: Situation) -> Iterator[Row]:
+    set_by = {
+        entry.what.target: entry
+        for entry in situation.entries
+        if isinstance(entry.what, DeadlineSet)
+    }
+    for deadline in situation.deadlines:
+        yield {
+            "deadline": deadline.id,
+            "for": step_label(situation.procedure, deadline.id.split(".", maxsplit=1)[0]),
+            "start": iso_date(deadline.start),
+            "due": iso_date(deadline.due),
+            "stopped": iso_date(deadline.stopped),
+            "overrun_days": deadline.days_overdue(situation.day),
+            "late": describe_consequence(deadline.late, situation.procedure),
+            "article": deadline.cite,
+            **_provenance(set_by.get(deadline.id)),
+        }
+
+
+def _patrons(situation: Situation) -> Iterator[Row]:
+    """Yield the claims of outside patrons' leverage that were known and current on the day."""
+    for name, patron in situation.formation.patrons.items():
+        for claim in patron.leverage:
+            known = earliest_source_date(claim.sources, situation.formation.sources)
+            is_current = (claim.since or date.min) <= situation.day <= (claim.until or date.max)
+            is_seated = claim.over in situation.parties or claim.over in situation.blocs
+            if is_current and is_seated and known is not None and known <= situation.known:
+                yield {
+                    "patron": name,
+                    "name": patron.name,
+                    "kind": claim.kind,
+                    "over": claim.over,
+                    "over_name": situation.name(claim.over),
+                    "note": claim.note,
+                    "confidence": claim.confidence,
+                    "sources": list(claim.sources),
+                }
+
+
+def _sources(situation: Situation) -> Iterator[Row]:
+    for name, source in situation.formation.sources.items():
+        fields = source.model_dump(mode="json")
+        yield {"source": name} | {key: fields[key] for key in ("title", "publisher", "date", "url")}
+
+
+class TableKind(NamedTuple):
+    """One table of the export: its ``rows`` on a day, the columns ``shown`` in text, its ``key``.
+
+    Columns are separated by spaces. A table with a ``key`` has a row for each period; one without
+    only grows, so that the rows of the last day are complete.
+    """
+
+    rows: Callable[[Situation], Iterable[Row]]
+    shown: str
+    key: str = ""
+
+
+KINDS: Mapping[str, TableKind] = {
+    "parties": TableKind(_parties, "party name seats side group community blocs", "party"),
+    "blocs": TableKind(_blocs, "bloc name seats claims members confidence sources", "bloc"),
+    "commitments": TableKind(
+        _commitments, "commitment actors text since sitting firmness sources", "commitment"
+    ),
+    "rules": TableKind(
+        rule_rows,
+        "step ballot quorum seats_present needs seats_in_favour article amendment since",
+        "step ballot",
+    ),
+    "offices": TableKind(_offices, "office name state holder_name article", "office"),
+    "people": TableKind(_people, "person name party holds stands_at"),
+    "candidates": TableKind(_candidates, "step person name by barred_since sources", "step person"),
+    "deadlines": TableKind(
+        _deadlines, "deadline for start due stopped overrun_days late article", "deadline start"
+    ),
+    "events": TableKind(_events, "date kind text confidence sources"),
+    "ballots": TableKind(_ballots, "date step ballot present in_favour against recorded computed"),
+    "votes_by_candidate": TableKind(_votes, "date step ballot candidate votes"),
+    "patrons": TableKind(_patrons, "name kind over_name confidence sources"),
+    "sources": TableKind(_sources, "source title publisher date"),
+}
+
+
+def situation_report(situation: Situation, what: str = "all") -> Report:
+    """Return the record as it stood on a day, as one table or ``all``.
+
+    Nothing in them was unknown on that day.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> rows = situation_report(fm.load("iraq-2021").on("2022-02-06"), "blocs").table("blocs").rows
+    >>> [(row["bloc"], row["seats"]) for row in rows if row["bloc"] == "siyada"]
+    [('siyada', 51)]
+    """
+    if what != "all" and what not in KINDS:
+        raise UnknownNameError("part of a situation", what, (*KINDS, "all"))
+    wanted = KINDS if what == "all" else {what: KINDS[what]}
+    sections = (_table(name, kind.rows(situation), kind.shown) for name, kind in wanted.items())
+    place = (situation.formation.polity or situation.formation).id
+    return Report("export", dateline(situation), tuple(sections), place, situation.day)
+
+
+def _table(name: str, rows: Iterable[Row], shown: str) -> Table:
+    return build_table(name, list(rows), shown.split(), title=name)
+
+
+# --- over time ------------------------------------------------------------------------------------
+
+
+def tables(formation: Formation) -> dict[str, Table]:
+    """Return the whole record of a formation as tidy tables, by name.
+
+    Unlike a situation this has hindsight: it is what is known today of every day.
+
+    Parameters
+    ----------
+    formation
+        Such as ``load("iraq-2021")``.
+
+    Returns
+    -------
+    dict of str to Table
+        ``formations``, ``cabinets``, ``parties``, ``blocs``, ``commitments``, ``rules``,
+        ``offices``, ``people``, ``candidates``, ``deadlines``, ``events``, ``ballots``,
+        ``votes_by_candidate``, ``patrons`` and ``sources``. What changes over time has a row for
+        each period, ``from`` and ``until`` inclusive; ``until`` is None if it still holds. Dates
+        are ISO 8601 strings. ``library/codebook.yaml`` defines every column.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> frame = tables(fm.load("iraq-2021"))["ballots"].to_frame()
+    >>> lost = frame[frame["recorded"] == "no_quorum"]
+    >>> lost[["date", "quorum", "present"]].astype({"present": int}).values.tolist()
+    [['2022-02-07', 220, 58], ['2022-03-26', 220, 202], ['2022-03-30', 220, 176]]
+    """
+    days = _history(formation)
+    parts: dict[str, tuple[Iterable[Row], str]] = {
+        "formations": ([_formation_row(formation, days[-1])], "title begins ends governed days"),
+        "cabinets": (_cabinets(days), "started days head_name parties seats"),
+    }
+    for name, kind in KINDS.items():
+        parts[name] = _periods(days, kind) if kind.key else kind.rows(days[-1]), kind.shown
+    by_name = {}
+    for name, (rows, shown) in parts.items():
+        by_name[name] = _table(
+            name, ({"formation": formation.id, **row} for row in rows), f"formation {shown}"
+        )
+    return by_name
+
+
+def _history(formation: Formation) -> list[Situation]:
+    """Return the situation on each day on which something changed, with hindsight."""
+    days = {formation.begins, *(entry.day for entry in formation.entries)}
+    for amendment in formation.constitution.base.amendments:
+        days |= {amendment.from_, *([amendment.until + A_DAY] if amendment.until else [])}
+    builder = StateBuilder(formation, max(formation.known, formation.ends))
+    return [
+        builder.apply_until(day).situation()
+        for day in sorted(days)
+        if formation.begins <= day <= formation.ends
+    ]
+
+
+def _formation_row(formation: Formation, end: Situation) -> Row:
+    """Return a formation's one row: its dates, grade, and days until a government."""
+    ended = [
+        wait
+        for wait in formation_waits(formation)
+        if wait["waited_for"] == GOVERNMENT and wait["to"]
+    ]
+    return {
+        "title": formation.file.title,
+        "country": country_of(formation.file.constitution) or None,
+        "constitution": formation.file.constitution,
+        "election": iso_date(formation.file.election),
+        "begins": iso_date(formation.begins),
+        "ends": iso_date(formation.ends),
+        "grade": formation.file.grade,
+        "governed": end.state.government_since is not None,
+        "days": max((wait["days"] for wait in ended), default=None),
+    }
+
+
+def _cabinets(situations: Iterable[Situation]) -> Iterator[Row]:
+    """Yield each government that took office during a formation, caretakers included."""
+    first_days = (
+        day
+        for day in situations
+        if day.is_formed_today or (day.government.acting and day.government.since == day.day)
+    )
+    for number, situation in enumerate(first_days, 1):
+        cabinet = situation.government.cabinet
+        # A first minister leads together with a deputy, and so is not the head on record.
+        head = situation.government.head or situation.state.holders.get("first_minister")
+        person = situation.formation.people.get(head or "")
+        yield {
+            "number": number,
+            "started": iso_date(situation.day),
+            "days": situation.days_since_election,
+            "caretaker": situation.government.acting,
+            "head": head,
+            "head_name": person.name if person else None,
+            "head_party": person.party if person else None,
+            "parties": list(cabinet.parties),
+            "seats": _seats(cabinet.parties, situation) if cabinet.parties else None,
+            "members": situation.composition().whole.members,
+        }
+
+
+def record_report(formations: Sequence[Formation], what: str = "all") -> Report:
+    """Return the whole record of some formations as tables, one or ``all``."""
+    joined = _join_tables(formations)
+    wanted = joined if what == "all" else {what: joined[what]}
+    title = join_list(formation.file.title for formation in formations)
+    return Report("export", title, tuple(wanted.values()))
+
+
+def _join_tables(formations: Iterable[Formation]) -> dict[str, Table]:
+    """Return the tables of some formations, each as one."""
+    each = [tables(formation) for formation in formations]
+    joined = {}
+    for name, first in each[0].items():
+        joined[name] = replace(first, rows=[row for own in each for row in own[name].rows])
+    return joined
+
+
+def _periods(situations: list[Situation], kind: TableKind) -> Iterator[Row]:
+    """Merge daily rows into periods with ``from`` and ``until``, grouped by the table's key."""
+    periods: dict[Any, list[dict[str, Any]]] = {}
+    key_of = itemgetter(*kind.key.split())
+    for situation in situations:
+        rows = {key_of(row): row for row in kind.rows(situation)}
+        for key in {**periods, **rows}:
+            spans, row = periods.setdefault(key, []), rows.get(key)
+            last = spans[-1] if spans and spans[-1]["until"] is None else None
+            if last is not None and row is not None and last == {**last, **row}:
+                continue
+            if last is not None:
+                last["until"] = iso_date(situation.day - A_DAY)
+            if row is not None:
+                spans.append({**row, "from": iso_date(situation.day), "until": None})
+    for spans in periods.values():
+        yield from spans
+
+
+def export(formations: Sequence[Formation], folder: Path) -> tuple[Path, ...]:
+    """Write the tables of some formations with their codebook into a folder; return the files."""
+    titles = (f"{item.id} ({escape_markdown(item.file.title)})" for item in formations)
+    about = f"Formations: {'; '.join(titles)}."
+    return write_package(folder, load_codebook("codebook"), _texts(formations), about)
+
+
+def _texts(formations: Sequence[Formation]) -> Iterator[tuple[str, str]]:
+    """Yield each table's name and its CSV text."""
+    for name, table in _join_tables(formations).items():
+        yield name, build_table(name, table.rows, codebook_columns(name)).to_csv()
+
+
+def codebook_columns(name: str) -> tuple[str, ...]:
+    """Return the columns of an exported table, in the codebook's order."""
+    return tuple(load_codebook("codebook")["tables"][name]["columns"])

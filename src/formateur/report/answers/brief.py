@@ -1,0 +1,257 @@
+"""The brief: the news of a day, the count, and the routes, on one screen."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date, timedelta
+
+from formateur.constitution.step_text import step_label, verb_phrase
+from formateur.forecasting.track_record import track_record
+from formateur.formatting import capitalize, sentence
+from formateur.record import events
+from formateur.record.builder import StateBuilder
+from formateur.record.descriptions import describe_event
+from formateur.record.event import Entry, Subject
+from formateur.record.situation import Situation, require_situation
+from formateur.report.answers.decision_brief import decision_brief
+from formateur.report.document.messages import format_day, format_month, phrase, say
+from formateur.report.document.sections import (
+    Chronology,
+    DatedLine,
+    Lead,
+    Passage,
+    Report,
+    Section,
+    Sentence,
+)
+from formateur.report.lead.outlook import Outlook, Story
+from formateur.report.listings.wait_precedents import (
+    last_presidential_wait,
+    longest_wait,
+    similar_waits,
+)
+from formateur.report.parts.constitution_report import describe_step
+from formateur.report.parts.counts import STALE_DAYS, is_chamber_pending
+from formateur.report.parts.news import RECENT_DAYS, recent_rulings
+from formateur.report.parts.next_steps import describe_needs
+from formateur.report.parts.route_list import routes_section
+from formateur.report.parts.upcoming import upcoming_dates
+from formateur.report.wording.assemble import build_report, cite_rules, sources_of, warn_unchecked
+from formateur.report.wording.drafts import Draft, compose, draft
+from formateur.report.wording.naming import Names
+
+NAMES_NOBODY = ("vote-due", "vote-awaited")  # messages
+INCIDENT_DAYS = 60  # for which an incident is background to a government
+MANY_FAILURES = 3
+RECENT_EVENTS = 8
+
+
+def brief(
+    situation: Situation, *, vote: str | None = None, full: bool = False, routes: bool = True
+) -> Report:
+    """Write the brief of a day: who governs, or whether the next vote can pass.
+
+    Parameters
+    ----------
+    situation
+        A polity on a day, from `Polity.on`.
+    vote
+        A vote between elections to report on instead: ``censure``, ``confidence``, ``budget``,
+        ``bill``, ``amendment``, ``veto`` or ``impeachment``.
+    full
+        Add the dates to come, the commitments in force, the rules, recent events and all sources.
+    routes
+        False leaves out the routes of a formation and its forecast, which take most of the time.
+
+    Returns
+    -------
+    Report
+        A `Lead`, a `SeatCount` for each chamber that matters, at most two routes, background,
+        and a note on the record.
+
+    Raises
+    ------
+    FormateurError
+        If ``vote`` is none of these.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> report = fm.brief(fm.load("Iraq").on("2022-02-07"))
+    >>> print(report.headline)  # doctest: +NORMALIZE_WHITESPACE
+    Iraq's parliament failed to elect a president on 7 February for lack of a quorum:
+    58 lawmakers attended and 220 were needed.
+    """
+    require_situation(situation)
+    if vote is not None:
+        return decision_brief(situation, vote)
+    outlook = Outlook(situation)
+    sections: list[Section] = [Lead(outlook.lead), *outlook.counts]
+    if routes and not outlook.lead_covers_route and (analysis := outlook.open_analysis):
+        is_unnamed = outlook.story is Story.TALKS or outlook.summary.key in NAMES_NOBODY
+        listed = routes_section(analysis, brief=True, names_leader=is_unnamed)
+        otherwise = (note for note in listed.otherwise if note.key != "routes-otherwise")
+        is_needless = outlook.lead_mentions_new_election or not listed.routes
+        sections.append(replace(listed, otherwise=tuple(otherwise)) if is_needless else listed)
+    is_open = outlook.story in (Story.VOTE, Story.TALKS)
+    is_open = is_open and not (outlook.analysis and outlook.analysis.is_secured)
+    chances = outlook.compose_after_lead(_favorite(situation)) if routes and is_open else ()
+    sections.append(Passage("background", "", (*chances, *background_sentences(outlook))))
+    if full:
+        sections += _details(situation)
+    return build_report("brief", situation, sections, outlook.analysis, lists_sources=full)
+
+
+def _favorite(situation: Situation) -> list[Draft]:
+    polity = situation.formation.polity
+    if polity and polity.id not in track_record()["polities"]:
+        return []
+    # Imported here: NumPy and the forecast take longer to load than most briefs to write.
+    from formateur.report.answers.forecast import forecast_for_brief
+
+    return forecast_for_brief(situation)
+
+
+def background_sentences(outlook: Outlook) -> Iterator[Sentence]:
+    """Yield what the lead has no room for: rulings, a precedent, or the latest incident."""
+    situation = outlook.situation
+    if outlook.story is Story.VOTE:
+        drafts = [*recent_rulings(situation, outlook.analysis), *_failures(outlook)]
+        yield from outlook.compose_after_lead(drafts)
+    elif outlook.story is Story.GOVERNMENT:
+        yield from outlook.compose_after_lead(_tenure(outlook))
+    precedent = longest_wait(situation)
+    if outlook.story is Story.VOTE:
+        precedent = precedent or last_presidential_wait(situation)
+    yield from filter(None, [precedent])
+    incidents = [
+        entry
+        for entry in situation.entries
+        if entry.is_history and isinstance(entry.what, events.Incident)
+    ]
+    if incidents and situation.day - incidents[-1].day <= timedelta(days=INCIDENT_DAYS):
+        yield from compose(situation, [_quote_dated(incidents[-1], situation)])
+
+
+def _tenure(outlook: Outlook) -> Iterator[Draft]:
+    """Say since when the head of government has held office, unless the lead does."""
+    situation, state = outlook.situation, outlook.situation.state
+    since, who = situation.government.since, Names(situation).head
+    if who and since and since < situation.day and outlook.summary.key != "government-tenure":
+        is_recent = (situation.day - since).days <= STALE_DAYS
+        when = format_day(since) if is_recent else format_month(since)
+        is_first = state.formation_start is not None and state.formation_start == state.election_day
+        days = (since - state.election_day).days if is_first and state.election_day else 0
+        is_wait = is_recent and days > RECENT_DAYS
+        yield draft("brief-tenure", who=who, since=when, days=days if is_wait else None)
+
+
+def _failures(outlook: Outlook) -> Iterator[Draft]:
+    """Say how often the vote that is pending has failed, if it has on three days or more."""
+    situation, days = outlook.situation, list[date]()
+    step = outlook.analysis.question.votes[0].step if outlook.analysis else ""
+    for ballot in situation.ballots:
+        if ballot.step == step:
+            days = [] if ballot.recorded == "passed" else [*days, ballot.day]
+    if len({*days}) >= MANY_FAILURES and step in situation.procedure.steps:
+        task, since = verb_phrase(situation.procedure, step), Names(situation).day(days[0])
+        yield draft("brief-failures", task=task, sittings=len({*days}), date=since)
+
+
+def _quote_dated(entry: Entry, situation: Situation) -> Draft:
+    """Quote an event from the record, with its date unless it was only observed then."""
+    text = sentence(entry.what.describe(situation))
+    if entry.event.observed:  # it is a state of affairs, not an event of that day
+        return draft("record-quote", entry, text=text)
+    return draft("brief-incident", entry, text=text, date=Names(situation).day(entry.day))
+
+
+def _details(situation: Situation) -> Iterator[Section]:
+    """Yield what ``--full`` adds. Commitments and events are worded as `assume` accepts them."""
+    dates = (due.to_line(situation.day) for due in upcoming_dates(situation))
+    yield Chronology("dates", phrase("brief-title", topic="dates"), tuple(dates))
+    yield Passage("precedents", "", tuple(filter(None, [similar_waits(situation)])))
+    commitments = [active.latest for active in situation.commitments.values()]
+    yield _chronology("commitments", sorted(commitments, key=lambda entry: entry.day), situation)
+    procedure = situation.procedure
+    censure = procedure.motions_of_kind("censure")
+    names = [*procedure.path_to_government(situation.stage), *censure]
+    names = [name for name in names if name in procedure.elements]
+    rules = [
+        say(
+            "brief-rule",
+            step=capitalize(step_label(procedure, name)),
+            rule=describe_needs(situation, name)
+            if name in censure
+            else describe_step(procedure, name),
+            cite=procedure.elements[name].cite,
+        )
+        for name in names
+    ]
+    if any(procedure.elements[name].unchecked for name in names):
+        rules.append(warn_unchecked(situation))
+    rules += cite_rules(situation)
+    yield Passage("rules", phrase("brief-title", topic="rules"), tuple(rules), is_list=True)
+    others = [entry for entry in situation.entries if entry not in commitments]
+    yield _chronology("events", others[-RECENT_EVENTS:], situation)
+    yield Passage(
+        "basis", phrase("brief-title", topic="basis"), tuple(_basis(situation)), is_list=True
+    )
+
+
+def _chronology(topic: str, entries: list[Entry], situation: Situation) -> Chronology:
+    """List some events as dated lines, in their canonical wording."""
+    names, lines = Names(situation), []
+    for entry in entries:
+        quote = draft("record-quote", entry, text=describe_event(entry, situation))
+        lines.append(DatedLine(entry.day, names.day(entry.day), compose(situation, [quote])))
+    return Chronology(topic, phrase("brief-title", topic=topic), tuple(lines))
+
+
+def _basis(situation: Situation) -> Iterator[Sentence]:
+    """Say on which event each fact (seats, cabinet…) rests, with the record's note on it."""
+    for subject, entry in sorted(situation.basis.items()):
+        is_mentioned = subject is Subject.ELECTION and is_chamber_pending(situation)
+        yield say(
+            "brief-basis",
+            subject=phrase("record-subject", subject=subject.name.lower()),
+            date=Names(situation).day(entry.day),
+            note=sentence(entry.event.note) if entry.event.note and not is_mentioned else None,
+            sources=sources_of(situation, entry),
+            is_assumed=bool(entry.overlay),
+        )
+
+
+def describe_outcome(situation: Situation) -> Sentence | None:
+    """Say when, and under whom, the awaited government later took office; None if none did.
+
+    It is hindsight, and so no part of any report.
+    """
+    formation, elected = situation.formation, situation.state.election_day
+    if situation.state.government_since or elected is None:
+        return None
+    builder = StateBuilder(formation, formation.known)
+    for day in sorted({entry.day for entry in formation.entries if entry.day > situation.day}):
+        state = builder.apply_until(day).state
+        if state.election_day != elected:
+            break
+        if (formed := state.government_since) and builder.cabinet.status in (None, "junta"):
+            when, head = Names(situation).day(formed), Names(builder.situation()).head
+            is_first = situation.state.formation_start in (None, elected)  # of this parliament
+            days_after = (formed - elected).days if is_first else None
+            return say("brief-outcome", who=head, date=when, days=days_after)
+    return None
+
+
+def compare_briefs(before: Situation, after: Situation) -> list[str]:
+    """Return indented lines with the sentences that the lead of a brief loses and gains."""
+    old, new = _lead_texts(before), _lead_texts(after)
+    texts = {
+        "record-brief-lost": " ".join(text for text in old if text not in new),
+        "record-brief-gained": " ".join(text for text in new if text not in old),
+    }
+    lines = [phrase(key, text=text) for key, text in texts.items() if text]
+    return [f"  {line}" for line in lines or [phrase("record-brief-same")]]
+
+
+def _lead_texts(situation: Situation) -> list[str]:
+    return [sentence.text for sentence in brief(situation, routes=False).lead]

@@ -1,0 +1,585 @@
+"""Reports on scenarios: what an assumption or an event changes, and what it breaks."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from formateur.analysis.counts.positions import Position
+from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate
+from formateur.analysis.goals.pending_votes import called_vote, default_goal
+from formateur.analysis.goals.question import Goal
+from formateur.analysis.queries import analyses_by_leader, analyze, violations
+from formateur.analysis.results import Analysis
+from formateur.analysis.stability import assess_stability
+from formateur.constitution.decisions import DecisionKind
+from formateur.constitution.step_text import step_label
+from formateur.formatting import capitalize
+from formateur.record.commitment_terms import Commitment
+from formateur.record.commitments import Abstains, Backs, Votes
+from formateur.record.event import EventBody
+from formateur.record.events import Agreement, CabinetChange, Election, Notice
+from formateur.record.situation import ActiveCommitment, Situation
+from formateur.report.answers.assumptions import RouteScenario
+from formateur.report.answers.decision_brief import DecisionOutlook, explain_no_count
+from formateur.report.answers.why import (
+    analyze_as_brief,
+    describe_aim,
+    name_government,
+    resolve_successor,
+)
+from formateur.report.document.messages import Argument, join, phrase
+from formateur.report.document.sections import (
+    Comparison,
+    Lead,
+    Obstacles,
+    Passage,
+    Report,
+    RouteItem,
+    Routes,
+    SeatCount,
+    Sentence,
+)
+from formateur.report.parts.counts import (
+    chamber_count,
+    government_count,
+    largest_parties,
+    rule_kind,
+    turns_on_quorum,
+    vote_count,
+    votes_needed,
+)
+from formateur.report.parts.route_list import routes_section
+from formateur.report.wording.assemble import build_report
+from formateur.report.wording.naming import Names
+from formateur.report.wording.pledges import list_obstacles
+from formateur.scenarios.scenario import Scenario
+from formateur.syntax.rule_patterns import assumed_deadline
+
+MAX_CHANGES = 3
+
+
+def what_if(scenario: Scenario, goal: Goal | str | None = None) -> Report:
+    """Report what a scenario changes, which commitments it breaks, and the seats before and after.
+
+    Parameters
+    ----------
+    scenario
+        The result of `assume`.
+    goal
+        What the reader asked about, as for `analyze`. It comes first if it is a decision, such as
+        ``budget``, whether it changes or not.
+
+    Returns
+    -------
+    Report
+        A `Lead` of at most three changes, each marked ``is_assumed``; the broken commitments as
+        `Obstacles`; a `Comparison` of the seats, if they differ; and `Routes`, if they differ from
+        those on the record. ``answer`` is that of the situation after the scenario.
+
+    Raises
+    ------
+    FormateurError
+        If the goal is not known.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> eve = fm.load("Germany").on("2026-11-01")
+    >>> print(what_if(fm.assume(eve, "SPD leaves the cabinet")).headline)  # doctest: +ELLIPSIS
+    If the SPD left the cabinet, Friedrich Merz's government would lose its majority, ...
+    """
+    if goal and (decision := Goal.parse(goal).decision):
+        return _decision_what_if(scenario, decision)
+    goal = resolve_successor(scenario.before, goal)
+    difference = Difference(scenario.before, scenario.after, goal)
+    was, now = difference.analyses
+    routes = _new_routes(was, now, scenario.before)
+    first, *others = difference.changes[:MAX_CHANGES]
+    if routes and first.key == "scenario-same":
+        first = _change("scenario-other-routes")
+    cause = difference.events[0] if len(difference.events) == 1 else None
+    kind, parties = "route" if isinstance(scenario, RouteScenario) else None, None
+    if isinstance(cause, CabinetChange):
+        kind, parties = cause.do, difference.names.parties(cause.parties)
+    elif kind and (
+        won_over := [name for commitment in difference.commitments for name in commitment.by]
+    ):
+        parties = difference.names.parties(won_over)
+        if all(
+            commitment.kind in ("tolerates", "abstains") for commitment in difference.commitments
+        ):
+            kind = "abstain"
+    assumed, broken = _describe_assumptions(scenario)
+    is_mentioned = parties is not None and len(assumed.sentences) == 1  # by the headline
+    headline = replace(
+        first, text=phrase("scenario-headline", kind=kind, parties=parties, change=first.text)
+    )
+    sections = (
+        Lead((headline, *map(_capitalized, others))),
+        None if is_mentioned else assumed,
+        broken,
+        difference.comparison(),
+        routes,
+    )
+    return build_report("scenario", scenario.after, sections, now)
+
+
+def _decision_what_if(scenario: Scenario, kind: DecisionKind) -> Report:
+    """Report how a scenario changes a vote between elections, such as the budget."""
+    before, after = (DecisionOutlook.of(day, kind) for day in (scenario.before, scenario.after))
+    assumptions = _describe_assumptions(scenario)
+    if after is None:
+        reasons = explain_no_count(scenario.after, kind)
+        if reasons != explain_no_count(scenario.before, kind):  # they would read as facts
+            change = Difference(scenario.before, scenario.after).changes[0]
+            text = phrase("scenario-headline", kind=None, parties=None, change=change.text)
+            reasons = (replace(change, text=text), _change("scenario-no-vote"))
+        lead = Lead(reasons)
+        return build_report("scenario", scenario.after, [lead, *assumptions])
+    earlier = {vote.chamber: vote.bar for vote in before.votes} if before else {}
+    obstacle = (replace(sentence, is_assumed=True) for sentence in after.describe_obstacle())
+    lead = Lead((after.headline(is_assumed=True), *obstacle))
+    bars = (_compare(earlier.get(vote.chamber), vote.bar) for vote in after.votes)
+    return after.report("scenario", [lead, *assumptions, *bars])
+
+
+def list_assumptions(scenario: Scenario) -> Passage:
+    """Return what a scenario assumes, marked so that it cannot pass for the record."""
+    texts = (*scenario.assumptions, *scenario.notes)
+    assumed = tuple(Sentence(text, "assumption", is_assumed=True) for text in texts)
+    return Passage("assumptions", phrase("scenario-assumed"), assumed)
+
+
+def _describe_assumptions(scenario: Scenario) -> tuple[Passage, Obstacles]:
+    """Return what is assumed, and what that breaks."""
+    stated = (active.commitment for active in broken_commitments(scenario))
+    broken = [commitment.id for commitment in stated if commitment.basis != "inferred"]
+    broken += Difference(scenario.before, scenario.after).dropped_rules
+    obstacles = list_obstacles(phrase("scenario-broken"), broken, scenario.before)
+    return list_assumptions(scenario), obstacles
+
+
+def _compare(before: SeatCount | None, after: SeatCount) -> Comparison | SeatCount:
+    """Pair the seat counts before and after a scenario; only the latter if there was none."""
+
+    def retitle(bar: SeatCount, side: str) -> SeatCount:
+        return replace(bar, title=phrase("scenario-compared", side=side, title=bar.title))
+
+    now = retitle(after, "after")
+    return Comparison(retitle(before, "before"), now) if before else now
+
+
+def describe_effect(before: Situation, after: Situation) -> str:
+    """Say what some added events change: up to three sentences, one on each line."""
+    changes = Difference(before, after).changes[:MAX_CHANGES]
+    return "\n".join(_capitalized(change).text for change in changes)
+
+
+def broken_commitments(scenario: Scenario) -> tuple[ActiveCommitment, ...]:
+    """Return the commitments on record that a scenario breaks, the firmest first.
+
+    These are those that its assumptions contradict, and those that rule out a new coalition.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> scenario = fm.assume(fm.load("Germany").on("2026-11-01"), "The AfD replaces the SPD")
+    >>> sorted({active.commitment.by[0] for active in broken_commitments(scenario)})
+    ['cdu', 'csu']
+    """
+    before, old, new = scenario.before, scenario.before.cabinet, scenario.after.cabinet
+    broken = list(scenario.broken)
+    agreements = Difference(before, scenario.after).agreements
+    coalitions = [(agreement.parties, agreement.support) for agreement in agreements]
+    if (new.parties, new.support) != (old.parties, old.support):
+        coalitions.append((new.parties, new.support))
+    known = {*before.parties, *before.blocs}  # a party that the scenario founds has no record
+    for cabinet, support in coalitions:
+        already = violations(before, old.parties, old.support)
+        violated = violations(before, known.intersection(cabinet), known.intersection(support))
+        broken += [active for active in violated if active not in already]
+    distinct = {active.commitment.id: active for active in broken}
+    return tuple(sorted(distinct.values(), key=lambda active: -active.commitment.level))
+
+
+def _change(key: str, /, **arguments: Argument) -> Sentence:
+    """Return a change as the catalogue has it, in lower case, so that it can follow a condition."""
+    return Sentence(phrase(key, **arguments), key, is_assumed=True)
+
+
+def _capitalized(change: Sentence) -> Sentence:
+    return replace(change, text=capitalize(change.text))
+
+
+def _new_routes(was: Analysis | None, now: Analysis | None, old: Situation) -> Routes | None:
+    """Return a scenario's routes if one is new or the first is gone; none that merely undo it."""
+    if now is None or now.is_secured or now.situation.state.dissolution:
+        return None
+    assumed = now.situation.commitments.keys() - old.commitments.keys()
+    earlier = routes_section(was).routes if was else ()
+    listed = routes_section(now, brief=True).routes
+    kept = [item for item in listed if assumed.isdisjoint(item.breaks)]
+    if now.question.is_on_sitting_government:  # that its opponents could relent is no way out
+        kept = [item for item in kept if not item.breaks]
+    remaining, known = [*map(_identity, kept)], [*map(_identity, earlier)]
+    if not kept or ({*remaining} <= {*known} and known[0] in remaining):
+        return None
+    return Routes(phrase("scenario-routes", number=len(kept)), tuple(kept))
+
+
+def _identity(item: RouteItem) -> tuple[object, ...]:
+    """Return what makes two routes the same: leader, supporters and broken commitments."""
+    return item.leader, frozenset(item.supporters), frozenset(item.tolerating), item.breaks
+
+
+def _key_numbers(analysis: Analysis) -> tuple[object, ...]:
+    """Return the verdict and numbers of a vote, to see whether a scenario changes them."""
+    is_counted = turns_on_quorum(analysis) or analysis.is_blocked
+    at_best = analysis.threshold.missing if analysis.threshold and is_counted else None
+    return analysis.verdict, at_best, analysis.shortfall, analysis.count.seats(Position.FOR)
+
+
+def _describe_vote(was: Analysis | None, now: Analysis, who: str | None = None) -> Sentence:
+    """Say how a vote would stand, by how that differs from the record."""
+    same = was if was and was.verdict is now.verdict else None
+    earlier = str(was.verdict) if was else None
+    earlier = "will" if was and was.is_secured else earlier
+    common: dict[str, Argument] = {**describe_aim(now), "was": "same" if same else earlier}
+    common |= {"who": who or common["who"], "unit": rule_kind(now.count)}
+    if now.question.is_on_sitting_government and now.question.votes[0].must_fail:
+        common["is_constructive"] = _is_constructive(now.situation)
+        return _change("scenario-survival", verdict=str(now.verdict), **common)
+    if now.is_blocked:
+        before = _missing(same) if same and _missing(same) != _missing(now) else 0
+        return _change("scenario-blocked", missing=_missing(now), before=before or None, **common)
+    if (line := now.threshold) and turns_on_quorum(now):
+        key = "scenario-quorum-met" if now.is_secured else "scenario-quorum"
+        return _change(key, required=line.required, available=line.at_best, **common)
+    if now.is_secured:
+        chamber, votes = now.count.composition, now.count.seats(Position.FOR)
+        is_main = chamber.whole.members >= now.situation.composition().whole.members
+        common |= {"votes": votes if is_main else 0, "members": chamber.whole.members}
+        common["abstaining"] = now.count.seats(Position.ABSTAINS) if votes < chamber.majority else 0
+        if line and line.counts == "against":
+            against = chamber.whole.seated - votes - now.count.seats(Position.ABSTAINS)
+            common |= {"against": against, "required": votes_needed(now.count)}
+            return _change("scenario-unblocked", **common)
+        common["conditional"] = now.count.conditional_seats(Position.FOR)
+        return _change("scenario-secured", is_secret=now.is_secret, **common)
+    if (
+        not now.shortfall and now.routes and now.routes[0].parties
+    ):  # allies refuse some of its votes
+        parties = Names(now.situation).parties(now.routes[0].parties)
+        return _change("scenario-possible", parties=parties, **common)
+    needed = same.shortfall if same and same.shortfall != now.shortfall else None
+    return _change("scenario-open", shortfall=now.shortfall or 0, before=needed, **common)
+
+
+def _missing(analysis: Analysis) -> int:
+    """Return how many are missing even if all who are free join in; 0 if no number says it."""
+    threshold = analysis.threshold
+    is_counted = rule_kind(analysis.count) in ("quorum", "absolute")
+    return max(threshold.missing, 0) if threshold and is_counted else 0
+
+
+@dataclass(frozen=True)
+class Difference:
+    """What separates a situation from the same one with more events or other rules."""
+
+    old: Situation
+    new: Situation
+    goal: Goal | str | None = None
+
+    @cached_property
+    def names(self) -> Names:
+        """The names after the change."""
+        return Names(self.new)
+
+    @cached_property
+    def events(self) -> list[EventBody]:
+        """The events that were added."""
+        return [entry.what for entry in self.new.entries[len(self.old.entries) :]]
+
+    @property
+    def agreements(self) -> list[Agreement]:
+        """The coalition agreements that were added."""
+        return [event for event in self.events if isinstance(event, Agreement)]
+
+    @property
+    def dropped_rules(self) -> list[str]:
+        """The ids of the rulings and customs that no longer hold."""
+
+        def ids(situation: Situation) -> list[str]:
+            rules = [rule.id for rule in situation.rules_on(self.old.day)]
+            return rules + [custom.id for custom in situation.formation.file.customs]
+
+        return [key for key in ids(self.old) if key not in ids(self.new)]
+
+    @cached_property
+    def _is_election(self) -> bool:
+        return any(isinstance(event, Election) for event in self.events)
+
+    @cached_property
+    def commitments(self) -> list[Commitment]:
+        """The commitments that were added."""
+        added = self.new.commitments.items()
+        return [active.commitment for key, active in added if key not in self.old.commitments]
+
+    @cached_property
+    def analyses(self) -> tuple[Analysis | None, Analysis | None]:
+        """The goal on the record and after the change; the first is None if it is another vote."""
+        if self._is_election:
+            return None, analyze(self.new, "successor")
+        now = analyze_as_brief(self.new, self.goal)
+        was = analyze_as_brief(self.old, now.question.goal if now else self.goal)
+        if was and now and was.question.votes[0].step != now.question.votes[0].step:
+            return None, now
+        return was, now
+
+    @cached_property
+    def changes(self) -> list[Sentence]:
+        """The sentences on what differs, most important first; else one that nothing does."""
+        changes = [*self._chamber_changes()]
+        if not self._is_election:
+            changes += [
+                *self._successor_changes(),
+                *self._government_changes(),
+                *self._coalition_changes(),
+                *self._rule_changes(),
+                *self._progress_changes(),
+                *self._candidate_changes(),
+                *self._vote_changes(),
+            ]
+            changes += [*self._survival_changes(is_first=not changes)]
+        return list(dict.fromkeys(changes)) or [self._explain_no_change()]
+
+    def comparison(self) -> Comparison | SeatCount | None:
+        """Return the bars before and after, or one bar if only the scenario has it."""
+        was, now = self.analyses
+        if successor := next(iter(self._successors), None):
+            was, now = analyze(self.old, "successor", under=successor.candidate), successor
+        elif self._is_election or now is None or now.question.goal.kind == "successor":
+            was = now = None
+        bars = [government_count(day) or chamber_count(day) for day in (self.old, self.new)]
+        if now:
+            if was and now.question.contest is None and was.candidate != now.candidate:
+                was = (
+                    replace(was, candidates=(now.candidate,))
+                    if now.candidate in was.candidates
+                    else was
+                )
+            bars = [vote_count(was) if was else None, vote_count(now)]
+        before, after = bars
+        if before and after and (before.rows, before.threshold) == (after.rows, after.threshold):
+            return None
+        return _compare(before, after) if after else None
+
+    def _explain_no_change(self) -> Sentence:
+        """Say that nothing changes, with the reason if there is a particular one."""
+        for event in self.events:
+            if isinstance(event, Notice):
+                return _change("scenario-notice")
+            if isinstance(event, CabinetChange):
+                parties = self.new.parties_of(event.parties)
+                if not any(map(self.new.lower_seats_of, parties)):
+                    return _change("scenario-no-seats", parties=self.names.parties(event.parties))
+        return _change("scenario-same")
+
+    # --- parliament and government ----------------------------------------------------------------
+
+    def _chamber_changes(self) -> Iterator[Sentence]:
+        """Say that parliament is dissolved, or what an assumed election changes."""
+        new, names = self.new, self.names
+        if (end := new.state.dissolution) and not self.old.state.dissolution:
+            yield _change(
+                "scenario-dissolved", date=names.day(end.election_due) if end.election_due else None
+            )
+        if self._is_election:
+            yield from self._support_changes()
+            if largest := largest_parties(new):
+                yield _change(
+                    "scenario-largest",
+                    parties=names.parties(largest),
+                    number=len(largest),
+                    seats=new.composition().seats_of(largest[0]),
+                    members=new.composition().whole.members,
+                )
+
+    @cached_property
+    def _successors(self) -> list[Analysis]:
+        """The analyses of a next government under each newly backed leader."""
+        new, leaders = self.new, list[Candidate]()
+        if default_goal(new) != "successor":
+            return []
+        for commitment in self.commitments:
+            is_support = isinstance(commitment, Backs | Abstains)
+            if is_support and commitment.subject.office in (None, new.procedure.leading_office):
+                leaders += [
+                    *commitment.subject.candidate,
+                    *map(UnnamedCandidate, commitment.subject.of),
+                ]
+        others = (leader for leader in dict.fromkeys(leaders) if leader != new.government.head)
+        return [*filter(None, (analyze(new, "successor", under=leader) for leader in others))]
+
+    def _successor_changes(self) -> Iterator[Sentence]:
+        return (_describe_vote(None, analysis) for analysis in self._successors)
+
+    def _government_changes(self) -> Iterator[Sentence]:
+        """Say whether a government forms, falls or changes, and who gains an office."""
+        old, new, names = self.old, self.new, self.names
+        government = name_government(Names(old))
+        if new.government.head != old.government.head and names.head and not new.government.acting:
+            yield _change("scenario-new-head", who=names.head, before=Names(old).head)
+        elif new.state.government_since and not old.state.government_since:
+            yield _change("scenario-formed", country=names.country, who=names.head)
+        elif old.state.government_since and not new.state.government_since:
+            yield _change("scenario-falls", government=government)
+        elif new.cabinet != old.cabinet and not new.cabinet.parties:
+            key = "scenario-no-party" if old.cabinet.parties else "scenario-no-cabinet"
+            yield _change(key, government=government)
+        elif new.state.government_since or new.cabinet != old.cabinet:
+            yield from self._support_changes()
+        for office, holder in new.state.holders.items():
+            if office != new.procedure.leading_office and holder != old.state.holders.get(office):
+                title, who = names.office(office), names.known_person(holder)
+                yield _change("scenario-holder", who=who, office=title, is_filled=bool(holder))
+
+    def _coalition_changes(self) -> Iterator[Sentence]:
+        """Say how many seats the parties of an agreement have, unless they have taken office."""
+        new, chamber = self.new, self.new.composition()
+        if new.cabinet != self.old.cabinet:
+            return
+        for agreement in self.agreements:
+            backing = new.parties_of((*agreement.parties, *agreement.support))
+            if seats := sum(map(chamber.seats_of, backing)):
+                yield _change(
+                    "scenario-coalition",
+                    parties=self.names.parties(agreement.parties),
+                    seats=seats,
+                    members=chamber.whole.members,
+                    has_support=bool(agreement.support),
+                    missing=max(chamber.majority - seats, 0),
+                )
+
+    def _support_changes(self) -> Iterator[Sentence]:
+        """Say how the government's seats change, and whether it keeps its majority."""
+        was, now = assess_stability(self.old), assess_stability(self.new)
+        if now is None:
+            return
+        common: dict[str, Argument] = {
+            "government": name_government(self.names),
+            "seats": now.supported,
+            "has_support": now.supported > now.cabinet,
+            "members": now.composition.whole.members,
+        }
+        if was is None:
+            yield _change("scenario-support", change="unknown", **common)
+        elif was.supported != now.supported:
+            had, has = (side.supported >= side.majority for side in (was, now))
+            change = (("lacks", "gains"), ("loses", "keeps"))[had][has]
+            yield _change("scenario-support", change=change, before=was.supported, **common)
+        elif was.cabinet != now.cabinet:
+            yield _change("scenario-cabinet", cabinet=now.cabinet, before=was.cabinet, **common)
+        elif was.survives != now.survives and self.new.procedure != self.old.procedure:
+            yield _change("scenario-exposed", is_safe=now.survives, **common)
+
+    def _survival_changes(self, *, is_first: bool) -> Iterator[Sentence]:
+        """Say how a vote of no confidence would go, if that changes or members rebel."""
+        old, new = self.old, self.new
+        votes = [commitment for commitment in self.commitments if isinstance(commitment, Votes)]
+        is_shaken = votes or new.cabinet != old.cabinet or new.seats != old.seats
+        if is_shaken and new.state.government_since and not called_vote(new):
+            for kind in dict.fromkeys(
+                [*(commitment.motion for commitment in votes if commitment.motion), "censure"]
+            ):
+                was, now = analyze(old, kind), analyze(new, kind)
+                if now and (votes or (was and was.verdict is not now.verdict)):
+                    is_named = is_first or kind != "censure"  # an earlier sentence names it
+                    yield _describe_vote(
+                        was, now, None if is_named else phrase("why-government", who=None)
+                    )
+
+    # --- the procedure ----------------------------------------------------------------------------
+
+    def _rule_changes(self) -> Iterator[Sentence]:
+        """Say what a rule would change that no count shows."""
+        new = self.new
+        if (last := assumed_deadline(new)) and not new.state.dissolution:
+            yield _change("scenario-deadline", date=self.names.day(last), is_past=last < new.day)
+        if _is_constructive(new) and not _is_constructive(self.old) and new.state.government_since:
+            yield _change("scenario-constructive", government=name_government(self.names))
+
+    def _progress_changes(self) -> Iterator[Sentence]:
+        """Say what a vote would leave behind, and where the procedure would have moved."""
+        old, new, procedure = self.old, self.new, self.new.procedure
+        if any(event.KEY == "confidence_vote" for event in self.events):
+            yield _change("scenario-no-confidence-rule")
+        is_unmoved = new.government == old.government and not (new.track or new.state.dissolution)
+        for ballot in new.ballots[len(old.ballots) :]:
+            if is_unmoved and new.state.government_since and ballot.step not in procedure.steps:
+                yield _change("scenario-stays", government=name_government(self.names))
+            elif ballot.recorded != "passed" and new.stage and new.stage == old.stage:
+                yield _change("scenario-repeated", vote=step_label(procedure, ballot.step))
+        nominee = self.names.known_person(new.track.nominee) if new.track else None
+        if new.government.head != old.government.head and not new.government.acting:
+            return
+        if nominee and new.track and new.track.nominee != (old.track and old.track.nominee):
+            yield _change("scenario-mandate", who=nominee)
+        elif new.stage and new.stage != old.stage:
+            yield _change("scenario-next", step=step_label(procedure, new.stage))
+
+    def _candidate_changes(self) -> Iterator[Sentence]:
+        """Say who enters or leaves the race."""
+        old, new, person = self.old, self.new, self.names.person
+        for step in new.candidates:
+            if old.state.track_at(step) == new.state.track_at(step):
+                was, now = old.candidates_at(step), new.candidates_at(step)
+                if gone := [person(who) for who in was if who not in now]:
+                    yield _change(
+                        "scenario-out", who=join(gone), rest=join(map(person, now)) or None
+                    )
+                if entered := [person(who) for who in now if who not in was]:
+                    yield _change("scenario-in", who=join(entered))
+
+    def _vote_changes(self) -> Iterator[Sentence]:
+        """Say how the next vote would stand; failing that, a government under each candidate."""
+        was, now = self.analyses
+        if now is None or now.question.goal.kind == "successor":
+            return
+        is_called = called_vote(self.new) and not called_vote(self.old)
+        is_other = was and was.candidate != now.candidate and not turns_on_quorum(now)
+        if was and (is_other or _key_numbers(was) != _key_numbers(now)):
+            if _is_open_plurality(now):
+                yield self._describe_race(None if is_other else was, now)
+            else:
+                yield _describe_vote(None if is_other else was, now)
+        elif is_called:
+            yield _describe_vote(None, now)
+        elif was:
+            earlier = analyses_by_leader(self.old)
+            for leader, analysis in analyses_by_leader(self.new).items():
+                if leader in earlier and _key_numbers(earlier[leader]) != _key_numbers(analysis):
+                    yield _describe_vote(earlier[leader], analysis)
+
+    def _describe_race(self, was: Analysis | None, now: Analysis) -> Sentence:
+        votes, before = (
+            now.count.seats(Position.FOR),
+            was.count.seats(Position.FOR) if was else None,
+        )
+        return _change(
+            "scenario-ahead",
+            who=self.names.candidate(now.candidate),
+            votes=votes,
+            members=now.count.composition.whole.members,
+            before=before if before != votes else None,
+        )
+
+
+def _is_constructive(situation: Situation) -> bool:
+    return any(motion.constructive for motion in situation.procedure.motions.values())
+
+
+def _is_open_plurality(analysis: Analysis) -> bool:
+    """True if most votes win, and it is open who gets them."""
+    is_decided = analysis.is_blocked or analysis.is_secured
+    return rule_kind(analysis.count) == "plurality" and not is_decided

@@ -1,0 +1,260 @@
+"""What the renderers share: styled text, the numbering of sources, and the geometry of a bar."""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from itertools import accumulate
+from typing import Literal, NamedTuple
+
+from formateur.report.document.messages import format_day, phrase
+from formateur.report.document.sections import (
+    Citation,
+    DatedLine,
+    Lead,
+    PartySeats,
+    RecordNote,
+    Report,
+    SeatCount,
+    SeatRow,
+    Sentence,
+    Side,
+    Table,
+)
+
+Fill = Side | Literal["vacant"]
+GLYPHS: Mapping[Fill, str] = {
+    "for": "█",
+    "conditional": "▒",
+    "abstains": "▓",
+    "attends": "▄",
+    "undeclared": "·",
+    "others": "+",
+    "against": "░",
+    "boycotts": "×",
+    "vacant": "_",
+}
+INFERRED, CONDITIONAL, ASSUMED = "*", "†", "‡"
+NO_BREAK = "\u00a0"
+MAX_PUBLISHERS = 5
+TABLE_BAR = 20  # characters, so that each is five points
+NUMBER = re.compile(r"[-+−]?[\d,.]*(–[\d,.]+)?( ?%)?|\w+ \d+%")
+# The luminances that have a contrast of 3:1 with both white and dark grey (WCAG 2.2, 1.4.11).
+DARKEST, LIGHTEST = 0.15, 0.29
+GAMMA = 2.2
+
+
+class Span(NamedTuple):
+    """Text in one style. ``color`` is ``#rrggbb``; a ``mark`` is a reference to a source."""
+
+    text: str
+    style: Literal["", "bold", "dim", "mark"] = ""
+    color: str | None = None
+    url: str | None = None
+
+
+def join_spans(groups: Iterable[Iterable[Span]], separator: str = " ") -> list[Span]:
+    """Put a separator between groups of spans."""
+    return [span for group in groups for span in (Span(separator), *group)][1:]
+
+
+@dataclass(frozen=True)
+class Typesetter:
+    """Turns the parts of a report into spans; sources are numbered if the report lists them."""
+
+    report: Report
+
+    @property
+    def _listed(self) -> tuple[Citation, ...]:
+        return self.report.sources if self.report.lists_sources else ()
+
+    def marks(self, sources: Sequence[str]) -> list[Span]:
+        """Return the footnote marks for some sources, such as ``[1][4]``."""
+        marks = [
+            Span(f"[{number}]", "mark", url=web_address(source))
+            for number, source in enumerate(self._listed, 1)
+            if source.id in sources
+        ]
+        return [Span(NO_BREAK), *marks] if marks else []
+
+    def paragraph(self, sentences: Iterable[Sentence]) -> list[Span]:
+        """Return sentences with their marks."""
+        return join_spans(
+            [Span(sentence.text + ASSUMED * sentence.is_assumed), *self.marks(sentence.sources)]
+            for sentence in sentences
+        )
+
+    def lead(self, lead: Lead) -> list[Span]:
+        """Return the opening paragraph, its first sentence in bold."""
+        spans = self.paragraph(lead.sentences)
+        return [span._replace(style="bold") for span in spans[:1]] + spans[1:]
+
+    def dated_line(self, line: DatedLine) -> list[Span]:
+        """Return what a dated line says, after its place if it has one."""
+        place = [Span(phrase("layout-place", place=line.place), "bold"), Span(" ")]
+        return (place if line.place else []) + self.paragraph(line.sentences)
+
+    def parties(self, row: SeatRow) -> list[Span]:
+        """Return the parties of a row with their marks and seats."""
+        return join_spans(map(self._party, row.parties), ", ")
+
+    def _party(self, party: PartySeats) -> list[Span]:
+        marks = INFERRED * party.is_inferred + CONDITIONAL * party.is_conditional
+        seats = f"{marks}{ASSUMED * party.is_assumed}{NO_BREAK}{party.seats}"
+        name = Span(party.name, color=legible_color(party.color))
+        return [name, Span(seats), *self.marks(party.sources)]
+
+    def cells(self, table: Table) -> list[list[str]]:
+        """Return the rows of a table as text, without the heads of its columns."""
+        rows = table.display_rows or table.rows
+        return [list(map(self._cell, map(row.get, table.columns))) for row in rows]
+
+    def _cell(self, value: object) -> str:
+        match value:
+            case Sentence():
+                return "".join(span.text for span in self.paragraph([value]))
+            case bool():
+                return phrase("layout-flag", value=value)
+            case list() | tuple():
+                return ", ".join(map(str, value))
+        return "" if value is None else str(value)
+
+    def record_note(self, note: RecordNote) -> list[Span]:
+        """Return the note on the record, with the publishers unless the sources are listed."""
+        groups = [self.paragraph(replace(item, is_assumed=False) for item in note.sentences)]
+        marked = (item for item in self.report.sentences if item not in note.sentences)
+        is_explained = any(item.key == "seats-assumed" for item in self.report.sentences)
+        if any(item.is_assumed for item in marked) and not is_explained:
+            groups.append([Span(phrase("layout-assumed", mark=ASSUMED))])
+        if not self.report.lists_sources:
+            groups.append(self._publishers())
+        return join_spans(filter(None, groups))
+
+    def _publishers(self) -> list[Span]:
+        links: dict[str, str | None] = {}
+        for source in self.report.sources:
+            links.setdefault(source.publisher or source.title, web_address(source))
+        names = [[Span(name, url=url)] for name, url in links.items()]
+        if len(names) > MAX_PUBLISHERS + 1:
+            more = phrase("layout-more-sources", number=len(names) - MAX_PUBLISHERS)
+            names[MAX_PUBLISHERS:] = [[Span(more)]]
+        label = Span(phrase("layout-publishers", number=len(names)) + " ")
+        return [label, *join_spans(names, "; "), Span(".")] if names else []
+
+    def sources(self) -> Iterator[Span]:
+        """Yield the sources in the order of their numbers, if the report lists them."""
+        for source in self._listed:
+            day = format_day(source.date) if source.date else None
+            details = (source.publisher, source.title, day)
+            text = ", ".join(filter(None, details))
+            text = phrase("layout-later-source", source=text) if source.is_later else text
+            yield Span(text, url=web_address(source))
+
+
+def web_address(source: Citation) -> str | None:
+    """Return where a source can be read; None unless that is on the web."""
+    return source.url if re.match(r"https?://", source.url or "", re.IGNORECASE) else None
+
+
+def legible_color(color: str | None) -> str | None:
+    """Lighten or darken a colour until it can be read on both a dark and a light ground.
+
+    Examples
+    --------
+    >>> legible_color("#000000"), legible_color("#ffed00"), legible_color("red")
+    ('#6c6c6c', '#9f9400', None)
+    """
+    if not color or not re.fullmatch(r"#[0-9a-fA-F]{6}", color):
+        return None
+    red, green, blue = channels = [(value / 255) ** GAMMA for value in bytes.fromhex(color[1:])]
+    luminance = 0.2126 * red + 0.7152 * green + 0.0722 * blue
+    white = max(DARKEST - luminance, 0) / (1 - min(luminance, DARKEST))
+    scale = LIGHTEST / max(luminance, LIGHTEST)
+    mixed = (scale * value + white * (1 - value) for value in channels)
+    return "#" + bytes(round(255 * value ** (1 / GAMMA)) for value in mixed).hex()
+
+
+def numeric_columns(cells: Sequence[Sequence[str]]) -> list[bool]:
+    """Return for each column whether it holds only numbers, which are aligned to the right."""
+    return [all(map(NUMBER.fullmatch, column)) for column in zip(*cells, strict=True)]
+
+
+# --- bars -----------------------------------------------------------------------------------------
+
+
+class Segment(NamedTuple):
+    """A stretch of a bar with one fill, and the colour of each of its seats."""
+
+    fill: Fill
+    colors: Sequence[str | None]
+
+
+def split_bar(count: SeatCount) -> tuple[list[Segment], list[Segment]]:
+    """Return the segments before the threshold's line and after it; without one, all are before."""
+    segments = [Segment(row.side, _seat_colors(row)) for row in count.rows]
+    vacant = Segment("vacant", [None] * (count.members - sum(row.seats for row in count.rows)))
+    line, position = count.threshold.seats if count.threshold else count.members, len(segments)
+    if count.threshold and count.threshold.counts == "against":
+        line = count.members - line
+        # Nothing may stand between the votes against and the end from which they are counted.
+        segments.sort(key=lambda segment: segment.fill == "against")
+        position -= sum(segment.fill == "against" for segment in segments)
+    segments.insert(position, vacant)
+    before, after = [], []
+    for fill, colors in segments:
+        before.append(Segment(fill, colors[: max(line, 0)]))
+        after.append(Segment(fill, colors[max(line, 0) :]))
+        line -= len(colors)
+    return [item for item in before if item.colors], [item for item in after if item.colors]
+
+
+def _seat_colors(row: SeatRow) -> list[str | None]:
+    colors = [
+        color for party in row.parties for color in [legible_color(party.color)] * party.seats
+    ]
+    return [*colors, *[None] * row.seats][: row.seats]
+
+
+def table_bars(table: Table, width: int = TABLE_BAR) -> list[Span]:
+    """Return the bar of each row, ``width`` characters for 1; none for a table without bars.
+
+    Examples
+    --------
+    >>> rows = [{"chance": 0.025}, {"chance": 0.5}, {"chance": 0.975}]
+    >>> [bar.text for bar in table_bars(Table("", rows, {}, bar="chance"), 4)]
+    ['', '██', '███']
+    """
+    if table.bar is None:
+        return []
+    bars = []
+    for row in table.rows:
+        cells = int(row[table.bar] * width + 1e-9)
+        bars.append(Span(GLYPHS["for"] * cells, color=legible_color(row.get("color"))))
+    return bars
+
+
+def count_seats(segments: Iterable[Segment]) -> int:
+    """Return how many seats some segments stand for."""
+    return sum(len(segment.colors) for segment in segments)
+
+
+def bar_cells(count: SeatCount, width: int) -> tuple[list[Span], list[Span]]:
+    """Return the ``width`` characters of a bar: those before the line, and those after it.
+
+    Every segment gets at least one, so a side reaches the line exactly if it has the seats.
+    """
+    before, after = split_bar(count)
+    seats = count_seats(before), count_seats(after)
+    line = round(width * seats[0] / max(sum(seats), 1))
+    line = max(min(line, width - len(after)), len(before))
+    return list(_draw(before, line)), list(_draw(after, width - line))
+
+
+def _draw(segments: Sequence[Segment], width: int) -> Iterator[Span]:
+    """Yield ``width`` glyphs for some segments, at least one for each."""
+    ends, start = list(accumulate(len(segment.colors) for segment in segments)), 0
+    for index, (fill, colors) in enumerate(segments):
+        latest = width - (len(segments) - index - 1)
+        cells = max(min(round(width * ends[index] / ends[-1]), latest) - start, 1)
+        for cell in range(cells):
+            yield Span(GLYPHS[fill], color=colors[(2 * cell + 1) * len(colors) // (2 * cells)])
+        start += cells

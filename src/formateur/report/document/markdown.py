@@ -1,0 +1,139 @@
+"""A report as Markdown, in which text from files is always shown literally."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from urllib.parse import quote
+
+from formateur.report.document.layout import (
+    GLYPHS,
+    NO_BREAK,
+    Span,
+    Typesetter,
+    numeric_columns,
+    table_bars,
+)
+from formateur.report.document.messages import phrase
+from formateur.report.document.sections import (
+    Chronology,
+    Comparison,
+    Lead,
+    Obstacles,
+    Passage,
+    RecordNote,
+    Report,
+    Routes,
+    SeatCount,
+    Section,
+    Table,
+)
+from formateur.report.document.terminal import CONTROL, TextLayout, write_plain
+from formateur.version import version_note
+
+SPECIAL = re.compile(r"([\\`*_{}\[\]#|~])")
+BAR_WIDTH = 72
+
+
+def render_markdown(report: Report) -> str:
+    """Return a report as CommonMark with tables."""
+    typesetter = Typesetter(report)
+    blocks = [f"# {escape_markdown(report.title)}"]
+    blocks += [block for section in report.sections for block in _section(section, typesetter)]
+    if sources := list(typesetter.sources()):
+        listed = (f"{number}. {_inline([source])}" for number, source in enumerate(sources, 1))
+        blocks += [_heading(phrase("layout-sources")), "\n".join(listed)]
+    return "\n\n".join(filter(None, [*blocks, f"*{version_note()}*"])) + "\n"
+
+
+def escape_markdown(text: str) -> str:
+    """Escape text so that Markdown shows it literally, on one line."""
+    # Entities, because not every dialect of Markdown lets a backslash escape HTML.
+    text = re.sub(r"&(?=#?\w+;)", "&amp;", text).replace("<", "&lt;").replace(">", "&gt;")
+    return SPECIAL.sub(r"\\\1", CONTROL.sub(" ", text)).replace(NO_BREAK, " ")
+
+
+def _inline(spans: Iterable[Span]) -> str:
+    pieces = []
+    for span in spans:
+        text = escape_markdown(span.text)
+        if span.url:
+            text = f"[{text}]({quote(span.url, safe=':/?#@!$&=+,;%')})"
+        pieces.append(f"**{text}**" if span.style == "bold" else text)
+    return "".join(pieces)
+
+
+def _heading(title: str) -> str:
+    return title and f"## {escape_markdown(title)}"
+
+
+def _section(section: Section, typesetter: Typesetter) -> list[str]:
+    match section:
+        case Lead():
+            return [_inline(typesetter.lead(section))]
+        case RecordNote():
+            return [_inline(typesetter.record_note(section))]
+        case Comparison():
+            return _section(section.before, typesetter) + _section(section.after, typesetter)
+    body = [block for block in _body(section, typesetter) if block]
+    return [_heading(section.title), *body] if body else []
+
+
+def _body(section: Section, typesetter: Typesetter) -> Iterator[str]:
+    paragraph = typesetter.paragraph
+    match section:
+        case SeatCount():
+            yield from _seats(section, typesetter)
+        case Routes():
+            for number, route in enumerate(section.routes, 1):
+                yield f"{number}. {_inline(paragraph(route.sentences))}"
+                yield _bar(route.bar, typesetter, len(f"{number}. ")) if route.bar else ""
+            yield _inline(paragraph(section.otherwise))
+        case Obstacles():
+            yield _bullets(paragraph([item.sentence]) for item in section.obstacles)
+        case Chronology():
+            yield _bullets(
+                [Span(f"{line.when} – " if line.when else ""), *typesetter.dated_line(line)]
+                for line in section.lines
+            )
+        case Passage(is_list=True):
+            yield _bullets(paragraph([sentence]) for sentence in section.sentences)
+        case Passage():
+            yield _inline(paragraph(section.sentences))
+        case Table() if section.columns and section.rows:
+            cells = typesetter.cells(section)
+            heads, is_numeric = [*section.columns.values()], numeric_columns(cells)
+            rows = [list(map(escape_markdown, row)) for row in cells]
+            if bars := table_bars(section):
+                heads, is_numeric = [*heads, ""], [*is_numeric, False]
+                rows = [[*row, bar.text] for row, bar in zip(rows, bars, strict=True)]
+            yield _table(heads, rows, is_numeric)
+
+
+def _bullets(items: Iterable[Iterable[Span]]) -> str:
+    return "\n".join(f"- {_inline(item)}" for item in items)
+
+
+def _seats(count: SeatCount, typesetter: Typesetter) -> Iterator[str]:
+    """Yield a seat count as a bar, a table and its notes."""
+    heads = [phrase(f"layout-column-{name}") for name in ("position", "seats", "parties")]
+    rows = [
+        [
+            f"{GLYPHS[row.side]} {escape_markdown(row.label)}",
+            str(row.seats),
+            _inline(typesetter.parties(row)),
+        ]
+        for row in count.rows
+    ]
+    yield _bar(count, typesetter)
+    yield _table(heads, rows, [False, True, False])
+    yield _inline(typesetter.paragraph(count.notes))
+
+
+def _bar(count: SeatCount, typesetter: Typesetter, indent: int = 0) -> str:
+    bar = TextLayout(typesetter, BAR_WIDTH, BAR_WIDTH).bar(count)
+    lines = (re.sub("[`<]", "", write_plain(line)) for line in bar)
+    return "\n".join(" " * indent + line for line in ("```text", *lines, "```"))
+
+
+def _table(heads: Iterable[str], rows: Sequence[list[str]], is_numeric: list[bool]) -> str:
+    rule = ["---:" if is_number else "---" for is_number in is_numeric]
+    return "\n".join(f"| {' | '.join(row)} |" for row in (map(escape_markdown, heads), rule, *rows))

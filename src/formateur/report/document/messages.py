@@ -1,0 +1,274 @@
+"""The message catalogue: every sentence for readers, in Fluent (https://projectfluent.org).
+
+A language is a folder of ``.ftl`` files under ``locales/``. The first word of a message's key names
+its file, and only the messages in use are parsed. ``FORMATEUR_LANGUAGE`` names the folder, or is
+the path of one; a message that it lacks is taken from English.
+"""
+
+import os
+import re
+from collections.abc import Iterable
+from datetime import date
+from functools import cache, lru_cache
+from pathlib import Path
+from threading import Lock
+from typing import Any, Self
+
+from babel import Locale, UnknownLocaleError
+from babel.dates import format_date
+from fluent.runtime import FluentBundle, FluentResource
+
+from formateur.errors import FormateurError
+from formateur.formatting import capitalize
+from formateur.report.document.sections import Sentence
+
+LOCALES = Path(__file__).parent.parent / "locales"
+ENGLISH = "en"
+SPELLED_BELOW = 10  # as news agencies do
+MAX_KEPT = 8192  # messages
+# An entry begins at the margin, and runs to the next one. Terms begin with a hyphen.
+ENTRY = re.compile(r"^(-?[a-zA-Z][\w-]*) *=.*?(?=^-?[a-zA-Z]|\Z)", re.MULTILINE | re.DOTALL)
+IDENTIFIER = re.compile(r"-?[a-zA-Z][\w-]*")
+
+Argument = str | int | float | bool | None
+
+
+class Name(str):
+    """The name of a party, a person or a list of them, with what a sentence must agree with.
+
+    Attributes
+    ----------
+    short
+        What a second mention uses: a person's surname.
+    is_plural
+        Whether it takes a plural verb.
+    pronoun
+        ``he`` or ``she`` if the record says so; otherwise ``they``, and messages repeat the name.
+    """
+
+    __slots__ = ("is_plural", "pronoun", "short")
+    short: str
+    is_plural: bool
+    pronoun: str
+
+    def __new__(
+        cls, text: str, *, short: str = "", is_plural: bool = False, pronoun: str = "they"
+    ) -> Self:
+        """Return a text with its grammatical features."""
+        name = super().__new__(cls, text)
+        name.short, name.is_plural, name.pronoun = short or text, is_plural, pronoun
+        return name
+
+    @property
+    def shortened(self) -> "Name":
+        """The name at a second mention."""
+        return Name(self.short, is_plural=self.is_plural, pronoun=self.pronoun)
+
+
+class Catalog:
+    """The messages of one language, from the files in a folder that is named for it."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+        self.locale = Locale.parse(folder.name)
+        functions: dict[str, Any] = {
+            "AGREE": self._agree,
+            "GENDER": lambda name: getattr(name, "pronoun", "they"),
+            "POSSESSIVE": self._possessive,
+            "SHORT": _shorten,
+            "SPELL": self._spell,
+        }
+        self._bundle = FluentBundle([folder.name], functions=functions, use_isolating=False)
+        self._topics: set[str] = set()
+        self._keys: set[str] = set()
+        self._unparsed: dict[str, list[str]] = {}  # by key: the entry in each language
+        self._kept = lru_cache(MAX_KEPT)(self._format)  # pages repeat most of their labels
+        self._lock = Lock()  # the server answers in several threads
+
+    def format(self, key: str, arguments: dict[str, Any]) -> str | None:
+        """Return a message on one line; None if this language lacks it."""
+        return self._kept(
+            key, tuple((name, *_identity(value)) for name, value in arguments.items())
+        )
+
+    def _format(self, key: str, identities: tuple[tuple[Any, ...], ...]) -> str | None:
+        arguments = {name: value for name, value, *_ in identities}
+        with self._lock:
+            for topic in {"common", key.partition("-")[0]} - self._topics:
+                self._load(topic)
+            self._parse(key)
+        is_known = key in self._keys and self._bundle.has_message(key)
+        pattern = self._bundle.get_message(key).value if is_known else None
+        if pattern is None:
+            return None
+        text, errors = self._bundle.format_pattern(pattern, arguments)
+        if errors:
+            raise FormateurError(f"{self.folder}: message {key!r}: {errors[0]}; correct it")
+        return " ".join(str(text).split())
+
+    def _load(self, topic: str) -> None:
+        """Add a file, then the English one, for the parts that a translation uses but lacks."""
+        for folder in dict.fromkeys((self.folder, LOCALES / ENGLISH)):
+            if not (path := folder / f"{topic}.ftl").is_file():
+                continue
+            try:
+                text = path.read_text(encoding="utf-8-sig")
+            except UnicodeDecodeError:
+                raise FormateurError(f"{path}: this is not UTF-8; save it as such") from None
+            for entry in ENTRY.finditer(text):
+                self._unparsed.setdefault(entry[1], []).append(entry[0])
+                if folder == self.folder:
+                    self._keys.add(entry[1])
+        self._topics.add(topic)
+
+    def _parse(self, key: str) -> None:
+        """Add an entry to the bundle, with the entries that it refers to."""
+        for text in self._unparsed.pop(key, ()):
+            self._bundle.add_resource(FluentResource(text))  # keeps an entry that it has already
+            for identifier in IDENTIFIER.findall(text):
+                self._parse(identifier)
+
+    def _agree(self, subject: Any, **forms: str) -> str:
+        """Choose the form for a number or a name; without forms, return its plural category."""
+        is_number = isinstance(subject, int | float)
+        number = subject if is_number else 1 + getattr(subject, "is_plural", False)
+        category = self.locale.plural_form(number)
+        return forms.get(category, forms["other"]) if forms else category
+
+    def _possessive(self, name: str) -> str:
+        is_plural_s = getattr(name, "is_plural", False) and name.endswith("s")
+        return phrase("common-possessive", name=name, is_plural_s=is_plural_s)
+
+    def _spell(self, number: int) -> str | int:
+        return phrase("common-number", number=number) if 0 <= number < SPELLED_BELOW else number
+
+
+def _identity(value: object) -> tuple[object, ...]:
+    """Return a value with what tells it from an equal one: a name's grammar, a number's type."""
+    if isinstance(value, Name):
+        return value, value.short, value.is_plural, value.pronoun
+    return value, type(value)
+
+
+def _shorten(name: str) -> str:
+    return name.shortened if isinstance(name, Name) else name
+
+
+@cache
+def _catalog(language: str) -> Catalog:
+    folder = LOCALES / language  # an absolute path replaces the default
+    try:
+        if folder.is_dir():
+            return Catalog(folder)
+    except (UnknownLocaleError, ValueError):
+        pass
+    installed = ", ".join(sorted(path.name for path in LOCALES.iterdir()))
+    raise FormateurError(
+        f"FORMATEUR_LANGUAGE: no messages for {language!r}; give one of {installed}, or the "
+        "absolute path of a folder that is named for its language, such as 'de'"
+    )
+
+
+def _current_catalog() -> Catalog:
+    return _catalog(os.environ.get("FORMATEUR_LANGUAGE") or ENGLISH)
+
+
+def phrase(key: str, /, **arguments: Argument) -> str:
+    """Return a message of the catalogue, filled in: a label, a title or part of a sentence.
+
+    For selectors, True and False become ``yes`` and ``no``, and None becomes ``none``.
+
+    Raises
+    ------
+    FormateurError
+        If the message uses an argument that is not given, or the language is not installed.
+
+    Examples
+    --------
+    >>> phrase("common-seats", seats=1), phrase("common-seats", seats=13)
+    ('one seat', '13 seats')
+    """
+    values = {name: _selector(value) for name, value in arguments.items()}
+    text = _current_catalog().format(key, values)
+    if text is None and (text := _catalog(ENGLISH).format(key, values)) is None:
+        raise KeyError(key)
+    return text
+
+
+def _selector(value: Argument) -> str | int | float:
+    if isinstance(value, bool):
+        return "yes" if value else "no"
+    return "none" if value is None else value
+
+
+def say(
+    key: str, /, *, sources: Iterable[str] = (), is_assumed: bool = False, **arguments: Argument
+) -> Sentence:
+    """Return a message of the catalogue as a capitalised `Sentence` with sources; see `phrase`."""
+    text = capitalize(phrase(key, **arguments))
+    return Sentence(text, key, tuple(dict.fromkeys(sources)), is_assumed)
+
+
+def join(items: Iterable[str], conjunction: str = "and") -> Name:
+    """Join names with commas and ``and`` or ``or``.
+
+    Examples
+    --------
+    >>> names = join(["the Sadrists", "Siyada", "the KDP"])
+    >>> str(names), names.is_plural
+    ('the Sadrists, Siyada and the KDP', True)
+    """
+    *first, last = list(items) or [""]
+    if not first:
+        return last if isinstance(last, Name) else Name(last)
+    is_plural = conjunction == "and" or getattr(last, "is_plural", False)
+
+    def listed(first: list[str], last: str) -> str:
+        start = phrase("common-list-separator").replace("_", " ").join(first)
+        return phrase(f"common-list-{conjunction}", first=start, last=last)
+
+    short = listed([_shorten(name) for name in first], _shorten(last))
+    return Name(listed(first, last), short=short, is_plural=is_plural)
+
+
+def as_heading(name: str) -> str:
+    """Return a name as a heading or a table's cell has it: capitalised, and without its article.
+
+    Examples
+    --------
+    >>> as_heading("the Netherlands"), as_heading("the vote of confidence")
+    ('Netherlands', 'Vote of confidence')
+    """
+    return capitalize(name.removeprefix("the "))
+
+
+def format_day(day: date, today: date | None = None) -> str:
+    """Return a date; without its year if it is within half a year of ``today``, in the same year.
+
+    Examples
+    --------
+    >>> format_day(date(2022, 2, 7), date(2022, 2, 6)), format_day(date(2022, 2, 7))
+    ('7 February', '7 February 2022')
+    """
+    is_near = today is not None and today.year == day.year and abs((day - today).days) <= 183
+    return _format_date(day, "common-date-day" if is_near else "common-date-full")
+
+
+def format_short_day(day: date, today: date | None = None) -> str:
+    """Return a date for a column, such as ``6 Feb``; with its year unless that is ``today``'s."""
+    is_near = today is None or today.year == day.year
+    return _format_date(day, "common-date-short" if is_near else "common-date-short-year")
+
+
+def format_month(day: date, *, is_short: bool = False) -> str:
+    """Return the month and year of a date, for one that is known no better."""
+    return _format_date(day, "common-date-short-month" if is_short else "common-date-month")
+
+
+def _format_date(day: date, pattern: str) -> str:
+    catalog = _current_catalog()
+    try:
+        return format_date(day, phrase(pattern), locale=catalog.locale)
+    except (AttributeError, KeyError, ValueError):
+        problem = f"{catalog.folder}: message {pattern!r} is no date pattern"
+        raise FormateurError(f"{problem}; write one like 'd MMMM y'") from None

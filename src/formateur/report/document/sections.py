@@ -1,0 +1,557 @@
+"""The report: an answer as typed sections, which text, Markdown, HTML and JSON all render.
+
+Sections hold finished sentences and the numbers behind them. Nothing here knows any politics.
+"""
+
+import datetime as dt
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, fields, is_dataclass
+from importlib import import_module
+from typing import Any, Literal, TypeVar
+
+from formateur.errors import UnknownNameError
+from formateur.extras import requires_extra
+from formateur.version import version_note
+
+SectionT = TypeVar("SectionT")
+Row = Mapping[str, Any]
+Side = Literal[
+    "for", "conditional", "abstains", "attends", "undeclared", "others", "against", "boycotts"
+]
+
+
+@dataclass(frozen=True, slots=True)
+class Sentence:
+    """A finished sentence, with its key in the message catalogue and the ids of its sources.
+
+    ``is_assumed`` is true if it rests on a scenario or on an event of the user's own.
+    """
+
+    text: str
+    key: str = ""
+    sources: tuple[str, ...] = ()
+    is_assumed: bool = False
+
+    def __str__(self) -> str:
+        return self.text
+
+
+@dataclass(frozen=True, slots=True)
+class Lead:
+    """The opening paragraph. Its first sentence is the headline."""
+
+    sentences: tuple[Sentence, ...]
+    type: Literal["lead"] = "lead"
+
+
+@dataclass(frozen=True, slots=True)
+class PartySeats:
+    """The members of one party or bloc who share a position.
+
+    ``id`` is None for several small parties together; ``parties`` has the seats of each party
+    that it stands for. ``color`` is ``#rrggbb``. ``since`` is the day of their latest statement.
+    """
+
+    id: str | None
+    name: str
+    seats: int
+    parties: Mapping[str, int] = field(default_factory=dict)
+    color: str | None = None
+    is_inferred: bool = False
+    is_conditional: bool = False
+    is_assumed: bool = False
+    since: dt.date | None = None
+    commitments: tuple[str, ...] = ()
+    sources: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class SeatRow:
+    """Everybody with one position, the largest party first.
+
+    ``side`` chooses the glyph. A government is ``for``, its supporters outside the cabinet are
+    ``abstains``, the opposition is ``against``, and those who vote for a third candidate
+    ``others``. ``key`` tells rows of one side apart, such as ``support`` and ``abstains``.
+    """
+
+    side: Side
+    label: str
+    seats: int
+    parties: tuple[PartySeats, ...] = ()
+    key: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Threshold:
+    """The line on a bar: ``seats`` are needed, of what ``counts`` says.
+
+    Votes ``against`` are counted from the far end of the bar: so many would block it. Unless it
+    ``is_fixed``, fewer may do: abstentions lower it, or most votes win (``is_plurality``).
+    Unless it ``is_sufficient``, majorities within groups are needed as well.
+    """
+
+    seats: int
+    counts: Literal["in_favour", "present", "against"]
+    label: str
+    is_fixed: bool = True
+    is_plurality: bool = False
+    is_sufficient: bool = True
+
+
+@dataclass(frozen=True, slots=True)
+class SeatCount:
+    """A chamber by position, as a bar and a table; rows are in the order of the bar.
+
+    ``members`` is the length of the bar; seats that no row has are vacant. ``notes`` explain marks.
+    ``topic`` tells a vote to come from a government's seats, a ballot's result and a bare chamber.
+    """
+
+    title: str
+    chamber: str
+    members: int
+    rows: tuple[SeatRow, ...]
+    threshold: Threshold | None = None
+    notes: tuple[Sentence, ...] = ()
+    topic: Literal["vote", "government", "result", "chamber"] = "vote"
+    type: Literal["seats"] = "seats"
+
+    def seats(self, *sides: Side) -> int:
+        """Return how many members are on some sides."""
+        return sum(row.seats for row in self.rows if row.side in sides)
+
+
+@dataclass(frozen=True, slots=True)
+class Comparison:
+    """A chamber on the record, and under a scenario."""
+
+    before: SeatCount
+    after: SeatCount
+    type: Literal["comparison"] = "comparison"
+
+
+@dataclass(frozen=True, slots=True)
+class RouteItem:
+    """One route: a complete outcome, and what it breaks. ``bar`` draws it against the threshold.
+
+    ``supporters`` and ``tolerating`` have the seats of each party, and ``swaps`` pairs of a party
+    and one that could take its place. ``breaks`` are ids of commitments and rules. To take the
+    route as a scenario, drop the ids in ``lifts`` and assume the sentences in ``assumes``.
+    """
+
+    sentences: tuple[Sentence, ...]
+    bar: SeatCount | None = None
+    leader: str | None = None
+    leading_party: str | None = None
+    supporters: Mapping[str, int] = field(default_factory=dict)
+    tolerating: Mapping[str, int] = field(default_factory=dict)
+    votes_for: int = 0
+    votes_against: int = 0
+    present: int = 0
+    breaks: tuple[str, ...] = ()
+    cost: float = 0
+    swaps: tuple[tuple[str, str], ...] = ()
+    patrons: tuple[str, ...] = ()
+    lifts: tuple[str, ...] = ()
+    assumes: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Routes:
+    """Numbered routes, the least to give up first, and how it may end ``otherwise``."""
+
+    title: str
+    routes: tuple[RouteItem, ...]
+    otherwise: tuple[Sentence, ...] = ()
+    type: Literal["routes"] = "routes"
+
+
+@dataclass(frozen=True, slots=True)
+class Obstacle:
+    """Who said what, and when: ``commitments`` are ids in the record, ``parties`` their authors."""
+
+    sentence: Sentence
+    commitments: tuple[str, ...] = ()
+    parties: tuple[str, ...] = ()
+    date: dt.date | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Obstacles:
+    """The commitments and rules that block a goal, or that a scenario breaks; each once."""
+
+    title: str
+    obstacles: tuple[Obstacle, ...]
+    type: Literal["obstacles"] = "obstacles"
+
+
+@dataclass(frozen=True, slots=True)
+class DatedLine:
+    """What happened, or is due, on a day. ``when`` is the date as printed, or only its month."""
+
+    date: dt.date | None
+    when: str
+    sentences: tuple[Sentence, ...]
+    place: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Chronology:
+    """Dated lines: events that have happened, or dates to come."""
+
+    topic: str
+    title: str
+    lines: tuple[DatedLine, ...]
+    type: Literal["chronology"] = "chronology"
+
+
+@dataclass(frozen=True, slots=True)
+class Passage:
+    """Sentences on one ``topic``: a paragraph or, if ``is_list``, one line each."""
+
+    topic: str
+    title: str
+    sentences: tuple[Sentence, ...]
+    is_list: bool = False
+    type: Literal["passage"] = "passage"
+
+
+@dataclass(frozen=True, slots=True)
+class Table:
+    """Rows as plain records. ``columns`` maps the fields that a text shows to their heads.
+
+    Attributes
+    ----------
+    title
+        Its heading in a report; may be empty.
+    rows
+        One mapping from field to value for each row, with every field, shown or not.
+    columns
+        Empty for a table that is only for programs.
+    display_rows
+        The same rows as a reader sees them; left out of JSON, CSV and data frames.
+    topic
+        The key by which `Report.table` finds it.
+    bar
+        A field from 0 to 1 that is also drawn as a bar, in the row's ``color`` if it has one.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> fm.tables(fm.load("germany-2025"))["cabinets"].rows[-1]["head_name"]
+    'Friedrich Merz'
+    """
+
+    title: str
+    rows: Sequence[Row]
+    columns: Mapping[str, str]
+    display_rows: Sequence[Row] | None = None
+    topic: str = ""
+    bar: str | None = None
+    type: Literal["table"] = "table"
+
+    def to_csv(self) -> str:
+        """Return every field as CSV, with a header row.
+
+        Lists have ``;`` between their entries, and what is nested is JSON. Text that a spreadsheet
+        would run as a formula gets an apostrophe in front.
+
+        Examples
+        --------
+        >>> Table("", [{"parties": ["cdu", "spd"], "seats": 284}], {}).to_csv().splitlines()
+        ['parties,seats', 'cdu;spd,284']
+        """
+        from formateur.report.document.csv_format import flatten, write_csv
+
+        names = list(dict.fromkeys(key for row in self.rows for key in row)) or list(self.columns)
+        rows = (map(row.get, names) for row in map(flatten, self.rows))
+        return write_csv([names, *rows])
+
+    def to_frame(self, library: Literal["pandas", "polars"] = "pandas") -> Any:
+        """Return the rows as a data frame, with one column for each field.
+
+        Lists become text with ``;`` between their entries, and what is nested becomes JSON.
+
+        Parameters
+        ----------
+        library
+            ``pandas`` or ``polars``.
+
+        Returns
+        -------
+        pandas.DataFrame or polars.DataFrame
+            Annotated as ``Any``, since neither library need be installed.
+
+        Raises
+        ------
+        MissingExtraError
+            If that library is not installed.
+
+        Examples
+        --------
+        >>> Table("", [{"parties": ["cdu", "spd"], "seats": 284}], {}).to_frame().values.tolist()
+        [['cdu;spd', 284]]
+        """
+        from formateur.report.document.csv_format import flatten
+
+        with requires_extra("frames"):
+            frames = import_module(library)
+        # By default polars takes a column's type from its first 100 rows, which may all be empty.
+        options = {"infer_schema_length": None} if library == "polars" else {}
+        return frames.DataFrame([flatten(row) for row in self.rows], **options)
+
+
+@dataclass(frozen=True, slots=True)
+class RecordNote:
+    """How far the record goes, and what in it is missing or unchecked."""
+
+    sentences: tuple[Sentence, ...]
+    type: Literal["record"] = "record"
+
+
+Section = (
+    Lead | SeatCount | Comparison | Routes | Obstacles | Chronology | Passage | Table | RecordNote
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Citation:
+    """A source that the report cites. ``is_later`` marks an account published after its day."""
+
+    id: str
+    title: str
+    publisher: str | None = None
+    date: dt.date | None = None
+    url: str | None = None
+    is_later: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """The answer for programs: who governs, and the verdict on the goal that the report is about.
+
+    ``required`` and ``at_most`` are numbers of what ``counts`` names; all three are None where no
+    single number decides. ``obstacles`` are ids of commitments. People and parties are ids.
+    """
+
+    status: str
+    head: str | None
+    is_acting: bool
+    cabinet: tuple[str, ...]
+    support: tuple[str, ...]
+    goal: str | None = None
+    verdict: str | None = None
+    candidate: str | None = None
+    step: str | None = None
+    vote_date: dt.date | None = None
+    counts: str | None = None
+    required: int | None = None
+    promised: int | None = None
+    at_most: int | None = None
+    undeclared: int | None = None
+    shortfall: int | None = None
+    obstacles: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True)
+class Report:
+    """The answer to one question.
+
+    It is an immutable list of typed sections. ``print`` shows it as text, a notebook as HTML, and
+    `render` gives every other format; all have the same numbers.
+
+    Attributes
+    ----------
+    kind
+        The question, such as ``brief``, ``why``, ``scenario`` or ``forecast``.
+    title
+        The dateline: place and day.
+    sections
+        In reading order; mostly a `Lead` comes first and a `RecordNote` last.
+    place
+        The id of the polity; None for a report on several.
+    date
+        The day of the record that answers, as of its evening.
+    answer
+        Status, verdict and numbers of seats for programs; None for a report of tables.
+    sources
+        The sources that its sentences cite, in the order of their first use.
+    lists_sources
+        Whether text lists the sources with their addresses, or only names their publishers.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> report = fm.brief(fm.load("Iraq").on("2022-02-06"))
+    >>> report.place, report.answer.required, report.answer.at_most
+    ('iraq', 220, 175)
+    """
+
+    kind: str
+    title: str
+    sections: tuple[Section, ...] = field(default=(), repr=False)
+    place: str | None = None
+    date: dt.date | None = None
+    answer: Answer | None = field(default=None, repr=False)
+    sources: tuple[Citation, ...] = field(default=(), repr=False)
+    lists_sources: bool = field(default=True, repr=False)
+
+    def find(self, kind: type[SectionT]) -> list[SectionT]:
+        """Return the sections of one type, in reading order; an empty list if there is none.
+
+        Parameters
+        ----------
+        kind
+            A class of ``formateur.report.document.sections``, such as `SeatCount` or `Routes`.
+
+        Examples
+        --------
+        >>> report = Report("brief", "Utopia", (Lead((Sentence("All is well."),)),))
+        >>> len(report.find(Lead)), report.find(Table)
+        (1, [])
+        """
+        return [section for section in self.sections if isinstance(section, kind)]
+
+    @property
+    def lead(self) -> tuple[Sentence, ...]:
+        """The sentences of the opening paragraph; empty if the report has none."""
+        return tuple(sentence for lead in self.find(Lead) for sentence in lead.sentences)
+
+    @property
+    def headline(self) -> str:
+        """The text of the lead's first sentence; empty if the report has no lead."""
+        return self.lead[0].text if self.lead else ""
+
+    @property
+    def sentences(self) -> list[Sentence]:
+        """Every sentence of every section, in reading order."""
+        return [item for item in walk(self.sections) if isinstance(item, Sentence)]
+
+    def table(self, topic: str) -> Table:
+        """Return the table on a topic.
+
+        Parameters
+        ----------
+        topic
+            The ``topic`` of one of the tables that ``find(Table)`` lists.
+
+        Raises
+        ------
+        KeyError
+            If the report has no such table.
+
+        Examples
+        --------
+        >>> seats = Table("", [{"party": "Reds", "seats": 40}], {}, topic="parties")
+        >>> Report("list", "Utopia", (seats,)).table("parties").rows[0]["seats"]
+        40
+        """
+        return {table.topic: table for table in self.find(Table)}[topic]
+
+    def to_data(self) -> dict[str, Any]:
+        """Return the report as dictionaries and lists, in the shape of ``report.schema.json``.
+
+        Dates become ISO 8601 strings, and each section has its ``type`` as its first key.
+
+        Examples
+        --------
+        >>> Report("brief", "Utopia", (Lead(()),)).to_data()["sections"]
+        [{'type': 'lead', 'sentences': []}]
+        """
+        data: dict[str, Any] = _to_data(self)
+        return data
+
+    def to_csv(self) -> str:
+        """Return the report's first table as CSV, with a header row.
+
+        Without a table the rows are its dated lines and routes or, failing those, its sentences.
+
+        Examples
+        --------
+        >>> Report("brief", "Utopia", (Lead((Sentence("All is well."),)),)).to_csv().splitlines()
+        ['text,sources,is_assumed', 'All is well.,,false']
+        """
+        from formateur.report.document.csv_format import render_csv
+
+        return render_csv(self)
+
+    def render(
+        self,
+        format: str = "text",  # noqa: A002 - as the command line calls it
+        width: int | None = None,
+        *,
+        color: bool = False,
+        ascii_bars: bool = False,
+    ) -> str:
+        """Return the report as ``text``, ``md``, ``html``, ``json`` or ``csv``.
+
+        Parameters
+        ----------
+        format
+            HTML is a fragment without scripts; JSON is `to_data`, with the ``generator``'s version.
+        width
+            The columns at which text is wrapped; by default 88, and 120 for tables.
+        color
+            Write text with the escape codes of a terminal: bold, party colours and links.
+        ascii_bars
+            Draw bars and marks in ASCII, for a terminal that has no block characters.
+
+        Raises
+        ------
+        UnknownNameError
+            If there is no such format.
+
+        Examples
+        --------
+        >>> report = Report("brief", "Utopia, 1 May", (Lead((Sentence("All is well."),)),))
+        >>> report.render().splitlines()
+        ['Utopia, 1 May', '', 'All is well.']
+        """
+        from formateur.report.document import html, markdown, terminal
+
+        match format:
+            case "json":
+                data = self.to_data() | {"generator": version_note()}
+                return json.dumps(data, ensure_ascii=False, indent=2) + "\n"
+            case "csv":
+                return self.to_csv()
+            case "md":
+                return markdown.render_markdown(self)
+            case "html":
+                return html.render_html(self)
+            case "text" | "txt":
+                return terminal.render_text(self, width, color=color, ascii_bars=ascii_bars)
+        raise UnknownNameError("format", format, ("text", "md", "html", "json", "csv"))
+
+    def __str__(self) -> str:
+        return self.render()
+
+    def _repr_html_(self) -> str:
+        return self.render("html")
+
+
+def _to_data(value: Any) -> Any:
+    """Convert dataclasses, tuples and dates recursively to what JSON can hold."""
+    if isinstance(value, list | tuple):
+        return [_to_data(item) for item in value]
+    if isinstance(value, Mapping):
+        return {key: _to_data(item) for key, item in value.items()}
+    if is_dataclass(value):
+        names = sorted((part.name for part in fields(value)), key=lambda name: name != "type")
+        return {name: _to_data(getattr(value, name)) for name in names if name != "display_rows"}
+    return value.isoformat() if isinstance(value, dt.date) else value
+
+
+def walk(value: object) -> Iterator[object]:
+    """Yield some sections and all their parts, in reading order; of tables, only sentences."""
+    if isinstance(value, tuple):
+        for item in value:
+            yield from walk(item)
+    elif is_dataclass(value):
+        yield value
+        if isinstance(value, Table):
+            cells = (cell for row in value.display_rows or () for cell in row.values())
+            yield from (cell for cell in cells if isinstance(cell, Sentence))
+        elif not isinstance(value, Sentence | PartySeats):
+            for part in fields(value):
+                yield from walk(getattr(value, part.name))

@@ -1,0 +1,89 @@
+"""What in the record is overdue or old, for those who keep it current."""
+
+from collections.abc import Iterable, Iterator
+from datetime import date, timedelta
+
+from formateur.analysis.goals.pending_votes import called_vote
+from formateur.formatting import capitalize
+from formateur.record.event import Entry
+from formateur.record.events import Election, Scheduled, SeatCount
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
+from formateur.report.document.messages import format_day, phrase, say
+from formateur.report.document.sections import Report
+from formateur.report.document.tables import build_table, table_report
+
+UNREAD = timedelta(days=90)  # after which a polity's sources want reading again
+COLUMNS = ("name", "since", "to_do")
+Tasks = Iterator[tuple[date, str]]
+
+
+def passed_dates(latest: Situation, today: date) -> Tasks:
+    """Yield the dates and the called vote that have passed with nothing on record since."""
+    last_event = max(_event_days(latest), default=date.min)
+    for event in (entry.what for entry in latest.schedule):
+        if isinstance(event, Scheduled) and last_event < (day := event.due.last_day) < today:
+            yield day, phrase("stale-date", occasion=event.occasion)
+    if (called := called_vote(latest)) and called.day < today:
+        yield called.day, phrase("stale-vote")
+
+
+def open_formations(latest: Situation, today: date) -> Tasks:
+    """Yield the last day on record, if a government was still awaited then."""
+    if not latest.state.government_since and latest.day < today:
+        yield latest.day, phrase("stale-open")
+
+
+def old_counts(latest: Situation, _today: date) -> Tasks:
+    """Yield each chamber whose seat count is missing, or older than the latest event."""
+    polity = latest.formation.polity
+    entries = {entry.key: entry for entry in (*(polity.history if polity else ()), *latest.entries)}
+    by_chamber: dict[str, Entry] = {}
+    for entry in sorted(entries.values(), key=lambda entry: entry.day):
+        if isinstance(entry.what, Election | SeatCount):
+            by_chamber[getattr(entry.what, "chamber", "lower")] = entry
+    last_event = max(_event_days(latest), default=date.min)
+    for chamber, entry in by_chamber.items():
+        if not getattr(entry.what, "seats", None):
+            yield entry.day, phrase("stale-no-seats", chamber=chamber)
+        elif entry.day < last_event:
+            yield entry.day, phrase("stale-count", chamber=chamber, date=format_day(last_event))
+
+
+def unread_sources(latest: Situation, today: date) -> Tasks:
+    """Yield the day up to which sources were read, if that is long ago."""
+    if latest.day < today - UNREAD:
+        yield latest.day, phrase("stale-unread")
+
+
+def _event_days(latest: Situation) -> Iterator[date]:
+    """Yield the days on which something happened: not those of counts, or of dates to come."""
+    for entry in latest.entries:
+        if not (entry.event.observed or isinstance(entry.what, Scheduled | SeatCount)):
+            yield entry.day
+
+
+def stale_report(polities: Iterable[Polity], today: date) -> Report:
+    """List what is overdue or old in some polities' records, the oldest first within each kind.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> stale_report([fm.load("Germany")], date(2030, 1, 1)).table("passed").rows[0]["to_do"]
+    'The presidential election was due. What came of it?'
+    """
+    latest = {polity.name.removeprefix("the "): polity.on(polity.ends) for polity in polities}
+    kinds = {"passed": passed_dates, "open": open_formations, "counts": old_counts}
+    tables = []
+    for kind, find in {**kinds, "unread": unread_sources}.items():
+        rows = []
+        for name, situation in latest.items():
+            for day, task in find(situation, today):
+                rows.append(
+                    {"name": capitalize(name), "since": str(day), "to_do": capitalize(task)}
+                )
+        rows.sort(key=lambda row: row["since"])
+        if rows:
+            tables.append(build_table(kind, rows, COLUMNS, phrase("stale-kind", kind=kind)))
+    lead = say("stale-headline", number=sum(len(table.rows) for table in tables))
+    return table_report("stale", phrase("stale-title", date=format_day(today)), [lead], tables)

@@ -1,0 +1,203 @@
+"""The forecasts' track record: scores against simple baselines, misses, and saved forecasts."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
+from statistics import fmean
+from typing import Any
+
+from formateur.forecasting.saved import UNCHANGED, SavedForecast, saved_forecasts
+from formateur.forecasting.survival import band_of
+from formateur.forecasting.track_record import track_record
+from formateur.report.document.messages import as_heading, format_short_day, phrase, say
+from formateur.report.document.sections import Passage, Report, Row, Section, Sentence, Table
+from formateur.report.document.tables import table_report
+from formateur.report.wording.chances import format_chance, format_percent
+from formateur.storage.polities import library_polity
+
+SAMPLES = ("until_2023", "since_2023", "regions", "between_elections", "during_talks")
+METHODS = ("model", "no_statements", "incumbents", "largest_and_nearest")
+SCORES = ("brier", "auc", "c_index", "log_error", "majority_brier", "threshold_brier", "baseline")
+SHARES = ("first", "top_five", "leader", "in_80", "in_95", "forecast", "observed")
+
+
+def track_record_report() -> Report:
+    """Report how well past forecasts did, each made with weights fitted before its day.
+
+    Examples
+    --------
+    >>> scores = track_record_report().table("cabinets").rows
+    >>> [row["method"] for row in scores[:3]]
+    ['model', 'no_statements', 'incumbents']
+    """
+    record = track_record()
+    sample, horizon = record["cabinets"]["since_2000"], record["polls"]["horizons"][0]
+    model, rule = sample["scores"]["model"], sample["scores"]["incumbents"]
+    lead = (
+        say("track-lead", number=sample["n"], five=format_percent(model["top_five"])),
+        say(
+            "track-first",
+            first=format_percent(model["first"]),
+            rule=format_percent(rule["first"]),
+            gap=round(100 * model["calibration_gap"]),
+        ),
+        say(
+            "track-polls",
+            number=horizon["n"],
+            model=format_percent(horizon["model"]["in_95"]),
+            rule=format_percent(horizon["sampling_only"]["in_95"]),
+        ),
+    )
+    return table_report("track_record", phrase("track-title"), lead, _sections(), _notes(record))
+
+
+def _sections() -> Iterator[Section]:
+    """Yield the tables of scores and calibration, and then the saved forecasts."""
+    record = track_record()
+    cabinets, polls, survival = record["cabinets"], record["polls"], record["survival"]
+    fields: tuple[str, ...] = (
+        "sample",
+        "n",
+        "method",
+        "brier",
+        "auc",
+        "first",
+        "top_five",
+        "leader",
+    )
+    yield _table("cabinets", [*_cabinet_rows(cabinets)], fields)
+    yield _table("misses", [*map(_miss_row, record["misses"])], ("where", "favorite", "cabinet"))
+    fields = ("days", "n", "method", "in_80", "in_95", "majority_brier", "threshold_brier")
+    yield _table("polls", [*_poll_rows(polls["horizons"])], fields)
+    chain = [row | {"baseline": row["incumbents_brier"]} for row in polls["chain"]]
+    yield _table("chain", chain, ("days", "since", "n", "brier", "baseline", "top_five"))
+    rows = [
+        {"method": "model", **{key: survival[key] for key in ("n", "brier", "c_index")}},
+        {"method": "base_rate", "n": survival["n"], "brier": survival["base_rate_brier"]},
+    ]
+    yield _table("survival", rows, ("n", "method", "brier", "c_index"))
+    talks = record["talks"]
+    rows = [{"method": name, "n": talks["n"], **talks[name]} for name in ("model", "own_past")]
+    yield _table("talks", rows, ("n", "method", "log_error", "in_80"))
+    for topic, bins in calibrations().items():
+        yield _table(f"calibration_{topic}", bins, ("forecast", "observed", "n"))
+    yield from _saved()
+
+
+def calibrations() -> dict[str, list[Row]]:
+    """Return for each kind of chance its bins: the mean ``forecast``, the share ``observed``."""
+    record = track_record()
+    return {
+        "parties": record["cabinets"]["since_2000"]["calibration"],
+        "majorities": record["polls"]["calibration"],
+        "survival": record["survival"]["calibration"],
+    }
+
+
+def _table(topic: str, rows: Sequence[Row], fields: Sequence[str]) -> Table:
+    shown = []
+    for previous, row in zip([{}, *rows], rows, strict=False):
+        cells = {name: _cell(name, row.get(name)) for name in fields}
+        if "method" in row and row["method"] != "model" and previous:
+            cells |= dict.fromkeys(fields[: fields.index("method")])  # as in the row above
+        shown.append(cells)
+    columns = {name: phrase("track-column", column=name) for name in fields}
+    return Table(phrase("track-heading", topic=topic), rows, columns, shown, topic)
+
+
+def _cell(name: str, value: Any) -> Any:
+    if value is None:
+        return None
+    if name in SCORES:
+        return f"{value:.3f}"
+    if name in SHARES:
+        return format_percent(value)
+    return phrase("track-label", label=value) if name in ("sample", "method") else value
+
+
+def _cabinet_rows(samples: Mapping[str, Any]) -> Iterator[Row]:
+    for name in SAMPLES:
+        for method in METHODS:
+            scores = samples[name]["scores"][method]
+            yield {"sample": name, "n": samples[name]["formations"], "method": method, **scores}
+
+
+def _poll_rows(horizons: Sequence[Row]) -> Iterator[Row]:
+    for horizon in horizons:
+        for method in ("model", "sampling_only"):
+            yield {"days": horizon["days"], "n": horizon["n"], "method": method, **horizon[method]}
+
+
+def _place(polity_id: str) -> str:
+    return as_heading(library_polity(polity_id).name)
+
+
+def _miss_row(miss: Row) -> Row:
+    chance = format_chance(miss["favorite_chance"])
+    return {
+        **miss,
+        "where": f"{_place(miss['polity'])} {date.fromisoformat(miss['day']).year}",
+        "favorite": f"{', '.join(miss['favorite'])} ({chance})",
+    }
+
+
+def _saved() -> Iterator[Section]:
+    """Yield the saved forecasts, and their score as far as outcomes are on record."""
+    rows, errors = [], list[float]()
+    for forecast in saved_forecasts():
+        outcome = forecast.outcome(library_polity(forecast.polity))
+        errors += [(forecast.chances[key] - came) ** 2 for key, came in (outcome or {}).items()]
+        rows.append(_saved_row(forecast, outcome))
+    rows.sort(key=lambda row: row["question"] == "survival")
+    yield _table("saved", rows, ("where", "saved", "chances", "outcome"))
+    scored = sum(row["brier"] is not None for row in rows)
+    brier = f"{fmean(errors):.3f}" if errors else None
+    yield Passage("saved", "", (say("track-saved", number=len(rows), scored=scored, brier=brier),))
+
+
+def _saved_row(forecast: SavedForecast, outcome: Mapping[str, bool] | None) -> Row:
+    """Return a saved forecast with its outcome and Brier score, if that is known yet."""
+    parties = library_polity(forecast.polity).file.parties
+
+    def name(key: str) -> str:
+        return "/".join(parties[party].label for party in key.split("+"))
+
+    if forecast.question == "survival":
+        chances = phrase("track-band", band=band_of(forecast.chances[UNCHANGED]))
+        came = phrase("track-lasted", has_lasted=bool(outcome and outcome[UNCHANGED]))
+    else:
+        likeliest = sorted(forecast.chances.items(), key=lambda item: -item[1])[:4]
+        listed = ", ".join(f"{name(key)} {format_chance(chance)}" for key, chance in likeliest)
+        chances = phrase("track-chances", question=forecast.question, chances=listed)
+        came = ", ".join(name(key) for key, is_in in (outcome or {}).items() if is_in)
+    errors = [(forecast.chances[key] - value) ** 2 for key, value in (outcome or {}).items()]
+    return {
+        "where": _place(forecast.polity),
+        "saved": format_short_day(forecast.saved, date.min),
+        "question": forecast.question,
+        "chances": chances,
+        "outcome": came if outcome else phrase("track-pending", is_void=outcome is not None),
+        "brier": round(fmean(errors), 3) if errors else None,
+    }
+
+
+def _notes(record: Mapping[str, Any]) -> Iterator[Sentence]:
+    test, sample = record["red_lines"], record["cabinets"]["since_2000"]
+    yield say("track-note-scores")
+    yield say("track-note-baselines")
+    yield say(
+        "track-note-minority",
+        forecast=format_percent(sample["scores"]["model"]["minority"]),
+        observed=format_percent(sample["minority"]),
+    )
+    gain, error = (f"{test[key]:.3f}" for key in ("gain", "error"))
+    yield say(
+        "track-note-red-lines",
+        number=test["n"],
+        gain=gain,
+        error=error,
+        forecast=format_percent(test["forecast"]),
+        observed=format_percent(test["observed"]),
+        alike=format_percent(test["forecast_alike"]),
+    )
+    yield say("track-note-chain")
+    yield say("track-note-hindsight")

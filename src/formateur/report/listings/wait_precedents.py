@@ -1,0 +1,139 @@
+"""Precedents: how long parliaments since 1945 waited for a government, and how waits ended."""
+
+from collections.abc import Iterable
+from datetime import date
+from functools import cache
+from operator import attrgetter
+
+from formateur.record.countries import country, country_of
+from formateur.record.situation import RecordedBallot, Situation
+from formateur.report.document.messages import say
+from formateur.report.document.sections import Sentence
+from formateur.report.listings.formations import formation_waits
+from formateur.report.wording.naming import Names
+from formateur.storage.polities import library_polity
+from formateur.storage.summary import Wait, all_waits, polity_waits
+
+LONG_WAIT = 60  # days after an election
+NOTABLE = 90  # days below which an earlier wait is no precedent
+SOON = 30  # days
+FEWEST = 5  # parliaments below which a share says nothing
+# Governments were provisional until the constitution stood.
+CONSTITUENT = {("FRA", 1945), ("FRA", 1946), ("PRT", 1975)}
+
+
+@cache
+def hung_parliament_waits() -> tuple[Wait, ...]:
+    """Return how long each hung parliament since 1945 waited for a government or an election."""
+    return tuple(filter(_is_precedent, all_waits()))
+
+
+def _is_precedent(wait: Wait) -> bool:
+    return wait.is_hung and (wait.country, wait.election.year) not in CONSTITUENT
+
+
+def count_formed(past: Iterable[Wait], waited_days: int, by_day: int) -> tuple[int, int]:
+    """Return how many parliaments had a government by ``by_day``, of how many that were waiting.
+
+    Both are days after the election; waiting means without a government after ``waited_days``.
+
+    Examples
+    --------
+    >>> past = [Wait("A", date(2000, 1, 1), 40, True), Wait("A", date(2004, 1, 1), 90, True)]
+    >>> count_formed(past, 30, 60)
+    (1, 2)
+    """
+    # A parliament that was replaced before that day counts neither way.
+    waiting = [
+        wait
+        for wait in past
+        if wait.days > waited_days and (wait.is_governed or wait.days >= by_day)
+    ]
+    return sum(wait.is_governed and wait.days <= by_day for wait in waiting), len(waiting)
+
+
+def comparable_waits(past: Iterable[Wait], code: str) -> list[Wait]:
+    """Return the waits to take a rate from: those of ParlGov, and the country's own."""
+    return [wait for wait in past if wait.country == code or wait.is_in_parlgov]
+
+
+def is_awaiting_government(situation: Situation) -> bool:
+    """True if the first government after an election is waited for, as far as the record goes."""
+    state = situation.state
+    dissolved = state.is_dissolved
+    after_election = state.election_day is not None and state.formation_start == state.election_day
+    return (
+        after_election
+        and not state.government_since
+        and not dissolved
+        and situation.day <= situation.formation.ends
+    )
+
+
+def similar_waits(situation: Situation) -> Sentence | None:
+    """Say how many parliaments that had waited as long had a government a month later."""
+    if not is_awaiting_government(situation):
+        return None
+    code, days = country_of(situation.formation.file.constitution), situation.days_since_election
+    past = [wait for wait in hung_parliament_waits() if wait.end_day <= situation.day]
+    formed, waiting = count_formed(comparable_waits(past, code), days, days + SOON)
+    if waiting >= FEWEST:
+        return say("brief-similar-waits", waiting=waiting, formed=formed, days=days, ahead=SOON)
+    return say("brief-rare-wait", number=sum(wait.days > days for wait in past), days=days)
+
+
+def longest_wait(situation: Situation) -> Sentence | None:
+    """Compare a wait of more than two months with the country's longest that had ended by then."""
+    days = situation.days_since_election
+    if not is_awaiting_government(situation) or days < LONG_WAIT:
+        return None
+    code = country_of(situation.formation.file.constitution)
+    recorded = polity_waits(library_polity(country(code).slug)) if code else ()
+    own = [wait for wait in recorded if _is_precedent(wait) and wait.end_day <= situation.day]
+    longest = max((wait for wait in own if wait.is_governed), key=attrgetter("days"), default=None)
+    if longest is None or longest.days < NOTABLE:
+        return None
+    if any(not wait.is_governed and wait.election > longest.election for wait in own):
+        return None  # since then a wait has ended in a new election, which is the longer story
+    return say(
+        "brief-precedent",
+        is_record=days > longest.days,
+        days=longest.days,
+        year=str(longest.election.year),
+    )
+
+
+def _elects_president(situation: Situation, step_id: str) -> bool:
+    step = situation.procedure.steps.get(step_id)
+    return step is not None and step.kind == "ballots" and step.fills == "president"
+
+
+def last_presidential_wait(situation: Situation) -> Sentence | None:
+    """Say how long the country last took to elect a president, if one is awaited."""
+    is_awaited = any(_elects_president(situation, track.step) for track in situation.state.tracks)
+    if not is_awaited or not (code := country_of(situation.formation.file.constitution)):
+        return None
+    polity = library_polity(country(code).slug)
+    for days in reversed(polity.ranges):
+        if not days.is_day_by_day or days.begins > situation.day:
+            continue
+        end = polity.on(min(situation.day, days.until or date.max))
+        for ballot in reversed(end.ballots):
+            if ballot.recorded == "passed" and _elects_president(end, ballot.step):
+                return _describe_presidential_wait(ballot, end.on(ballot.day))
+    return None
+
+
+def _describe_presidential_wait(ballot: RecordedBallot, situation: Situation) -> Sentence | None:
+    """Count from the day on which the office fell open, else from the general election."""
+    lengths = (
+        vacancy["days"]
+        for vacancy in formation_waits(situation.formation)
+        if (vacancy["waited_for"], vacancy["to"]) == ("president", ballot.day.isoformat())
+    )
+    days = next(lengths, situation.days_since_election)
+    if days < NOTABLE:
+        return None
+    votes = {person: figure.used or 0 for person, figure in ballot.tally.votes.items()}
+    president = Names(situation).person(ballot.candidate or max(votes, key=votes.__getitem__))
+    return say("brief-last-president", who=president, year=str(ballot.day.year), days=days)

@@ -1,0 +1,135 @@
+"""How long parliaments have waited for a government since 1945, by decade, vote and country."""
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from functools import cache, partial
+from statistics import median
+
+from formateur.analysis.goals.required_votes import formation_path
+from formateur.formatting import capitalize
+from formateur.record.countries import country_in_sentence
+from formateur.record.library import LIBRARY, constitution_files, polity_id_of
+from formateur.report.document.messages import phrase, say
+from formateur.report.document.sections import Report, Row, Sentence
+from formateur.report.document.tables import build_table, table_report
+from formateur.report.listings.wait_precedents import hung_parliament_waits
+from formateur.storage.files import load_constitution
+from formateur.storage.summary import Wait
+
+FEWEST = 5  # parliaments below which a group says nothing
+MANY, SOME = 7, 5  # parties
+VOTES = ("positive", "plurality", "negative", "none")
+GROUPINGS = ("decade", "vote", "parties", "country")
+
+
+@dataclass(frozen=True, slots=True)
+class WaitGroup:
+    """Parliaments that have something in common, and how long each waited."""
+
+    by: str
+    name: str
+    waits: tuple[Wait, ...]
+
+    @property
+    def median_days(self) -> float:
+        """The number of days that half of them waited at most."""
+        return median(wait.days for wait in self.waits)
+
+    @property
+    def longest(self) -> Wait:
+        """The one that waited longest."""
+        return max(self.waits, key=lambda wait: wait.days)
+
+
+def comparable_parliaments() -> list[Wait]:
+    """Return the waits of hung parliaments in ParlGov, a sample without selection bias."""
+    return [wait for wait in hung_parliament_waits() if wait.is_in_parlgov]
+
+
+@cache
+def wait_groups() -> tuple[WaitGroup, ...]:
+    """Return the parliaments by decade, vote and number of parties, then by country.
+
+    Countries are sorted by their median wait, the longest first.
+    """
+    countries = _group_waits("country", lambda wait: capitalize(country_in_sentence(wait.country)))
+    return (
+        *_group_waits("decade", _decade),
+        *_group_waits("vote", _investiture),
+        *_group_waits("parties", _party_count),
+        *sorted(countries, key=lambda group: (-group.median_days, group.name)),
+    )
+
+
+def _group_waits(by: str, classify: Callable[[Wait], str | None]) -> Iterator[WaitGroup]:
+    """Group the waits by ``classify``, leaving out groups that are too small."""
+    names = {wait: classify(wait) for wait in comparable_parliaments()}
+    votes = [phrase("waits-vote", kind=kind) for kind in VOTES]
+    order = votes if by == "vote" else sorted({*filter(None, names.values())})
+    for name in order:
+        members = tuple(wait for wait in names if names[wait] == name)
+        if len(members) >= FEWEST:
+            yield WaitGroup(by, name, members)
+
+
+def _decade(wait: Wait) -> str:
+    return phrase("waits-decade", decade=f"{wait.election.year // 10}0")
+
+
+def _investiture(wait: Wait) -> str | None:
+    """Return the kind of investiture vote in force at an election; None if it is not known."""
+    constitutions = constitution_files(LIBRARY / polity_id_of(wait.formation))
+    earlier = [name for name in constitutions if int(name[-4:]) < wait.election.year]
+    return _investiture_under(earlier[-1]) if earlier else None
+
+
+@cache
+def _investiture_under(constitution_id: str) -> str:
+    govern = formation_path(load_constitution(constitution_id).base).government_vote
+    return phrase("waits-vote", kind=govern.kind if govern else None)
+
+
+def _party_count(wait: Wait) -> str:
+    size = ("few", "some", "many")[(wait.party_count >= SOME) + (wait.party_count >= MANY)]
+    return phrase("waits-parties", size=size)
+
+
+def describe_trend() -> tuple[str, Sentence]:
+    """Return a title and a sentence on how much longer the last decade took than the quickest."""
+    decades = [group for group in wait_groups() if group.by == "decade"]
+    last, least = decades[-1], min(decades, key=lambda group: group.median_days)
+    days = {"least": round(least.median_days), "last": round(last.median_days)}
+    describe = partial(phrase, has_grown=last is not least, **days)
+    text = describe("waits-trend", quickest=least.name, latest=last.name)
+    return describe("waits-trend-title"), Sentence(text, "waits-trend")
+
+
+def wait_statistics_report() -> Report:
+    """Report how long hung parliaments since 1945 waited for a government, by group."""
+    parliaments = comparable_parliaments()
+    longest = max(parliaments, key=lambda wait: wait.days)
+    slowest = next(group for group in wait_groups() if group.by == "country")
+    slow, record = (country_in_sentence(wait.country) for wait in (slowest.longest, longest))
+    year, number = str(longest.election.year), len(parliaments)
+    lead = (
+        describe_trend()[1],
+        say("waits-slowest", country=slow, days=round(slowest.median_days)),
+        say("waits-longest", number=number, days=longest.days, country=record, year=year),
+    )
+    fields, tables = ("group", "parliaments", "median_days", "longest_days", "where"), []
+    for by in GROUPINGS:
+        rows = [_row(group) for group in wait_groups() if group.by == by]
+        tables.append(build_table(by, rows, fields, phrase("waits-by", by=by)))
+    notes = (say(f"waits-note-{key}") for key in ("sample", "groups", "source"))
+    return table_report("waits", phrase("waits-title"), lead, tables, notes)
+
+
+def _row(group: WaitGroup) -> Row:
+    longest = group.longest
+    return {
+        "group": group.name,
+        "parliaments": len(group.waits),
+        "median_days": group.median_days,
+        "longest_days": longest.days,
+        "where": f"{capitalize(country_in_sentence(longest.country))} {longest.election.year}",
+    }

@@ -1,0 +1,416 @@
+"""A constitution described for readers: each ballot and motion, with seats and article."""
+
+from collections.abc import Iterable, Iterator
+from datetime import date
+from functools import partial
+from typing import Any
+
+from formateur.analysis.goals.required_votes import FormationPath, formation_path, full_composition
+from formateur.constitution.constitution import Constitution, PathError
+from formateur.constitution.decisions import DECISION_KINDS, Decision
+from formateur.constitution.procedure import Amendment, Procedure
+from formateur.constitution.step_text import (
+    acting_body,
+    describe_eligibility,
+    is_deputy_step,
+    replace_group_ids,
+    step_label,
+)
+from formateur.constitution.steps import (
+    NO_CONSEQUENCE,
+    WITHOUT_LIMIT,
+    Deadline,
+    Motion,
+    RequiredAct,
+    Step,
+    Transition,
+    motion_key,
+)
+from formateur.formatting import capitalize, iso_date, sentence
+from formateur.record.situation import Situation
+from formateur.report.document.messages import phrase, say
+from formateur.report.parts.next_steps import describe_threshold
+from formateur.voting.chamber import Composition
+from formateur.voting.evaluation import quotas_of
+from formateur.voting.rules import (
+    AllOf,
+    AnyOf,
+    Base,
+    Condition,
+    Rule,
+    Threshold,
+    describe_quorum,
+    expand_named_conditions,
+    thresholds_of,
+)
+
+TRIGGERS = ("passed", "failed", "then", "not_moved", "exhausted", "choices")
+
+
+def _ballots_of(procedure: Procedure) -> list[tuple[str, str | None]]:
+    """Return every ballot as (step, ballot), and then the motions as (``motions.ID``, None)."""
+    ballots = [
+        (name, ballot.id) for name, step in procedure.steps.items() for ballot in step.ballots
+    ]
+    return [*ballots, *((motion_key(name), None) for name in procedure.formation_motions)]
+
+
+def rule_rows(situation: Situation) -> list[dict[str, Any]]:
+    """Return a row for each ballot and motion: its quorum and majority on a situation's day."""
+    return [_row(situation, step, ballot) for step, ballot in _ballots_of(situation.procedure)]
+
+
+def _row(situation: Situation, step: str, ballot: str | None) -> dict[str, Any]:
+    rule, chamber = situation.procedure.rule(step, ballot), situation.composition(step)
+    needed, origin = quotas_of(rule, chamber), _origin_of(situation, step, ballot)
+    return {
+        "step": step,
+        "ballot": ballot,
+        "quorum": rule.quorum_text or None,
+        "needs": rule.needs_text,
+        "seats_present": needed.present,
+        "seats_in_favour": needed.in_favour,
+        "seats_against_at_most": needed.against_at_most,
+        "at_full_attendance": needed.at_full_attendance,
+        "seats_in_groups": dict(needed.groups),
+        "members": chamber.whole.members,
+        "seated": chamber.whole.seated,
+        "tie": rule.tie,
+        "article": rule.cite,
+        "amendment": origin.id if origin else None,
+        "amendment_article": origin.cite if origin else None,
+        "since": iso_date(origin.from_) if origin else None,
+    }
+
+
+def _origin_of(situation: Situation, step: str, ballot: str | None) -> Amendment | None:
+    """Return the amendment that gave a rule its present form; None for the base text.
+
+    An amendment counts if the rule would be another one without it; of several the latest.
+    """
+    now = _rule_signature(situation.procedure, step, ballot)
+    for amendment in reversed(situation.rules_on(situation.day)):
+        try:
+            without = situation.procedure_on(situation.day, {amendment.id})
+        except PathError:
+            continue  # a later amendment builds on it, and is the one that counts
+        if _rule_signature(without, step, ballot) != now:
+            return amendment
+    return None
+
+
+def _rule_signature(procedure: Procedure, step: str, ballot: str | None) -> object:
+    """Return a value that changes whenever a rule does; None if there is no such ballot."""
+    if (step, ballot) not in _ballots_of(procedure):
+        return None
+    rule = procedure.rule(step, ballot)
+    # Named conditions are written out, since an amendment may change one.
+    conditions = [rule.needs, rule.quorum] if rule.quorum else [rule.needs]
+    thresholds = [
+        threshold for part in conditions for threshold in thresholds_of(part, procedure.conditions)
+    ]
+    return (
+        rule.needs,
+        rule.quorum,
+        rule.votes_on,
+        rule.quorum_at,
+        rule.may_abstain,
+        rule.tie,
+        thresholds,
+    )
+
+
+def constitution_data(constitution: Constitution) -> dict[str, Any]:
+    """Return what a page on a constitution shows: the law as amended, its history and sources."""
+    base = constitution.base
+    procedure = constitution.on(last_amendment_date(constitution), known=date.max)
+    path = formation_path(procedure)
+    amendments = sorted(base.amendments, key=lambda amendment: amendment.from_)
+    shown = {"from_", "until", "kind", "by", "cite", "says"}
+    return {
+        "id": base.constitution,
+        "title": base.title,
+        "country": procedure.country,
+        "grade": base.grade,
+        "grade_why": base.grade_why,
+        "summary": " ".join(_summary(procedure, path)),
+        "path": [name for name in path.steps if not is_deputy_step(name, procedure)],
+        "steps": [_step_data(procedure, name, step) for name, step in procedure.steps.items()],
+        "motions": [
+            _motion_data(procedure, *motion) for motion in procedure.formation_motions.items()
+        ],
+        "decisions": [
+            _provision(kind, decision.name, _describe_decision(procedure, decision), decision)
+            for kind in DECISION_KINDS
+            if (decision := procedure.decisions.get(kind))
+        ],
+        "no_dissolution": procedure.no_dissolution and procedure.no_dissolution.model_dump(),
+        "deadlines": [
+            capitalize(_describe_deadline(procedure, deadline))
+            for deadline in procedure.deadlines.values()
+        ],
+        "amendments": [a.model_dump(mode="json", by_alias=True, include=shown) for a in amendments],
+        "sources": [source.describe() for source in base.sources.values()],
+    }
+
+
+def _provision(
+    key: str, name: str, lines: Iterable[str], rule: Step | Motion | Decision
+) -> dict[str, Any]:
+    """Return a step, motion or decision as a page lists it: title, lines and article."""
+    caveat = [phrase("law-unchecked", is_partly=True)] if rule.unchecked else []
+    return {"id": key, "title": capitalize(name), "lines": [*lines, *caveat], "cite": rule.cite}
+
+
+def _step_data(procedure: Procedure, name: str, step: Step) -> dict[str, Any]:
+    lines = (*_describe_action(procedure, name, step), *_describe_transitions(procedure, step))
+    in_short = {"needs": describe_step(procedure, name), "short": step_title(procedure, name)}
+    return _provision(name, step_label(procedure, name), lines, step) | in_short
+
+
+def _motion_data(procedure: Procedure, name: str, motion: Motion) -> dict[str, Any]:
+    """Say when a motion may be moved and by whom, what it needs, and what follows."""
+    opening = phrase("constitution-open", when=motion.open, by=motion.moved_by)
+    rule = sentence(describe_rule(procedure, motion_key(name)))
+    label = motion.name or phrase("constitution-motion", name=name.replace("_", " "))
+    return _provision(
+        name, label, (opening, rule, *_describe_transitions(procedure, motion)), motion
+    )
+
+
+def last_amendment_date(constitution: Constitution) -> date:
+    """Return the last day on which an amendment takes effect or an interim one ends."""
+    changes = constitution.change_dates()
+    return changes[-1] if changes else date.min
+
+
+def describe_investiture(path: FormationPath) -> tuple[str, str]:
+    """Say which vote a government needs, and what follows if time runs out."""
+    kind = path.government_vote.kind.replace("none", "survives") if path.government_vote else None
+    late = path.deadline_consequence.replace(" ", "_")
+    return phrase("constitution-vote", kind=kind), phrase("constitution-late", late=late)
+
+
+def _summary(procedure: Procedure, path: FormationPath) -> Iterator[str]:
+    """Summarise the path to a government: the vote, its quota, and how many can block it."""
+    (vote, late), govern, highest = (
+        describe_investiture(path),
+        path.government_vote,
+        path.hardest_vote,
+    )
+    yield phrase("constitution-summary", vote=vote, late=late)
+    if govern:
+        yield phrase("constitution-quota", quota=govern.quota, members=path.members)
+    if highest and govern and highest.members_needed > govern.quota:
+        step = step_label(procedure, highest.step)
+        yield phrase(
+            "constitution-highest", needed=highest.members_needed, step=step, cite=highest.cite
+        )
+    if path.blocking_size:
+        is_negative = govern is not None and govern.kind in ("none", "negative")
+        yield phrase("constitution-blocking", number=path.blocking_size, is_negative=is_negative)
+
+
+# --- a step in a few words ------------------------------------------------------------------------
+
+
+def step_title(procedure: Procedure, step: str) -> str:
+    """Name a step by the office that it fills, else by what is done there."""
+    office = procedure.offices.get(procedure.steps[step].fills or "")
+    return capitalize((office and office.plain) or step_label(procedure, step).removeprefix("the "))
+
+
+def describe_step(procedure: Procedure, step: str, chamber: Composition | None = None) -> str:
+    """Say briefly what a step requires, in ``chamber`` or else with every seat filled."""
+    spec = procedure.steps[step]
+    lasts = str(spec.deadline.lasts) if spec.deadline else None
+    if spec.kind != "ballots":
+        who = acting_body(procedure, step) if spec.by else phrase("constitution-parties")
+        needs = phrase("constitution-by", who=who)
+        return phrase("constitution-step", needs=needs, is_eased=False, lasts=lasts)
+    chamber = chamber or full_composition(procedure, procedure.chamber_of(spec))
+    first, *later = (
+        _requirement(procedure, procedure.rule(step, item.id), chamber) for item in spec.ballots
+    )
+    is_eased = any(other != first for other in later)
+    return phrase("constitution-step", needs=first, is_eased=is_eased, lasts=lasts)
+
+
+def _requirement(procedure: Procedure, rule: Rule, chamber: Composition) -> str:
+    """Say what is hardest at a ballot: an unusual quorum, or else the votes."""
+    needed, members = quotas_of(rule, chamber), chamber.whole.members
+    if needed.present and needed.present >= max(needed.in_favour or 0, members // 2 + 2):
+        return phrase("constitution-quorum", number=needed.present, members=members)
+    return describe_threshold(procedure, rule, chamber)
+
+
+# --- a step in full -------------------------------------------------------------------------------
+
+
+def _describe_action(procedure: Procedure, name: str, step: Step) -> Iterator[str]:
+    """Say what happens at a step, and by which rule."""
+    if condition := step.only_if:
+        yield phrase(
+            "constitution-only-if",
+            state="seats" if condition.seats else condition.state,
+            party=condition.party,
+            seats=condition.seats.describe() if condition.seats else None,
+            office=_office(procedure, condition.office),
+            target=_target(procedure, step.otherwise or ""),
+        )
+    if step.whom:
+        yield phrase("constitution-eligible", whom=describe_eligibility(procedure, step.whom))
+    for ballot in step.ballots:
+        which = ballot.id.replace("_", " ") if len(step.ballots) > 1 else None
+        times = ballot.times if isinstance(ballot.times, int) and ballot.times > 1 else None
+        rule = describe_rule(procedure, name, ballot.id)
+        yield say("constitution-ballot", ballot=which, rule=rule, times=times).text
+    for number, mandate in enumerate(step.mandates, 1):
+        yield phrase(
+            "constitution-mandate",
+            number=number,
+            whom=describe_eligibility(procedure, mandate.whom),
+            lasts=str(mandate.lasts) if mandate.lasts else None,
+            extension=str(mandate.extension.up_to) if mandate.extension else None,
+            is_repeated=mandate.times == WITHOUT_LIMIT,
+        )
+    for nomination in step.nominations:
+        yield phrase(
+            "constitution-nomination",
+            office=_office(procedure, nomination.office),
+            by=nomination.by,
+        )
+    if shared := step.allocates:
+        yield phrase(
+            "constitution-allocation",
+            office=_office(procedure, shared.office),
+            method=shared.method,
+        )
+    if step.tries and step.tries.at_most:
+        target = step.tries.then and _target(procedure, step.tries.then)
+        yield phrase("constitution-tries", number=step.tries.at_most, target=target)
+    if step.deadline:
+        yield phrase("constitution-time", deadline=_describe_deadline(procedure, step.deadline))
+
+
+def _describe_transitions(procedure: Procedure, step: Step | Motion) -> Iterator[str]:
+    """Say where each outcome of a step or motion leads."""
+    for transition in step.transitions():
+        if transition.trigger in TRIGGERS:
+            yield phrase(
+                "constitution-transition",
+                trigger=transition.trigger,
+                choice=capitalize(str(transition.path[-1])),
+                proviso=_describe_proviso(procedure, step, transition),
+                target=_target(procedure, transition.target),
+            )
+
+
+def _describe_proviso(
+    procedure: Procedure, step: Step | Motion, transition: Transition
+) -> str | None:
+    """Say which tally an exit depends on, where one outcome leads to several places."""
+    branches = (
+        getattr(step, transition.trigger) if transition.trigger in ("passed", "failed") else ""
+    )
+    if isinstance(branches, str):
+        return None
+    condition, members = (
+        branches[int(transition.path[1])].condition,
+        procedure.members(procedure.chamber_of(step)),
+    )
+    return _add_seat_count(condition, members) if condition else "otherwise"
+
+
+def _describe_decision(procedure: Procedure, decision: Decision) -> Iterator[str]:
+    """Say for each path which chambers vote and what they need, with the notes."""
+    for path in decision.paths:
+        texts = [say("constitution-path", name=path.name, cite=path.cite).text]
+        for name in (*path.passes, *path.survives):
+            chamber = procedure.chambers[procedure.chamber_of(procedure.motions[name])].name
+            rule, must_fail = describe_rule(procedure, motion_key(name)), name in path.survives
+            texts.append(
+                phrase("constitution-path-vote", chamber=chamber, rule=rule, must_fail=must_fail)
+            )
+        scope = path.only_for and phrase("constitution-path-scope", scope=path.only_for)
+        yield " ".join(filter(None, (*texts, scope, path.note)))
+    if decision.note:
+        yield decision.note
+
+
+def describe_rule(procedure: Procedure, step: str, ballot: str | None = None) -> str:
+    """Say what a ballot or motion needs, in words and in seats."""
+    rule, members = (
+        procedure.rule(step, ballot),
+        procedure.members(procedure.chamber_of(procedure.elements[step])),
+    )
+
+    def describe(condition: Condition) -> str:
+        return _add_seat_count(expand_named_conditions(condition, rule.conditions), members)
+
+    quorum = describe_quorum(describe(rule.quorum)) if rule.quorum else None
+    return phrase(
+        "constitution-rule", quorum=quorum, needs=replace_group_ids(describe(rule.needs), procedure)
+    )
+
+
+def _add_seat_count(condition: Condition, members: int) -> str:
+    """Add the seats to a single threshold of the whole chamber, unless they depend on turnout."""
+    if not isinstance(condition, Threshold):
+        return str(condition)[1:-1] if isinstance(condition, AllOf | AnyOf) else str(condition)
+    if condition.group or condition.bound.base in (Base.PRESENT, Base.VOTING, Base.CAST):
+        return str(condition)
+    quota = condition.bound.quota(members)
+    return phrase("constitution-seats", condition=str(condition), quota=quota, members=members)
+
+
+def _describe_deadline(procedure: Procedure, deadline: Deadline) -> str:
+    """Say how long a deadline runs, from when, and what follows when it is missed."""
+    late, who, target = "nothing", None, None
+    if isinstance(deadline.late, RequiredAct):
+        late, who, target = "act", deadline.late.must, _target(procedure, deadline.late.go)
+    elif deadline.late != NO_CONSEQUENCE:
+        late, target = "step", _target(procedure, deadline.late)
+    return phrase(
+        "constitution-deadline",
+        lasts=str(deadline.lasts),
+        is_before=not deadline.from_,
+        moment=_moment(procedure, deadline.from_ or deadline.before or ""),
+        late=late,
+        who=who,
+        target=target,
+        cite=deadline.cite,
+    )
+
+
+def _target(procedure: Procedure, target: str) -> str:
+    """Name the step or end that a transition leads to."""
+    if (end := procedure.ends.get(target)) is None:
+        return step_label(procedure, target)
+    following, name = end.next and _target(procedure, end.next), target.replace("_", " ")
+    return phrase("constitution-end", end=end.end.replace(" ", "_"), next=following, name=name)
+
+
+def _office(procedure: Procedure, name: str | None) -> str:
+    return (
+        procedure.offices[name].name
+        if name in procedure.offices
+        else (name or "").replace("_", " ")
+    )
+
+
+def _moment(procedure: Procedure, moment: str) -> str:
+    """Name the event from which a deadline is counted."""
+    describe = partial(phrase, "constitution-moment")
+    if moment.startswith("term of "):
+        return describe(kind="term", name=_office(procedure, moment.removeprefix("term of ")))
+    step, _, ballot = moment.partition(".")
+    if step in procedure.steps:
+        label, is_one_of_several = (
+            step_label(procedure, step),
+            ballot and procedure.steps[step].ballots[1:],
+        )
+        return describe(kind="ballot", name=ballot, step=label) if is_one_of_several else label
+    is_fall = step in procedure.ends and procedure.ends[step].end == "vacancy"
+    name = (procedure.motions[step].name or step) if step in procedure.motions else moment
+    return describe(kind="fall" if is_fall else None, name=name.replace("_", " "))

@@ -1,0 +1,437 @@
+"""Seat counts by position, for bars and tables: at a vote, behind a government, or as elected.
+
+Every sentence that gives a count takes it from the same positions, so that there is one number.
+"""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import timedelta
+from typing import Literal
+
+from formateur.analysis.counts.counting import Side as Contribution
+from formateur.analysis.counts.counting import ThresholdCount, VoteCount
+from formateur.analysis.counts.positions import Basis, MemberPosition, Position
+from formateur.analysis.goals.candidates import Candidate, party_of
+from formateur.analysis.goals.members import MemberRange
+from formateur.analysis.goals.question import Contest
+from formateur.analysis.results import Analysis
+from formateur.analysis.stability import Stability, assess_stability
+from formateur.record.event import Subject
+from formateur.record.events import Election
+from formateur.record.situation import RecordedBallot, Situation
+from formateur.report.document.messages import as_heading, format_month, phrase, say
+from formateur.report.document.sections import (
+    PartySeats,
+    SeatCount,
+    SeatRow,
+    Sentence,
+    Side,
+    Threshold,
+)
+from formateur.report.wording.assemble import sources_of
+from formateur.report.wording.naming import Names, color_of
+from formateur.voting.chamber import Composition
+from formateur.voting.evaluation import quotas_of
+
+# How a vote is decided: by attendance, by a fixed number in favour, by a share of the votes cast,
+# by a number against, or by beating the other candidates.
+RuleKind = Literal["quorum", "absolute", "relative", "negative", "plurality"]
+MAX_NAMED = 7  # parties in a row
+STALE_DAYS = 365  # after which a position is shown with its age, and makes no headline
+SIDES: Mapping[str, Side] = {  # the rows of a table, in the order of the bar
+    "for": "for",
+    "government": "for",
+    "for_if": "conditional",
+    "attends": "attends",
+    "support": "abstains",
+    "abstains": "abstains",
+    "undeclared": "undeclared",
+    "independents": "undeclared",
+    "other_candidates": "others",
+    "against_if": "against",
+    "presumed": "against",
+    "against": "against",
+    "rival": "against",
+    "opposition": "against",
+    "other_parties": "against",
+    "boycotts": "boycotts",
+}
+
+
+def rule_kind(count: VoteCount) -> RuleKind:
+    """Return how a vote is decided: by quorum, a kind of majority, votes against, or plurality."""
+    threshold = count.decisive
+    if threshold is None or threshold.requirement.rivals:
+        return "plurality"
+    kinds: dict[str, RuleKind] = {"": "relative", "in_favour": "absolute", "against": "negative"}
+    return kinds.get(threshold.counts, "quorum")
+
+
+def turns_on_quorum(analysis: Analysis) -> bool:
+    """True if attendance decides, and is in doubt: the quorum is high, or somebody boycotts."""
+    count, threshold = analysis.count, analysis.threshold
+    if threshold is None or rule_kind(count) != "quorum":
+        return False
+    is_high = threshold.required > count.composition.majority
+    return is_high or analysis.is_blocked or count.seats(Position.BOYCOTTS) > 0
+
+
+def threshold_group(threshold: ThresholdCount, composition: Composition) -> str | None:
+    """Return the group of members in which a threshold applies; None for the whole chamber."""
+    group = threshold.requirement.group
+    is_part = group and composition.groups[group].members < composition.whole.members - 1
+    return group if is_part else None
+
+
+def votes_needed(count: VoteCount) -> int:
+    """Return the number that decides a vote; where it depends on turnout, if everybody votes."""
+    threshold, composition = count.decisive, count.composition
+    if threshold is None or threshold.requirement.group or threshold.requirement.rivals:
+        return composition.majority
+    if threshold.counts:
+        return threshold.required
+    weights, seated = threshold.requirement.weights, composition.whole.seated
+    worst = seated * min(weights.values())
+    return -((worst - threshold.requirement.lower_bound) // threshold.gain)
+
+
+def candidate_at_vote(analysis: Analysis, count: VoteCount) -> Candidate | None:
+    """Return the candidate whom a vote is about, if any."""
+    question = analysis.question
+    return count.holders.get(question.votes[count.vote].fills or question.leading or "")
+
+
+def rival_backers(analysis: Analysis) -> dict[Candidate, frozenset[MemberRange]]:
+    """Return who votes for each other candidate at a contested ballot, the strongest first."""
+    contest, backers = analysis.question.contest, {}
+    if contest is None:
+        return {}
+    for rival in contest.rivals:
+        others = tuple(other for other in contest.candidates if other != rival)
+        reverse = Contest(contest.ballot, rival, others, contest.is_separate)
+        positions = Analysis.of(analysis.question.for_contest(reverse)).positions
+        backers[rival] = frozenset(
+            position.members for position in positions if position.kind is Position.FOR
+        )
+    order = sorted(backers, key=lambda rival: -sum(members.seats for members in backers[rival]))
+    return {rival: backers[rival] for rival in order if backers[rival]}
+
+
+def vote_count(analysis: Analysis, count: VoteCount | None = None) -> SeatCount:
+    """Return the seats by position at a vote, by default the hardest, with its threshold.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> seats = vote_count(fm.analyze(fm.load("Israel").on("2026-11-27")))
+    >>> [(row.side, row.seats) for row in seats.rows], seats.threshold.seats
+    ([('for', 48), ('abstains', 19), ('undeclared', 7), ('against', 46)], 61)
+    """
+    count = count or analysis.count
+    situation, kind = analysis.situation, rule_kind(count)
+    names, vote = Names(situation), analysis.question.votes[count.vote]
+    rivals = rival_backers(analysis) if kind != "quorum" else {}
+    rows = vote_rows(analysis, count)
+    holder = candidate_at_vote(analysis, count)
+    subject = "vote"
+    if kind == "quorum":
+        subject = "quorum"
+    elif vote.must_fail and analysis.question.is_on_sitting_government:
+        subject = "government"
+    elif names.known_person(holder) or party_of(situation, holder):
+        subject = "candidate"
+    who = names.candidate(holder).short
+    rival = names.candidate(next(iter(rivals), None)).short
+    labels: dict[str, str | bool] = {"who": who, "rival": rival, "is_contest": bool(rivals)}
+    threshold = build_threshold(kind, votes_needed(count), is_censure=vote.must_fail)
+    if any(threshold_group(other, count.composition) for other in count.thresholds):
+        threshold = replace(threshold, is_sufficient=False)
+    if count.decisive and threshold_group(count.decisive, count.composition):
+        return _seat_count(situation, count.composition, rows, None, subject, **labels)
+    return _seat_count(situation, count.composition, rows, threshold, subject, **labels)
+
+
+def vote_rows(
+    analysis: Analysis, count: VoteCount | None = None
+) -> dict[str, list[MemberPosition]]:
+    """Return the positions at a vote, by the key of their row in `vote_count`."""
+    count = count or analysis.count
+    is_quorum = rule_kind(count) == "quorum"
+    rivals = {} if is_quorum else rival_backers(analysis)
+    rows: dict[str, list[MemberPosition]] = {}
+    for position in count.positions:
+        row = _attendance_row(position, count) if is_quorum else _row(position, rivals)
+        rows.setdefault(row, []).append(position)
+    return rows
+
+
+def _attendance_row(position: MemberPosition, count: VoteCount) -> str:
+    """Return the key of a position's row where attendance decides."""
+    assert count.decisive  # noqa: S101 - it is a quorum
+    rows = {Contribution.PROMISED: "attends", Contribution.REFUSED: "boycotts"}
+    return rows.get(count.decisive.side_of(position), "undeclared")
+
+
+def _row(position: MemberPosition, rivals: Mapping[Candidate, frozenset[MemberRange]]) -> str:
+    """Return the key of the table row in which a position at a vote is shown."""
+    if position.kind is not Position.FOR:
+        for place, backers in enumerate(rivals.values()):
+            if position.members in backers:
+                return "other_candidates" if place else "rival"
+    if position.basis is Basis.PRESUMED:
+        return "presumed"
+    if position.is_conditional and position.kind in (Position.FOR, Position.AGAINST):
+        return f"{position.kind}_if"
+    return str(position.kind)
+
+
+def build_threshold(kind: str, seats: int, *, is_censure: bool = False) -> Threshold:
+    """Return the line on a bar, for a `RuleKind` or a plain ``majority``."""
+    label = phrase("seats-threshold", kind=kind, seats=seats, is_censure=is_censure)
+    if kind in ("quorum", "negative"):
+        return Threshold(seats, "present" if kind == "quorum" else "against", label)
+    is_fixed = kind not in ("relative", "plurality")
+    return Threshold(seats, "in_favour", label, is_fixed, is_plurality=kind == "plurality")
+
+
+def is_chamber_pending(situation: Situation) -> bool:
+    """True if a new chamber is elected but not yet sitting, so that the old seats still count."""
+    election = situation.basis.get(Subject.ELECTION)
+    if election is None or not isinstance(election.what, Election):
+        return False
+    is_counted = election is situation.basis.get(Subject.SEATS)
+    return election.what.is_pending_on(situation.day) and not is_counted
+
+
+def government_count(situation: Situation, chamber: str | None = None) -> SeatCount | None:
+    """Return the government's seats against a majority; None if they are not on record."""
+    stability = assess_stability(situation, chamber)
+    if stability is None:
+        return None
+    threshold = build_threshold("majority", stability.majority)
+    count = _seat_count(situation, stability.composition, government_rows(stability), threshold)
+    # The headline may give the seats of the elected chamber, which does not sit yet.
+    if is_chamber_pending(situation) and count.chamber == situation.composition().chamber:
+        count = replace(count, title=phrase("seats-title-outgoing", title=count.title))
+    return replace(count, topic="government")
+
+
+def government_rows(stability: Stability) -> dict[str, list[MemberPosition]]:
+    """Return the positions on a government, by the key of their row in `government_count`."""
+    rows: dict[str, list[MemberPosition]] = {}
+    for position in stability.count.positions:
+        rows.setdefault(_government_row(position, stability), []).append(position)
+    return rows
+
+
+def _government_row(position: MemberPosition, stability: Stability) -> str:
+    """Return the key of a position's row: government, support, opposition and so on."""
+    if side := stability.side_of(position):
+        return "government" if side == "cabinet" else "support"
+    if position.kind in (Position.FOR, Position.ABSTAINS, Position.BOYCOTTS):
+        return "abstains"
+    if (
+        stability.situation.parties[position.party].independents
+        and position.kind is Position.UNDECLARED
+    ):
+        return "independents"
+    return "opposition" if stability.situation.procedure.formation_motions else "other_parties"
+
+
+def _seat_count(
+    situation: Situation,
+    composition: Composition,
+    positions: Mapping[str, Sequence[MemberPosition]],
+    threshold: Threshold | None,
+    subject: str = "none",
+    **labels: str | bool,
+) -> SeatCount:
+    """Build a bar and its table from positions grouped by row, with notes on their marks."""
+    rows = []
+    for key, side in SIDES.items():
+        if key in positions:
+            seats = Counter[str]()
+            for position in positions[key]:
+                seats[position.party] += position.seats
+            parties = party_seats(situation, composition, seats, positions[key])
+            label = phrase("seats-row", **{"is_contest": False, **labels}, row=key)
+            rows.append(SeatRow(side, label, seats.total(), parties, key))
+    marked = [party for row in rows for party in row.parties]
+    notes = {
+        "seats-inferred": any(party.is_inferred for party in marked),
+        "seats-conditional": any(party.is_conditional for party in marked),
+        "seats-assumed": any(party.is_assumed for party in marked),
+    }
+    return SeatCount(
+        _title(situation, composition, subject, **labels),
+        composition.chamber,
+        composition.whole.members,
+        tuple(rows),
+        threshold,
+        (*(say(key) for key, is_used in notes.items() if is_used), *_age(situation, marked)),
+    )
+
+
+def _age(situation: Situation, parties: Iterable[PartySeats]) -> Iterator[Sentence]:
+    """Say which positions are older than a year."""
+    limit = situation.day - timedelta(days=STALE_DAYS)
+    old = {party.id: party.since for party in parties if party.id and party.since}
+    old = {party: since for party, since in old.items() if since < limit}
+    if old:
+        names = Names(situation).parties(old, limit=3)
+        yield say("seats-old", parties=names, month=format_month(max(old.values())))
+
+
+def _title(
+    situation: Situation, composition: Composition, subject: str, **labels: str | bool
+) -> str:
+    chamber = as_heading(Names(situation).chamber(composition.chamber))
+    members = composition.whole.members
+    return phrase("seats-title", chamber=chamber, members=members, subject=subject, **labels)
+
+
+def party_seats(
+    situation: Situation,
+    composition: Composition,
+    seats: Mapping[str, int],
+    positions: Sequence[MemberPosition] = (),
+    limit: int | None = MAX_NAMED,
+) -> tuple[PartySeats, ...]:
+    """Return parties with their seats, largest first; a bloc, or all past ``limit``, as one."""
+    names = Names(situation)
+    whole = [party for party, number in seats.items() if number == composition.seats_of(party)]
+    groups = {actor: [actor] for actor in names.merge_blocs(whole)}
+    for bloc in groups.keys() & situation.blocs.keys():
+        groups[bloc] = [party for party in situation.blocs[bloc].whole if party in whole]
+    groups |= {party: [party] for party in seats if party not in whole}
+    order = sorted(groups, key=lambda actor: (-sum(map(seats.__getitem__, groups[actor])), actor))
+    named = order if limit is None or len(order) <= limit + 1 else order[:limit]
+    listed = [
+        _party_seats(situation, actor, names.label(actor), _subset(seats, groups[actor]), positions)
+        for actor in named
+    ]
+    if rest := order[len(named) :]:
+        label = phrase("seats-smaller", number=len(rest))
+        parties = (party for actor in rest for party in groups[actor])
+        listed.append(_party_seats(situation, None, label, _subset(seats, parties), positions))
+    return tuple(listed)
+
+
+def _subset(seats: Mapping[str, int], parties: Iterable[str]) -> dict[str, int]:
+    return {party: seats[party] for party in parties}
+
+
+def _party_seats(
+    situation: Situation,
+    actor: str | None,
+    name: str,
+    seats: Mapping[str, int],
+    positions: Sequence[MemberPosition],
+) -> PartySeats:
+    own = [position for position in positions if position.party in seats]
+    grounds = {
+        active.commitment.id: active.latest for position in own for active in position.grounds
+    }
+    largest = situation.parties[max(seats, key=seats.__getitem__)]
+    # These have a row of their own, whose label says it.
+    marked = [position for position in own if position.basis is not Basis.PRESUMED]
+    return PartySeats(
+        actor,
+        name,
+        sum(seats.values()),
+        seats,
+        color=color_of(largest) if actor else None,
+        is_inferred=any(position.is_inferred for position in marked),
+        is_conditional=any(
+            position.is_conditional and position.kind not in (Position.FOR, Position.AGAINST)
+            for position in own
+        ),
+        is_assumed=any(entry.overlay for entry in grounds.values()),
+        since=max((entry.day for entry in grounds.values()), default=None),
+        commitments=tuple(grounds),
+        sources=sources_of(situation, *grounds.values()),
+    )
+
+
+def chamber_count(situation: Situation, coalition: Iterable[str] = ()) -> SeatCount | None:
+    """Return the chamber with a coalition, or else its largest party, against a majority.
+
+    None if its seats are not on record.
+    """
+    composition = situation.composition()
+    seats = {party: number for party, number in composition.parties.items() if number}
+    inside = [party for party in situation.parties_of(coalition) if party in seats]
+    first = inside or largest_parties(situation)
+    if not first:
+        return None
+    groups: list[tuple[Side, str, dict[str, int]]] = [
+        ("for", "coalition" if inside else "largest", _subset(seats, first)),
+        ("undeclared", "other_parties", _subset(seats, seats.keys() - {*first})),
+    ]
+    if len(first) > 1 and not inside:  # a tie is no coalition
+        groups = [("undeclared", "parties", seats)]
+    rows = (
+        SeatRow(
+            side,
+            phrase("seats-row", row=key),
+            sum(group.values()),
+            party_seats(situation, composition, group),
+            key,
+        )
+        for side, key, group in groups
+        if group
+    )
+    return SeatCount(
+        _title(situation, composition, "none"),
+        composition.chamber,
+        composition.whole.members,
+        tuple(rows),
+        build_threshold("majority", composition.majority),
+        topic="chamber",
+    )
+
+
+def largest_parties(situation: Situation) -> list[str]:
+    """Return the party with most seats in the first chamber, or all that are tied for it."""
+    seats = situation.composition().parties
+    parties = {party: seats[party] for party in seats if not situation.parties[party].independents}
+    most = max(parties.values(), default=0)
+    return sorted(party for party in parties if parties[party] == most and most)
+
+
+def ballot_count(ballot: RecordedBallot, situation: Situation) -> SeatCount | None:
+    """Return the result of a ballot, or the attendance at a lost sitting; None if it is unknown."""
+    quotas, tally = quotas_of(ballot.rule, ballot.composition), ballot.tally
+    names = Names(situation)
+    cells: list[tuple[Side, str, int | None]]
+    if ballot.recorded == "no_quorum":
+        present = ballot.present.used if ballot.present else None
+        absent = present and ballot.composition.whole.seated - present
+        cells = [("attends", phrase("seats-row", row="present"), present)]
+        cells += [("boycotts", phrase("seats-row", row="absent"), absent)]
+        threshold = build_threshold("quorum", quotas.present) if quotas.present else None
+    else:
+        ranked = sorted(tally.votes.items(), key=lambda pair: -(pair[1].used or 0))
+        cells = [
+            ("others" if place else "for", names.person(person), votes.used)
+            for place, (person, votes) in enumerate(ranked)
+        ]
+        figures = {"for": tally.in_favour, "abstains": tally.abstaining, "against": tally.against}
+        cells += [
+            (SIDES[key], phrase("seats-result", row=key), figure.used)
+            for key, figure in figures.items()
+            if figure
+        ]
+        is_fixed = quotas.in_favour and not quotas.at_full_attendance
+        threshold = build_threshold("absolute", quotas.in_favour or 0) if is_fixed else None
+        if quotas.against_at_most is not None:
+            threshold = build_threshold("negative", quotas.against_at_most + 1)
+    rows = tuple(SeatRow(side, str(label), seats) for side, label, seats in cells if seats)
+    if not rows:
+        return None
+    who = names.known_person(ballot.candidate)
+    labels = {"date": names.day(ballot.day), "who": who.short if who else "none"}
+    title = _title(situation, ballot.composition, "result", **labels)
+    chamber, members = ballot.composition.chamber, ballot.composition.whole.members
+    return SeatCount(title, chamber, members, rows, threshold, topic="result")

@@ -1,0 +1,603 @@
+"""Events as news sentences in the past tense, weighted, for the brief's lead and the timeline."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from enum import IntEnum
+from functools import cached_property
+from itertools import chain, takewhile
+from typing import Literal
+
+from formateur.analysis.goals.pending_votes import called_vote
+from formateur.analysis.results import Analysis
+from formateur.constitution.procedure import Procedure
+from formateur.constitution.step_text import acting_body, is_deputy_step, step_label, verb_phrase
+from formateur.constitution.steps import GOVERNMENT_VOTES, Motion
+from formateur.formatting import past_tense, title_in_sentence
+from formateur.record import events
+from formateur.record.event import Entry, EventBody
+from formateur.record.events.cabinet import ConfidenceVote
+from formateur.record.events.offices import Resignation
+from formateur.record.events.votes import Announcement
+from formateur.record.schema import split_of
+from formateur.record.situation import RecordedBallot, Situation
+from formateur.report.document.messages import Argument, Name, join, phrase
+from formateur.report.document.sections import Sentence
+from formateur.report.wording.drafts import Draft, compose, draft
+from formateur.report.wording.naming import Names
+from formateur.voting.evaluation import quotas_of
+from formateur.voting.tally import Figure
+
+# What a vote is about: a person for an office, confidence in a government, its removal, or else.
+Occasion = Literal["office", "confidence", "censure", "motion"]
+RECENT_DAYS = 7
+MANY_SEATS = 5  # that fall vacant at once
+FEW_SEATS = 0.02  # of a chamber: by-elections and single defectors
+RULING_DAYS = 90
+
+
+class Weight(IntEnum):
+    """How much a piece of news matters. A lead takes those from ``MINOR`` to ``GOVERNMENT``."""
+
+    BACKGROUND = 0  # an incident, in the record's own text
+    PLEDGE = 1
+    PROCEDURE = 2  # a vote is called, a candidate withdraws
+    MINOR = 3  # a split, a merger; a minister or a speaker goes
+    FORMALITY = 4  # a speaker is elected
+    TALKS = 5
+    MANDATE = 6
+    OFFICE = 7  # that of the head of state
+    VOTE = 8
+    GOVERNMENT = 9  # it is voted on, resigns or takes office
+    # A timeline gives these to the events by which a day changed who governs.
+    ELECTION = 10
+    FALL = 11
+    FORMATION = 12
+
+
+@dataclass(frozen=True)
+class News:
+    """A news sentence with its importance; ``ballot`` is the vote that it reports, if any."""
+
+    weight: Weight
+    draft: Draft
+    ballot: RecordedBallot | None = None
+
+
+def select_news(situation: Situation) -> list[News]:
+    """Return the news of a day, the most important first, and of equals the latest.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> select_news(fm.load("Iraq").on("2022-02-07"))[0].draft.key
+    'news-no-quorum'
+    """
+    reader = EventReader(situation)
+    entries = [entry for entry in situation.valid_entries if entry.day == situation.day]
+    news = [
+        # The lead goes on to say who is in a new government, and when an election is.
+        replace(item, draft=item.draft.amend(cabinet=None, election=None))
+        for item in chain.from_iterable(map(reader.read, entries))
+        if item.weight >= Weight.MINOR
+    ]
+    if ballots := situation.ballots_today:
+        news.append(ballot_news(decisive_ballot(ballots, situation.procedure), situation))
+    return sorted(news, key=lambda item: item.weight)[::-1]
+
+
+def recent_rulings(situation: Situation, analysis: Analysis | None) -> Iterator[Draft]:
+    """Yield the court rulings behind a vote: one that set its quorum, one that barred somebody."""
+    is_quorum = analysis and analysis.threshold and analysis.threshold.counts == "present"
+    is_quorum = is_quorum or any(
+        ballot.recorded == "no_quorum" for ballot in situation.ballots_today
+    )
+    for rule in reversed(situation.rules_on(situation.day)):
+        is_recent = (situation.day - rule.from_).days <= RULING_DAYS and rule.kind == "ruling"
+        if is_quorum and is_recent and any("quorum" in path.split(".") for path in rule.set):
+            yield draft(
+                "news-quorum-ruling",
+                court=court_name(rule.by) if rule.by else None,
+                date=Names(situation).day(rule.from_),
+            )
+            break
+    for entry in situation.valid_entries:
+        is_recent = (situation.day - entry.day).days <= RECENT_DAYS
+        is_mentioned = entry.day == situation.day and not called_vote(situation)
+        if is_recent and isinstance(entry.what, events.Ruling) and not is_mentioned:
+            news = EventReader(situation).read(entry)
+            yield from (item.draft for item in news if item.weight >= Weight.MINOR)
+
+
+def court_name(court: str) -> Name:
+    """Return a court, which a second mention does not name again."""
+    return Name(court.removeprefix("the "), short=phrase("news-court"))
+
+
+def day_before(situation: Situation) -> Situation:
+    """Return the evening before, also where it belongs to the formation before."""
+    polity = situation.formation.polity
+    if polity and polity.begins < situation.day <= situation.formation.begins:
+        return polity.on(situation.day - timedelta(days=1))
+    return situation.eve
+
+
+# --- votes ----------------------------------------------------------------------------------------
+
+
+def occasion_of(procedure: Procedure, step: str) -> Occasion:
+    """Return what the vote at a step or on a motion is about."""
+    element = procedure.elements.get(step)
+    if isinstance(element, Motion):
+        if procedure.is_censure_motion(step):
+            return "censure"
+        return "confidence" if element.kind == "confidence" else "motion"
+    if element and element.votes_on == "rejection":
+        return "censure"
+    return "confidence" if element is None or element.votes_on in GOVERNMENT_VOTES else "office"
+
+
+def is_formality(procedure: Procedure, step: str) -> bool:
+    """True if a vote fills an office other than those of the heads of state and government."""
+    fills = getattr(procedure.elements.get(step), "fills", None)
+    return fills not in (None, procedure.leading_office, procedure.head_of_state_office)
+
+
+def vote_arguments(situation: Situation, step: str) -> dict[str, Argument]:
+    """Return the message arguments that describe a vote: its body, occasion, office and task."""
+    procedure = situation.procedure
+    element = procedure.elements.get(step)
+    chamber = procedure.chambers[procedure.chamber_of(element)] if element else None
+    return {
+        "body": chamber.plain if chamber else None,
+        "occasion": occasion_of(procedure, step),
+        "office": Names(situation).office(getattr(element, "fills", None)),
+        "task": verb_phrase(procedure, step),
+    }
+
+
+def decisive_ballot(ballots: Sequence[RecordedBallot], procedure: Procedure) -> RecordedBallot:
+    """Return the ballot of a day that matters: the last towards a government, not for a deputy."""
+    leading = [
+        ballot for ballot in ballots if procedure.leads_to_government.get(ballot.step)
+    ] or ballots
+    principal = [ballot for ballot in leading if not is_deputy_step(ballot.step, procedure)]
+    heads = [
+        ballot
+        for ballot in leading
+        if getattr(procedure.elements.get(ballot.step), "fills", "") == procedure.leading_office
+        and procedure.leading_office
+    ]
+    # The vote on the ministers is a formality once their head has been elected that day.
+    return (heads if leading[-1].recorded == "passed" and heads else principal or leading)[-1]
+
+
+def describe_ballot(ballot: RecordedBallot, situation: Situation) -> Sentence:
+    """Say how one ballot or lost sitting ended, with its date and figures."""
+    return compose(situation, [_ballot_draft(ballot, situation)])[0]
+
+
+def ballot_news(ballot: RecordedBallot, situation: Situation) -> News:
+    """Return the news item for a sitting's last ballot."""
+    procedure = situation.procedure
+    fills = getattr(procedure.elements.get(ballot.step), "fills", None)
+    weight = Weight.GOVERNMENT if fills in (None, procedure.leading_office) else Weight.VOTE
+    if is_formality(procedure, ballot.step) and ballot.recorded == "passed":
+        weight = Weight.FORMALITY
+    return News(weight, _sitting_draft(ballot, situation), ballot)
+
+
+def _sitting_draft(ballot: RecordedBallot, situation: Situation) -> Draft:
+    """Report a day's last ballot, or an earlier one at its step where that explains it."""
+    failed = [
+        other
+        for other in situation.ballots
+        if (other.day, other.recorded) == (ballot.day, "failed")
+    ]
+    lost = [other for other in failed if other.step == ballot.step and other.held]
+    chosen = _ballot_draft(ballot, situation)
+    if ballot.recorded == "no_quorum" and lost:
+        chosen = _ballot_draft(lost[0], situation)
+        return replace(chosen, key="news-walkout")
+    if ballot.recorded == "failed" and len({other.candidate for other in lost} - {None}) > 1:
+        best = max(lost, key=lambda other: _number(other.tally.in_favour) or 0)
+        return replace(_ballot_draft(best, situation), key="news-all-rejected")
+    rejected = {other.candidate for other in failed}
+    return chosen.amend(is_retry=bool(rejected & {ballot.candidate, ballot.elected} - {None}))
+
+
+def _ballot_draft(ballot: RecordedBallot, situation: Situation) -> Draft:
+    """Report one ballot: choose its message, and fill in the names and figures."""
+    names, tally = Names(situation), ballot.tally
+    ranked = sorted(tally.votes, key=lambda person: -(tally.votes[person].used or 0))
+    subject = ballot.elected or ballot.candidate or next(iter(ranked), None)
+    who = names.known_person(subject or _government_at(ballot, situation))
+    rival = next((person for person in ranked if person != subject), None)
+    quotas = quotas_of(ballot.rule, ballot.composition)
+    votes = _number(tally.votes.get(subject or "") or tally.in_favour)
+    needed = None if quotas.at_full_attendance else quotas.in_favour
+    arguments = vote_arguments(situation, ballot.step) | {
+        "date": names.day(ballot.day),
+        "who": who,
+        "deed": past_tense(verb_phrase(situation.procedure, ballot.step, who)),
+        "yes": votes,
+        "no": _number(tally.votes[rival] if rival else tally.against) or None,
+        "rival": names.known_person(rival),
+        # A number that was reached does not explain a defeat: another threshold was missed.
+        "needed": needed if needed and (votes or 0) < needed else None,
+        "present": _number(ballot.present),
+        "quorum": ballot.quorum,
+        "is_retry": False,
+        "blocking": None if quotas.against_at_most is None else quotas.against_at_most + 1,
+    }
+    key = _ballot_key(ballot, arguments["occasion"], is_contest=len(ranked) > 1 or who is None)
+    form = getattr(situation.procedure.elements.get(ballot.step), "form", "sitting")
+    if ballot.recorded in ("no_quorum", "void"):
+        arguments["who"] = None
+    elif form != "sitting":  # parliament has not voted
+        key = "news-consulted"
+        arguments |= {"form": form, "is_passed": ballot.recorded == "passed"}
+    if key != "news-passed":  # nobody else is named
+        arguments["rival"] = None
+    return draft(key, ballot.entry, **arguments)
+
+
+def _ballot_key(ballot: RecordedBallot, occasion: Argument, *, is_contest: bool) -> str:
+    """Choose the message for a ballot by its outcome and by what it was about."""
+    is_passed = ballot.recorded == "passed"
+    if ballot.recorded in ("no_quorum", "void"):
+        return "news-no-quorum" if ballot.recorded == "no_quorum" else "news-void"
+    if occasion == "censure":
+        return "news-toppled" if is_passed else "news-survived"
+    if occasion == "confidence":
+        return "news-confidence-won" if is_passed else "news-confidence-lost"
+    if is_passed:
+        return "news-passed"
+    if occasion == "motion":
+        return "news-motion-failed"
+    return "news-nobody-elected" if is_contest else "news-rejected"
+
+
+def _number(figure: Figure | None) -> int | None:
+    return figure.used if figure else None
+
+
+def _government_at(ballot: RecordedBallot, situation: Situation) -> str | None:
+    """Return whose government a vote was on, where the record names nobody with it."""
+    occasion = occasion_of(situation.procedure, ballot.step)
+    if occasion in ("office", "motion"):
+        return None
+    eve = situation.on(max(ballot.day - timedelta(days=1), situation.formation.begins))
+    if occasion == "censure" or ballot.step not in situation.procedure.steps:
+        return eve.government.head
+    for entry in reversed(situation.valid_entries):
+        event, step = entry.what, getattr(entry.what, "step", None)
+        fills = getattr(situation.procedure.steps.get(step or ""), "fills", None)
+        if entry.day > ballot.day or fills not in (None, situation.procedure.leading_office):
+            continue
+        if isinstance(event, events.Act) and event.whom:
+            return event.whom
+        if isinstance(event, events.HeldBallot) and (event.elected or event.candidate):
+            return event.elected or event.candidate
+    return eve.government.head
+
+
+# --- other events ---------------------------------------------------------------------------------
+
+
+def actor_name(situation: Situation, step: str) -> Name:
+    """Return who acts at a step, without the country: *the president*, *parliament*."""
+    procedure = situation.procedure
+    office = (procedure.steps[step].by or "").split(",")[0]
+    deputy = procedure.offices[office].until_filled if office in procedure.offices else None
+    if deputy in procedure.offices and situation.is_vacant(office):
+        return Name(phrase("lead-acting", office=Names(situation).office(office)))
+    return Name(acting_body(procedure, step))
+
+
+def days_waited(situation: Situation) -> int | None:
+    """Return the days from the election to a government that was formed today as its first."""
+    state = situation.state
+    is_first = state.formation_start is not None and state.formation_start == state.election_day
+    return situation.days_since_election if is_first and situation.is_formed_today else None
+
+
+def describe_visit(entry: Entry, situation: Situation) -> Draft | None:
+    """Report a meeting with a patron's envoy; None for any other event, and for a rumour."""
+    contact, names = entry.what, Names(situation)
+    if not (
+        isinstance(contact, events.Contact) and contact.patron and entry.event.confidence != "low"
+    ):
+        return None
+    known = {*situation.parties, *situation.blocs, *situation.formation.people}
+    return draft(
+        "next-pressure",
+        entry,
+        envoy=contact.who,
+        patron=situation.formation.patrons[contact.patron].name,
+        hosts=join(names.party(host) if host in known else host for host in contact.meets) or None,
+        place=contact.place,
+        date=names.day(entry.day),
+        is_reported=entry.event.confidence != "high",
+    )
+
+
+def _news(weight: Weight, key: str, /, **arguments: Argument) -> News:
+    return News(weight, draft(f"news-{key}", **arguments))
+
+
+class EventReader:
+    """Turns the events of a day into news, by comparing that day with the evening before."""
+
+    def __init__(self, situation: Situation) -> None:
+        self.situation, self.procedure = situation, situation.procedure
+        self.names = Names(situation)
+
+    @cached_property
+    def eve(self) -> Situation:
+        """The evening before, which is slow to work out."""
+        return day_before(self.situation)
+
+    def read(self, entry: Entry) -> Iterator[News]:
+        """Yield the news in an event that is no ballot, election, commitment or date to come.
+
+        There is none if it concerns a deputy, or only restates a fact whose day is not known.
+        """
+        event = entry.what
+        subject = getattr(event, "step", None) or getattr(event, "office", None) or ""
+        if entry.event.observed or is_deputy_step(subject, self.procedure):
+            return
+        # Only its note says that a head of state is acting, or has seized power.
+        note = entry.event.note if isinstance(event, events.HeadOfStateChange) else None
+        for read in (self._offices, self._candidates, self._cabinet, self._parties):
+            for item in read(event):
+                dated = item.draft.amend(date=self.names.day(entry.day), note=note)
+                yield News(item.weight, replace(dated, entries=(entry,)))
+
+    def _day(self, day: date | None) -> str | None:
+        return self.names.day(day) if day else None
+
+    def _offices(self, event: EventBody) -> Iterator[News]:
+        """Yield the news in a change of office, an act, a ruling or a dissolution."""
+        names = self.names
+        match event:
+            case events.OfficeChange():
+                yield from self._change_of_office(event)
+            case events.Act():
+                yield from self._act(event)
+            case events.Ruling() if not event.dismisses:
+                yield from self._ruling(event)
+            case events.HeadOfStateChange() if self.eve.head_of_state != event.who:
+                office = self.situation.formation.file.head_of_state
+                title = title_in_sentence(office.title) if office else phrase("news-head-of-state")
+                yield _news(Weight.OFFICE, "took-office", who=names.person(event.who), office=title)
+            case events.Notice() if event.who in (None, self.eve.government.head):
+                yield _news(Weight.GOVERNMENT, "notice", who=Names(self.eve).head)
+            case events.Notice() if who := names.known_person(event.who):
+                yield _news(Weight.PROCEDURE, "own-notice", who=who)
+            case events.EarlyElection():
+                yield self._dissolution(event.election)
+
+    def _dissolution(self, election: date | None = None) -> News:
+        dissolution = self.situation.state.dissolution
+        end = self.procedure.ends.get(dissolution.end) if dissolution else None
+        sits_on, day = bool(end and end.chamber_sits_on), self._day(election)
+        return _news(Weight.GOVERNMENT, "dissolved", sits_on=sits_on, election=day)
+
+    def _change_of_office(self, change: events.OfficeChange) -> Iterator[News]:
+        names, eve, procedure = self.names, self.eve, self.procedure
+        for office, holder in change.offices.items():
+            if is_deputy_step(office, procedure):
+                continue
+            weight, before = Weight.MINOR, eve.state.holders.get(office)
+            if office == procedure.leading_office:
+                weight, before = Weight.GOVERNMENT, eve.government.head
+            elif office == procedure.head_of_state_office:
+                weight, before = Weight.OFFICE, before or eve.head_of_state
+            before = getattr(
+                change,
+                "who",
+                (holder == "vacant" and self._elected_before(change, office)) or before,
+            )
+            title = names.office(office)
+            if holder == "vacant" and (who := names.known_person(before)):
+                is_resignation = weight is Weight.GOVERNMENT or isinstance(change, Resignation)
+                key = "resigned" if is_resignation else "left-office"
+                yield _news(weight, key, who=who, office=title)
+            elif holder in ("vacant", "expires"):
+                yield _news(Weight.PROCEDURE, "post-open", office=title, change=holder)
+            elif holder != before and (who := names.known_person(holder)):
+                yield _news(weight, "took-office", who=who, office=title)
+
+    def _elected_before(self, change: events.OfficeChange, office: str) -> str | None:
+        """Return who was elected to an office earlier on the day of a change to it."""
+        entries = self.situation.valid_entries
+        earlier = [*takewhile(lambda entry: entry.what is not change, entries)]
+        for ballot in reversed(self.situation.ballots_today):
+            is_won = ballot.recorded == "passed" and ballot.entry in earlier
+            if is_won and getattr(self.procedure.steps.get(ballot.step), "fills", None) == office:
+                return ballot.elected or ballot.candidate
+        return None
+
+    def _act(self, act: events.Act) -> Iterator[News]:
+        """Yield the news in a procedural act, such as a mandate given or returned."""
+        names, procedure, eve = self.names, self.procedure, self.eve
+        step = procedure.steps.get(act.step)
+        who = names.known_person(act.whom) or (names.party(act.of) if act.of else None)
+        holder = who or names.known_person(eve.track.nominee if eve.track else None)
+        is_dissolved = self.situation.state.dissolution and not eve.state.dissolution
+        if is_dissolved:
+            yield self._dissolution()
+        if step is None or act.outcome == "skipped" or (is_dissolved and not who):
+            return
+        is_leading = procedure.leads_to_government.get(act.step)
+        weight = Weight.MANDATE if is_leading else Weight.PROCEDURE
+        # The first of several choices goes on with the person, who turns away at any other.
+        is_turn = act.choice and act.choice != next(iter(step.choices))
+        is_own = step.by == "nominee"
+        if act.outcome or (is_turn and (who or is_own) and act.choice != "resigns"):
+            until = self._day(act.until)
+            yield _news(weight, f"mandate-{act.outcome or 'returned'}", who=holder, until=until)
+        elif act.choice == "resigns":
+            yield _news(Weight.GOVERNMENT, "resigned", who=Names(eve).head, office=names.office())
+        elif step.by and (who or (is_leading and (act.choice or act.cabinet))):
+            task = verb_phrase(procedure, act.step, who)
+            yield _news(
+                weight if who and not is_own else Weight.PROCEDURE,
+                "act",
+                actor=(is_own and holder) or actor_name(self.situation, act.step),
+                deed=past_tense(act.choice if act.choice and (is_own or not who) else task),
+                who=who,
+                **self._members(act.cabinet, act.support),
+            )
+
+    def _ruling(self, ruling: events.Ruling) -> Iterator[News]:
+        names, court = self.names, court_name(ruling.by)
+        rules = {rule.id: rule.says for rule in self.procedure.amendments}
+        annulled = [entry.day for entry in self.situation.entries if entry.id == ruling.annuls]
+        if person := ruling.bars or ruling.suspends or ruling.restores:
+            yield _news(
+                Weight.PROCEDURE if ruling.restores else Weight.MANDATE,
+                "barred",
+                court=court,
+                who=names.person(person),
+                office=names.office(ruling.office),
+                verb=next(
+                    verb for verb in ("bars", "suspends", "restores") if getattr(ruling, verb)
+                ),
+                is_holder=self.eve.state.holders.get(ruling.office or "") == person,
+            )
+        elif ruling.annuls and annulled:
+            yield _news(Weight.PROCEDURE, "annulment", court=court, day=names.day(annulled[0]))
+        elif says := rules.get(ruling.applies or "") or ruling.says:
+            yield _news(Weight.PROCEDURE, "ruling", court=court, says=says.rstrip("."))
+
+    def _candidates(self, event: EventBody) -> Iterator[News]:
+        """Yield the news in a nomination, a withdrawal, or the calling of a vote."""
+        names, procedure = self.names, self.procedure
+        match event:
+            case events.PutForward() if who := names.known_person(event.candidate):
+                office = names.office(getattr(procedure.steps.get(event.step or ""), "fills", None))
+                by = names.parties(event.by) or None
+                yield _news(Weight.PLEDGE, "nominated", who=who, by=by, office=office)
+            case events.Withdrawn() if who := names.known_person(event.candidate):
+                has_mandate = bool(self.eve.track and self.eve.track.nominee == event.candidate)
+                weight = Weight.MANDATE if has_mandate else Weight.PROCEDURE
+                yield _news(weight, "withdrew", who=who, has_mandate=has_mandate)
+            case events.Call():
+                vote, day = step_label(procedure, event.step), names.day(event.sitting)
+                yield _news(Weight.PROCEDURE, "called", vote=vote, day=day, cancels=event.cancels)
+            case Announcement():
+                vote = step_label(procedure, event.step)
+                yield _news(Weight.PROCEDURE, "called", vote=vote, day=None, cancels=False)
+            case ConfidenceVote(outcome=None):
+                vote, when = phrase("news-confidence-vote"), self._day(event.sitting)
+                yield _news(Weight.PROCEDURE, "called", vote=vote, day=when, cancels=False)
+
+    def _members(self, cabinet: Sequence[str], support: Sequence[str]) -> dict[str, Argument]:
+        """Return the message arguments that name a cabinet's parties and supporters."""
+        parties = self.names.parties
+        return {"cabinet": parties(cabinet) or None, "support": parties(support) or None}
+
+    def _cabinet(self, event: EventBody) -> Iterator[News]:
+        """Yield the news in a change of government or cabinet, an agreement, or talks."""
+        names = self.names
+        match event:
+            case events.GovernmentChange() if not self._is_restated(event):
+                is_same = (
+                    event.head == self.eve.government.head and self.eve.day < self.situation.day
+                )
+                who = names.known_person(event.head)
+                yield _news(
+                    Weight.GOVERNMENT if who else Weight.PROCEDURE,
+                    "government",
+                    who=who,
+                    office=names.office(),
+                    status=event.status if who else "unnamed",
+                    is_new=not is_same,
+                    days=days_waited(self.situation),
+                    **self._members(event.cabinet, event.support),
+                )
+            case events.CabinetChange():
+                weight = Weight.PROCEDURE if event.do == "form" else Weight.VOTE
+                yield _news(weight, "cabinet", parties=names.parties(event.parties), do=event.do)
+            case events.Agreement():
+                parties, support = self._members(event.parties, event.support).values()
+                who = names.known_person(event.under)
+                yield _news(Weight.MANDATE, "agreement", parties=parties, who=who, support=support)
+            case events.Talks():
+                parties = names.parties(event.parties)
+                yield _news(Weight.TALKS, "talks", parties=parties, do=event.do)
+            case ConfidenceVote() if event.outcome:
+                key, who = f"confidence-{event.outcome}", Names(self.eve).head
+                yield _news(Weight.GOVERNMENT, key, who=who, yes=None, no=None, blocking=None)
+            case events.Departure() if who := names.known_person(event.who):
+                title, is_dismissed = event.title, event.dismissed
+                yield _news(
+                    Weight.MINOR, "minister", who=who, title=title, is_dismissed=is_dismissed
+                )
+
+    def _is_restated(self, event: events.GovernmentChange) -> bool:
+        """True if the event only repeats who governs, as where another source takes over."""
+        eve = self.eve
+        if not (event.head or event.cabinet):
+            return True
+        if eve.day == self.situation.day or event.how or event.vote:
+            return False
+        is_same = not event.cabinet or {*event.cabinet} == {*eve.cabinet.parties}
+        is_same &= (event.head, event.status) == (eve.government.head, eve.cabinet.status)
+        is_awaited = not (eve.state.government_since or event.status)
+        is_appointed = eve.state.formation_start and not eve.cabinet.since
+        return is_same and not (is_awaited or is_appointed)
+
+    def _parties(self, event: EventBody) -> Iterator[News]:
+        """Yield the news in a split, a merger, a new leader, or a move of seats."""
+        names = self.names
+        match event:
+            case events.Split():
+                party = Names(self.eve).party(event.party)
+                into = None if event.independents else names.party(event.into)
+                arguments = {"party": party, "into": into, "is_new": bool(event.name)}
+                yield _news(Weight.MINOR, "split", members=event.members, **arguments)
+            case events.Merger():
+                parties = Names(self.eve).parties(event.parties)
+                yield _news(Weight.MINOR, "merger", parties=parties, party=names.party(event.into))
+            case events.NewLeader() if who := names.known_person(event.who):
+                yield _news(Weight.PROCEDURE, "leader", who=who, party=names.party(event.party))
+            case events.SeatMove():
+                yield from self._seat_move(event)
+            case events.BlocChange() if event.verb in ("forms", "joins", "leaves"):
+                yield from self._bloc(event)
+
+    def _is_many(self, seats: int) -> bool:
+        """True if so many seats are a large enough share of the chamber to be news."""
+        return seats >= FEW_SEATS * self.situation.composition().whole.members
+
+    def _seat_move(self, move: events.SeatMove) -> Iterator[News]:
+        totals = {party: sum(split_of(seats).values()) for party, seats in move.moves.items()}
+        losers = [party for party, change in totals.items() if change < 0]
+        winners = [party for party, change in totals.items() if change > 0]
+        seats = sum(totals[party] for party in winners)
+        named = [
+            key
+            for key in totals
+            if not getattr(self.situation.parties.get(key), "independents", False)
+        ]
+        change = {seats: "vacated", -seats: "filled"}.get(totals.get("vacant", 0))
+        is_from_one = len(losers) == 1 and change != "filled"
+        party = Names(self.eve).party(losers[0]) if is_from_one else None
+        if change == "vacated" and party and seats >= MANY_SEATS:
+            yield _news(Weight.VOTE, "vacated", party=party, members=seats)
+        elif named and self._is_many(seats):
+            into = self.names.parties(key for key in winners if key in named and not change) or None
+            yield _news(
+                Weight.PROCEDURE, "seats", seats=seats, change=change, party=party, into=into
+            )
+
+    def _bloc(self, event: events.BlocChange) -> Iterator[News]:
+        situation, names = self.situation, self.names
+        members = names.sort_by_size(item for item in event.members if isinstance(item, str))
+        if self._is_many(sum(map(situation.lower_seats_of, situation.parties_of(members)))):
+            # "or" keeps them from being summed up as the bloc that they have just formed.
+            parties, bloc = join(names.party_names(members, "or")), names.party(event.bloc)
+            yield _news(Weight.PLEDGE, "bloc", parties=parties, bloc=bloc, verb=event.verb)

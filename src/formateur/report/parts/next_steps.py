@@ -1,0 +1,326 @@
+"""The next steps in law: the coming vote, its thresholds, deadlines, and what failure brings."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from fractions import Fraction
+from itertools import groupby
+
+from formateur.analysis.goals.pending_votes import (
+    called_vote,
+    next_vote,
+    vote_at,
+    votes_to_government,
+)
+from formateur.constitution.procedure import Procedure
+from formateur.constitution.step_text import (
+    acting_body,
+    group_label,
+    step_label,
+    verb_phrase,
+)
+from formateur.constitution.steps import NO_CONSEQUENCE, Motion, Step, motion_key
+from formateur.record.situation import Situation
+from formateur.report.document.messages import join, phrase, say
+from formateur.report.document.sections import Passage, Sentence
+from formateur.report.parts.news import is_formality
+from formateur.report.parts.upcoming import (
+    describe_deadline,
+    dissolution_at,
+    format_period,
+    implied_dates,
+)
+from formateur.report.wording.assemble import warn_unchecked
+from formateur.report.wording.drafts import compose_line
+from formateur.report.wording.naming import Names
+from formateur.voting.chamber import Composition
+from formateur.voting.evaluation import quotas_of
+from formateur.voting.rules import AllOf, AnyOf, Base, MostVotes, Rule, Threshold, thresholds_of
+
+MAX_DEADLINES = 2
+SHARES = {
+    Fraction(1, 2): "half",
+    Fraction(2, 3): "two-thirds",
+    Fraction(3, 5): "three-fifths",
+    Fraction(3, 4): "three-quarters",
+}
+
+
+def next_steps_section(
+    situation: Situation, step: str | None = None, *, is_safe: bool = False
+) -> Passage:
+    """Say what the next vote needs, which deadlines run, and what failure brings.
+
+    For a government in office it says how it can be voted out, and what follows.
+
+    Parameters
+    ----------
+    step
+        The vote to describe; by default the next.
+    is_safe
+        The vote is as good as won, so that what failure brings is left out.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> print(next_steps_section(fm.load("Israel").on("2026-11-27")).sentences[-1])
+    The last resort is to dissolve parliament, with an election within 90 days (s. 11).
+    """
+    procedure, step = situation.procedure, step or next_vote(situation)
+    if step and situation.state.government_since and is_formality(procedure, step):
+        step = None
+    basis = [*filter(None, [step, situation.stage])]
+    if situation.state.dissolution:
+        dates = (due for due in implied_dates(situation) if due.day >= situation.day)
+        sentences = [compose_line(situation, due.draft) for due in dates if due.kind == "election"]
+        sentences += _describe_succession(situation, "election")
+    elif step in procedure.steps or (situation.track and not situation.state.government_since):
+        sentences = [*_describe_formation(situation, step, is_safe=is_safe)]
+    elif situation.are_steps_unknown:
+        sentences = [*_describe_succession(situation, "election")]
+    else:
+        sentences, basis = [*_describe_removal(situation)], procedure.motions_of_kind("censure")[:1]
+    if sentences and _is_unchecked(procedure, basis):
+        sentences.append(warn_unchecked(situation))
+    return Passage("law", phrase("law-title"), tuple(sentences), is_list=True)
+
+
+def _is_unchecked(procedure: Procedure, names: Sequence[str]) -> bool:
+    """True if these rules, or else that of impeachment, were not checked against their text."""
+    if procedure.grade == "C":
+        return True
+    if not names and (decision := procedure.decision("impeachment")):
+        return procedure.is_unchecked(decision) and not procedure.motions_of_kind("censure")
+    return any(procedure.elements[name].unchecked for name in names if name in procedure.elements)
+
+
+def describe_needs(situation: Situation, step: str, ballot: str | None = None) -> str:
+    """Say what a ballot or a motion needs: *316 of 630 votes*, *more votes for than against*."""
+    procedure = situation.procedure
+    return describe_threshold(procedure, procedure.rule(step, ballot), situation.composition(step))
+
+
+def _needs_where(situation: Situation, step: str, ballot: str | None = None) -> str:
+    """Say what a ballot or a motion needs, and in which chamber."""
+    chamber = Names(situation).chamber(situation.composition(step).chamber)
+    return phrase("law-in-chamber", needs=describe_needs(situation, step, ballot), chamber=chamber)
+
+
+def _needs(situation: Situation, step: str, ballot: str) -> str:
+    """Say what a ballot needs; and where, if not in the chamber that the reader has in mind."""
+    is_elsewhere = situation.composition(step).chamber != situation.composition().chamber
+    return (_needs_where if is_elsewhere else describe_needs)(situation, step, ballot)
+
+
+def describe_threshold(procedure: Procedure, rule: Rule, composition: Composition) -> str:
+    """Say what a rule needs in a chamber; see `describe_needs`."""
+    thresholds = [*thresholds_of(rule.needs, rule.conditions)]
+    groups = dict.fromkeys(line.group for line in thresholds if line.group)
+    if any(composition.groups[group].members == 1 for group in groups):  # only a casting vote
+        rule = replace(rule, needs=thresholds[0].model_copy(update={"group": None}))
+    elif groups:
+        labels = join(group_label(procedure, group) for group in groups)
+        return phrase("law-needs", kind="groups", groups=labels)
+    return _describe_rule(rule, composition)
+
+
+def _describe_rule(rule: Rule, composition: Composition) -> str:
+    """Put a rule's threshold into words, with its number of votes where that is fixed."""
+    needs, quotas = rule.needs, quotas_of(rule, composition)
+    if isinstance(needs, AllOf | AnyOf):
+        parts = needs.all_of if isinstance(needs, AllOf) else needs.any_of
+        texts = (_describe_rule(replace(rule, needs=part), composition) for part in parts)
+        return join(texts, "and" if isinstance(needs, AllOf) else "or")
+    bound = needs.in_favour if isinstance(needs, Threshold) else None
+    if bound and not quotas.at_full_attendance:
+        members = composition.whole.members
+        return phrase("law-needs", kind="absolute", votes=quotas.in_favour, members=members)
+    if bound and bound.base is Base.CAST and bound.amount == Fraction(1, 2):
+        return phrase("law-needs", kind="majority" if "candidate" in rule.votes_on else "relative")
+    if bound:
+        share = phrase("law-share", share=SHARES.get(bound.amount), fraction=str(bound.amount))
+        return phrase("law-needs", kind="share", share=share, base=str(bound.base))
+    if quotas.against_at_most is not None:
+        return phrase("law-needs", kind="negative", votes=quotas.against_at_most + 1)
+    kind = "plurality" if isinstance(needs, MostVotes) else "other"
+    return phrase("law-needs", kind=kind, text=rule.needs_text)
+
+
+def _describe_formation(
+    situation: Situation, step: str | None, *, is_safe: bool
+) -> Iterator[Sentence]:
+    """Say which deadlines run, what the next vote needs, and what follows if it fails."""
+    running = [
+        deadline for deadline in situation.deadlines if deadline.is_running_on(situation.day)
+    ]
+    binding = [deadline for deadline in running if deadline.late != NO_CONSEQUENCE]
+    own = [deadline for deadline in running if deadline.id.partition(".")[0] == step]
+    deadlines = binding[:MAX_DEADLINES] or own[:1]  # without penalty: only that of the vote itself
+    yield from (compose_line(situation, describe_deadline(due, situation)) for due in deadlines)
+    if step in situation.procedure.steps:
+        yield _describe_vote(situation, step or "")
+    elif votes := votes_to_government(situation, situation.procedure):
+        motion = situation.procedure.elements[votes[0].step]
+        if isinstance(motion, Motion):
+            needs = describe_needs(situation, votes[0].step)
+            yield say("law-no-investiture", needs=needs, cite=motion.cite)
+    if is_safe:
+        return
+    if not (running or called_vote(situation)):
+        yield say("law-no-deadline")
+    yield from _describe_failure(situation, step or "")
+
+
+def _describe_vote(situation: Situation, step: str) -> Sentence:
+    """Say what each remaining ballot of a step needs; equal ballots are mentioned once."""
+    procedure, called = situation.procedure, called_vote(situation)
+    definition = procedure.steps[step]
+    to_come = vote_at(situation, procedure, step, leads=False).ballots
+    stages, ordinal = [], 1
+    for ballot in definition.ballots:
+        if ballot.id in to_come:
+            stages.append((_needs(situation, step, ballot.id), ordinal, ballot))
+        ordinal += ballot.times if isinstance(ballot.times, int) else 1
+    distinct = [next(alike) for _, alike in groupby(stages, key=lambda stage: stage[0])]
+    needs = distinct[0][0]
+    for place, (text, ordinal, ballot) in enumerate(distinct if distinct[1:] else ()):
+        is_runoff, is_last = ballot.candidates == "top 2", place + 1 == len(distinct)
+        stage = phrase(
+            "law-at-ballot", needs=text, ordinal=ordinal, is_runoff=is_runoff, is_last=is_last
+        )
+        needs = phrase("law-then", first=needs, second=stage) if place else stage
+    rule, composition = procedure.rule(step, to_come[0]), situation.composition(step)
+    quotas, key = quotas_of(rule, composition), "law-vote"
+    quorum, most_against = quotas.present or 0, quotas.against_at_most
+    if definition.votes_on == "rejection":
+        key = "law-rejection"
+    elif most_against is not None and quotas.in_favour is None and not distinct[1:]:
+        key = "law-vote-negative"
+    return say(
+        key,
+        votes=(most_against or 0) + 1,
+        vote=step_label(procedure, step),
+        date=Names(situation).day(called.day) if called and called.step == step else None,
+        needs=needs,
+        quorum=quorum if quorum > composition.majority else 0,  # an ordinary one is a formality
+        cite=rule.cite,
+    )
+
+
+def _describe_failure(situation: Situation, step: str) -> Iterator[Sentence]:
+    """Say what follows a failed vote: further attempts, the next step, or a dissolution."""
+    procedure = situation.procedure
+    definition = procedure.steps.get(step, None)
+    trigger = "passed" if definition and definition.votes_on == "rejection" else "failed"
+    edges = [*definition.transitions()] if definition else []
+    following = next((edge.target for edge in edges if edge.trigger == trigger), step)
+    if definition and (tries := definition.tries) and tries.at_most:
+        left = tries.at_most - len(situation.state.counted_attempts(definition, step))
+        is_final = dissolution_at(procedure, tries.then) is not None
+        if left > 0 and (is_final or left < tries.at_most):
+            cite = tries.cite or definition.cite
+            yield say("law-attempts", left=left, is_dissolved=is_final, cite=cite)
+            if is_final:
+                return
+    is_near = called_vote(situation) or (situation.track and situation.track.nominee)
+    if following != step and (after := procedure.steps.get(following)):
+        last_chance = last_chance_after(procedure, step)
+        if is_near or last_chance:
+            yield from _describe_next_step(situation, following, after)
+        if last_chance:
+            needs = _needs(situation, last_chance, procedure.steps[last_chance].ballots[0].id)
+            yield say("law-last-chance", step=step_label(procedure, last_chance), needs=needs)
+            return
+    start = step if step in procedure.steps else situation.stage or ""
+    targets = [
+        to for name in sorted(procedure.reachable_steps(start)) for to in procedure.successors(name)
+    ]
+    end = next(
+        filter(None, (dissolution_at(procedure, name) for name in (following, *targets))), None
+    )
+    is_on_government = definition is None or definition.fills in (None, procedure.leading_office)
+    is_next = dissolution_at(procedure, following) is not None
+    if end and (is_on_government or any(dissolution_at(procedure, edge.target) for edge in edges)):
+        period = format_period(end.election_within)
+        yield say("law-last-resort", is_next=is_next, period=period, cite=end.cite)
+    elif procedure.no_dissolution and is_on_government:
+        yield say("law-no-dissolution", cite=procedure.no_dissolution.cite)
+
+
+def last_chance_after(procedure: Procedure, step: str) -> str | None:
+    """Return the vote that is held if a step fails and parliament then votes not to dissolve.
+
+    Saxony-Anhalt's third ballot for premier is one (art. 65(2) of its constitution).
+    """
+    on_dissolution = _targets(procedure, _targets(procedure, step).get("failed", ""))
+    dissolves = dissolution_at(procedure, on_dissolution.get("passed", ""))
+    after = procedure.steps.get(on_dissolution.get("failed", ""))
+    return on_dissolution["failed"] if dissolves and after and after.ballots else None
+
+
+def _targets(procedure: Procedure, name: str) -> dict[str, str]:
+    """Return where each outcome of a step leads, by trigger."""
+    step = procedure.steps.get(name)
+    return {edge.trigger: edge.target for edge in step.transitions()} if step else {}
+
+
+def _describe_next_step(situation: Situation, name: str, step: Step) -> Iterator[Sentence]:
+    """Say who acts, or what is needed, at the step that follows a failed vote."""
+    procedure = situation.procedure
+    if step.ballots:
+        needs = _needs(situation, name, step.ballots[0].id)
+        yield say("law-after-failure-vote", step=step_label(procedure, name), needs=needs)
+    elif step.by and step.by != "nominee":
+        who, action = acting_body(procedure, name), verb_phrase(procedure, name)
+        yield say("law-after-failure", who=who, action=action)
+
+
+# --- a government in office -----------------------------------------------------------------------
+
+
+def _describe_removal(situation: Situation) -> Iterator[Sentence]:
+    """Say by which vote the government can be removed, and what follows."""
+    procedure = situation.procedure
+    for key in procedure.motions_of_kind("censure")[:1]:
+        motion, votes = procedure.elements[key], describe_needs(situation, key)
+        is_constructive = isinstance(motion, Motion) and motion.constructive
+        yield say("law-censure", needs=votes, is_constructive=is_constructive, cite=motion.cite)
+        if end := dissolution_at(procedure, motion.passed):
+            yield say("law-fall-dissolves", cite=end.cite)
+        elif not is_constructive:
+            yield from _describe_succession(situation, f"vacancy of {procedure.leading_office}")
+            choices = (
+                procedure.successors(str(motion.passed)) if motion.passed in procedure.steps else ()
+            )
+            if end := next(
+                filter(None, (dissolution_at(procedure, name) for name in choices)), None
+            ):
+                yield say("law-fall-may-dissolve", cite=end.cite)
+        return
+    decision = procedure.decision("impeachment")
+    if decision and decision.paths:
+        path = decision.paths[0]
+        needs = (_needs_where(situation, key) for key in map(motion_key, path.passes))
+        yield say("law-impeachment", needs=join(needs), cite=path.cite)
+
+
+def _describe_succession(situation: Situation, milestone: str) -> Iterator[Sentence]:
+    """Say who moves first towards the next government, and what its vote needs."""
+    procedure = situation.procedure
+    if procedure.grade == "C":
+        return  # an outline has the usual order of steps, which need not be this country's
+    paths = filter(None, map(procedure.path_to_government, procedure.start_steps(milestone)))
+    steps = {name: procedure.steps[name] for name in next(paths, ()) if name in procedure.steps}
+    leading = (None, procedure.leading_office)
+    votes = [name for name, step in steps.items() if step.ballots and step.fills in leading]
+    votes = [name for name in votes if steps[name].form == "sitting"]  # not a consultation
+    vote = next((name for name in votes if steps[name].votes_on != "rejection"), None)
+    needs = describe_needs(situation, vote, steps[vote].ballots[0].id) if vote else None
+    acts = (name for name, step in steps.items() if step.by and (step.chooses_person or step.fills))
+    act, order = next(acts, None), [*steps]
+    occasion = "election" if milestone == "election" else "fall"
+    if vote and (act is None or order.index(vote) < order.index(act)):
+        label, cite = step_label(procedure, vote), steps[vote].cite
+        yield say("law-succession-vote", occasion=occasion, step=label, needs=needs, cite=cite)
+    elif act:
+        who, action = acting_body(procedure, act), verb_phrase(procedure, act)
+        yield say("law-succession", occasion=occasion, who=who, action=action, needs=needs)

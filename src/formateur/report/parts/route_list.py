@@ -1,0 +1,552 @@
+"""Routes as a report lists them: who votes with whom, the count, and who gives up what."""
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from itertools import chain, islice
+from typing import Literal
+
+from formateur.analysis.goals.candidates import Candidate, party_of
+from formateur.analysis.goals.winning_conditions import Requirement
+from formateur.analysis.results import Analysis
+from formateur.analysis.routing.credibility import collapsed_talks, current_talks
+from formateur.analysis.routing.patrons import patrons_of
+from formateur.analysis.routing.route_costs import recent_leavers
+from formateur.analysis.routing.routes import Route, RouteList
+from formateur.constitution.step_text import step_label
+from formateur.formatting import sentence
+from formateur.record.commitment_terms import Commitment
+from formateur.record.commitments import Custom, StaysAway, Together
+from formateur.record.descriptions import describe_authors, describe_terms
+from formateur.report.document.messages import Name, join, phrase, say
+from formateur.report.document.sections import (
+    RouteItem,
+    Routes,
+    SeatCount,
+    SeatRow,
+    Sentence,
+    Side,
+    Threshold,
+)
+from formateur.report.parts.counts import party_seats, rule_kind
+from formateur.report.wording.assemble import sources_of
+from formateur.report.wording.naming import Names
+from formateur.report.wording.pledges import (
+    describe_rule,
+    describe_subject,
+    is_for_own_candidate,
+    name_authors,
+)
+from formateur.voting.tally import Action
+
+LISTED, ALL_ROUTES = 10, 50  # by ``coalitions``, and with ``--all``
+MAX_SWAPS, MAX_OTHERS = 1, 3
+IN_BRIEF = 2
+FAR_ABOVE = 4.0  # in cost: a further route that is so much dearer than the first is left out
+ON_PAPER = 6.0  # in cost: editors took most routes that are dearer for mere arithmetic
+SHOWN_ONCE = ("routes-patron", "routes-quorum-first")  # however many routes they hold for
+
+
+def routes_section(
+    analysis: Analysis,
+    listed: RouteList | None = None,
+    *,
+    brief: bool = False,
+    names_leader: bool = False,
+    quoted: Collection[str] = (),
+) -> Routes:
+    """List routes, by default the first three, and how it may end otherwise.
+
+    Parameters
+    ----------
+    listed
+        Routes that were searched with other options. If that search stopped early, it is said.
+    brief
+        At most two routes of two sentences: no swaps, patrons or numbers of defectors, and no bar.
+    names_leader
+        Name the leader even if all routes are those of the analysis's own candidate.
+    quoted
+        Ids of commitments that the report has already quoted, and that a route need not repeat.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> routes = routes_section(fm.analyze(fm.load("Israel").on("2026-11-27")), brief=True)
+    >>> print(*routes.routes[0].sentences)
+    With UTJ and Shas: 61 votes. Shas would have to abandon Netanyahu.
+    """
+    question = analysis.question
+    if not (listed or analysis.is_blocked) and question.is_decided_by_attendance(0):
+        return Routes(phrase("routes-title", number=0), ())  # they only have to come
+    search = listed or analysis.find_routes()
+    is_contested = {route.leader for route in search.routes} != {analysis.candidate}
+    is_introduced = question.goal.kind != "successor" and rule_kind(analysis.count) != "quorum"
+    is_introduced = is_introduced and not names_leader
+    names_leader = is_contested or not is_introduced
+    items, repeated = [], set[Sentence]()
+    routes = search.routes if listed else _within_reach(search.routes, analysis)
+    if brief:
+        own = analysis.candidate if is_introduced else None
+        routes = [route for route in routes if _is_news(route, analysis, own)][:IN_BRIEF]
+    quoted = {*quoted} & analysis.situation.commitments.keys()
+    for route in routes:
+        text = RouteText(route, analysis)
+        details = [] if brief else [detail for detail in text.details() if detail not in repeated]
+        repeated.update(detail for detail in details if detail.key in SHOWN_ONCE)
+        is_mentioned = bool(route.broken) and {*route.broken} <= quoted
+        opening = text.coalition(names_leader=names_leader, is_mentioned=is_mentioned)
+        concessions = [] if is_mentioned else text.concessions(brief=brief)
+        items.append(text.item((opening, *concessions, *details), brief=brief))
+    otherwise = [*_describe_exits(analysis)]
+    if not search.routes:
+        reason = "impossible" if search.is_complete else "unfinished"
+        reason = "successor" if question.replaces_government else reason
+        otherwise.insert(0, say("routes-none", reason=reason))
+    elif listed and not listed.is_complete:
+        otherwise.insert(0, say("routes-limit", number=len(items)))
+    is_on_paper = bool(routes) and not listed and all(route.cost > ON_PAPER for route in routes)
+    is_on_paper = is_on_paper and not current_talks(analysis.situation)[1]
+    title = phrase("routes-title-on-paper" if is_on_paper else "routes-title", number=len(items))
+    return Routes(title, tuple(items), tuple(otherwise))
+
+
+def _describe_exits(analysis: Analysis) -> Iterator[Sentence]:
+    """Say that a blocked formation may end in a new election, if it may."""
+    question = analysis.question
+    is_open = question.office and not question.is_on_sitting_government
+    if not is_open or question.goal.kind == "successor" or question.is_decided_by_attendance(0):
+        return
+    if question.leading and analysis.is_blocked and analysis.exits.dissolution:
+        yield say("routes-otherwise")
+
+
+def _is_news(route: Route, analysis: Analysis, candidate: Candidate | None) -> bool:
+    """False for a route that is only arithmetic, or restores what has just broken up.
+
+    Anybody could win by broken pledges, so that is news only of the ``candidate`` at hand.
+    """
+    question = analysis.question
+    if question.is_on_sitting_government:
+        return not route.broken or all(other.broken for other in analysis.routes)
+    if question.path or question.is_decided_by_attendance(0):
+        return True
+    if route.cost > ON_PAPER and {*route.broken}.isdisjoint(analysis.vetoes):
+        return False
+    is_tie = route.votes_for == route.votes_against
+    is_return = not route.parties.isdisjoint(recent_leavers(analysis.situation))
+    coalition = {*route.supporters, *route.parties}
+    is_return = is_return or any(
+        talks <= coalition for talks in collapsed_talks(analysis.situation)
+    )
+    is_own = candidate is not None and route.leader == candidate
+    is_mentioned = not (is_tie or is_return) and (is_own or not route.broken)
+    return is_mentioned or not question.chooses_cabinet
+
+
+def _within_reach(routes: Sequence[Route], analysis: Analysis) -> list[Route]:
+    """Drop routes that cost far more than the first, but keep any that ends a veto."""
+    wanted = [
+        place
+        for place, route in enumerate(routes, 1)
+        if route.cost <= routes[0].cost + FAR_ABOVE or {*route.broken} & {*analysis.vetoes}
+    ]
+    return list(routes[: max(wanted, default=0)])
+
+
+@dataclass(frozen=True)
+class RouteText:
+    """The sentences, the bar and the data of one route of an analysis."""
+
+    route: Route
+    analysis: Analysis
+
+    @cached_property
+    def names(self) -> Names:
+        """The names of its day."""
+        return Names(self.analysis.situation)
+
+    @property
+    def is_about_presence(self) -> bool:
+        """True if the route only has to reach a quorum, whoever then wins."""
+        return self.route.leader is None and self.analysis.question.is_decided_by_attendance(0)
+
+    def item(self, sentences: tuple[Sentence, ...], *, brief: bool = False) -> RouteItem:
+        """Return the route as data, with some of its sentences."""
+        route, situation = self.route, self.analysis.situation
+        return RouteItem(
+            sentences,
+            None if brief else self._bar(),
+            leader=route.leader if isinstance(route.leader, str) else None,
+            leading_party=party_of(situation, route.leader),
+            supporters=route.supporters,
+            tolerating=route.tolerating,
+            votes_for=route.votes_for,
+            votes_against=route.votes_against,
+            present=route.present,
+            breaks=route.broken,
+            cost=round(route.cost, 1),
+            swaps=tuple((swap.replaced, swap.replacement) for swap in route.swaps),
+            patrons=tuple(patrons_of(route, situation)),
+            lifts=route.lifted,
+            assumes=tuple(map(self._as_assumption, route.assumptions)),
+        )
+
+    def _as_assumption(self, commitment: Commitment) -> str:
+        """Write a commitment in the sentence syntax, which is the same in every language."""
+        authors = describe_authors(commitment, self.analysis.situation)
+        return sentence(f"{authors} will {describe_terms(commitment, self.analysis.situation)}")
+
+    # --- who votes with whom ----------------------------------------------------------------------
+
+    def coalition(self, *, names_leader: bool = True, is_mentioned: bool = False) -> Sentence:
+        """Word the route's first sentence: who leads, with whom, and how many votes.
+
+        If what it breaks ``is_mentioned`` elsewhere, it adds only who would have to give way.
+        """
+        route, names, count = self.route, self.names, self._count()
+        if self.is_about_presence:
+            if not (boycotts := self._ended_boycotts):
+                quorum = self._threshold.seats if self._threshold else None
+                return say("routes-all-attend", count=count, quorum=quorum)
+            parties, sources = name_authors(boycotts, names), self._sources(boycotts)
+            return say("routes-boycott-ends", parties=parties, count=count, sources=sources)
+        if is_mentioned:
+            who = name_authors(route.broken_commitments, names)
+            count = phrase("routes-if", count=count, who=who)
+        person, party = names.known_person(route.leader), party_of(names.situation, route.leader)
+        leader = person if names_leader else None
+        if party and not person:
+            leader = names.party(party)
+        if self.analysis.question.is_on_sitting_government:
+            leader = party = None
+        roles = self._partners(None if person else party)
+        partners = join(
+            phrase("routes-role", role=role, parties=parties, is_alone=len(roles) == 1)
+            for role, parties in roles.items()
+        )
+        key = "routes-under" if leader else "routes-with"
+        if leader and "for" not in roles:
+            key = "routes-leader-with"
+        if not partners:
+            key = "routes-alone" if leader and not person else "routes-pledged"
+        return say(key, leader=leader, partners=partners, count=count)
+
+    def _partners(self, leading_party: str | None) -> dict[str, Name]:
+        """Name those won over by their role; if a party leads, all who vote with it."""
+        route, question = self.route, self.analysis.question
+        joining = {move.party: move.seats for move in route.moves if move.action is Action.FOR}
+        voters = {
+            party: seats
+            for party, seats in route.supporters.items()
+            if party != leading_party and (party in joining or leading_party)
+        }
+        if question.path:  # those of the other chamber too
+            voters = joining | voters
+        needs_toleration = not self._is_majority or any(
+            move.action is not Action.FOR for move in route.moves
+        )
+        outside = {party: voters.pop(party) for party in route.outside if party in voters}
+        attending = {
+            move.party: move.seats
+            for move in route.moves
+            if move.action is Action.ATTENDS and move.party not in route.supporters
+            if move.vote == route.vote or move in route.defections
+        }
+        tolerating = route.tolerating if needs_toleration else {}
+        roles = {"for": voters, "outside": outside, "abstains": tolerating, "attends": attending}
+        return {role: self._name_members(seats) for role, seats in roles.items() if seats}
+
+    def _name_members(self, seats: Mapping[str, int]) -> Name:
+        """Name whole parties, and then the members of those that take part only in part."""
+        names, situation = self.names, self.analysis.situation
+        whole, parts = [], []
+        for party, number in seats.items():
+            sizes = (chamber.seats_of(party) for chamber in self.analysis.question.compositions)
+            is_pool = situation.parties[party].independents and situation.seats_of(party) > 1
+            if not is_pool and any(2 * number > size > 0 for size in sizes):
+                whole.append(party)
+                continue
+            key = "routes-some-members"
+            if names.label(party)[:1].islower():  # a common noun, such as "independents"
+                key = "routes-some-of" if situation.parties[party].article else "routes-some"
+            parts.append(phrase(key, members=number, party=names.party(party)))
+        if not parts:
+            return names.parties(whole)
+        return join([*names.party_names(whole), *parts])
+
+    @property
+    def _is_majority(self) -> bool:
+        return self.route.votes_for >= self.analysis.question.compositions[self.route.vote].majority
+
+    @cached_property
+    def _chambers(self) -> dict[str, int]:
+        """The last vote of each chamber on a decision; none if only one chamber votes."""
+        question = self.analysis.question
+        votes = {seats.chamber: vote for vote, seats in enumerate(question.compositions)}
+        return votes if question.path and len(votes) > 1 else {}
+
+    def _count(self) -> str:
+        """Give the count in the terms of the rule."""
+        route, line = self.route, self._threshold
+        if self.is_about_presence:
+            return phrase("routes-present", present=route.present)
+        if self._chambers:
+            return join(
+                phrase(
+                    "routes-votes-in",
+                    votes=sum(route.seats_by_party(Action.FOR, vote=vote).values()),
+                    chamber=self.names.chamber(chamber),
+                )
+                for chamber, vote in self._chambers.items()
+            )
+        if line and line.counts == "against":
+            is_censure = self.analysis.question.is_on_sitting_government
+            return phrase(
+                "routes-against",
+                against=route.votes_against,
+                required=line.seats,
+                is_censure=is_censure,
+            )
+        is_plurality = any(rule.rivals for rule in route.requirements) and not self._is_majority
+        key = "routes-votes-most" if is_plurality else "routes-votes"
+        if self._is_relative:
+            key = (
+                "routes-votes-tied" if route.votes_for == route.votes_against else "routes-votes-to"
+            )
+        return phrase(key, votes=route.votes_for, against=route.votes_against)
+
+    @property
+    def _is_relative(self) -> bool:
+        """True if it wins by abstentions, under a rule that compares votes for and against."""
+        route = self.route
+        rule = next((rule for rule in route.requirements if rule.counts != "present"), None)
+        is_by_abstention = not self._is_majority or (
+            self.analysis.question.path and route.tolerating
+        )
+        return bool(rule and not rule.counts and not rule.rivals and is_by_abstention)
+
+    # --- the bar ----------------------------------------------------------------------------------
+
+    @cached_property
+    def _threshold(self) -> Threshold | None:
+        """The line that it must reach; for a share of the votes cast, at its own turnout."""
+        route, is_quorum = self.route, self.is_about_presence
+        rules = [rule for rule in route.requirements if rule.group is None]
+        lines = [self._line(rule) for rule in rules if (rule.counts == "present") == is_quorum]
+        if not lines or lines[0] is None:
+            return None
+        # Of two majorities that are needed at once, the higher decides.
+        alike = (line for line in lines if line and line.counts == lines[0].counts)
+        pick = min if lines[0].counts == "against" else max
+        return pick(alike, key=lambda line: line.seats)
+
+    def _line(self, rule: Requirement) -> Threshold | None:
+        """Return one requirement as a line on the bar; None for a plurality."""
+        route = self.route
+        if rule.rivals:
+            return None
+        if rule.most is not None:
+            return _threshold(rule.most + 1, "against")
+        if rule.counts:
+            return _threshold(
+                rule.lower_bound, "present" if self.is_about_presence else "in_favour"
+            )
+        voting, abstaining = route.votes_for + route.votes_against, sum(route.tolerating.values())
+        for votes in range(voting + 1):
+            numbers = {Action.FOR: votes, Action.NO_SUPPORT: voting - votes}
+            if rule.is_met_by(numbers | {Action.ABSTAINS: abstaining}):
+                return _threshold(votes, "in_favour")
+        return None
+
+    def _bar(self) -> SeatCount:
+        """Return the route's seats by side, against its threshold."""
+        route = self.route
+        chamber = self.analysis.question.compositions[route.vote]
+        sides: dict[Side, dict[str, int]] = {
+            "for": route.supporters,
+            "abstains": route.tolerating,
+            "against": route.seats_by_party(Action.NO_SUPPORT, Action.ATTENDS),
+        }
+        if self.is_about_presence:
+            sides = {
+                "attends": route.seats_by_party(Action.FOR, Action.ABSTAINS, Action.ATTENDS),
+                "against": route.seats_by_party(Action.NO_SUPPORT, Action.STAYS_AWAY),
+            }
+        rows = [
+            SeatRow(
+                side,
+                phrase("routes-row", side=side),
+                sum(seats.values()),
+                party_seats(self.analysis.situation, chamber, seats),
+            )
+            for side, seats in sides.items()
+            if seats
+        ]
+        return SeatCount("", chamber.chamber, chamber.whole.members, tuple(rows), self._threshold)
+
+    # --- who gives up what ------------------------------------------------------------------------
+
+    @property
+    def _ended_boycotts(self) -> list[Commitment]:
+        """The boycotts that it breaks, if its first sentence says so."""
+        broken = self.route.broken_commitments if self.is_about_presence else ()
+        return [commitment for commitment in broken if isinstance(commitment, StaysAway)]
+
+    def concessions(self, *, brief: bool = False) -> list[Sentence]:
+        """Say which commitments and rules the route breaks; if ``brief``, in one sentence."""
+        broken = [
+            commitment
+            for commitment in self.route.broken_commitments
+            if not isinstance(commitment, Custom) and commitment not in self._ended_boycotts
+        ]
+        rules, pairs = [*self._describe_rules()], self.pair_concessions(broken)
+        who, sources = name_authors(broken, self.names), self._sources(broken)
+        if not (brief and len(pairs) + len(rules) > 1):
+            return [
+                say(
+                    "routes-concession", who=who, concession=text, sources=self._sources(commitment)
+                )
+                for who, text, commitment in pairs
+            ] + rules
+        if rules:
+            return (
+                [say("routes-rule-and-pledges", who=who, sources=sources)] if pairs else rules[:1]
+            )
+        if len(pairs) > 2:
+            is_several = len({commitment.by for commitment in broken}) > 1
+            return [say("routes-many-concessions", who=who, is_several=is_several, sources=sources)]
+        (who, text, _), (other, other_text, _) = pairs
+        both = {"other": other, "other_concession": other_text}
+        return [
+            say(
+                "routes-concessions",
+                who=who,
+                concession=text,
+                sources=sources,
+                is_assumed=False,
+                **both,
+            )
+        ]
+
+    def pair_concessions(
+        self, broken: Iterable[Commitment]
+    ) -> list[tuple[Name, str, list[Commitment]]]:
+        """Group broken commitments as (who, what they give up, the commitments)."""
+        alike: dict[object, list[Commitment]] = {}
+        for commitment in broken:
+            apart = commitment.id if isinstance(commitment, Together) else None
+            alike.setdefault((self._concede(commitment, Name("")), apart), []).append(commitment)
+        by_author: dict[Name, dict[str, list[Commitment]]] = {}
+        for group in alike.values():
+            who = name_authors(group, self.names)
+            by_author.setdefault(who, {})[self._concede(group[0], who)] = group
+        return [(who, join(texts), [*chain(*texts.values())]) for who, texts in by_author.items()]
+
+    def _concede(self, commitment: Commitment, who: Name) -> str:
+        """Word what the authors of a commitment would have to give up."""
+        route, situation = self.route, self.analysis.situation
+        arguments = describe_subject(commitment, self.names, {*route.supporters, *route.tolerating})
+        voting = {move.party for move in route.defections if move.action is Action.FOR}
+        if isinstance(commitment, StaysAway) and voting & {*situation.parties_of(commitment.by)}:
+            arguments["kind"] = "stays_away_votes"
+        elif is_for_own_candidate(commitment, situation):
+            arguments["kind"] = "own_candidate"
+        if commitment.kind in ("refuses", "abstains") and route.leader in commitment.targets:
+            arguments["whom"] = self.names.candidate(route.leader).short  # of several, this one
+        known = {route.leader, situation.government.head} & {*commitment.targets}
+        if (
+            known
+            and isinstance(whom := arguments.get("whom"), Name)
+            and len(commitment.targets) == 1
+        ):
+            arguments["whom"] = whom.short
+        return phrase("pledge-concession", who=who, **arguments)
+
+    def _describe_rules(self) -> Iterator[Sentence]:
+        for key in self.route.broken:
+            if rule := self.analysis.question.rule(key):
+                name = phrase("pledge-rule-name", **describe_rule(rule, self.names))
+                yield say("routes-rule", rule=name, sources=rule.sources)
+            elif isinstance(custom := self.analysis.question.commitment(key), Custom):
+                arguments = describe_subject(custom, self.names)
+                yield say("routes-custom", sources=custom.sources, is_assumed=False, **arguments)
+
+    def _sources(self, commitments: Iterable[Commitment]) -> tuple[str, ...]:
+        situation = self.analysis.situation
+        recorded = filter(
+            None, (situation.commitments.get(commitment.id) for commitment in commitments)
+        )
+        return sources_of(situation, *(active.latest for active in recorded))
+
+    # --- what only the full form has --------------------------------------------------------------
+
+    def details(self) -> Iterator[Sentence]:
+        """Yield the route's finer points: defectors needed, substitute parties, and patrons."""
+        route, names, situation = self.route, self.names, self.analysis.situation
+        if shunned := [party for party in self.analysis.shunned_parties if party in route.parties]:
+            yield say("routes-shunned", parties=names.parties(shunned, "or"))
+        question = self.analysis.question
+        attended = {move.vote for move in route.moves if move.action is Action.ATTENDS}
+        for index, vote in enumerate(question.votes[: route.vote]):
+            if index in attended:
+                yield say("routes-quorum-first", vote=step_label(question.procedure, vote.step))
+        yield from self._describe_defectors()
+        if route.cost <= ON_PAPER:
+            yield from islice(self._describe_swaps(), MAX_SWAPS)
+        for patron, claims in patrons_of(route, situation).items():
+            for kind in dict.fromkeys(claim.kind for claim in claims):
+                alike = [claim for claim in claims if claim.kind == kind]
+                yield say(
+                    "routes-patron",
+                    patron=situation.formation.patrons[patron].name,
+                    kind=kind,
+                    parties=names.parties(claim.over for claim in alike),
+                    sources=(source for claim in alike for source in claim.sources),
+                )
+
+    def _describe_defectors(self) -> Iterator[Sentence]:
+        """Say how few of a party's members would be enough, if not all are needed."""
+        route, question = self.route, self.analysis.question
+        is_race = question.has_several_candidates(question.votes[0])
+        is_coalition = question.chooses_cabinet and not is_race  # it is made of whole parties
+        if is_coalition or len({commitment.by for commitment in route.broken_commitments}) != 1:
+            return
+        for chamber, vote in (self._chambers or {"": route.vote}).items():
+            needed, seats = route.defectors_needed(vote)
+            if 0 < needed < seats:
+                key = "routes-defectors-in" if chamber else "routes-defectors"
+                yield say(key, needed=needed, seats=seats, chamber=self.names.chamber(chamber))
+
+    def _describe_swaps(self) -> Iterator[Sentence]:
+        """Name the parties that could stand in; with what that breaks, if it breaks more."""
+        names, free = self.names, dict[str, list[str]]()
+        named = names.merge_blocs(self.route.parties)  # not a party that is named only by its bloc
+        for swap in (swap for swap in self.route.swaps if swap.replaced in named):
+            more = tuple(key for key in swap.route.broken if key not in self.route.broken)
+            broken = replace(swap.route, broken=more).broken_commitments
+            pairs = RouteText(swap.route, self.analysis).pair_concessions(broken)
+            if swap.route.cost > self.route.cost + 1:
+                continue
+            if not more:
+                free.setdefault(swap.replaced, []).append(swap.replacement)
+            elif len(pairs) == 1:  # one that breaks still more is no simple swap
+                who, concession, _ = pairs[0]
+                is_own = {commitment.by for commitment in broken} == {(swap.replacement,)}
+                yield say(
+                    "routes-swap-concedes" if is_own else "routes-swap-breaks",
+                    others=names.party(swap.replacement),
+                    replaced=names.party(swap.replaced),
+                    who=who,
+                    concession=concession,
+                    sources=self._sources(broken),
+                )
+        alike: dict[Name, list[str]] = {}
+        for replaced, others in free.items():
+            alike.setdefault(names.parties(others[:MAX_OTHERS], "or"), []).append(replaced)
+        for name, parties in alike.items():
+            if len(parties) == 1:  # several may have different roles
+                yield say("routes-swap", others=name, replaced=names.party(parties[0]))
+
+
+def _threshold(seats: int, counts: Literal["in_favour", "present", "against"]) -> Threshold:
+    return Threshold(seats, counts, phrase("routes-threshold", seats=seats, counts=counts))

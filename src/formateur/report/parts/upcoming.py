@@ -1,0 +1,212 @@
+"""The dates to come: votes that are called, legal deadlines, elections and what is scheduled.
+
+The lead, the law in `why`, the calendar and the timeline all take their dates from here.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from datetime import date, timedelta
+
+from formateur.constitution.deadlines import StartedDeadline
+from formateur.constitution.procedure import Procedure
+from formateur.constitution.step_text import describe_task, verb_phrase
+from formateur.constitution.steps import NO_CONSEQUENCE, End, RequiredAct
+from formateur.record.event import Subject
+from formateur.record.events import Election, Scheduled
+from formateur.record.events.cabinet import ConfidenceVote
+from formateur.record.situation import Situation
+from formateur.report.document.messages import (
+    Argument,
+    format_day,
+    format_month,
+    format_short_day,
+    phrase,
+)
+from formateur.report.document.sections import DatedLine, Sentence
+from formateur.report.parts.news import vote_arguments
+from formateur.report.wording.drafts import Draft, compose_line, draft
+from formateur.report.wording.naming import Names
+from formateur.voting.scalars import Duration
+
+YEAR = timedelta(days=365)
+
+
+@dataclass(frozen=True, slots=True, order=True)
+class UpcomingDate:
+    """Something that is set for a day (``is_fixed``), or is due by it.
+
+    Attributes
+    ----------
+    day, precision
+        If only the ``month`` or the ``year`` is known, the day is its last.
+    kind
+        ``vote``, ``deadline``, ``mandate``, ``term``, or what `Scheduled` calls it: ``election``…
+    subject
+        What tells it from others of its kind. It stays the same if an election is moved.
+    draft
+        Its message, with the date, for a paragraph.
+    """
+
+    day: date
+    kind: str
+    subject: str
+    draft: Draft = field(compare=False)
+    situation: Situation = field(compare=False, repr=False)
+    is_fixed: bool = False
+    precision: str = "day"
+
+    @property
+    def sentence(self) -> Sentence:
+        """Its message without the date, to stand under it."""
+        return compose_line(self.situation, self.draft.amend(date=None))
+
+    def to_line(self, today: date | None = None) -> DatedLine:
+        """Return it as a line of a chronology that is read on a day."""
+        return DatedLine(self.day, format_due(self.day, self.precision, today), (self.sentence,))
+
+
+def format_due(
+    day: date, precision: str, today: date | None = None, *, is_short: bool = False
+) -> str:
+    """Format a date by its ``precision``: as a day, a month or a year."""
+    if precision == "day":
+        return format_short_day(day, today) if is_short else format_day(day, today)
+    return format_month(day, is_short=is_short) if precision == "month" else str(day.year)
+
+
+def format_period(duration: Duration | None) -> str | None:
+    """Return a length of time: *three days*, *14 days*; None for none."""
+    if duration is None:
+        return None
+    return phrase("next-period", amount=duration.amount, unit=duration.unit.removesuffix("s"))
+
+
+def upcoming_dates(situation: Situation) -> list[UpcomingDate]:
+    """Return every date on record that has not passed on the evening of a day, the earliest first.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> first = upcoming_dates(fm.load("iraq-2021").on("2022-02-06"))[0]
+    >>> str(first.day), first.kind, first.sentence.text
+    ('2022-02-07', 'vote', 'Parliament meets to elect a president.')
+    """
+    readers = (_votes, _deadlines, scheduled_dates, implied_dates)
+    dates = [due for read in readers for due in read(situation)]
+    distinct = {(due.kind, due.subject): due for due in reversed(dates)}
+    return sorted(due for due in distinct.values() if due.day >= situation.day)
+
+
+def _votes(situation: Situation) -> Iterator[UpcomingDate]:
+    """Yield the votes that are called for a later day."""
+    procedure = situation.procedure
+    for sitting in (sitting for sitting in situation.sittings if sitting.day > situation.day):
+        person, step = (
+            Names(situation).known_person(sitting.candidate),
+            procedure.steps.get(sitting.step),
+        )
+        is_open = bool(step and (step.kind != "ballots" or (step.fills and not person)))
+        message = draft("next-sitting", sitting.entry, **vote_arguments(situation, sitting.step))
+        message = message.amend(task=verb_phrase(procedure, sitting.step, person), is_open=is_open)
+        subject = f"{sitting.step} {sitting.day}"
+        yield UpcomingDate(sitting.day, "vote", subject, message, situation, is_fixed=True)
+    votes = [entry for entry in situation.valid_entries if isinstance(entry.what, ConfidenceVote)]
+    if votes and (day := getattr(votes[-1].what, "sitting", None)):
+        message = draft("next-confidence-vote", votes[-1])
+        yield UpcomingDate(day, "confidence vote", "", message, situation, is_fixed=True)
+
+
+def _deadlines(situation: Situation) -> Iterator[UpcomingDate]:
+    """Yield the legal deadlines and mandates that are still running."""
+    for deadline in (deadline for deadline in situation.deadlines if not deadline.stopped):
+        message = describe_deadline(deadline, situation)
+        kind = "mandate" if message.key == "next-mandate" else "deadline"
+        yield UpcomingDate(
+            deadline.due, kind, f"{deadline.id} {deadline.start}", message, situation
+        )
+
+
+def describe_deadline(deadline: StartedDeadline, situation: Situation) -> Draft:
+    """Say when a mandate expires, or what a deadline is for and what missing it brings."""
+    procedure, names, mandate = situation.procedure, Names(situation), situation.state.mandate
+    late = deadline.late
+    arguments: dict[str, Argument] = {"date": names.day(deadline.due), "cite": deadline.cite}
+    arguments["has_passed"] = deadline.due < (situation.requested_day or situation.day)
+    if deadline.id.endswith(".mandate") and mandate:
+        mandate_rule = procedure.steps[mandate.step].mandates[mandate.entry]
+        is_extended = (
+            mandate_rule.lasts is not None
+            and mandate_rule.lasts.after(mandate.since) < deadline.due
+        )
+        period = (
+            mandate_rule.extension.up_to if mandate_rule.extension and not is_extended else None
+        )
+        who, extension = names.known_person(mandate.nominee), format_period(period)
+        return draft("next-mandate", who=who, extension=extension, **arguments)
+    consequence = "none" if late == NO_CONSEQUENCE else "other"
+    return draft(
+        "next-overdue" if deadline.days_overdue(situation.day) else "next-deadline",
+        task=deadline_task(deadline, procedure),
+        consequence="election" if dissolution_at(procedure, late) else consequence,
+        actor=late.must.removeprefix("the ") if isinstance(late, RequiredAct) else None,
+        **arguments,
+    )
+
+
+def deadline_task(deadline: StartedDeadline, procedure: Procedure) -> str:
+    """Return what a deadline is for: *the election of a president*."""
+    name = deadline.id.partition(".")[0]
+    own = procedure.steps[name].deadline if deadline.id in procedure.steps else None
+    return (own.name if own else None) or describe_task(procedure, name)
+
+
+def dissolution_at(procedure: Procedure, target: object) -> End | None:
+    """Return the dissolution that a failed vote or a missed deadline leads to, if it does."""
+    end = procedure.ends.get(target.go if isinstance(target, RequiredAct) else str(target))
+    return end if end and end.end == "dissolution" else None
+
+
+def scheduled_dates(situation: Situation) -> list[UpcomingDate]:
+    """Return the dates that the record has scheduled, also those past, the earliest first."""
+    dates = []
+    for entry in situation.schedule:
+        if not isinstance(event := entry.what, Scheduled):
+            continue
+        if event.what == "election" and event.latest and situation.state.dissolution:
+            continue  # the term has been cut short
+        day, precision, is_day = (
+            event.due.last_day,
+            event.due.precision,
+            event.due.precision == "day",
+        )
+        # The last lawful day, years ahead, is no date that anybody would print.
+        is_far = is_day and event.latest and day > situation.day + YEAR
+        message = draft(
+            "next-scheduled",
+            entry,
+            what=event.what.replace(" ", "_"),
+            title=event.title,
+            date=format_due(day, "month" if is_far else precision, situation.day),
+            is_day=is_day,
+            is_latest=event.latest,
+        )
+        subject, is_fixed = event.title or "", is_day and not event.latest
+        dates.append(
+            UpcomingDate(day, event.what, subject, message, situation, is_fixed, precision)
+        )
+    return sorted(dates, key=lambda due: due.day)
+
+
+def implied_dates(situation: Situation) -> Iterator[UpcomingDate]:
+    """Yield the dates that follow from an election, a dissolution or a term of office."""
+    names, state, entry = Names(situation), situation.state, situation.basis.get(Subject.ELECTION)
+    if entry and isinstance(entry.what, Election) and (day := entry.what.first_sitting):
+        message = draft("next-first-sitting", entry, date=names.day(day))
+        yield UpcomingDate(day, "first sitting", "", message, situation, is_fixed=True)
+    if state.dissolution and (day := state.dissolution.election_due):
+        is_set = any(getattr(entry.what, "election", None) == day for entry in situation.entries)
+        message = draft("next-election-due", date=names.day(day), is_set=is_set)
+        yield UpcomingDate(day, "election", "", message, situation, is_fixed=is_set)
+    for office, day in state.term_ends.items():
+        message = draft("next-term", office=names.office(office))
+        yield UpcomingDate(day, "term", office, message, situation, is_fixed=True)

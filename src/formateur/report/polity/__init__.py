@@ -1,0 +1,1 @@
+"""The report behind a polity's page."""

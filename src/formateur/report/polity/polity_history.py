@@ -1,0 +1,208 @@
+"""A polity's history up to a day: the latest events, the votes, the governments and the waits."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from itertools import islice, zip_longest
+
+from formateur.analysis.goals.candidates import party_of
+from formateur.constitution.step_text import step_label
+from formateur.formatting import sentence, title_in_sentence
+from formateur.record.descriptions import describe_event
+from formateur.record.event import Subject
+from formateur.record.events import Contact
+from formateur.record.formation import Formation
+from formateur.record.polity import Polity
+from formateur.record.situation import RecordedBallot, Situation
+from formateur.report.document.messages import as_heading, format_day, format_month, phrase
+from formateur.report.document.sections import Chronology, DatedLine, Row, Section, Sentence, Table
+from formateur.report.parts.counts import ballot_count
+from formateur.report.timeline.follow import Evening, evenings_of
+from formateur.report.wording.assemble import has_own_events, sources_of
+from formateur.report.wording.naming import Names, color_of
+from formateur.storage.summary import Cabinet, distinct_cabinets
+
+MAX_EVENTS, MAX_VISITS = 20, 6
+END_OF_WAR = date(1945, 9, 2)
+
+
+def history_sections(situation: Situation, above: Sequence[Sentence] = ()) -> Iterator[Section]:
+    """Yield the past as it was known on a day, the latest first.
+
+    The topics are ``events``, ``visits``, ``ballots``, ``seat_changes`` and ``governments``. The
+    news of the day and its eve are left out if the sentences ``above`` give them.
+    """
+    lines = {"events": islice(_events(situation, above), MAX_EVENTS), "visits": _visits(situation)}
+    for topic, dated in lines.items():
+        yield Chronology(topic, phrase("page-title", topic=topic), tuple(dated))
+    ballots = [_ballot(ballot, situation) for ballot in reversed(situation.ballots)]
+    tables = (
+        ("ballots", ballots, ("vote", "result")),
+        ("seat_changes", [*_seat_changes(situation)], ("party", "before", "seats", "change")),
+        ("governments", governments(situation)[::-1], ("since", "head", "parties", "wait")),
+    )
+    for topic, rows, keys in tables:
+        if rows:
+            filled = [key for key in keys if _has_values(rows, key)]
+            columns = {key: phrase("page-column", column=key) for key in filled}
+            plain = [*map(_plain, rows)]
+            yield Table(phrase("page-title", topic=topic), plain, columns, rows, topic)
+
+
+def _has_values(rows: Sequence[Row], key: str) -> bool:
+    return any(row[key] not in (None, "") for row in rows)
+
+
+def _plain(row: Row) -> Row:
+    """Return a row with its sentences as plain text."""
+    return {key: cell.text if isinstance(cell, Sentence) else cell for key, cell in row.items()}
+
+
+def _evenings(formation: Formation) -> tuple[Evening, ...]:
+    """Return a formation's days with events, cached, since the pages of all its days share them."""
+    if evenings_of not in formation.answers:
+        formation.answers[evenings_of] = tuple(evenings_of(formation))
+    evenings: tuple[Evening, ...] = formation.answers[evenings_of]
+    return evenings
+
+
+def _events(situation: Situation, above: Sequence[Sentence]) -> Iterator[DatedLine]:
+    """Yield the lines of ``timeline``, the latest first."""
+    past = [evening for evening in _evenings(situation.formation) if evening.day <= situation.day]
+    for evening in reversed(past):
+        is_fresh = (situation.day - evening.day).days <= 1
+        for line in reversed(evening.lines):
+            if not (is_fresh and any(_is_same_news(line.sentences[0], other) for other in above)):
+                yield DatedLine(evening.day, format_day(evening.day), line.sentences)
+
+
+def _is_same_news(news: Sentence, other: Sentence) -> bool:
+    return {*news.sources} <= {*other.sources} if news.sources else news.key == other.key
+
+
+def _visits(situation: Situation) -> Iterator[DatedLine]:
+    """Yield the latest meetings with patrons' envoys, the latest first."""
+    visits = [e for e in situation.entries if isinstance(e.what, Contact) and e.what.patron]
+    for entry in reversed(visits[-MAX_VISITS:]):
+        text, sources = sentence(describe_event(entry, situation)), sources_of(situation, entry)
+        line = Sentence(text, "event", sources, is_assumed=bool(entry.overlay))
+        yield DatedLine(entry.day, format_day(entry.day), (line,))
+
+
+def _ballot(ballot: RecordedBallot, situation: Situation) -> Row:
+    """Return a ballot with the number that decided it: those present, against, or in favour."""
+    count, person = ballot_count(ballot, situation), ballot.elected or ballot.candidate
+    threshold = count.threshold if count else None
+    counts = "present" if ballot.recorded == "no_quorum" else "in_favour"
+    counts = threshold.counts if threshold else counts
+    sides = {"in_favour": "for", "present": "attends", "against": "against"}
+    rows = [row.seats for row in count.rows if row.side == sides[counts]] if count else []
+    number = rows[0] if rows else None
+    vote = phrase(
+        "page-ballot",
+        date=format_day(ballot.day),
+        vote=as_heading(step_label(situation.procedure, ballot.step)),
+        who=situation.name(person) if person else None,
+    )
+    result = phrase("page-result", outcome=ballot.recorded, number=number, counts=counts)
+    return {
+        "date": ballot.day,
+        "vote": vote,
+        "outcome": ballot.recorded,
+        "number": number,
+        "counts": counts,
+        "line": threshold.seats if threshold else None,
+        "members": ballot.composition.whole.members,
+        "result": Sentence(
+            result, "page-result", sources_of(situation, ballot.entry), bool(ballot.entry.overlay)
+        ),
+    }
+
+
+def _seat_changes(situation: Situation) -> Iterator[Row]:
+    """Yield each list's seats before the election and now, where both are on record."""
+    parties = situation.formation.file.parties
+    for key in sorted(parties, key=lambda key: -situation.lower_seats_of(key)):
+        before, seats = parties[key].before, situation.lower_seats_of(key)
+        if before is not None:
+            change = f"{seats - before:+}".replace("-", "−") if seats != before else "±0"
+            yield {"party": parties[key].label, "before": before, "seats": seats, "change": change}
+
+
+def governments(situation: Situation) -> list[Row]:
+    """Return the governments since 1945 that had begun by a day, the oldest first.
+
+    A row has the ``first_day`` and the ``last_day`` (None for the last government), the ``head``,
+    the ``parties``, the ``color`` of the head's party, and the ``wait`` in days for the first
+    government after an election. If the first day is not on record, it is that of the first report.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> last = governments(fm.load("Germany").on("2022-01-01"))[-1]
+    >>> str(last["head"]), last["parties"], last["wait"], last["last_day"]
+    ('Olaf Scholz', 'SPD, Greens, FDP', 73, None)
+    """
+    polity = situation.formation.polity
+    if polity is None:
+        return []
+    cabinets = [
+        cabinet
+        for cabinet in distinct_cabinets(polity)
+        if max(cabinet.event.day, cabinet.event.known or date.min) <= situation.day
+    ]
+    rows = [_government(cabinet, polity) for cabinet in cabinets]
+    if cabinets and cabinets[-1].government.head != situation.government.head:
+        rows += _unlisted_government(situation, cabinets[-1].event.day)
+    return [
+        {**row, "last_day": successor and successor["first_day"]}
+        for row, successor in zip_longest(rows, rows[1:])
+        if successor is None or successor["first_day"] > END_OF_WAR
+        if row["surname"] or row["parties"]  # else all that is known is that the last one ended
+    ]
+
+
+def _government(cabinet: Cabinet, polity: Polity) -> Row:
+    """Return a cabinet as a row of `governments`."""
+    government, event, parties = cabinet.government, cabinet.event, polity.file.parties
+    person = polity.file.people.get(government.head or "")
+    party = parties.get(government.party or (person and person.party) or "")
+    head = phrase(
+        "page-head",
+        who=person.name.split(" (")[0] if person else None,
+        title=government.title and title_in_sentence(government.title),
+        status=government.status,
+        is_unchecked=event.unchecked,
+    )
+    members = [parties[key] for key in government.cabinet if key in parties]
+    is_waited = cabinet.is_first and cabinet.election and not event.observed
+    return {
+        "first_day": event.day,
+        "since": phrase("page-by", month=format_month(event.day))
+        if event.observed
+        else format_day(event.day),
+        "head": Sentence(head, "page-head", event.sources),
+        "surname": person and (person.surname or person.name.split(" (")[0].split()[-1]),
+        "parties": ", ".join(party.on(event.day).label for party in members),
+        "color": party and color_of(party),
+        "wait": (event.day - cabinet.election).days if is_waited and cabinet.election else None,
+    }
+
+
+def _unlisted_government(situation: Situation, after: date) -> Iterator[Row]:
+    """Yield the government in office if only a formation's file, or the user's, records it."""
+    government, names = situation.government, Names(situation)
+    entry, since = situation.basis.get(Subject.GOVERNMENT), government.since
+    if names.head and since and since > after:
+        party = situation.parties.get(party_of(situation, government.head) or "")
+        status = "acting" if government.acting else None
+        head = phrase("page-head", who=names.head, title=None, status=status, is_unchecked=False)
+        sources = sources_of(situation, entry) if entry else ()
+        yield {
+            "first_day": since,
+            "since": format_day(since),
+            "head": Sentence(head, "page-head", sources, has_own_events(situation)),
+            "surname": names.head.shortened,
+            "parties": "",
+            "color": party and color_of(party),
+            "wait": None,
+        }

@@ -1,0 +1,148 @@
+"""The report behind a polity's page: the brief, routes, procedure and history, each said once."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from formateur.record.event import Subject
+from formateur.record.situation import Situation
+from formateur.report.answers.brief import background_sentences
+from formateur.report.answers.decision_brief import DecisionOutlook
+from formateur.report.answers.why import why
+from formateur.report.document.messages import phrase, say
+from formateur.report.document.sections import (
+    Chronology,
+    Lead,
+    Obstacles,
+    Passage,
+    Report,
+    Routes,
+    SeatCount,
+    Section,
+    Sentence,
+    Table,
+    walk,
+)
+from formateur.report.lead.outlook import Outlook, Story
+from formateur.report.parts.counts import government_count, vote_count
+from formateur.report.parts.route_list import routes_section
+from formateur.report.parts.upcoming import upcoming_dates
+from formateur.report.polity.polity_history import history_sections
+from formateur.report.polity.procedure_tables import step_table, threshold_table
+from formateur.report.wording.assemble import build_report, sources_of
+from formateur.report.wording.naming import Names
+
+MAX_DATES = 4
+RULES_IN_TABLES = {  # sentences on the law, by key, that a table on the same page says as well
+    "steps": ("law-vote", "law-succession", "law-succession-vote"),
+    "thresholds": ("law-censure", "law-impeachment"),
+}
+
+
+def polity_report(outlook: Outlook) -> Report:
+    """Write everything that a page says of a polity on a day, but for the forecast.
+
+    Returns
+    -------
+    Report
+        The brief's `Lead` and counts, a count of each other chamber, `Obstacles` and `Routes`, and
+        sections with the topics ``background``, ``steps``, ``law``, ``dates``,
+        ``thresholds``, and those of `history_sections`. What is not on record is left out.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> report = polity_report(Outlook(fm.load("Germany").on("2026-11-01")))
+    >>> [count.chamber for count in report.find(SeatCount)]
+    ['bundestag', 'upper']
+    >>> print(report.table("thresholds").rows[0]["needs"])
+    316 of 630 votes in the Bundestag, for a successor
+    """
+    situation = outlook.situation
+    explanation = why(situation, "successor" if outlook.story is Story.GOVERNMENT else None)
+    sections = [
+        Lead(outlook.lead),
+        *outlook.counts,
+        *_other_chambers(outlook),
+        Passage("background", "", (*background_sentences(outlook), *_head_of_state(situation))),
+        *_routes(outlook, explanation),
+        *_procedure(outlook, explanation),
+    ]
+    above = [part for part in walk(tuple(sections)) if isinstance(part, Sentence)]
+    sections += history_sections(situation, above)
+    return build_report("page", situation, sections, outlook.analysis)
+
+
+def _other_chambers(outlook: Outlook) -> Iterator[SeatCount]:
+    """Yield each further chamber that votes on the government, or on its bills."""
+    situation, analysis = outlook.situation, outlook.analysis
+    shown = {count.chamber for count in outlook.counts}
+    chambers = situation.procedure.chambers
+    missing = [
+        name
+        for name, chamber in chambers.items()
+        if name not in shown and not chamber.joins and situation.chamber(name).parties
+    ]
+    counts: list[SeatCount | None] = []
+    if missing and outlook.story is Story.GOVERNMENT:
+        counts += [government_count(situation, name) for name in missing]
+        if not all(counts) and (bill := DecisionOutlook.of(situation, "bill")):
+            bars = (vote.bar for vote in bill.votes)  # delegations are in no cabinet
+            counts += [replace(bar, title=phrase("page-on-bill", title=bar.title)) for bar in bars]
+    elif missing and analysis and outlook.story is Story.VOTE and not outlook.lost_ballot:
+        counts += [vote_count(analysis, count) for count in analysis.counts]
+    for name in missing:
+        yield from [count for count in counts if count and count.chamber == name][:1]
+
+
+def _head_of_state(situation: Situation) -> Iterator[Sentence]:
+    """Name the head of state, unless the lead does."""
+    office, entry = (
+        situation.formation.file.head_of_state,
+        situation.basis.get(Subject.HEAD_OF_STATE),
+    )
+    who = Names(situation).known_person(situation.head_of_state)
+    is_mentioned = (
+        situation.is_led_by_head_of_state or situation.head_of_state == situation.government.head
+    )
+    if office and who and not is_mentioned:
+        yield say(
+            "page-head-of-state",
+            who=who,
+            title=None if "title" not in office.model_fields_set else office.title,
+            sources=sources_of(situation, entry) if entry else (),
+            is_assumed=bool(entry and entry.overlay),
+        )
+
+
+def _routes(outlook: Outlook, explanation: Report) -> Iterator[Section]:
+    """Yield the routes and obstacles of `why`, whose lead would only repeat the brief's."""
+    routes = explanation.find(Routes)
+    if not routes and (analysis := outlook.open_analysis):
+        routes = [replace(routes_section(analysis), otherwise=())]
+    yield from routes
+    yield from explanation.find(Obstacles)
+
+
+def _procedure(outlook: Outlook, explanation: Report) -> Iterator[Section]:
+    """Yield the sections on procedure: steps, thresholds, other rules, and the next dates."""
+    situation = outlook.situation
+    # In a formation that is over, nobody asks what a budget would have needed.
+    is_relevant = situation.state.government_since or not situation.is_past
+    thresholds = threshold_table(situation) if is_relevant else None
+    tables = [table for table in (step_table(situation), thresholds) if table]
+    # The lead gives the day of a vote that is called, and the next date besides.
+    is_dated = outlook.next_date is not None and outlook.next_date.key != "next-vote"
+    upcoming = upcoming_dates(situation)
+    others = [due for due in upcoming if due.kind != "vote"][1 if is_dated else 0 :]
+    votes = [due for due in upcoming if due.kind == "vote"][1:]
+    dates = [due.to_line(situation.day) for due in sorted((*others, *votes))]
+    rules = next((part.sentences for part in explanation.find(Passage) if part.topic == "law"), ())
+    remaining = [sentence for sentence in rules if not _is_shown_elsewhere(sentence, tables)]
+    yield from tables
+    yield Passage("law", phrase("law-title"), tuple(remaining), is_list=True)
+    yield Chronology("dates", phrase("page-title", topic="dates"), tuple(dates[:MAX_DATES]))
+
+
+def _is_shown_elsewhere(sentence: Sentence, tables: list[Table]) -> bool:
+    in_tables = (key for table in tables for key in RULES_IN_TABLES[table.topic])
+    return sentence.key.startswith("next-") or sentence.key in in_tables

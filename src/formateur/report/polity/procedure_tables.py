@@ -1,0 +1,196 @@
+"""The procedure in two tables: the steps to a government, and the votes between elections."""
+
+from collections.abc import Iterator
+from typing import Literal
+
+from formateur.analysis.goals.question import decision_questions
+from formateur.analysis.goals.required_votes import formation_path, steps_to_government
+from formateur.analysis.results import Analysis
+from formateur.constitution.decisions import DECISION_KINDS, DecisionKind
+from formateur.constitution.procedure import Procedure
+from formateur.constitution.step_text import is_deputy_step
+from formateur.constitution.steps import Motion
+from formateur.formatting import capitalize
+from formateur.record.library import LIBRARY, library_constitutions
+from formateur.record.situation import Situation, decides_on
+from formateur.report.answers.decision_brief import ChamberVote, explain_no_count
+from formateur.report.document.messages import format_day, phrase
+from formateur.report.document.sections import Row, Table
+from formateur.report.parts.constitution_report import (
+    describe_investiture,
+    describe_step,
+    step_title,
+)
+from formateur.report.parts.next_steps import describe_needs
+from formateur.storage.polities import PolityFolder
+
+State = Literal["done", "here", "ahead", "rule"]
+
+
+def step_table(situation: Situation) -> Table | None:
+    """Return the steps to a government: their progress in a formation, else the general rule.
+
+    Each row has a ``step``, a ``note`` (its day, or what it asks for), an ``article`` and a
+    ``state``: ``done``, ``here``, ``ahead``, or ``rule`` for the general case. None if the rules
+    are not on record.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> rows = step_table(fm.load("Israel").on("2026-11-27")).rows
+    >>> [row["step"] for row in rows if row["state"] == "here"]
+    ['Coalition talks']
+    """
+    procedure = situation.procedure
+    if situation.has_only_leader or not situation.composition().parties:
+        return None
+    if situation.track and not situation.state.government_since:
+        heading, rows = phrase("page-title", topic="steps"), [*_progress(situation)]
+    else:
+        heading, rows = _describe_kind(procedure), [*_rules(situation)]
+    rows = [{**row, "is_unchecked": row["is_unchecked"] or procedure.grade == "C"} for row in rows]
+    columns = {key: phrase("page-column", column=key) for key in ("step", "note", "article")}
+    return Table(heading, rows, columns, topic="steps") if rows else None
+
+
+def _row(step: str, note: str, state: State) -> Row:
+    return {"step": step, "note": note, "article": None, "state": state, "is_unchecked": False}
+
+
+def _step_row(situation: Situation, step: str, state: State) -> Row:
+    procedure, rule = situation.procedure, situation.procedure.steps[step]
+    chamber = situation.composition(step) if rule.ballots else None
+    note = describe_step(procedure, step, chamber if chamber and chamber.parties else None)
+    row = _row(step_title(procedure, step), note, state)
+    return {**row, "article": rule.cite, "is_unchecked": rule.unchecked}
+
+
+def _progress(situation: Situation) -> Iterator[Row]:
+    """Yield the steps of the current formation as done, here or ahead."""
+    procedure, state = situation.procedure, situation.state
+    done, here = dict(state.completed), situation.stage
+    steps = [step for step in steps_to_government(procedure) if not is_deputy_step(step, procedure)]
+    if here and here not in steps and procedure.leads_to_government.get(here):
+        behind = [steps.index(step) for step in {*done, *state.left} if step in steps]
+        steps.insert(max(behind, default=-1) + 1, here)
+    reached = steps.index(here) if here and here in steps else 0
+    for index, step in enumerate(steps):
+        if index < reached or (step in done and step != here):
+            day = done.get(step) or state.left.get(step)
+            yield _row(step_title(procedure, step), format_day(day) if day else "", "done")
+        else:
+            yield _step_row(situation, step, "here" if step == here else "ahead")
+
+
+def _describe_kind(procedure: Procedure) -> str:
+    """Say how a government comes to office: by the people, by a vote, or by appointment."""
+    if "the_people" in procedure.steps:
+        return phrase("page-law-direct")
+    path = formation_path(procedure)
+    return describe_investiture(path)[0] if path.government_vote else phrase("page-law-appointed")
+
+
+def _rules(situation: Situation) -> Iterator[Row]:
+    """Yield the general rules of formation: election, main steps, and what a deadlock brings."""
+    procedure, polity = situation.procedure, situation.formation.polity
+    is_whole = polity is None or procedure.constitution in library_constitutions()
+    folder = PolityFolder(LIBRARY / polity.id, is_cached=True) if polity else None
+    outline = folder.outline(polity, situation.day) if folder and polity else None
+    if not (is_whole or (outline and outline.way)):
+        return
+    if polity and (years := polity.file.term_years):
+        yield _row(phrase("page-law-election"), phrase("page-law-term", years=years), "rule")
+    yield from (_step_row(situation, step, "rule") for step in _main_steps(procedure))
+    deadlock = outline.says if outline else None
+    if not deadlock and is_whole:
+        path = formation_path(procedure)
+        deadlock = (
+            describe_investiture(path)[1] if path.deadline_consequence != "another step" else None
+        )
+    elif not deadlock and outline and outline.then == "dissolved":
+        deadlock = phrase("page-law-new-election")
+    if deadlock:
+        yield _row(phrase("page-law-deadlock"), deadlock, "ahead")
+
+
+def _main_steps(procedure: Procedure) -> list[str]:
+    """Return who names somebody to govern, and the vote on them; without a vote, the last step."""
+    # From a vacancy, because after an election the incumbent may just stay.
+    office, known = procedure.leading_office, procedure.steps
+    start = next(iter(procedure.start_steps(f"vacancy of {office}")), None)
+    is_vacancy = start and "the_people" not in known
+    path = procedure.path_to_government(start) if is_vacancy else steps_to_government(procedure)
+    steps = [name for name in path if name in known and not is_deputy_step(name, procedure)]
+    namings = [name for name in steps if known[name].whom or known[name].mandates]
+    own = [name for name in steps if decides_on(procedure, known[name], office)]
+    votes = [name for name in own if known[name].ballots]
+    main = namings[:1] + (votes or steps)[-1:]
+    return [name for name in steps if name in main]
+
+
+def threshold_table(situation: Situation) -> Table | None:
+    """Return what each vote between elections needs, in each chamber on its ordinary path.
+
+    A row has the ``vote``, what it ``needs`` and the ``article``. Under a government in office,
+    ``seats`` are those of the ``side`` that wants it to pass. None if no such vote is on record.
+    """
+    alike: dict[tuple[object, ...], list[tuple[DecisionKind, list[Row]]]] = {}
+    for kind in DECISION_KINDS:
+        if votes := _thresholds(situation, kind):
+            key = tuple((row["needs"], row["has"]) for row in votes)
+            alike.setdefault(key, []).append((kind, votes))
+    rows = []
+    for decisions in alike.values():
+        names = capitalize(", ".join(phrase("page-decision", kind=kind) for kind, _ in decisions))
+        for same in zip(*(votes for _, votes in decisions), strict=True):
+            articles = dict.fromkeys(filter(None, (row["article"] for row in same)))
+            merged = {"article": "; ".join(articles)}
+            is_unchecked = any(row["is_unchecked"] for row in same)
+            rows.append({"vote": names, **same[0], **merged, "is_unchecked": is_unchecked})
+    keys = ["vote", "needs", *["has"] * any(row["has"] for row in rows), "article"]
+    columns = {key: phrase("page-column", column=key) for key in keys}
+    heading = phrase("page-title", topic="thresholds")
+    return Table(heading, rows, columns, topic="thresholds") if rows else None
+
+
+def _thresholds(situation: Situation, kind: DecisionKind) -> list[Row]:
+    """Return a row for each chamber on a decision's ordinary path: its hardest vote there."""
+    procedure, questions = situation.procedure, decision_questions(situation, kind)
+    if not questions:
+        return []
+    analysis, path = Analysis.of(questions[0]), questions[0].path
+    is_counted = situation.state.government_since and not explain_no_count(situation, kind)
+    votes = sorted((ChamberVote(analysis, count) for count in analysis.counts), key=_hardness)
+    rows: dict[str, Row] = {}
+    for vote in votes:
+        step = analysis.question.votes[vote.count.vote].step
+        if isinstance(motion := procedure.elements.get(step), Motion):
+            needs = describe_needs(situation, step)
+            rows[vote.chamber] = {
+                "needs": phrase(
+                    "page-needs",
+                    needs=needs,
+                    chamber=vote.chamber,
+                    is_constructive=motion.constructive,
+                ),
+                **_seats_of_side(vote if is_counted else None),
+                "article": (path and path.cite) or motion.cite,
+                "is_unchecked": procedure.grade == "C" or motion.unchecked,
+            }
+    return [*rows.values()]
+
+
+def _hardness(vote: ChamberVote) -> tuple[int, int]:
+    """Return a key that sorts votes by chamber, and then by the votes needed."""
+    chambers = [*vote.analysis.situation.procedure.chambers]
+    return chambers.index(vote.count.composition.chamber), vote.needed
+
+
+def _seats_of_side(vote: ChamberVote | None) -> Row:
+    """Return who wants a vote to pass, and their seats; nothing for a chamber not on record."""
+    if vote is None or vote.unknown_chambers:
+        return {"side": None, "seats": None, "has": None}
+    motion = vote.analysis.question.votes[vote.count.vote]
+    side = "others" if motion.must_fail or motion.government_side == "against" else "government"
+    seats = vote.voters - vote.seats if motion.must_fail else vote.seats
+    return {"side": side, "seats": seats, "has": phrase("page-has", side=side, seats=seats)}

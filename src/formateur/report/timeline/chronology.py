@@ -1,0 +1,289 @@
+"""The reports of ``timeline``: a formation's events, the news since a day, the dates to come."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from concurrent.futures import Executor
+from dataclasses import asdict, replace
+from datetime import date, timedelta
+from itertools import chain, groupby
+from typing import Any
+
+from formateur.analysis.queries import analyze
+from formateur.formatting import capitalize
+from formateur.parallel import JobRunner
+from formateur.record.cache import cached, files_in, program_files
+from formateur.record.events import Election
+from formateur.record.formation import Formation
+from formateur.record.library import LIBRARY
+from formateur.report.document.messages import format_day, format_short_day, join, phrase, say
+from formateur.report.document.sections import (
+    Chronology,
+    Citation,
+    DatedLine,
+    Lead,
+    Passage,
+    RecordNote,
+    Report,
+    Row,
+    Sentence,
+    Table,
+)
+from formateur.report.parts.news import Weight
+from formateur.report.timeline.event_lines import EventLine
+from formateur.report.timeline.follow import (
+    Evening,
+    FollowedCountry,
+    describe_coverage,
+    evenings_of,
+)
+from formateur.report.wording.assemble import build_report, cite
+
+DAYS_PER_JOB = 12
+MAX_LINES = 3  # of one country, where there are several
+MAX_NAMED = 5
+WEEK = timedelta(days=7)
+
+
+def timeline_report(
+    formation: Formation,
+    until: date | None = None,
+    *,
+    with_answers: bool = False,
+    executor: Executor | JobRunner | None = None,
+    use_cache: bool = False,
+) -> Report:
+    """Return one line for each event of a formation that mattered, and what it changed.
+
+    Parameters
+    ----------
+    until
+        The last day; by default that of the record.
+    with_answers
+        Add the table ``days``, for programs: the answer on the next vote after each day's events.
+    use_cache
+        Only for a whole formation of the library, in English, without answers or own events.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> report = timeline_report(fm.load("germany-2025"))
+    >>> print(report.find(Chronology)[0].lines[-2].sentences[0])
+    Parliament elected Friedrich Merz chancellor at a repeat ballot, by 325 votes to 289.
+    """
+    last = Evening(formation, max(min(until or formation.ends, formation.ends), formation.begins))
+    days = [item.day for item in evenings_of(formation) if item.day <= (until or date.max)]
+    bare = replace(formation)  # its cached answers do not travel
+    starts = range(0, len(days), DAYS_PER_JOB)
+    jobs = [(bare, days[start : start + DAYS_PER_JOB], with_answers) for start in starts]
+
+    def compute() -> list[Row]:
+        return list(chain.from_iterable(JobRunner.wrap(executor).map(_timeline_job, jobs)))
+
+    if use_cache and formation.polity:
+        files = (*program_files(), *files_in(LIBRARY / formation.polity.id))
+        results = cached(f"{formation.id}.timeline", files, compute)
+    else:
+        results = compute()
+    lines = [_load_line(line) for result in results for line in result["lines"]]
+    years = groupby(lines, lambda line: line.date and line.date.year)
+    sections = [Chronology("events", str(year), tuple(group)) for year, group in years]
+    table = Table("", [result["row"] for result in results], {}, topic="days")
+    situation = last.situation
+    return build_report(
+        "timeline",
+        situation,
+        [Lead((last.outlook.summary,)), *sections, table if with_answers else None],
+        last.outlook.analysis,
+    )
+
+
+def _timeline_job(formation: Formation, days: Sequence[date], with_answers: bool) -> list[Row]:
+    """Return the timeline's lines for some days as plain data; one parallel job."""
+    results: list[Row] = []
+    for evening in evenings_of(replace(formation)):
+        if evening.day in days:
+            shown = filter(_is_on_timeline, evening.lines)
+            lines = [[str(evening.day), *map(asdict, line.sentences)] for line in shown]
+            results.append({"lines": lines, "row": _answer_row(evening) if with_answers else {}})
+    return results
+
+
+def _is_on_timeline(line: EventLine) -> bool:
+    """False for the incidents of a formation: they are its editor's notes, often fragments."""
+    return bool(line.weight or line.entry.overlay or line.entry.is_history)
+
+
+def _load_line(line: list[Any]) -> DatedLine:
+    """Rebuild a dated line from the plain data of a job or of the cache."""
+    day = date.fromisoformat(line[0])
+    sentences = (Sentence(**item | {"sources": tuple(item["sources"])}) for item in line[1:])
+    return DatedLine(day, format_short_day(day), tuple(sentences))
+
+
+def _answer_row(evening: Evening) -> Row:
+    """Return a day's answer on the next vote, with its events, as a row for programs."""
+    situation = evening.situation
+    answer = build_report("", situation, (), analyze(situation, "sitting")).to_data()["answer"]
+    sentences = [sentence for line in evening.lines for sentence in line.sentences]
+    return {
+        "date": str(evening.day),
+        **answer,
+        "events": " ".join(map(str, sentences)),
+        "is_assumed": any(entry.overlay for entry in situation.entries),
+    }
+
+
+def news_report(followed: Sequence[FollowedCountry]) -> Report:
+    """Return the news between two days: all of one country, or the main items of several.
+
+    Examples
+    --------
+    >>> from formateur.report.timeline.follow import follow_all
+    >>> news_report(follow_all(date(2026, 7, 19), date(2026, 7, 22))).headline
+    'New governments have taken office in Britain and Moldova since 19 July.'
+    """
+    digest, first = NewsDigest(followed), followed[0]
+    news, ahead = list[DatedLine](), list[DatedLine]()
+    for country in sorted(followed, key=_weigh, reverse=True):
+        pairs = [(evening, line) for evening in country.evenings for line in evening.lines]
+        weightiest = sorted(pairs, key=lambda pair: pair[1].weight)[-MAX_LINES:]
+        for evening, line in pairs:
+            if len(followed) == 1 or (evening, line) in weightiest:
+                when = format_short_day(evening.day, first.until)
+                news.append(
+                    digest.add(DatedLine(evening.day, when, line.sentences), country, evening)
+                )
+        coming = [due for due in country.dates if due.day >= first.until]
+        near = [due for due in coming if due.day <= first.until + WEEK]
+        shown = near or (coming[:1] if len(followed) == 1 else [])
+        ahead += (digest.add(due.to_line(first.until), country) for due in shown)
+    since = format_day(first.since, first.until)
+    sections: list[Lead | Chronology] = [
+        Lead((*_summarize(followed, since), *_describe_overdue(followed))),
+        Chronology("events", phrase("timeline-news"), tuple(news)),
+        digest.list_overdue(first.until),
+        Chronology("upcoming", phrase("timeline-ahead"), _by_date(ahead)),
+    ]
+    return digest.report("news", "timeline-title-since", sections, since=since)
+
+
+def upcoming_report(followed: Sequence[FollowedCountry]) -> Report:
+    """Return every date on record from the last day followed onwards, the earliest first.
+
+    Examples
+    --------
+    >>> from formateur.report.timeline.follow import follow
+    >>> report = upcoming_report([follow("IRQ", date(2022, 2, 5), date(2022, 2, 6))])
+    >>> report.find(Chronology)[0].lines[0].when
+    '7 February 2022'
+    """
+    digest = NewsDigest(followed)
+    dates = ((country, due) for country in followed for due in country.dates)
+    lines = _by_date(
+        digest.add(due.to_line(), place) for place, due in dates if due.day >= place.until
+    )
+    headline = say("timeline-upcoming", number=len(lines), first=lines[0].when if lines else None)
+    sections: list[Lead | Chronology] = [
+        Lead((headline, *_describe_overdue(followed))),
+        Chronology("upcoming", "", lines),
+        digest.list_overdue(),
+    ]
+    return digest.report("upcoming", "timeline-title-upcoming", sections)
+
+
+class NewsDigest:
+    """Collects the lines and sources of several countries, whose source ids may clash."""
+
+    def __init__(self, followed: Sequence[FollowedCountry]) -> None:
+        self.followed = followed
+        self.sources: dict[str, Citation] = {}
+
+    def add(
+        self, line: DatedLine, country: FollowedCountry, evening: Evening | None = None
+    ) -> DatedLine:
+        """Return a line with its place, and with ids that are unique in this report."""
+        situation, sentences = (evening or country.latest).situation, []
+        for sentence in line.sentences:
+            ids = []
+            for source in cite(situation, [Passage("", "", (sentence,))]):
+                ids.append(f"{situation.formation.id}/{source.id}")
+                self.sources.setdefault(ids[-1], replace(source, id=ids[-1]))
+            sentences.append(replace(sentence, sources=tuple(ids)))
+        place = country.title if len(self.followed) > 1 else None
+        return replace(line, sentences=tuple(sentences), place=place)
+
+    def list_overdue(self, today: date | None = None) -> Chronology:
+        """Return the dates that have passed since the records end."""
+        pairs = ((country, due) for country in self.followed for due in country.overdue)
+        lines = _by_date(self.add(due.to_line(today), country) for country, due in pairs)
+        return Chronology("overdue", phrase("timeline-overdue"), lines)
+
+    def report(
+        self, kind: str, title: str, sections: Iterable[Lead | Chronology], **arguments: str
+    ) -> Report:
+        """Return the report of some sections, with a note on how far the records go."""
+        first, is_single = self.followed[0], len(self.followed) == 1
+        place = (
+            first.title if is_single else phrase("timeline-countries", number=len(self.followed))
+        )
+        notes = describe_coverage(self.followed)
+        if is_single and kind == "news" and first.since < (begins := first.records[0].begins):
+            notes.append(say("timeline-begins", place=first.name, date=format_day(begins)))
+        if not all(country.latest.formation.is_day_by_day for country in self.followed):
+            notes += [say("timeline-only")] if kind == "news" else []
+        kept = [item for item in sections if isinstance(item, Lead) or item.lines]
+        title = phrase(title, place=capitalize(place), date=format_day(first.until), **arguments)
+        report = Report(kind, title, (*kept, RecordNote(tuple(notes))), date=first.until)
+        cited = dict.fromkeys(name for item in report.sentences for name in item.sources)
+        report = replace(report, sources=tuple(self.sources[name] for name in cited))
+        if not is_single:
+            return report
+        latest = first.latest
+        answer = build_report(kind, latest.situation, (), latest.outlook.analysis).answer
+        return replace(report, place=first.id, answer=answer)
+
+
+def _by_date(lines: Iterable[DatedLine]) -> tuple[DatedLine, ...]:
+    return tuple(sorted(lines, key=lambda line: (line.date, line.place)))
+
+
+def _weigh(country: FollowedCountry) -> tuple[int, date]:
+    """Return the weight and the day of a country's most important news, for sorting."""
+    news = ((line.weight, evening.day) for evening in country.evenings for line in evening.lines)
+    return max(news, default=(-1, date.min))
+
+
+def _summarize(followed: Sequence[FollowedCountry], since: str) -> list[Sentence]:
+    """Say where governments formed or fell and who voted; of one country, how it stands now."""
+    with_news = [country for country in followed if country.evenings]
+    is_unrecorded = all(country.last_covered_day <= country.since for country in followed)
+    reason = "timeline-unrecorded" if is_unrecorded else "timeline-quiet"
+    quiet = [] if with_news else [say(reason, since=since)]
+    if len(followed) == 1:
+        return [*quiet, replace(followed[0].latest.outlook.summary, sources=())]
+    groups: dict[str, list[FollowedCountry]] = {"formed": [], "fallen": [], "elected": []}
+    for country in with_news:
+        changes = [line.weight for line in country.lines if line.weight >= Weight.FALL]
+        if changes:
+            groups["formed" if changes[-1] is Weight.FORMATION else "fallen"].append(country)
+        if any(isinstance(line.entry.what, Election) for line in country.lines):
+            groups["elected"].append(country)
+    groups = {key: group for key, group in groups.items() if group} or {"no-change": with_news}
+    return quiet or [_say_of_countries(key, group, since=since) for key, group in groups.items()]
+
+
+def _describe_overdue(followed: Sequence[FollowedCountry]) -> Iterator[Sentence]:
+    """Say in which countries a date has passed since the record ends."""
+    if late := [country for country in followed if country.overdue]:
+        yield _say_of_countries("passed", late, dates=sum(len(country.overdue) for country in late))
+
+
+def _say_of_countries(
+    key: str, group: Sequence[FollowedCountry], **arguments: str | int
+) -> Sentence:
+    """Word a headline on some countries, by name or, if they are many, by number."""
+    places: str = join(country.name for country in group)
+    if len(group) > MAX_NAMED:
+        places = phrase("timeline-countries", number=len(group))
+    text = phrase(f"timeline-{key}", places=places, number=len(group), **arguments)
+    is_assumed = any(line.entry.overlay for country in group for line in country.lines)
+    return Sentence(text, f"timeline-{key}", is_assumed=is_assumed)

@@ -1,0 +1,373 @@
+"""One line for each event of a day that mattered, and what it changed in the count."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import NamedTuple
+
+from formateur.analysis.goals.candidates import Candidate
+from formateur.analysis.queries import analyze
+from formateur.constitution.step_text import is_deputy_step
+from formateur.record import events
+from formateur.record.commitment_terms import Commitment, Firmness
+from formateur.record.descriptions import describe_conditions
+from formateur.record.event import Entry
+from formateur.record.situation import RecordedBallot, Situation
+from formateur.report.document.messages import join, phrase, say
+from formateur.report.document.sections import SeatCount, Sentence, Threshold
+from formateur.report.lead.lead_talks import election_result
+from formateur.report.parts.counts import candidate_at_vote, government_count, rule_kind, vote_count
+from formateur.report.parts.news import EventReader, News, Weight, ballot_news, describe_visit
+from formateur.report.parts.upcoming import scheduled_dates
+from formateur.report.wording.drafts import Draft, compose_line, draft
+from formateur.report.wording.pledges import describe_subject, is_for_own_candidate, name_authors
+
+
+@dataclass(frozen=True, slots=True)
+class EventLine:
+    """An event, or several alike, in a sentence; a second one says what it changed."""
+
+    entry: Entry
+    weight: Weight
+    sentences: tuple[Sentence, ...]
+
+
+class Shift(NamedTuple):
+    """How one of `COUNTED_ROWS` has moved overnight, and on whom, if it is a vote on a person."""
+
+    kind: str
+    then: int
+    now: int
+    threshold: Threshold
+    candidate: Candidate | None
+
+
+COMMITMENTS = (events.Commit, events.Change, events.Lift)
+SEAT_CHANGES = (events.SeatMove, events.Split, events.Merger)
+MOVING_THE_COUNT = (*COMMITMENTS, *SEAT_CHANGES, events.Agreement, events.CabinetChange)
+# The kinds of commitment that raise (True) or lower (False) each count.
+CAUSES: Mapping[str, Mapping[str, bool]] = {
+    "quorum": {"stays_away": False},
+    "for": {"backs": True},
+    "against": {"refuses": True, "abstains": False, "tolerates": False, "backs": False},
+    "government": {},
+}
+COUNTED_ROWS = {
+    "quorum": ("attends", "undeclared"),
+    "for": ("for",),
+    "against": ("against", "against_if", "presumed", "rival"),
+    "government": ("government", "support"),
+}
+
+
+def event_lines(situation: Situation, entries: Sequence[Entry]) -> list[EventLine]:
+    """Return the lines for the events that became known on the day of a situation.
+
+    Statements, restatements, formalities and our own inferences are left out, but never an event
+    of the user's own.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> day = fm.load("iraq-2021").on("2022-02-05")
+    >>> (line,) = event_lines(day, [entry for entry in day.entries if entry.day == day.day])
+    >>> print(line.sentences[1])
+    At most 257 could attend, down from 329; the quorum is 220.
+    """
+    return EventLineWriter(situation, entries).lines()
+
+
+class EventLineWriter(EventReader):
+    """Chooses among the events of one day, and weighs them by what the day changed."""
+
+    def __init__(self, situation: Situation, entries: Sequence[Entry]) -> None:
+        super().__init__(situation)
+        self.entries = entries
+        self.ballots = {ballot.entry.key: ballot for ballot in situation.ballots}
+
+    @property
+    def before(self) -> Situation | None:
+        """The evening before; None if the record begins on this day."""
+        return self.eve if self.eve.day < self.situation.day else None
+
+    @property
+    def _has_fallen(self) -> bool:
+        return bool(self.eve.state.government_since and not self.situation.state.government_since)
+
+    def lines(self) -> list[EventLine]:
+        """Return the lines in the order of their events; those that read alike share one."""
+        groups: dict[object, tuple[News, list[Entry]]] = {}
+        for entry in self.entries:
+            is_news = not (entry.event.observed or self._is_superseded(entry))
+            news = [*self._read_any(entry)] if is_news else []
+            if not news and (entry.overlay or (is_news and type(entry.what) is events.Incident)):
+                text = entry.what.describe(self.situation).rstrip(".")
+                news = [News(Weight.BACKGROUND, draft("news-recorded", text=text))]
+            for item in news:
+                provenance = entry.overlay, entry.event.unchecked, entry.day
+                key = item.draft.key, tuple(item.draft.arguments.items()), provenance
+                groups.setdefault(key, (item, []))[1].append(entry)
+        lines = [self._line(item, entries) for item, entries in groups.values()]
+        lines = list({line.sentences[0].text: line for line in lines}.values())
+        # An incident is shown only where nothing else is, unless it is the user's own.
+        lines = [line for line in lines if line.weight or line.entry.overlay] or lines[-1:]
+        return self._add_effect(lines)
+
+    def _read_any(self, entry: Entry) -> Iterator[News]:
+        """Yield the news in an event of any kind, ballots, elections and commitments too."""
+        situation, event = self.situation, entry.what
+        if ballot := self.ballots.get(entry.key):
+            if not is_deputy_step(ballot.step, self.procedure) and self._ends_sitting(ballot):
+                yield ballot_news(ballot, situation)
+        elif isinstance(event, events.Election) and (result := election_result(situation)):
+            yield News(Weight.ELECTION, result)
+        elif isinstance(event, COMMITMENTS) and (pledge := self._commitment_draft(entry)):
+            yield News(Weight.PLEDGE, pledge)
+        elif isinstance(event, events.Scheduled) and self._is_new_date(entry, event):
+            dates = (due.draft for due in scheduled_dates(situation) if entry in due.draft.entries)
+            for due in dates:
+                message = replace(due, key="next-set").amend(day=due.arguments["date"])
+                yield News(Weight.PROCEDURE, message)
+        elif visit := describe_visit(entry, situation):
+            yield News(Weight.PLEDGE, visit)
+        else:
+            yield from self.read(entry)
+
+    def _ends_sitting(self, ballot: RecordedBallot) -> bool:
+        """True for a motion, and for a day's last ballot at a step, which stands for the others."""
+        alike = [
+            other
+            for other in self.ballots.values()
+            if (other.step, other.day) == (ballot.step, ballot.day)
+        ]
+        return ballot.step not in self.procedure.steps or ballot is alike[-1]
+
+    def _is_new_date(self, entry: Entry, event: events.Scheduled) -> bool:
+        """True for a date that is set; a history enters them late, so there it must replace one."""
+        earlier = scheduled_dates(self.before) if self.before and entry.is_history else ()
+        subject = event.what, event.title or ""
+        moved = (due for due in earlier if (due.kind, due.subject) == subject)
+        is_moved = any(due.day != event.due.last_day for due in moved)
+        return not event.latest and (is_moved or not entry.is_history)
+
+    def _is_superseded(self, entry: Entry) -> bool:
+        """True if another event of the day says more about the same thing."""
+        event, others = entry.what, [other.what for other in self.entries if other is not entry]
+        heads = [other.head for other in others if isinstance(other, events.GovernmentChange)]
+        match event:
+            case events.Act():
+                won = (
+                    ballot for ballot in self.situation.ballots_today if ballot.recorded == "passed"
+                )
+                chosen = {*heads, *(ballot.elected or ballot.candidate for ballot in won)} - {None}
+                return bool(heads and event.cabinet) or event.whom in chosen
+            case events.OfficeChange():
+                appointed = [other.whom for other in others if isinstance(other, events.Act)]
+                return bool({*heads, *appointed} & {*event.offices.values()})
+            case events.Withdrawn() if self.eve.track and self.eve.track.nominee == event.candidate:
+                return any(
+                    isinstance(act, events.Act) and act.outcome == "returned" for act in others
+                )
+            case events.Call(cancels=False):
+                calls = (call for call in others if isinstance(call, events.Call))
+                days = (
+                    call.sitting for call in calls if call.step == event.step and not call.cancels
+                )
+                return any(day < event.sitting for day in days)
+        return False
+
+    def _line(self, news: News, entries: Sequence[Entry]) -> EventLine:
+        """Word a line; it has a date of its own only if it became known later."""
+        entry = entries[0]
+        when = self.names.day(entry.day) if entry.known > entry.day else None
+        message = replace(news.draft, entries=(*entries, *news.draft.entries)).amend(date=when)
+        if isinstance(entry.what, COMMITMENTS) and news.weight is Weight.PLEDGE:
+            authors = name_authors(filter(None, map(self._commitment_at, entries)), self.names)
+            message = message.amend(who=authors)
+        return EventLine(entry, self._weigh(news, entry), (compose_line(self.situation, message),))
+
+    def _weigh(self, news: News, entry: Entry) -> Weight:
+        """Raise the weight of an event by which a government came or fell on this day."""
+        situation, before, event = self.situation, self.before, entry.what
+        head = situation.government.head
+        is_new_head = head and before and before.government.head != head
+        if news.draft.key == "news-government":
+            is_interim = news.draft.arguments["status"] == "caretaker" and not is_new_head
+            return Weight.MANDATE if is_interim else Weight.FORMATION
+        holders = event.offices.values() if isinstance(event, events.OfficeChange) else ()
+        named = (getattr(event, "whom", None), getattr(event, "elected", None), *holders)
+        if is_new_head and head in named and news.draft.key != "news-dissolved":
+            return Weight.FORMATION
+        is_cause = isinstance(event, events.OfficeChange | events.HeldBallot)
+        is_lost = news.draft.key == "news-confidence-lost" and not news.ballot
+        return Weight.FALL if (self._has_fallen and is_cause) or is_lost else news.weight
+
+    # --- what parties say -------------------------------------------------------------------------
+
+    def _commitment_draft(self, entry: Entry) -> Draft | None:
+        """Word a commitment that is made, changed or lifted; None if it is no news."""
+        commitment, names, government = (
+            self._commitment_at(entry),
+            self.names,
+            self.situation.government,
+        )
+        if commitment is None or not (entry.overlay or self._is_newsworthy(entry, commitment)):
+            return None
+        subject = describe_subject(commitment, names) | {
+            "is_red_line": None,
+            "first": None,
+            "months": 0,
+        }
+        if isinstance(entry.what, events.Lift):
+            return draft("pledge-lifted", **subject)
+        if (commitment.kind, commitment.targets) == (
+            "refuses",
+            (government.head,),
+        ) and not government.acting:
+            subject["kind"] = "opposes"
+        scope = phrase(
+            "pledge-scope",
+            ballots=join(ballot.replace("_", " ") for ballot in commitment.ballots) or None,
+            date=self._day(commitment.sitting),
+        )
+        conditions = describe_conditions(commitment.unless, commitment.when, self.situation)
+        key = "pledge-reported" if commitment.basis == "reported" else "pledge-stated"
+        return draft(key, conditions=f" {scope}".rstrip() + conditions, **subject)
+
+    def _commitment_at(self, entry: Entry) -> Commitment | None:
+        """Return the commitment as an event left it; None for other events."""
+        return self.situation.commitment_versions.get(entry.key)
+
+    def _is_newsworthy(self, entry: Entry, commitment: Commitment) -> bool:
+        """True for a firm commitment of a party with seats, unless it repeats or is replaced."""
+        is_seated = any(map(self.situation.seats_of, self.situation.parties_of(commitment.by)))
+        if not (_is_firm(commitment) and is_seated) or self._is_nomination(commitment):
+            return False
+        is_vague = commitment.kind in ("backs", "tolerates") and not commitment.subject.candidate
+        is_vague |= (
+            commitment.kind == "together" and len(self.names.merge_blocs(commitment.authors)) == 1
+        )
+        if is_vague or is_for_own_candidate(commitment, self.situation):
+            return False
+        if isinstance(entry.what, events.Lift):
+            return not self._has_lapsed(commitment)
+        earlier = self.before.commitments.values() if self.before else ()
+        return not any(_repeats(commitment, active.commitment, entry.day) for active in earlier)
+
+    def _has_lapsed(self, commitment: Commitment) -> bool:
+        """True if a lifted commitment was not broken, but replaced or overtaken by events."""
+        state, eve = self.situation.state, self.eve.state
+        is_over = bool(state.dissolution and not eve.dissolution) or self._has_fallen
+        is_lost = any(ballot.recorded != "passed" for ballot in self.situation.ballots_today[-1:])
+        if commitment.kind in ("backs", "refuses") and (is_over or is_lost):
+            return True
+        for entry in self.entries:
+            event, new = entry.what, self._commitment_at(entry)
+            is_new = isinstance(event, events.Commit) and new and _is_firm(new)
+            if (
+                is_new
+                and new
+                and {*commitment.by} <= {*new.by}
+                and new.targets == commitment.targets
+            ):
+                return True
+            if isinstance(event, events.Withdrawn) and event.candidate in commitment.targets:
+                return True
+            if isinstance(event, events.Ruling) and event.bars in commitment.targets:
+                return True
+        return False
+
+    def _is_nomination(self, commitment: Commitment) -> bool:
+        """True if parties back somebody whom they put forward on the same day."""
+        return commitment.kind == "backs" and any(
+            entry.what.candidate in commitment.targets and {*commitment.by} <= {*entry.what.by}
+            for entry in self.entries
+            if isinstance(entry.what, events.PutForward)
+        )
+
+    # --- what it changed --------------------------------------------------------------------------
+
+    def _add_effect(self, lines: list[EventLine]) -> list[EventLine]:
+        """Say what the day changed, after the weightiest event that can have changed it."""
+        may_move = any(isinstance(line.entry.what, MOVING_THE_COUNT) for line in lines)
+        shift = self._shift() if may_move else None
+        causes = [line for line in lines if shift and self._can_cause(line.entry, shift)]
+        if shift and causes:
+            cause = max(reversed(causes), key=lambda line: line.weight)
+            effect = say(
+                f"timeline-count-{shift.kind}",
+                is_assumed=any(line.entry.overlay for line in causes),
+                who=self.names.known_person(shift.candidate),
+                now=shift.now,
+                then=shift.then,
+                is_up=shift.now > shift.then,
+                needed=shift.threshold.seats,
+                is_fixed=shift.threshold.is_fixed,
+            )
+            weight = max(cause.weight, Weight.VOTE)
+            lines[lines.index(cause)] = EventLine(cause.entry, weight, (*cause.sentences, effect))
+        return lines
+
+    def _can_cause(self, entry: Entry, shift: Shift) -> bool:
+        """True if an event could have moved the count in the direction in which it moved."""
+        if isinstance(entry.what, events.Agreement):
+            is_gain = (shift.now > shift.then) == (shift.kind == "for")
+            return is_gain and shift.candidate is not None and shift.candidate == entry.what.under
+        if (commitment := self._commitment_at(entry)) is None:
+            return isinstance(entry.what, MOVING_THE_COUNT)
+        raises = (shift.now > shift.then) != isinstance(entry.what, events.Lift)
+        is_about = shift.candidate is None or shift.candidate in commitment.targets
+        return is_about and CAUSES[shift.kind].get(commitment.kind) == raises
+
+    def _shift(self) -> Shift | None:
+        """Compare the count that matters with that of the evening before."""
+        before, after = self.before, self.situation
+        if before is None or after.ballots_today or after.state.election_day == after.day:
+            return None
+        if before.state.government_since and after.state.government_since:
+            return _compare("government", government_count(before), government_count(after))
+        then, now = analyze(before, "sitting"), analyze(after, "sitting")
+        if not (then and now) or then.question.votes != now.question.votes:
+            return None
+        if now.candidate not in then.candidates:
+            return None
+        counts = vote_count(replace(then, candidates=(now.candidate,))), vote_count(now)
+        if (kind := rule_kind(now.count)) == "quorum":
+            return _compare("quorum", *counts)
+        if not self.names.known_person(holder := candidate_at_vote(now, now.count)):
+            return None
+        return _compare("against" if kind == "negative" else "for", *counts, holder)
+
+
+def _is_firm(commitment: Commitment) -> bool:
+    """True for a pledge or red line that was stated, not inferred."""
+    return commitment.level >= Firmness.PLEDGE and commitment.basis != "inferred"
+
+
+def _repeats(commitment: Commitment, earlier: Commitment, day: date) -> bool:
+    """True if a commitment only confirms one that was known; each boycott is news of its own."""
+    is_same_sitting = commitment.sitting == earlier.sitting or commitment.kind not in (
+        "stays_away",
+        "attends",
+    )
+    essentials = ("kind", "subject", "members", "ballots", "unless", "when")
+    is_same = all(getattr(commitment, name) == getattr(earlier, name) for name in essentials)
+    is_in_force = _is_firm(earlier) and (earlier.until or day) >= day
+    return is_same and is_same_sitting and is_in_force and {*commitment.by} <= {*earlier.by}
+
+
+def _compare(
+    count: str,
+    before: SeatCount | None,
+    after: SeatCount | None,
+    candidate: Candidate | None = None,
+) -> Shift | None:
+    """Return how a count moved between two days; None if it did not."""
+    if not (before and after and after.threshold):
+        return None
+    then, now = (_add_rows(seats, COUNTED_ROWS[count]) for seats in (before, after))
+    return Shift(count, then, now, after.threshold, candidate) if then != now else None
+
+
+def _add_rows(seats: SeatCount, keys: Sequence[str]) -> int:
+    return sum(row.seats for row in seats.rows if row.key in keys)

@@ -1,0 +1,1 @@
+"""Names, sources and sentences."""

@@ -1,0 +1,240 @@
+"""Assembling a report on a situation: dateline, answer, the note on the record, and sources."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from typing import Literal
+
+from formateur.analysis.goals.pending_votes import called_vote
+from formateur.analysis.results import Analysis
+from formateur.analysis.stability import governing_parties
+from formateur.analysis.status import status_of
+from formateur.record.event import Entry, Subject
+from formateur.record.events import Election, Incident
+from formateur.record.library import is_library_polity
+from formateur.record.situation import Situation
+from formateur.report.document.messages import as_heading, format_day, phrase, say
+from formateur.report.document.sections import (
+    Answer,
+    Chronology,
+    Citation,
+    Lead,
+    Obstacles,
+    PartySeats,
+    Passage,
+    RecordNote,
+    Report,
+    Routes,
+    SeatCount,
+    Section,
+    Sentence,
+    walk,
+)
+from formateur.report.wording.naming import Names
+from formateur.voting.scalars import Source
+
+BRIEFS = ("brief", "page")  # the kinds of report that describe the record whatever they say
+
+
+def build_report(
+    kind: str,
+    situation: Situation,
+    sections: Iterable[Section | None],
+    analysis: Analysis | None = None,
+    *,
+    lists_sources: bool = True,
+    is_counted: bool = False,
+) -> Report:
+    """Assemble a report: its non-empty sections, dateline, answer, sources and note on the record.
+
+    ``analysis`` is that of the goal which the report is about. ``is_counted`` says that its
+    sentences give numbers of seats, even if it has no bar.
+    """
+    kept = [section for section in sections if section and not _is_empty(section)]
+    if kept and isinstance(lead := kept[0], Lead):
+        headline, *others = lead.sentences
+        kept[0] = Lead((mark_if_own(headline, situation), *others))
+    counts = [part for part in walk(tuple(kept)) if isinstance(part, SeatCount)]
+    is_counted = is_counted or bool(counts)
+    is_described = is_counted or kind in BRIEFS
+    notes = [*_describe_record(situation, counts, is_counted=is_counted)] if is_described else []
+    notes += _describe_gaps(situation) if kind in BRIEFS else ()  # the others lead with a gap
+    kept.append(RecordNote(tuple(notes)))
+    formation = situation.formation
+    return Report(
+        kind,
+        dateline(situation, is_scenario=kind == "scenario"),
+        tuple(kept),
+        formation.polity.id if formation.polity else formation.id,
+        situation.day,
+        _answer(situation, analysis),
+        cite(situation, kept),
+        lists_sources,
+    )
+
+
+def has_own_events(situation: Situation) -> bool:
+    """True if an event of the user's own, other than a mere note, has taken effect."""
+    own = (entry for entry in situation.entries if entry.overlay in situation.formation.overlays)
+    return any(not isinstance(entry.what, Incident) for entry in own)
+
+
+def mark_if_own(headline: Sentence, situation: Situation) -> Sentence:
+    """Mark a conclusion drawn from a record with the user's events: headlines are quoted alone."""
+    is_own = not headline.sources and has_own_events(situation)
+    return replace(headline, is_assumed=True) if is_own else headline
+
+
+def _is_empty(section: Section) -> bool:
+    match section:
+        case Lead() | Passage():
+            return not section.sentences
+        case Routes():
+            return not (section.routes or section.otherwise)
+        case Obstacles():
+            return not section.obstacles
+        case Chronology():
+            return not section.lines
+    return False
+
+
+def dateline(situation: Situation, *, is_scenario: bool = False) -> str:
+    """Name the place and the day, and say if it is a scenario or has events of the user's own."""
+    basis = "scenario" if is_scenario else basis_of(situation)  # a rule is no event
+    place = as_heading(Names(situation).country)
+    return phrase("record-dateline", place=place, date=format_day(situation.day), basis=basis)
+
+
+def basis_of(situation: Situation) -> Literal["record", "latest", "own", "scenario"]:
+    """Return what a situation rests on: the record, its last day, own events, or a scenario."""
+    overlays = {entry.overlay for entry in situation.entries} - {""}
+    if overlays:
+        return "scenario" if overlays - {*situation.formation.overlays} else "own"
+    is_last = situation.day >= situation.formation.ends and not situation.is_past
+    return "latest" if situation.requested_day or is_last else "record"
+
+
+def provenance_of(situation: Situation) -> Literal["record", "file", "own", "scenario"]:
+    """Return whose facts a situation has: the library's, or a user's file, events or scenario."""
+    basis, polity = basis_of(situation), situation.formation.polity
+    if basis in ("own", "scenario"):
+        return "own" if basis == "own" else "scenario"
+    return "record" if polity and is_library_polity(polity.id) else "file"
+
+
+def cite(situation: Situation, sections: Iterable[Section]) -> tuple[Citation, ...]:
+    """Return the sources that some sections cite, in the order of their first use."""
+    citing = [item for item in walk(tuple(sections)) if isinstance(item, Sentence | PartySeats)]
+    cited = (name for item in citing for name in item.sources)
+    polity = situation.formation.polity
+    history = polity.sources if polity else {}
+    sources = {**history, **situation.formation.sources, **_rule_sources(situation)}
+    return tuple(
+        Citation(
+            name,
+            source.title,
+            source.publisher,
+            source.date,
+            source.url,
+            is_later=source.date is not None and source.date > situation.known,
+        )
+        for name in dict.fromkeys(cited)
+        if (source := sources.get(name))
+    )
+
+
+def _rule_sources(situation: Situation) -> dict[str, Source]:
+    """Return the sources of the constitution, under ids that no source of the record can have."""
+    return {f"rules:{name}": source for name, source in situation.procedure.base_sources.items()}
+
+
+def cite_rules(situation: Situation) -> tuple[Sentence, ...]:
+    """Return a sentence that cites the texts in which the rules were read; none without any."""
+    sources = _rule_sources(situation)
+    return (say("law-sources", texts=len(sources), sources=sources),) if sources else ()
+
+
+def warn_unchecked(situation: Situation) -> Sentence:
+    """Say that the rules just given were not read in the text, or not all of them."""
+    return say("law-unchecked", is_partly=bool(situation.procedure.sources))
+
+
+def sources_of(situation: Situation, *entries: Entry) -> tuple[str, ...]:
+    """Return the ids of some events' sources; later ones only where none is contemporary."""
+    sources, cited = situation.formation.sources, []
+    for entry in entries:
+        if entry.overlay and entry.overlay not in situation.formation.overlays:
+            continue  # an assumption has no source
+        names = [name for name in entry.event.sources if name in sources]
+        timely = [name for name in names if (sources[name].date or entry.day) <= situation.known]
+        cited += timely or names
+    return tuple(dict.fromkeys(cited))
+
+
+def _answer(situation: Situation, analysis: Analysis | None) -> Answer:
+    """Return the machine-readable answer: who governs, and the verdict with its numbers."""
+    government = situation.government
+    state = (
+        str(status_of(situation, analysis)),
+        government.head,
+        government.acting,
+        situation.parties_of(government.cabinet.parties),
+        situation.parties_of(government.cabinet.support),
+    )
+    if analysis is None:
+        return Answer(*state)
+    step, called = analysis.question.votes[analysis.count.vote].step, called_vote(situation)
+    threshold = analysis.threshold if analysis.threshold and analysis.threshold.counts else None
+    return Answer(
+        *state,
+        goal=str(analysis.question.goal),
+        verdict=str(analysis.verdict),
+        candidate=analysis.candidate if isinstance(analysis.candidate, str) else None,
+        step=step or None,
+        vote_date=called.day if called and called.step == step else None,
+        counts=threshold.counts if threshold else None,
+        required=threshold.required if threshold else None,
+        promised=analysis.promised,
+        at_most=threshold.at_best if threshold else None,
+        undeclared=analysis.undeclared,
+        shortfall=analysis.shortfall,
+        obstacles=analysis.obstacles,
+    )
+
+
+def _describe_record(
+    situation: Situation, counts: Sequence[SeatCount], *, is_counted: bool
+) -> Iterator[Sentence]:
+    """Say of when the seats are, and which of the facts shown are unchecked or the user's own."""
+    is_governed = any(count.topic == "government" for count in counts)
+    shown = {Subject.SEATS: is_counted, Subject.CABINET: is_governed}
+    shown[Subject.GOVERNMENT] = bool(situation.state.government_since) and not is_counted
+    basis = {key: entry for key, entry in situation.basis.items() if shown.get(key)}
+    if (seats := basis.get(Subject.SEATS)) and not seats.overlay:
+        yield say(
+            "record-seats",
+            is_won=isinstance(seats.what, Election),
+            date=Names(situation).day(seats.day),
+            sources=sources_of(situation, seats),
+        )
+    for subject, entry in sorted(basis.items()):
+        facts = subject.name.lower()
+        if entry.overlay in situation.formation.overlays:
+            yield say("record-own", subject=facts, is_assumed=True)
+        elif entry.event.unchecked and not entry.overlay:
+            yield say("record-unchecked", subject=facts, is_partly=bool(entry.event.sources))
+
+
+def _describe_gaps(situation: Situation) -> Iterator[Sentence]:
+    """Say what the record lacks on this day: seats, cabinet parties, or steps of the formation."""
+    polity, cabinet = situation.formation.polity, situation.cabinet
+    is_partisan = not (cabinet.status or situation.is_led_by_head_of_state)
+    is_known = governing_parties(situation) or len(situation.composition().parties) == 1
+    if situation.has_only_leader:
+        yield say("record-leader-only")
+    elif not situation.composition().parties:
+        if polity is None or polity.file.chambers:
+            yield say("record-no-seats")
+    elif situation.are_steps_unknown:
+        yield say("record-not-followed")
+    elif situation.state.government_since and is_partisan and not is_known:
+        yield say("record-no-cabinet")

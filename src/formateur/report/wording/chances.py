@@ -1,0 +1,65 @@
+"""Chances as readers get them: to the nearest five points, and never certain."""
+
+from collections.abc import Iterable, Sequence
+from math import floor
+
+from formateur.report.document.messages import phrase
+from formateur.report.document.sections import Row, Table
+
+STEP = 5  # points
+EDGE = STEP / 200  # stands for "under 5%", and 1 less it for "over 95%": the middle of each band
+
+
+def round_chance(chance: float) -> float:
+    """Return a chance to the nearest 0.05; below 0.025 and above 0.975, those two.
+
+    Examples
+    --------
+    >>> [round_chance(chance) for chance in (0, 0.026, 0.62, 0.974, 1)]
+    [0.025, 0.05, 0.6, 0.95, 0.975]
+    """
+    return min(max(floor(100 * chance / STEP + 1 / 2) * STEP / 100, EDGE), 1 - EDGE)
+
+
+def format_chance(chance: float) -> str:
+    """Return a chance as text.
+
+    Examples
+    --------
+    >>> [format_chance(chance) for chance in (0.001, 0.62, 0.999)]
+    ['under 5%', '60%', 'over 95%']
+    """
+    if chance < EDGE or chance >= 1 - EDGE:
+        return phrase("forecast-edge", is_high=bool(chance > 1 / 2))
+    return format_percent(round_chance(chance))
+
+
+def name_chance(chance: float) -> str:
+    """Return a chance as a noun phrase, such as *a 25% chance*.
+
+    Examples
+    --------
+    >>> [name_chance(chance) for chance in (0.25, 0.8, 1)]
+    ['a 25% chance', 'an 80% chance', 'a chance of over 95%']
+    """
+    is_edge = not EDGE <= chance < 1 - EDGE
+    number = "edge" if is_edge else round(100 * round_chance(chance))
+    return phrase("forecast-a-chance", number=number, chance=format_chance(chance))
+
+
+def format_percent(share: float) -> str:
+    """Return a share from 0 to 1 in whole per cent."""
+    return phrase("forecast-percent", number=round(100 * share))
+
+
+def chance_table(
+    topic: str, title: str, rows: Sequence[Row], fields: Iterable[str], chances: Sequence[str]
+) -> Table:
+    """Return a table of ``fields`` and rounded ``chances``; the last of these is drawn as bars."""
+    data, shown = [], []
+    for row in rows:
+        given = [name for name in chances if row[name] is not None]
+        data.append({**row, **{name: round_chance(row[name]) for name in given}})
+        shown.append({**row, **{name: format_chance(row[name]) for name in given}})
+    columns = {name: phrase("forecast-column", column=name) for name in (*fields, *chances)}
+    return Table(title, data, columns, shown, topic, bar=chances[-1] if chances else None)

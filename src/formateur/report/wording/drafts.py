@@ -1,0 +1,77 @@
+"""Sentences that are chosen first and worded later, when their place in a paragraph is known.
+
+The first sentence names the country. A person has their full name once, and then their surname.
+"""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from typing import TypeGuard
+
+from formateur.record.event import Entry
+from formateur.record.situation import Situation
+from formateur.report.document.messages import Argument, Name, phrase, say
+from formateur.report.document.sections import Sentence
+from formateur.report.wording.assemble import sources_of
+from formateur.report.wording.naming import Names
+
+
+@dataclass(frozen=True)
+class Draft:
+    """A message with its arguments, and the events that it rests on."""
+
+    key: str
+    arguments: Mapping[str, Argument] = field(default_factory=dict)
+    entries: tuple[Entry, ...] = ()
+
+    def amend(self, **arguments: Argument) -> "Draft":
+        """Return it with other values for some arguments."""
+        return replace(self, arguments={**self.arguments, **arguments})
+
+
+def draft(key: str, /, *entries: Entry | None, **arguments: Argument) -> Draft:
+    """Return a `Draft`: a message key, the events that it rests on, and its arguments."""
+    return Draft(key, arguments, tuple(filter(None, entries)))
+
+
+def compose(situation: Situation, drafts: Iterable[Draft | None]) -> tuple[Sentence, ...]:
+    """Turn drafts into the sentences of one paragraph, with sources, surnames and pronouns.
+
+    Each message also gets ``$country``, ``$parliament``, ``$is_presidential``, ``$opens``
+    (whether it comes first) and ``$follows`` (whether ``$who`` is the only person in the sentence
+    before).
+    """
+    chamber = next(iter(situation.procedure.chambers.values()))
+    sentences: list[Sentence] = []
+    mentioned: set[Name] = set()
+    previous: set[Name] = set()
+    for message in filter(None, drafts):
+        people = {value for value in message.arguments.values() if _is_person(value)}
+        arguments: dict[str, Argument] = {"country": Names(situation).country}
+        arguments |= {"follows": previous == {message.arguments.get("who")}}
+        arguments["opens"] = message.arguments.get("opens", not sentences)
+        arguments["is_presidential"] = situation.is_presidential
+        body = message.arguments.get("body") or chamber.plain
+        arguments["parliament"] = phrase("lead-parliament", **arguments, body=body)
+        for key, value in message.arguments.items():
+            arguments[key] = value
+            if _is_person(value) and value in mentioned:
+                # A pronoun must leave no doubt.
+                arguments[key] = value.shortened if previous == {value} else Name(value.short)
+        mentioned, previous = mentioned | people, people
+        sources = sources_of(situation, *message.entries)
+        is_assumed = any(entry.overlay for entry in message.entries)
+        sentences.append(say(message.key, sources=sources, is_assumed=is_assumed, **arguments))
+    return tuple(sentences)
+
+
+def compose_line(situation: Situation, message: Draft) -> Sentence:
+    """Turn a draft into a line of a list, without the country; mark it if it is unverified."""
+    (sentence,) = compose(situation, [message.amend(opens=False)])
+    if any(entry.event.unchecked for entry in message.entries):
+        text = phrase("common-unverified", text=sentence.text.removesuffix("."))
+        return replace(sentence, text=text)
+    return sentence
+
+
+def _is_person(value: Argument) -> TypeGuard[Name]:
+    return isinstance(value, Name) and value.short != value

@@ -1,0 +1,196 @@
+"""Commitments and rulings in a report's words: who said what, when, and by which source."""
+
+from collections.abc import Collection, Iterable
+
+from formateur.analysis.goals.candidates import party_of
+from formateur.analysis.goals.implied import CABINET, is_implied
+from formateur.constitution.procedure import Amendment
+from formateur.constitution.step_text import step_label
+from formateur.record.commitment_terms import Candidacy, Commitment, Firmness, Holding
+from formateur.record.commitments import Custom, NeverWith, OnlyWith, Opposition, Together, Votes
+from formateur.record.descriptions import describe_conditions
+from formateur.record.event import earliest_source_date
+from formateur.record.situation import ActiveCommitment, Situation
+from formateur.report.document.messages import Argument, Name, join, phrase, say
+from formateur.report.document.sections import Obstacle, Obstacles
+from formateur.report.wording.assemble import sources_of
+from formateur.report.wording.naming import Names
+
+MAX_OBSTACLES = 6
+OLD_MONTHS, MONTH_DAYS = 6, 30.44  # in a formation, a statement so old is given with its age
+Arguments = dict[str, Argument]
+
+
+def name_authors(commitments: Iterable[Commitment], names: Names) -> Name:
+    """Name whom some commitments bind: whole parties and blocs, then some members of one."""
+    blocs, whole, parts = names.situation.blocs, list[str](), list[str]()
+    for commitment in commitments:
+        if commitment.members:
+            text = phrase(
+                "pledge-members", members=commitment.members, party=names.party(commitment.by[0])
+            )
+            parts.append(Name(text, is_plural=commitment.members > 1))
+        else:
+            whole += commitment.authors if isinstance(commitment, Together) else commitment.by
+    covered = names.situation.parties_of(actor for actor in whole if actor in blocs)
+    whole = [actor for actor in whole if actor not in covered]
+    if not parts:
+        return names.parties(whole)
+    return join([*names.party_names(whole), *dict.fromkeys(parts)])
+
+
+def describe_subject(
+    commitment: Commitment, names: Names, among: Collection[str] = ()
+) -> Arguments:
+    """Return what a commitment is about, as arguments of the messages in ``pledge.ftl``.
+
+    Of several parties that it rules out, only those ``among`` some are named, if any is.
+    """
+    situation, subject = names.situation, commitment.subject
+    arguments: Arguments = {"kind": _kind_of(commitment, situation)}
+    if isinstance(subject, Candidacy):
+        candidates: list[str] = [*map(names.person, subject.candidate)]
+        if len(subject.of) == 1:
+            candidates.append(phrase("common-party-candidate", party=names.party(subject.of[0])))
+        elif subject.of:
+            candidates.append(phrase("pledge-any-of", parties=names.parties(subject.of, "or")))
+        whom = join(candidates, "or") or phrase("common-any-candidate")
+        arguments |= {"whom": whom, "office": names.office(subject.office)}
+    elif isinstance(subject, Holding):
+        community = phrase("pledge-community", community=(subject.community or "").title())
+        whom = join(map(names.party, subject.in_), "or") or community.replace("_", " ")
+        arguments |= {"whom": whom, "office": names.office(subject.office)}
+    elif isinstance(subject, tuple):
+        involved = [actor for actor in subject if {*situation.members_of(actor)} & {*among}]
+        if among and isinstance(commitment, OnlyWith):  # it is those who are missing that matter
+            involved = [actor for actor in subject if actor not in involved]
+        conjunction = "and" if involved or isinstance(commitment, OnlyWith) else "or"
+        arguments["whom"] = names.parties(involved or subject, conjunction)
+    elif isinstance(commitment, Votes):
+        arguments["motion"] = phrase("pledge-motion", motion=commitment.motion)
+    else:
+        arguments["step"] = step_label(situation.procedure, subject)
+    return arguments | {"is_red_line": commitment.level is Firmness.RED_LINE}
+
+
+def _kind_of(commitment: Commitment, situation: Situation) -> str:
+    """Return a commitment's kind, or the variant of it that has a message of its own."""
+    kind, subject = commitment.kind, commitment.subject
+    if isinstance(commitment, Votes):
+        is_loyalty = is_implied(commitment.id, situation) and commitment.id.startswith(CABINET)
+        return "cabinet" if is_loyalty else f"votes_{commitment.votes}"
+    if isinstance(subject, Holding) and not situation.formation.people.keys() & {*subject.in_}:
+        return "claims_post" if subject.in_ == commitment.by else "demands_post"
+    variants = {
+        "no_cabinet_with": isinstance(commitment, NeverWith) and commitment.cabinet_only,
+        "only_inside": isinstance(commitment, OnlyWith) and subject == commitment.by,
+        "opposition_against": isinstance(commitment, Opposition) and subject == "against",
+        "refuses_all": kind == "refuses" and not commitment.targets,
+    }
+    return next((variant for variant, applies in variants.items() if applies), kind)
+
+
+def is_for_own_candidate(commitment: Commitment, situation: Situation) -> bool:
+    """True if a commitment is a party's backing for its own candidate."""
+    parties = {party_of(situation, target) or target for target in commitment.targets}
+    return commitment.kind == "backs" and parties == {*commitment.by}
+
+
+def list_obstacles(title: str, keys: Iterable[str], situation: Situation) -> Obstacles:
+    """Describe some commitments, customs and rulings, given by id, as a section of obstacles.
+
+    Parties that said the same share a sentence. Beyond `MAX_OBSTACLES` they are only counted.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> eve = fm.load("iraq-2021").on("2022-02-06")
+    >>> print(list_obstacles("", ["sadrist-boycott"], eve).obstacles[0].sentence)
+    The Sadrists said on 5 February that they would boycott the election of a president.
+    """
+    names, keys = Names(situation), list(dict.fromkeys(keys))
+    groups: dict[object, list[ActiveCommitment]] = {}
+    for active in filter(None, map(situation.commitments.get, keys)):
+        commitment, is_apart = active.commitment, isinstance(active.commitment, Together)
+        wording = describe_subject(commitment, names) | {"is_red_line": None}
+        alike = (
+            *wording.values(),
+            commitment.basis,
+            commitment.unless,
+            commitment.when,
+            active.latest.overlay,
+        )
+        groups.setdefault(frozenset(commitment.authors) if is_apart else alike, []).append(active)
+    obstacles = [_statement_obstacle(group, names) for group in groups.values()]
+    if len(obstacles) > MAX_OBSTACLES + 1:
+        rest = tuple(key for obstacle in obstacles[MAX_OBSTACLES:] for key in obstacle.commitments)
+        obstacles[MAX_OBSTACLES:] = [Obstacle(say("pledge-more", number=len(rest)), rest)]
+    rules = situation.rules_on(situation.day)
+    obstacles += [_rule_obstacle(rule, names) for rule in rules if rule.id in keys]
+    customs = situation.formation.file.customs
+    obstacles += [_custom_obstacle(custom, names) for custom in customs if custom.id in keys]
+    return Obstacles(title, tuple(obstacles))
+
+
+def _basis(group: list[ActiveCommitment], situation: Situation) -> str:
+    """Return how some like commitments are known, which selects their message."""
+    formation, first = situation.formation, group[0]
+    if overlay := first.latest.overlay:
+        return "own" if overlay in formation.overlays else "assumed"
+    for entry in (active.latest for active in group if active.commitment.basis == "stated"):
+        published = earliest_source_date(entry.event.sources, formation.sources) or entry.day
+        is_election = entry.day == situation.state.election_day
+        if (
+            is_election
+            and published < entry.day
+            and all(active.latest.day == entry.day for active in group)
+        ):
+            return "campaign"
+        # What was said before a record begins is entered on its first day.
+        if entry.event.observed or entry.day == formation.begins or published < entry.day:
+            return "earlier"
+    return first.commitment.basis
+
+
+def _statement_obstacle(group: list[ActiveCommitment], names: Names) -> Obstacle:
+    """Describe commitments that say the same in one sentence, with their dates and sources."""
+    situation, commitment = names.situation, group[0].commitment
+    commitments = [active.commitment for active in group]
+    days = sorted(active.latest.day for active in group)
+    months = int((situation.day - days[-1]).days / MONTH_DAYS)
+    sentence = say(
+        f"pledge-{_basis(group, situation)}",
+        sources=sources_of(situation, *(active.latest for active in group)),
+        is_assumed=bool(group[0].latest.overlay),
+        who=join(map(names.party, commitment.authors))
+        if isinstance(commitment, Together)
+        else name_authors(commitments, names),
+        first=names.day(days[0]) if days[0] < days[-1] else None,
+        date=names.day(days[-1]),
+        months=months if months >= OLD_MONTHS and not situation.state.government_since else 0,
+        years=months // 12 if months > 24 else 0,
+        conditions=describe_conditions(commitment.unless, commitment.when, situation).removeprefix(
+            ","
+        ),
+        **describe_subject(commitment, names),
+    )
+    authors = situation.parties_of(author for stated in commitments for author in stated.authors)
+    return Obstacle(sentence, tuple(stated.id for stated in commitments), authors, days[-1])
+
+
+def describe_rule(rule: Amendment, names: Names) -> Arguments:
+    """Return the arguments that name a ruling, a practice or an imposed rule."""
+    by = names.party(rule.by) if rule.by else None
+    return {"by": by, "kind": rule.kind, "date": names.day(rule.from_), "cite": rule.cite}
+
+
+def _rule_obstacle(rule: Amendment, names: Names) -> Obstacle:
+    arguments = describe_rule(rule, names)
+    text = say("pledge-rule", sources=rule.sources, is_assumed=False, says=rule.says, **arguments)
+    return Obstacle(text, (rule.id,), date=rule.from_)
+
+
+def _custom_obstacle(custom: Custom, names: Names) -> Obstacle:
+    arguments = describe_subject(custom, names)
+    text = say("pledge-custom", sources=custom.sources, is_assumed=False, **arguments)
+    return Obstacle(text, (custom.id,))

@@ -1,0 +1,1 @@
+"""Hypothetical events, rules and polls."""

@@ -1,0 +1,775 @@
+"""Scenarios: the situation if something were said or done, or if the rules or seats were different.
+
+Assumed events are applied like an overlay and validated like recorded ones. No file is written.
+"""
+
+import json
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import date
+from fractions import Fraction
+from itertools import groupby
+from typing import Any
+
+from pydantic import ValidationError
+
+from formateur.constitution.constitution import Constitution
+from formateur.constitution.procedure import Procedure
+from formateur.errors import FormateurError, SentenceError, UnknownNameError, nearest
+from formateur.formatting import count, format_date, join_list
+from formateur.formatting import sentence as format_sentence
+from formateur.record.chambers import UPPER
+from formateur.record.commitment_terms import Commitment, Firmness
+from formateur.record.commitments import Together
+from formateur.record.contradictions import covers, is_breach, superseded_commitments
+from formateur.record.countries import code_of, country
+from formateur.record.descriptions import describe_authors, describe_event, describe_terms
+from formateur.record.electoral_systems import ElectoralSystem, seats_from_poll
+from formateur.record.event import Entry, Event, sort_entries
+from formateur.record.events import Commit, Ruling
+from formateur.record.formation import Formation
+from formateur.record.library import is_library_polity
+from formateur.record.polity import Polity
+from formateur.record.polls import MAX_TOTAL, MIN_TOTAL
+from formateur.record.situation import ActiveCommitment, Situation
+from formateur.record.yaml_document import Document
+from formateur.storage.checks.validation import record_problems
+from formateur.storage.event_log import add_commitment_defaults, unique_name
+from formateur.storage.formats.schema_errors import schema_violations
+from formateur.storage.polities import library_polity
+from formateur.syntax.grammar import Data
+from formateur.syntax.name_slots import make_id
+from formateur.syntax.normalization import (
+    MAIN_CLAUSE_END,
+    extract_date,
+    split_clauses,
+    strip_question,
+)
+from formateur.syntax.parser import (
+    ASSUMPTION,
+    ParsedSentence,
+    add_people,
+    build_assumption_error,
+    build_event,
+    complete_clause,
+    parse_assumption,
+)
+from formateur.syntax.printed_lines import (
+    ISO_PREFIX,
+    find_conceded,
+    find_recorded_event,
+    find_restated,
+    strip_marks,
+)
+from formateur.syntax.rule_patterns import describe_revocable_rules
+from formateur.voting.references import ReferenceKind, find_references
+from formateur.voting.scalars import Source
+from votegames import allocate
+
+MAX_CLAUSES = 6
+# The kinds of event by which parties go back on a commitment.
+COMMITMENT_BREAKERS = frozenset({"commits", "changes", "lifts", "cabinet"})
+WHAT_IF = "what-if"
+# A semicolon or full stop between sentences, but not the stops in "art. V" or "K. P. Oli".
+SENTENCE_BOUNDARY = re.compile(
+    r";(?! cabinet of)|(?<!\b[MD]r)(?<!\bMs)(?<!\bart)(?<!\. [A-Z])\. +"
+    r"(?=[A-Z](?!\.)|\d+ [A-Za-z])"
+)
+Results = Sequence[tuple[Data, Fraction]]
+
+
+@dataclass(frozen=True)
+class Scenario:
+    """A situation with and without some assumptions, as `assume` returns it.
+
+    Attributes
+    ----------
+    before, after
+        The actual situation, and the situation under the assumptions.
+    assumptions
+        Each assumption as it was understood, in its canonical wording.
+    notes
+        Caveats, such as how a poll was turned into seats.
+    broken
+        The commitments on record that the assumptions give up or contradict. Those that only some
+        rebels break stay in force for the other members.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> scenario = fm.assume(fm.load("Germany").on("2026-11-01"), "SPD quits the coalition")
+    >>> scenario.assumptions
+    ('The SPD leaves the cabinet.',)
+    >>> scenario.before.cabinet.parties, scenario.after.cabinet.parties
+    (('cdu', 'csu', 'spd'), ('cdu', 'csu'))
+    """
+
+    before: Situation
+    after: Situation
+    assumptions: tuple[str, ...] = ()
+    notes: tuple[str, ...] = ()
+    broken: tuple[ActiveCommitment, ...] = ()
+
+
+def assume(
+    situation: Situation,
+    *assumptions: str | Commitment | Mapping[str, Any],
+    without: Sequence[str] = (),
+) -> Scenario:
+    """Apply hypothetical events or rule changes to a situation, in order.
+
+    Commitments that an assumption contradicts are lifted, and listed in ``Scenario.broken``. A
+    sentence may be a question ("What if …?") or a line of a report, and may have several clauses.
+
+    Parameters
+    ----------
+    situation
+        The starting point.
+    *assumptions
+        Sentences in the sentence syntax, new commitments, or events as a file has them, without
+        date and sources: ``{"cabinet": {"parties": ["spd"], "do": "leave"}}``. One string may hold
+        several sentences. A commitment keeps its id unless that is taken.
+    without
+        Ids of commitments, customs and rules to remove first, as conflict and correction sets give
+        them.
+
+    Raises
+    ------
+    SentenceError
+        If any part of a sentence is not understood, or it is ambiguous, or contradicts the record.
+    UnknownNameError
+        If an id in ``without`` is not in force.
+    FormateurError
+        If nothing is assumed.
+
+    Examples
+    --------
+    Without the ruling of 3 February 2022 the sitting of the 7th could have been held:
+
+    >>> import formateur as fm
+    >>> eve = fm.load("iraq-2021").on("2022-02-06")
+    >>> scenario = assume(eve, "The ruling 16/federal/2022 falls")
+    >>> [str(fm.analyze(side, "sitting").verdict) for side in (scenario.before, scenario.after)]
+    ['cannot', 'can']
+    """
+    scenario = Scenario(situation, situation)
+    for rule_id in without:
+        rule = describe_revocable_rules(situation).get(rule_id, rule_id)
+        scenario = _assume_removed(scenario, rule_id, format_sentence(f"{rule} falls"))
+    # Stay on the record's last day while a step or sitting is pending: deadlines may have passed.
+    is_idle = not situation.state.tracks and not situation.sittings
+    day = situation.requested_day if situation.requested_day and is_idle else situation.day
+    for _, run in groupby(assumptions, key=lambda assumption: isinstance(assumption, Commitment)):
+        commitments = []
+        for assumption in run:
+            if isinstance(assumption, Commitment):
+                commitments.append(assumption)
+            elif isinstance(assumption, str):
+                for text in _split_sentences(strip_marks(assumption, situation), scenario.after):
+                    scenario = _assume_sentence(scenario, text, day)
+            else:
+                scenario = _assume_event_data(scenario, assumption, day)
+        if commitments:
+            scenario = _assume_commitments(scenario, commitments)
+    if not scenario.assumptions:
+        raise FormateurError("say what to assume, such as 'SPD leaves the cabinet'")
+    return scenario
+
+
+def _split_sentences(text: str, situation: Situation) -> list[str]:
+    """Split a text into sentences; a note, or a line copied from a report, is not split."""
+    parts = [part.strip() for part in SENTENCE_BOUNDARY.split(text) if part.strip()]
+    is_whole = parts[1:] and (
+        text.startswith("Note")
+        or find_restated(text, situation)
+        or find_recorded_event(text, situation)
+    )
+    return [text] if is_whole else parts
+
+
+def _assume_commitments(scenario: Scenario, commitments: Sequence[Commitment]) -> Scenario:
+    """Return the scenario with more commitments in force; equal promises share a sentence."""
+    situation, earlier = scenario.after, scenario.assumptions
+    used_ids = {*situation.commitments, *(entry.id for entry in situation.entries)}
+    events: list[Data] = []
+    authors: dict[tuple[str, int], list[str]] = {}
+    for commitment in commitments:
+        terms = commitment.model_dump(mode="json", by_alias=True, exclude_unset=True)
+        events.append({"commits": {**terms, "id": unique_name(commitment.id, used_ids)}})
+        used_ids.add(events[-1]["commits"]["id"])
+        # Some members of a party get a sentence of their own, so that it can be read back.
+        sentence_key = len(events) if commitment.members or commitment.chamber else 0
+        promise = describe_terms(commitment, situation)
+        authors.setdefault((promise, sentence_key), []).append(
+            describe_authors(commitment, situation)
+        )
+    wordings = [
+        format_sentence(f"{join_list(dict.fromkeys(names))} will {promise}")
+        for (promise, _), names in authors.items()
+    ]
+    scenario = _assume_events(scenario, ParsedSentence(tuple(events)), " ".join(wordings))
+    return replace(scenario, assumptions=(*earlier, *wordings))
+
+
+def _assume_event_data(scenario: Scenario, data: Mapping[str, Any], today: date) -> Scenario:
+    """Return the scenario with one more event, given as plain data and not yet validated."""
+    text = json.dumps(data, ensure_ascii=False, default=str)
+    fields = {"date": today, "sources": [WHAT_IF], **data}
+    if isinstance(terms := data.get("commits"), Mapping):
+        fields["commits"] = {"id": "new", **terms}
+    try:
+        event = Event.model_validate(fields)
+    except ValidationError as error:
+        problems = (
+            f"{'.'.join(map(str, violation.path)) or 'event'}: {violation.message}"
+            for violation in schema_violations(error, Event, fields)
+        )
+        raise SentenceError(text, "; ".join(problems)) from None
+    # Seats are moved before names are validated, so an unknown party must not get that far.
+    parties = scenario.after.parties
+    for reference in find_references(event.what):
+        is_new = not {"forms", "into"}.isdisjoint(reference.path)
+        if reference.kind is ReferenceKind.PARTY and reference.name not in parties and not is_new:
+            raise UnknownNameError("party", reference.name, parties)
+    body = event.to_data()[event.kind]
+    if event.kind == "commits" and "id" not in data["commits"]:
+        del body["id"]
+    advanced = replace(scenario, after=_advance_to(scenario.after, max(today, event.day)))
+    return _assume_events(advanced, ParsedSentence(({event.kind: body},)), text)
+
+
+def _assume_sentence(scenario: Scenario, text: str, today: date) -> Scenario:
+    """Return the scenario with one more sentence applied on its day, or refuse it whole."""
+    # Without a date, a line such as "The SPD leaves the cabinet" may be meant to happen again.
+    if re.match(ISO_PREFIX, text) and (entry := find_recorded_event(text, scenario.before)):
+        return _restate(scenario, re.sub(ISO_PREFIX, "", text), entry)
+    statement = strip_question(text)
+    try:
+        if recognized := _assume_report_line(scenario, statement):
+            return recognized
+        event_day, sentence = extract_date(statement, today)
+        advanced = replace(scenario, after=_advance_to(scenario.after, max(today, event_day)))
+        if understood := _assume_clauses(advanced, sentence):
+            return understood
+        raise _build_refusal(advanced, sentence)
+    except SentenceError as error:
+        entry = find_recorded_event(text, scenario.before)
+        if entry and entry.event.kind != "cabinet":  # who has left cannot leave again
+            return _restate(scenario, text, entry)
+        error.text = text
+        raise
+
+
+def _restate(scenario: Scenario, text: str, entry: Entry) -> Scenario:
+    """Return the scenario unchanged, but for the remark that an assumption is already a fact."""
+    note = f"That is already on record ({format_date(entry.day)})."
+    return replace(
+        scenario,
+        assumptions=(*scenario.assumptions, format_sentence(text)),
+        notes=(*scenario.notes, note),
+    )
+
+
+def _assume_report_line(scenario: Scenario, text: str) -> Scenario | None:
+    """Apply a line that restates or gives up a commitment in force; None if it is no such line."""
+    situation = scenario.after
+    active = find_restated(text, situation)
+    if active and active.entry.overlay != WHAT_IF:
+        terms = active.commitment
+        if terms.level >= Firmness.PLEDGE or f"({terms.firmness})" in text:
+            return _restate(scenario, Commit(terms=terms).describe(situation), active.latest)
+        # Assuming a mere preference raises it to a pledge, so that it counts.
+        firmer = ParsedSentence(({"changes": {"id": terms.id, "firmness": "pledge"}},))
+        return replace(_assume_events(scenario, firmer, text), broken=scenario.broken)
+    if not (conceded := find_conceded(text, situation)):
+        return None
+    events: list[Data] = [{"lifts": {"id": commitment_id}} for commitment_id in conceded]
+    # "Would vote for" or "would come" says more than that an abstention or a boycott ends.
+    with suppress(SentenceError):
+        if (parsed := parse_assumption(text, situation)) and parsed.commitments:
+            return _assume_events(scenario, replace(parsed, events=(*events, *parsed.events)), text)
+    return _assume_events(scenario, ParsedSentence(tuple(events)), text)
+
+
+def _assume_clauses(
+    scenario: Scenario, text: str, clauses_left: int = MAX_CLAUSES
+) -> Scenario | None:
+    """Apply a sentence, clause by clause if need be; None unless every clause is understood."""
+    if whole := _assume_clause(scenario, text):
+        return whole
+    if clauses_left == 1:
+        return None
+    for first, rest in split_clauses(text):
+        if started := _assume_clause(scenario, first):
+            for clause in complete_clause(rest, first, scenario.after):
+                if finished := _assume_clauses(started, clause, clauses_left - 1):
+                    return finished
+            return None
+    return None
+
+
+def _assume_clause(scenario: Scenario, text: str) -> Scenario | None:
+    """Apply one clause; None if it matches no pattern."""
+    if recognized := _assume_report_line(scenario, text):
+        return recognized
+    parsed = parse_assumption(text, scenario.after)
+    if parsed is None:
+        return None
+    if ASSUMPTION not in parsed.events[0]:
+        return _assume_events(scenario, parsed, text)
+    try:
+        return _apply_assumption(scenario, parsed)
+    except FormateurError as error:
+        raise SentenceError(text, str(error)) from None
+
+
+def _build_refusal(scenario: Scenario, text: str) -> SentenceError:
+    """Return the error for a sentence that is not understood whole, with the parts that are."""
+    for first, rest in split_clauses(text):
+        if re.search(MAIN_CLAUSE_END, rest):
+            continue  # the conjunction may be part of a name, and the sentence ends later
+        for understood, unread in ((first, rest), (rest, first)):
+            with suppress(SentenceError):
+                if partial := _assume_clauses(scenario, understood):
+                    wording = " ".join(partial.assumptions[len(scenario.assumptions) :])
+                    problem = f"“{unread}” is not understood, so nothing is assumed"
+                    return SentenceError(text, f"{problem}; this would work:", [wording])
+    return build_assumption_error(text, scenario.after)
+
+
+def _assume_events(scenario: Scenario, parsed: ParsedSentence, text: str) -> Scenario:
+    """Return the scenario with some events applied, lifting the commitments that they break."""
+    situation = _advance_to_vote(parsed, scenario.after)
+    new_commitments = parsed.commitments
+    restated = dict(_broken_commitments(new_commitments, situation))
+    given_up = {event["lifts"]["id"] for event in parsed.events if "lifts" in event}
+    lifted = dict.fromkeys([*superseded_commitments(new_commitments, situation), *restated])
+    events = [
+        *(
+            {"lifts": {"id": commitment_id}}
+            for commitment_id in lifted
+            if commitment_id not in given_up
+        ),
+        *(event for remainder in restated.values() for event in remainder),
+        *parsed.events,
+    ]
+    after = _apply_events(add_people(situation, parsed.people), events)
+    _require_valid_events(text, situation, after)
+    broken = [*_defied_commitments(new_commitments, situation)]
+    # Commitments also end when their vote has been held, and those are not broken.
+    if all(COMMITMENT_BREAKERS & event.keys() for event in parsed.events):
+        broken += _ended_commitments(situation, after)
+    return replace(
+        scenario,
+        after=after,
+        assumptions=(*scenario.assumptions, parsed.describe(situation)),
+        notes=(*scenario.notes, *parsed.notes),
+        broken=_add_broken(scenario, broken),
+    )
+
+
+def _ended_commitments(situation: Situation, after: Situation) -> Iterator[str]:
+    """Yield the ids of the commitments that are no longer in force, or are with other terms."""
+    for commitment_id, active in situation.commitments.items():
+        remaining = after.commitments.get(commitment_id)
+        if remaining is None or remaining.commitment != active.commitment:
+            yield commitment_id
+
+
+def _add_broken(scenario: Scenario, ids: Iterable[str]) -> tuple[ActiveCommitment, ...]:
+    """Return a scenario's broken commitments with some more; assumed ones do not count."""
+    recorded = scenario.before.commitments
+    known = [active.commitment.id for active in scenario.broken]
+    return tuple(
+        recorded[commitment_id]
+        for commitment_id in dict.fromkeys([*known, *ids])
+        if commitment_id in recorded
+    )
+
+
+def _advance_to_vote(parsed: ParsedSentence, situation: Situation) -> Situation:
+    """Advance a situation to a vote's scheduled date, if the sentence gives that vote's outcome."""
+    steps = set()
+    for kind in ("ballot", "lost_sitting"):
+        steps |= {event[kind]["step"] for event in parsed.events if kind in event}
+    days = [sitting.day for sitting in situation.sittings if sitting.step in steps]
+    return _advance_to(situation, min(days, default=situation.day))
+
+
+def _advance_to(situation: Situation, day: date) -> Situation:
+    """Return the situation on a later day, assuming that no event happens in between."""
+    if day <= situation.day:
+        return situation
+    advanced: Situation = _apply_events(situation, ()).formation.extend_to(day).on(day)
+    return advanced
+
+
+def _broken_commitments(
+    new_commitments: Sequence[Commitment], situation: Situation
+) -> Iterator[tuple[str, list[Data]]]:
+    """Yield the id of each commitment that new ones replace, with events that restate the rest.
+
+    The restated commitments bind the parties that do not break it, and hold at the other ballots.
+    """
+    for commitment_id, active in situation.commitments.items():
+        old = active.commitment
+        breaking = [
+            new
+            for new in new_commitments
+            if covers(new.model_copy(update={"ballots": ()}), old)
+            and _has_shared_ballot(new, old)
+            and is_breach(new, old, situation)
+        ]
+        defectors = {party for new in breaking for party in situation.parties_of(new.by)}
+        bound = {
+            party: members
+            for actor in old.authors
+            for party, members in situation.members_of(actor).items()
+        }
+        loyal = [party for party in bound if party not in defectors]
+        if len(loyal) == len(bound) or any(bound[party] or old.except_ for party in loyal):
+            continue  # a commitment of only some members cannot be restated for each party
+        terms = old.model_dump(mode="json", by_alias=True, exclude_unset=True, exclude={"id"})
+        if isinstance(old, Together):
+            remainder = [{**terms, "by": loyal[:1], "together": loyal}] if loyal[1:] else []
+        else:
+            remainder = [{**terms, "by": [party]} for party in loyal]
+            if ballots := _other_ballots(breaking[0], old, situation):
+                leaving = [party for party in bound if party in defectors]
+                remainder += [{**terms, "by": [party], "ballots": ballots} for party in leaving]
+        yield commitment_id, [{"commits": fields} for fields in remainder]
+
+
+def _has_shared_ballot(new: Commitment, old: Commitment) -> bool:
+    return not (new.ballots and old.ballots) or not {*new.ballots}.isdisjoint(old.ballots)
+
+
+def _other_ballots(new: Commitment, old: Commitment, situation: Situation) -> list[str]:
+    """Return the ballots at which an old commitment holds and a new one for named ballots not."""
+    steps = situation.procedure.steps.values()
+    every_ballot = dict.fromkeys(ballot.id for step in steps for ballot in step.ballots)
+    ballots = (old.ballots or every_ballot) if new.ballots else ()
+    return [ballot for ballot in ballots if ballot not in new.ballots]
+
+
+def _defied_commitments(
+    new_commitments: Sequence[Commitment], situation: Situation
+) -> Iterator[str]:
+    """Yield the ids of the commitments that some of those bound break; they may stay in force."""
+    for new in new_commitments:
+        parties = {*situation.parties_of(new.by)}
+        for commitment_id, active in situation.commitments.items():
+            old = active.commitment
+            if (
+                new.level >= Firmness.PLEDGE
+                and not old.members
+                and len({new.chamber, old.chamber} - {None}) < 2
+                and not parties.isdisjoint(situation.parties_of(old.authors))
+                and _has_shared_ballot(new, old)
+                and is_breach(new, old, situation)
+            ):
+                yield commitment_id
+
+
+def _apply_events(situation: Situation, events: Iterable[Data]) -> Situation:
+    """Return the situation with hypothetical events added on its day, and later events dropped."""
+    formation = situation.formation.extend_to(situation.day)
+    entries = [entry for entry in formation.entries if entry.known <= situation.day]
+    used_ids = {entry.id for entry in entries}
+    for data in events:
+        event = build_event(add_commitment_defaults(data, used_ids), situation.day, WHAT_IF)
+        entries.append(Entry(len(entries), event, situation.day, WHAT_IF))
+    sources = {**formation.sources, WHAT_IF: Source(title="an assumption")}
+    documents = {**formation.documents, WHAT_IF: Document(WHAT_IF, "", {})}
+    formation = replace(
+        formation, entries=sort_entries(entries), sources=sources, documents=documents
+    )
+    updated: Situation = formation.on(situation.day)
+    return updated
+
+
+def _require_valid_events(text: str, situation: Situation, after: Situation) -> None:
+    """Raise ``SentenceError`` if the events added between two situations fail validation."""
+    new_paths = tuple(f"events[{entry.index}]" for entry in after.entries[len(situation.entries) :])
+    messages = [violation.message for violation in after.forbidden[len(situation.forbidden) :]]
+    problems = record_problems(after.formation, header=False)
+    messages += [
+        problem.message
+        for problem in problems
+        if problem.file == WHAT_IF and problem.where.startswith(new_paths) and not problem.warning
+    ]
+    if messages:
+        raise SentenceError(text, messages[0])
+
+
+# --- rule changes ---------------------------------------------------------------------------------
+
+
+def _apply_assumption(scenario: Scenario, parsed: ParsedSentence) -> Scenario:
+    """Return the scenario with a rule changed or removed, or with seats from a poll or result."""
+    situation = scenario.after
+    assumption = parsed.events[0][ASSUMPTION]
+    if "without" in assumption:
+        return _assume_removed(scenario, assumption["without"], parsed.describe(situation))
+    if "rules" in assumption:
+        amendments = situation.formation.constitution.raw.get("amendments", ())
+        formation = _replace_amendments(
+            situation.formation, [*amendments, _build_reform(situation, assumption)]
+        )
+        return replace(
+            scenario,
+            after=formation.on(situation.day),
+            assumptions=(*scenario.assumptions, parsed.describe(situation)),
+        )
+    return _assume_election(
+        scenario, assumption.get("poll") or assumption["seats"], is_poll="poll" in assumption
+    )
+
+
+def _build_reform(situation: Situation, assumption: Mapping[str, Any]) -> Data:
+    """Return assumed rule changes as the data of a constitutional amendment in force from today."""
+    rules = {**assumption.get("implied", {}), **assumption["rules"]}
+    name = f"{WHAT_IF}-{len(situation.formation.constitution.base.amendments)}"
+    return {
+        "id": name,
+        "from": situation.day.isoformat(),
+        "kind": "reform",
+        "cite": "as assumed",
+        "set": rules,
+    }
+
+
+def _replace_amendments(record: Formation, amendments: list[Any]) -> Formation:
+    """Return a copy of a record whose constitution has this list of amendments."""
+    raw = {**record.constitution.raw, "amendments": amendments}
+    return replace(record, constitution=Constitution(raw, Procedure.model_validate(raw)))
+
+
+def _assume_removed(scenario: Scenario, rule_id: str, description: str) -> Scenario:
+    """Return the scenario without the commitment, custom, ruling or amendment of a given id."""
+    situation = scenario.after
+    formation = situation.formation
+    if rule_id in situation.commitments:
+        after = _apply_events(situation, [{"lifts": {"id": rule_id}}])
+        description = describe_event(after.entries[-1], after)
+        return replace(
+            scenario,
+            after=after,
+            assumptions=(*scenario.assumptions, description),
+            broken=_add_broken(scenario, [rule_id]),
+        )
+    rules = (
+        *formation.file.customs,
+        *formation.constitution.base.amendments,
+        *situation.barred.values(),
+        *situation.rulings,
+    )
+    rule_ids = [getattr(rule, "id", "") for rule in rules]
+    if rule_id not in rule_ids:
+        kinds = "commitment, custom, ruling or rule in force"
+        raise UnknownNameError(kinds, rule_id, [*situation.commitments, *rule_ids])
+    amendments = [
+        amendment
+        for amendment in formation.constitution.raw.get("amendments", ())
+        if amendment["id"] != rule_id
+    ]
+    customs = tuple(custom for custom in formation.file.customs if custom.id != rule_id)
+    formation = replace(
+        _replace_amendments(formation, amendments),
+        file=formation.file.model_copy(update={"customs": customs}),
+        entries=tuple(entry for entry in formation.entries if not _is_ruling_for(entry, rule_id)),
+    )
+    return replace(
+        scenario,
+        after=formation.on(situation.day),
+        assumptions=(*scenario.assumptions, description),
+    )
+
+
+def _is_ruling_for(entry: Entry, rule_id: str) -> bool:
+    """Return whether an entry is a court ruling that creates or applies the given rule."""
+    event = entry.what
+    return isinstance(event, Ruling) and rule_id in (event.rule_id(entry), event.applies)
+
+
+# --- elections, polls -----------------------------------------------------------------------------
+
+
+def _assume_election(scenario: Scenario, results: Results, *, is_poll: bool) -> Scenario:
+    """Return the scenario after an election held today, from seat counts or poll shares."""
+    situation = scenario.after
+    if is_poll:
+        check_poll(results, situation)
+        results = [
+            (contestant, Fraction() if "below" in contestant else share)
+            for contestant, share in results
+        ]
+    new_parties = {
+        make_id(contestant["name"]): contestant["name"]
+        for contestant, _ in results
+        if "name" in contestant
+    }
+    figures = [
+        (situation.parties_of(contestant.get("parties") or [make_id(contestant["name"])]), figure)
+        for contestant, figure in results
+        if "others" not in contestant
+    ]
+    named_parties = [party for parties, _ in figures for party in parties]
+    if duplicates := [party for party in named_parties if named_parties.count(party) > 1]:
+        raise FormateurError(
+            f"{situation.name_with_article(duplicates[0])} stands twice; name each party once"
+        )
+    if is_poll:
+        seats_by_list, method_note = _seats_from_shares(dict(figures), situation)
+    else:
+        seats_by_list, method_note = _complete_seats(
+            dict(figures), situation, share_rest=len(figures) == len(results)
+        )
+    seats: dict[str, int] = {}
+    for parties, list_seats in seats_by_list.items():
+        seats |= _apportion(
+            list_seats, {party: situation.lower_seats_of(party) or 1 for party in parties}
+        )
+    events: list[Data] = [
+        {"party": {"forms": party_id, "name": name}} for party_id, name in new_parties.items()
+    ]
+    if unassigned := situation.composition().whole.members - sum(seats.values()):
+        events.append({"party": {"forms": "others", "name": "others", "independents": True}})
+        seats["others"] = seats.get("others", 0) + unassigned
+    after = _apply_events(
+        situation, [*events, {"election": {"seats": _split_by_group(seats, situation)}}]
+    )
+    notes = (
+        *scenario.notes,
+        *filter(None, [method_note]),
+        *(
+            _describe_new_party(name, situation)
+            for party_id, name in new_parties.items()
+            if seats[party_id]
+        ),
+    )
+    description = describe_event(after.entries[-1], after)
+    return replace(
+        scenario, after=after, assumptions=(*scenario.assumptions, description), notes=notes
+    )
+
+
+def _describe_new_party(name: str, situation: Situation) -> str:
+    """Return the note that an unknown name in a result was taken to be a new party."""
+    similar = nearest(name, map(situation.name, situation.parties))
+    contrast = f", and not for {similar}" if similar else ""
+    return f"{name} is taken for a new party{contrast}."
+
+
+SeatsByList = dict[tuple[str, ...], int]  # seats by electoral list, a tuple of party ids
+
+
+def check_poll(results: Results, situation: Situation) -> None:
+    """Raise ``FormateurError`` if a poll does not add up, or a "below N %" may still win seats."""
+    total = sum(share for contestant, share in results if "below" not in contestant)
+    if total < MIN_TOTAL:
+        raise FormateurError(
+            f"these parties have {float(total):g} % together; name all that may win seats"
+        )
+    if total > MAX_TOTAL:
+        raise FormateurError(f"the shares add up to {float(total):g} %; give 100 % at most")
+    system = electoral_system_of(situation)
+    limits = [
+        share for contestant, share in results if {*contestant} & {"below", "others"} == {"below"}
+    ]
+    if system and system.method and limits and max(limits) > Fraction(system.hurdle or 0):
+        raise FormateurError(
+            f"a party below {float(max(limits)):g} % may win seats here; give its share"
+        )
+
+
+def _seats_from_shares(
+    shares: Mapping[tuple[str, ...], Fraction], situation: Situation
+) -> tuple[SeatsByList, str]:
+    """Convert poll percentages to seats; return them with a note on the method used."""
+    fractions = {parties[0]: share / 100 for parties, share in shares.items()}
+    seats, method_note = seats_from_poll(
+        electoral_system_of(situation),
+        situation.procedure.country,
+        fractions,
+        situation.composition().whole.members,
+    )
+    return {parties: seats[parties[0]] for parties in shares}, method_note
+
+
+def polity_of(situation: Situation) -> Polity | None:
+    """Return a situation's polity, or the library's that its rules name; None if neither."""
+    if situation.formation.polity:
+        return situation.formation.polity
+    slug = country(code).slug if (code := code_of(situation.procedure.country)) else ""
+    return library_polity(slug) if is_library_polity(slug) else None
+
+
+def electoral_system_of(situation: Situation) -> ElectoralSystem | None:
+    """Return the electoral system of a situation's polity, or of the country its rules name."""
+    polity = polity_of(situation)
+    return polity.file.electoral_system if polity else None
+
+
+def chamber_size(situation: Situation, election: date) -> int:
+    """Return the seats to fill at an election: as the electoral law sets them, else as today."""
+    system = electoral_system_of(situation)
+    return (system and system.members_on(election)) or situation.composition().whole.members
+
+
+def _complete_seats(
+    seats: Mapping[tuple[str, ...], Fraction], situation: Situation, *, share_rest: bool
+) -> tuple[SeatsByList, str]:
+    """Validate seat counts and return them with a note; unnamed parties may share the rest."""
+    composition = situation.composition()
+    seats_by_list = {parties: int(number) for parties, number in seats.items()}
+    unassigned = composition.whole.members - sum(seats_by_list.values())
+    if unassigned < 0:
+        raise FormateurError(
+            f"these are {sum(seats_by_list.values())} seats, and the chamber has "
+            f"{composition.whole.members}"
+        )
+    named = set().union(*seats_by_list)
+    others = tuple(party for party in composition.parties if party not in named)
+    if not (unassigned and others and share_rest):
+        return seats_by_list, ""
+    current_seats = sum(composition.parties[party] for party in others)
+    if unassigned > 2 * current_seats + composition.whole.members // 10:
+        raise FormateurError(
+            f"that leaves {unassigned} seats to parties that have {current_seats}; "
+            "name more, or write % for a poll"
+        )
+    method_note = (
+        f"The other parties share {count(unassigned, 'seat')} in proportion to those they have."
+    )
+    return {**seats_by_list, others: unassigned}, method_note
+
+
+def _apportion(seats: int, weights: Mapping[str, int]) -> dict[str, int]:
+    """Divide seats in proportion to weights by the Sainte-Laguë method."""
+    # The earlier name wins a tie.
+    priority = {name: len(weights) - index for index, name in enumerate(weights)}
+    return dict(
+        allocate(weights, seats, "sainte-lague", ties="larger vote", tiebreak=priority).seats
+    )
+
+
+def _split_by_group(seats: Mapping[str, int], situation: Situation) -> Data:
+    """Spread each party's new seats over its groups as now, keeping its seats in other chambers."""
+    composition = situation.composition()
+    new_seats: dict[str, Any] = {}
+    for party in {**seats, **situation.seats}:
+        split = situation.seats.get(party, {})
+        current = {key: number for key, number in split.items() if key not in ("", UPPER)}
+        weights = {
+            key: number or 1
+            for key, number in current.items()
+            if key in (composition.chamber, *composition.groups)
+        }
+        won = seats.get(party, 0)
+        new_seats[party] = (
+            current | _apportion(won, weights or {composition.chamber: 1}) if current else won
+        )
+    return new_seats

@@ -1,0 +1,196 @@
+"""Consistency checks for the header of a formation file, which is everything but its events."""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import chain
+from typing import Any
+
+from formateur.constitution.checks.examples import condition_uses
+from formateur.constitution.procedure import Procedure
+from formateur.errors import suggest
+from formateur.record.chambers import describe_ungrouped_seats, seat_keys, seat_problems
+from formateur.record.commitments import POLITY
+from formateur.record.formation import Formation
+from formateur.record.inspection import Findings, Inspection
+from formateur.record.schema import membership_problems, split_of
+from formateur.storage.checks.name_checks import check_names
+from formateur.voting.references import Reference, ReferenceKind, find_references
+from formateur.voting.rules import Threshold, leaf_conditions
+from formateur.voting.scalars import KeyPath
+
+HEX_COLOR = re.compile(r"#[0-9a-fA-F]{6}")
+MAX_PARTIES_WITHOUT_SEATING = 4  # so few are readable in a chart in any order
+NOTES_SOURCE = "my-notes"  # a new file lists this source for its first event
+RESERVED_IDS = {
+    "vacant": "the empty seats",
+    "largest": "the largest party, in a constitution",
+    POLITY: "the author of customs",
+}
+
+
+def check_header(inspection: Inspection) -> None:
+    """Report every problem outside a record's events to the inspection's findings.
+
+    This covers dates, ids, parties, seat totals, blocs, patrons, customs and unused sources.
+    """
+    record, findings = inspection.formation, inspection.findings
+    begins, election = record.file.begins, record.file.election
+    if begins and election and begins < election:
+        place = findings.documents[""].describe_place(("election",))
+        message = f"{begins} is before the election on {election} ({place}); correct a date"
+        findings.add(("begins",), message)
+    files = {"": record.file, **record.overlays}
+    mentions_by_file = {overlay: list(find_references(file)) for overlay, file in files.items()}
+    for overlay, file_mentions in mentions_by_file.items():
+        check_names(
+            inspection,
+            [mention for mention in file_mentions if mention.path[0] != "events"],
+            overlay,
+        )
+    _check_ids(record, findings)
+    _check_parties(record, inspection.procedure, findings)
+    _check_seats(record, inspection.procedure, findings)
+    _check_seating(record, findings)
+    _check_blocs(inspection)
+    _check_patrons(record, findings)
+    _check_customs(record, findings)
+    _check_parties_in_constitution(record, findings)
+    _check_sources(record, chain(*mentions_by_file.values()), findings)
+
+
+def _sections_by_file(record: Formation, section: str) -> Iterator[tuple[str, Mapping[str, Any]]]:
+    """Yield (overlay id, section) for the formation's file, whose id is empty, and each overlay."""
+    yield "", getattr(record.file, section)
+    for name, file in record.overlays.items():
+        yield name, getattr(file, section)
+
+
+def _check_ids(record: Formation, findings: Findings) -> None:
+    """Report ids of parties, blocs and patrons that are reserved words or are used twice."""
+    nouns = {"parties": "party", "blocs": "bloc", "patrons": "patron"}
+    first_section: dict[str, str] = {}  # the section in which each id stood first
+    for section in nouns:
+        for name in getattr(record.file, section):
+            if name in RESERVED_IDS:
+                message = (
+                    f"{name!r} is taken: it stands for {RESERVED_IDS[name]}; choose another id"
+                )
+                findings.add((section, name), message, key=True)
+            if name in first_section:
+                place = findings.documents[""].describe_place((first_section[name], name))
+                message = (
+                    f"{name!r} is a {nouns[first_section[name]]} too ({place}); "
+                    "parties, blocs and patrons share their names, so choose another"
+                )
+                findings.add((section, name), message, key=True)
+            first_section.setdefault(name, section)
+
+
+def _check_parties(record: Formation, procedure: Procedure, findings: Findings) -> None:
+    """Report parties with an invalid colour, seats in no group, or an unknown party to follow."""
+    for name, party in record.file.parties.items():
+        path: KeyPath = ("parties", name)
+        # An unknown group is reported by check_names.
+        has_unknown_group = party.group and party.group not in seat_keys(procedure)
+        if not has_unknown_group and (
+            message := describe_ungrouped_seats(procedure, party, split_of(party.seats))
+        ):
+            findings.add(path, message, key=True)
+        for index, followed in enumerate(party.follows):
+            if followed not in (known := {*record.file.parties, *record.known_parties}):
+                hint = suggest(followed, sorted(known))
+                findings.add((*path, "follows", index), f"unknown party {followed!r}; {hint}")
+        if party.colour is not None and not HEX_COLOR.fullmatch(party.colour):
+            findings.add(
+                (*path, "colour"), f'{party.colour!r} is not a colour; write it as "#0b6e4f"'
+            )
+
+
+def _check_seats(record: Formation, procedure: Procedure, findings: Findings) -> None:
+    """Report chambers and groups whose seats do not add up to their size."""
+    seats = {name: split_of(party.seats) for name, party in record.file.parties.items()}
+    if set().union(*seats.values()) - {"", *seat_keys(procedure)}:
+        return  # check_names reports the unknown chamber or group; the sums would only mislead
+    file = record.file
+    vacant = split_of(file.vacant)
+    if not record.is_day_by_day and not any(sum(split.values()) for split in seats.values()):
+        return  # they are not on record
+    for message in seat_problems(procedure, record.begins, file.parties, seats, vacant):
+        findings.add(("parties",), message, key=True)
+
+
+def _check_seating(record: Formation, findings: Findings) -> None:
+    """Warn if there is neither a seating order nor left-right positions to draw the chamber by."""
+    parties = record.file.parties.values()
+    has_positions = any("left_right" in party.positions for party in parties)
+    is_large = record.is_day_by_day and len(parties) > MAX_PARTIES_WITHOUT_SEATING
+    if is_large and not record.file.seating and not has_positions:
+        message = (
+            "nothing says who sits beside whom; "
+            "add seating: [ID, …], parties and blocs from left to right"
+        )
+        findings.add(("parties",), message, key=True, warning=True)
+
+
+def _check_blocs(inspection: Inspection) -> None:
+    """Report blocs whose membership is inconsistent with the parties and their seats."""
+    for name, bloc in inspection.formation.file.blocs.items():
+        problems = membership_problems(
+            bloc.members, inspection.builder.parties, inspection.seats_of
+        )
+        for path, message in problems:
+            inspection.findings.add(("blocs", name, "members", *path), message)
+
+
+def _check_patrons(record: Formation, findings: Findings) -> None:
+    """Report a patron's leverage that ends before it begins."""
+    for overlay, patrons in _sections_by_file(record, "patrons"):
+        for name, patron in patrons.items():
+            for index, claim in enumerate(patron.leverage):
+                if claim.since and claim.until and claim.until < claim.since:
+                    path = ("patrons", name, "leverage", index, "until")
+                    message = f"ends on {claim.until}, before it begins on {claim.since}"
+                    findings.add(path, message, overlay=overlay)
+
+
+def _check_customs(record: Formation, findings: Findings) -> None:
+    """Report customs whose author is not ``polity``."""
+    for index, custom in enumerate(record.file.customs):
+        if custom.by != (POLITY,):
+            message = f"a custom is of the polity, not of {', '.join(custom.by)}; write by: polity"
+            findings.add(("customs", index, "by"), message)
+
+
+def _check_parties_in_constitution(record: Formation, findings: Findings) -> None:
+    """Report parties that the constitution's rules name but the formation does not list."""
+    procedure = record.constitution.base
+    required_parties = []
+    for use in condition_uses(procedure):
+        for _, leaf in leaf_conditions(use.condition, procedure.conditions):
+            if isinstance(leaf, Threshold) and leaf.party:
+                required_parties.append(leaf.party)
+    thresholds = [step.only_if for step in procedure.steps.values() if step.only_if]
+    required_parties += [threshold.party for threshold in thresholds if threshold.party]
+    for party in dict.fromkeys(required_parties):
+        if party != "largest" and party not in record.file.parties:
+            message = (
+                f"{procedure.constitution} asks for the seats of the party {party!r}, "
+                "which is not in this formation"
+            )
+            findings.add(("constitution",), f"{message}; {suggest(party, record.file.parties)}")
+
+
+def _check_sources(
+    record: Formation, all_mentions: Iterable[Reference], findings: Findings
+) -> None:
+    """Warn of sources that are listed but never cited."""
+    used = {mention.name for mention in all_mentions if mention.kind is ReferenceKind.SOURCE}
+    history_events = (entry.event for entry in record.entries if entry.is_history)
+    used.update(*(event.sources for event in history_events))
+    for party in record.file.parties.values():
+        used |= {position.source for position in party.positions.values()}
+    for overlay, sources in _sections_by_file(record, "sources"):
+        for name in sources:
+            if name not in used and name != NOTES_SOURCE:
+                message = "this source is never used; delete it, or name it where it belongs"
+                findings.add(("sources", name), message, overlay=overlay, key=True, warning=True)

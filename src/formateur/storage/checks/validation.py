@@ -1,0 +1,348 @@
+"""Consistency checks for constitutions and records that have already passed their schema.
+
+Every check collects its problems instead of raising, so that a user sees all of them at once.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date
+from functools import lru_cache
+from typing import Any
+
+from pydantic import ValidationError
+
+from formateur.constitution.checks.soundness import check_constitution
+from formateur.constitution.constitution import Constitution
+from formateur.constitution.procedure import Example, Procedure
+from formateur.errors import Problem, RecordError
+from formateur.record.commitment_terms import Candidacy, Commitment, Holding
+from formateur.record.contradictions import contradiction
+from formateur.record.countries import code_of
+from formateur.record.event import Entry, earliest_source_date
+from formateur.record.events import Act, Call, HeldBallot, OfficeChange, PutForward
+from formateur.record.events.statements import promises_named_candidate
+from formateur.record.formation import Formation
+from formateur.record.inspection import Findings, Inspection
+from formateur.record.situation import ActiveCommitment, RecordedBallot, Situation
+from formateur.record.yaml_document import Document
+from formateur.storage.checks.header_checks import check_header
+from formateur.storage.checks.name_checks import check_names
+from formateur.storage.formats.schema_errors import schema_violations
+from formateur.voting.chamber import RecordedTally
+from formateur.voting.evaluation import Outcome
+from formateur.voting.references import find_references
+from formateur.voting.scalars import KeyPath
+from formateur.voting.tally import CELL_NAMES, Figure, Tally
+
+
+def constitution_problems(
+    constitution: Constitution,
+    document: Document,
+    examples: Sequence[Example] = (),
+    examples_document: Document | None = None,
+    *,
+    strict: bool = False,
+) -> list[Problem]:
+    """Check a constitution's consistency, and return its errors and warnings sorted by position.
+
+    Parameters
+    ----------
+    constitution, document
+        The constitution, and the file that it was read from.
+    examples, examples_document
+        Its worked examples, and the file that they were read from.
+    strict
+        Make it an error, not a warning, if a rule lacks examples on both sides of its threshold.
+    """
+    problems = set()
+    for finding in check_constitution(constitution, examples, _explain_schema_error, strict=strict):
+        message = finding.message
+        if finding.beside:
+            message += f"; the other is at {document.describe_place(finding.beside)}"
+        file = (
+            examples_document
+            if examples_document and finding.path[:1] == ("examples",)
+            else document
+        )
+        problems.add(file.problem(finding.path, message, key=finding.key, warning=finding.warning))
+    country = constitution.base.country
+    if code_of(country) is None:  # only a warning: it may be fictional, as in the manual
+        message = f"there is no country {country!r}; correct its name, unless you made it up"
+        problems.add(document.problem(("country",), message, warning=True))
+    return sorted(problems)
+
+
+def _explain_schema_error(
+    error: ValidationError, data: Mapping[str, Any]
+) -> list[tuple[KeyPath, str]]:
+    """Return (path, message) for each error from validating an amended procedure's data."""
+    return [
+        (violation.path, violation.message)
+        for violation in schema_violations(error, Procedure, data)
+    ]
+
+
+def record_problems(record: Formation, *, header: bool = True) -> list[Problem]:
+    """Check a record's consistency, and return its errors and warnings sorted by position.
+
+    Parameters
+    ----------
+    record
+        A formation with any overlays.
+    header
+        Whether to check the parties, seats, sources and so on as well as the events.
+
+    Notes
+    -----
+    The events are replayed once.
+    """
+    return list(_find_problems(record, header=header))
+
+
+@lru_cache(4)  # a writer asks for the warnings of the formation that it has just validated
+def _find_problems(record: Formation, *, header: bool) -> list[Problem]:
+    findings = Findings(record)
+    inspection = Inspection(record, findings, _explain_schema_error)
+    if header:
+        check_header(inspection)
+    try:
+        _check_events(inspection)
+        final_situation = inspection.builder.apply_until(
+            max(record.ends, record.begins)
+        ).situation()
+    except (LookupError, ValueError) as error:
+        # An amendment has removed a step that is pending, or a mandate that is running.
+        if not findings.has_errors:
+            message = (
+                f"cannot be followed to its end: an amendment takes away {error}, "
+                "on which it still depends"
+            )
+            constitution_id = record.constitution.base.constitution
+            findings.add(
+                ("events",), f"{message}; look at the amendments of {constitution_id}", key=True
+            )
+        return sorted(set(findings.problems))
+    if not findings.has_errors:
+        _check_against_constitution(final_situation, findings)
+        _check_ineffective_commitments(final_situation, findings)
+    return sorted(set(findings.problems))
+
+
+def _check_events(inspection: Inspection) -> None:
+    """Replay the events, checking each before it applies, and commitments at each day's end."""
+    same_day: list[Entry] = []
+    for entry in inspection.entries():
+        if same_day and same_day[-1].day != entry.day:
+            _check_contradictions(same_day, inspection, same_day[-1].day)
+            same_day = []
+        _check_dates(inspection)
+        mentioned = find_references(entry.event, ("events", entry.index))
+        inspection.are_names_valid = check_names(inspection, mentioned, entry.origin)
+        entry.what.check(inspection)
+        same_day.append(entry)
+    if same_day:
+        _check_contradictions(same_day, inspection, same_day[-1].day)
+
+
+def raise_on_errors(problems: Iterable[Problem]) -> None:
+    """Raise if any of the problems is an error; warnings are ignored.
+
+    Raises
+    ------
+    RecordError
+        With all the errors.
+    """
+    errors = [problem for problem in problems if not problem.warning]
+    if errors:
+        raise RecordError(errors)
+
+
+# --- dates ----------------------------------------------------------------------------------------
+
+
+def _check_dates(inspection: Inspection) -> None:
+    """Report an event dated before the record begins, or known before its date or its sources."""
+    entry, record = inspection.entry, inspection.formation
+    path = ("events", entry.index)
+    if entry.day < record.begins:
+        key = "begins" if record.file.begins else "election"
+        start = "the formation begins" if record.file.begins else "the election"
+        place = inspection.findings.documents[""].describe_place((key,))
+        message = f"{entry.day} is before {start} on {record.begins} ({place}); correct the date"
+        if record.polity:  # its header is derived, and has no place
+            message = (
+                f"{entry.day} is before {record.id} begins on {record.begins}; correct the date"
+            )
+        inspection.findings.add((*path, "date"), message, overlay=entry.origin)
+    if entry.event.known is None:
+        return
+    published = earliest_source_date(entry.event.sources, record.sources)
+    if entry.known < entry.day:
+        message = f"known on {entry.known}, before it happened on {entry.day}; correct a date"
+    elif published is not None and entry.known < published and entry.event.known_why is None:
+        message = (
+            f"known on {entry.known}, but its earliest source is of {published}; "
+            "say how it was known: known_why"
+        )
+    else:
+        return
+    inspection.findings.add((*path, "known"), message, overlay=entry.origin)
+
+
+# --- events against the constitution --------------------------------------------------------------
+
+
+def _check_against_constitution(final_situation: Situation, findings: Findings) -> None:
+    """Report events that the constitution forbids, and impossible ballot figures or outcomes."""
+    for violation in final_situation.forbidden:
+        message = f"{violation.message}; correct this event, or add what is missing before it"
+        _report(violation.entry, message, findings)
+    for ballot in final_situation.ballots:
+        if messages := list(_tally_problems(ballot)):
+            for problem in messages:  # no outcome can be derived from inconsistent figures
+                _report(ballot.entry, problem, findings)
+        elif mismatch := _describe_outcome_mismatch(ballot):
+            _report(ballot.entry, f"{mismatch}; correct a figure or the outcome", findings)
+
+
+def _report(entry: Entry, message: str, findings: Findings, *, warning: bool = False) -> None:
+    """Add an error or warning to the findings, at the position of an event in its file."""
+    path = ("events", entry.index, entry.event.kind)
+    findings.add(path, message, overlay=entry.origin, key=True, warning=warning)
+
+
+def _tally_problems(ballot: RecordedBallot) -> Iterator[str]:
+    """Yield a message for each total of a ballot that is wrong, unless a figure is disputed."""
+    if not ballot.held or ballot.recorded == "void":
+        return
+    if any(figure.others for figure in _tally_figures(ballot.tally)):
+        return
+    recorded = RecordedTally(ballot.composition, ballot.tally, may_abstain=ballot.rule.may_abstain)
+    if message := recorded.describe_inconsistency():
+        yield message
+        return
+    for group in ballot.tally.groups:
+        if message := recorded.describe_inconsistency(group):
+            yield f"group {group}: {message}"
+
+
+def _tally_figures(tally: Tally) -> list[Figure]:
+    """Return all reported figures of a tally: its totals, its groups' and its candidates'."""
+    cells = (getattr(part, name) for part in (tally, *tally.groups.values()) for name in CELL_NAMES)
+    return [
+        figure for figure in (*cells, *tally.votes.values(), tally.scattered) if figure is not None
+    ]
+
+
+def _describe_outcome_mismatch(ballot: RecordedBallot) -> str | None:
+    """Return a message if a ballot's recorded outcome or winner is not what its rule gives."""
+    evaluation = ballot.evaluation
+    if evaluation is None:
+        return None  # void
+    if ballot.computed is Outcome.TIE and ballot.recorded == Outcome.PASSED and ballot.elected:
+        return None  # decided by lot, by age or by an officeholder
+    rule = ballot.cite or ballot.step
+    if not ballot.agrees:
+        return (
+            f"recorded {ballot.recorded}, but {rule} gives {ballot.computed}: "
+            f"{evaluation.arithmetic}"
+        )
+    if (
+        ballot.elected
+        and evaluation.elected
+        and ballot.recorded == ballot.computed == Outcome.PASSED
+    ):
+        is_disputed = any(figure.others for figure in ballot.tally.votes.values())
+        if ballot.elected != evaluation.elected and not is_disputed:
+            return (
+                f"recorded elected {ballot.elected}, but {rule} gives {evaluation.elected}: "
+                f"{evaluation.arithmetic}"
+            )
+    return None
+
+
+# --- commitments without effect -------------------------------------------------------------------
+
+
+def _check_ineffective_commitments(final_situation: Situation, findings: Findings) -> None:
+    """Warn of commitments to tolerate a candidate whom nobody has nominated or backed."""
+    contenders = {
+        *final_situation.formation.file.holders.values(),
+        *_holders_and_candidates(final_situation),
+    }
+    for entry in final_situation.entries:
+        terms = final_situation.commitment_versions.get(entry.key)
+        if terms is None or entry.event.kind == "lifts":
+            continue
+        if (
+            promises_named_candidate(terms)
+            and not terms.is_supportive
+            and not contenders & {*terms.subject.candidate}
+        ):
+            names = " or ".join(terms.subject.candidate)
+            message = (
+                f"nobody in this file wants {names} in an office, so {terms.id} has no effect; "
+                "add who does (nominates:, or commits: with backs or demands), or leave it out"
+            )
+            _report(entry, message, findings, warning=True)
+
+
+def _holders_and_candidates(final_situation: Situation) -> Iterator[str | None]:
+    """Yield everybody in a record who holds an office, or is nominated or backed for one."""
+    for entry in final_situation.formation.entries:
+        match entry.what:
+            case PutForward(candidate=candidate) | Call(candidate=candidate):
+                yield candidate
+            case Act() as act:
+                yield from (act.whom, *act.names.values())
+            case HeldBallot() as ballot:
+                yield from (ballot.candidate, ballot.elected, *ballot.votes)
+            case OfficeChange(offices=offices):
+                yield from offices.values()
+    for terms in final_situation.commitment_versions.values():
+        if isinstance(terms.subject, Holding):
+            yield from terms.subject.in_
+        elif isinstance(terms.subject, Candidacy) and terms.is_supportive:
+            yield from terms.subject.candidate
+
+
+# --- contradictory commitments --------------------------------------------------------------------
+
+
+def _check_contradictions(entries: Iterable[Entry], inspection: Inspection, day: date) -> None:
+    """Warn if a commitment made on a day contradicts another one in force of the same actor."""
+    in_force = inspection.builder.commitments
+    new_entries = {}
+    for entry in entries:
+        terms = inspection.builder.commitment_versions.get(entry.key)
+        if terms and terms.id in in_force:
+            new_entries[terms.id] = entry
+    reported: set[frozenset[str]] = set()
+    for commitment_id, entry in new_entries.items():
+        commitment = in_force[commitment_id].commitment
+        for other in in_force.values():
+            pair = frozenset({commitment_id, other.commitment.id})
+            if len(pair) < 2 or pair in reported or not _have_common_scope(commitment, other, day):
+                continue
+            if reason := contradiction(commitment, other.commitment, inspection.procedure):
+                reported.add(pair)
+                other_place = f"{other.commitment.id} ({inspection.place_of(other.entry)})"
+                message = (
+                    f"{commitment_id} and {other_place} cannot both be kept: {reason}; lift or "
+                    "change one of them"
+                )
+                _report(entry, message, inspection.findings, warning=True)
+
+
+def _have_common_scope(commitment: Commitment, active: ActiveCommitment, day: date) -> bool:
+    """Return whether two commitments are unconditional and bind one actor at the same ballots."""
+    other = active.commitment
+    if not set(commitment.by) & set(other.by) or commitment.sitting != other.sitting:
+        return False
+    if any(
+        last_day is not None and last_day < day
+        for last_day in (commitment.until, other.until, commitment.sitting)
+    ):
+        return False
+    if commitment.ballots and other.ballots and not set(commitment.ballots) & set(other.ballots):
+        return False
+    return not (commitment.when or other.when or commitment.unless or other.unless)

@@ -1,0 +1,1 @@
+"""YAML files: reading, editing, versions."""

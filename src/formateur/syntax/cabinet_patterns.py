@@ -1,0 +1,464 @@
+"""Sentence patterns for changes of government: cabinet parties, resignations, confidence votes."""
+
+from formateur.errors import ModelError
+from formateur.formatting import format_date
+from formateur.record.descriptions import describe_office
+from formateur.record.event import Subject
+from formateur.syntax.commitment_patterns import infer_office, interpret_commitment
+from formateur.syntax.grammar import Data, Interpretations, Sentence, sentence_pattern
+from formateur.syntax.name_slots import person_name
+from formateur.syntax.step_slots import (
+    confidence_votes,
+    no_confidence_motions,
+    require_pending,
+)
+from formateur.syntax.vocabulary import PORTFOLIOS, name_words, stem
+
+
+@sentence_pattern(
+    "The SPD leaves the cabinet.",
+    "{parties:actors} <will> (leave | quit | exit)",
+    (
+        "{parties:speakers} <will> [be] "
+        "(leave | quit | exit [from] | (pull | walk) [party | ministers] out of) <cabinet> "
+        "[with {others:actors}]"
+    ),
+    (
+        "{parties:speakers} <will> (withdraw | resign | pull) [party | ministers] from <cabinet> "
+        "[with {others:actors}]"
+    ),
+    (
+        "{parties:actors} "
+        "(announce (exit | withdrawal | departure) | [be] (expelled | ejected)) from <cabinet> "
+        "[with {others:actors}]"
+    ),
+    (
+        "{:anybody} (pull | withdraw | take | kick | throw | expel | remove) {parties:actors} "
+        "(out of | from) <cabinet>"
+    ),
+    "[all] ministers of {parties:actors} resign",
+    note="Its members keep their seats. What it had promised to this government ends.",
+)
+def _interpret_cabinet_exit(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for parties leaving the cabinet."""
+    if sentence.words[sentence.skip_fillers(0)] == "minister":  # a single minister is not the party
+        return
+    others = slots.pop("others", ())
+    yield {"cabinet": {**slots, "do": "leave"}}
+    # "The coalition with the CDU" names who stays, but "the cabinet with the CDU" may not.
+    if others and sentence.is_assumption and "coalition" not in sentence.words:
+        yield {"cabinet": {"parties": [*slots["parties"], *others], "do": "leave"}}
+
+
+@sentence_pattern(
+    "The Greens join the cabinet.",
+    (
+        "{parties:speakers} <will> (join | rejoin | enter | return to | participate in) "
+        "<cabinet> {do=join}"
+    ),
+    "{parties:actors} <will> (join | rejoin | enter) [it] {do=join}",
+    "{parties:actors} form cabinet {do=form}",
+    note="Refusals to sit together end with that. For all of it: 'A and B form the cabinet'.",
+)
+def _interpret_cabinet_entry(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for parties joining or forming the cabinet."""
+    situation = sentence.situation
+    named = {
+        person
+        for position in range(len(sentence.tokens))
+        for _, person in sentence.match_slot("known_person", position)
+    }
+    nominees = named.intersection(situation.nominees_in_question())
+    # The government of a nominee who has named no cabinet is not the outgoing one.
+    is_awaited = not situation.state.government_since and not situation.incoming.parties
+    if sentence.is_assumption and is_awaited and slots["do"] == "join" and nominees:
+        yield from _interpret_change_of_sides(
+            sentence, {"parties": slots["parties"], "who": min(nominees)}
+        )
+    elif sentence.is_assumption and slots["do"] == "form" and _excludes_head(sentence, slots):
+        yield {"agreement": {"parties": slots["parties"]}}  # not a reshuffle, but an alternative
+    else:
+        yield {"cabinet": slots}
+
+
+def _excludes_head(sentence: Sentence, slots: Data) -> bool:
+    """Return whether the head of government's party is known, and not among the parties named."""
+    situation = sentence.situation
+    head = situation.formation.people.get(situation.government.head or "")
+    return bool(head and head.party and head.party not in situation.parties_of(slots["parties"]))
+
+
+@sentence_pattern(
+    "The Greens join Merz.",
+    "{parties:speakers} <will> (join | side with | (go over | switch | defect) to) {who:person}",
+    note="They enter the cabinet of a head of government in office, and vote for anybody else.",
+)
+def _interpret_change_of_sides(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the events for parties that go over to a head of government or to a candidate."""
+    situation, person = sentence.situation, slots["who"]
+    if person not in situation.formation.people:
+        return
+    if situation.state.government_since and person == situation.government.head:
+        yield {"cabinet": {"parties": slots["parties"], "do": "join"}}
+    else:
+        candidacy = {"candidate": [person], **infer_office([person], situation)}
+        terms = {"by": slots["parties"], "backs": candidacy}
+        yield from interpret_commitment("backs", sentence, terms)
+
+
+@sentence_pattern(
+    "The Greens replace the SPD in the cabinet.",
+    "{joining:actors} <will> (replace | take place of) {leaving:actors} [in <cabinet>]",
+    "{leaving:actors} <will> be replaced [in <cabinet>] (by | with) {joining:actors} [in "
+    "<cabinet>]",
+    "{joining:actors} <will> (join | enter) [<cabinet>] (in place | instead) of {leaving:actors}",
+    note="One leaves and the other joins. Who replaces a supporter becomes a supporter.",
+)
+def _interpret_replacement(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the events for parties that take the place of others in or behind the cabinet."""
+    situation = sentence.situation
+    cabinet = situation.cabinet_for(slots["leaving"])
+    leaving = {*situation.parties_of(slots["leaving"])}
+    if leaving <= {*situation.parties_of(cabinet.support)}:
+        out, into = "withdraw", "support"
+    else:
+        out, into = (
+            "leave",
+            "form" if leaving == {*situation.parties_of(cabinet.parties)} else "join",
+        )
+    yield [
+        {"cabinet": {"parties": slots["leaving"], "do": out}},
+        {"cabinet": {"parties": slots["joining"], "do": into}},
+    ]
+
+
+@sentence_pattern(
+    "The SPD leaves the cabinet but keeps voting with it.",
+    (
+        "{parties:speakers} <will> (leave | quit | exit | (pull | walk) out of) <cabinet> "
+        "(but | and | while) [will] [still | keep [on] | continue [to] | go on] "
+        "(vote with | support | back | tolerate) (it | <government>) [from outside]"
+    ),
+    note="It gives up its ministers, and its seats still count for the government.",
+)
+def _interpret_exit_with_support(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the events for parties that leave the cabinet and support it from outside."""
+    yield [{"cabinet": {**slots, "do": action}} for action in ("leave", "support")]
+
+
+@sentence_pattern(
+    "The Left supports the government from outside.",
+    "{parties:actors} <will> (support | back | tolerate | prop up) <cabinet> [from outside]",
+    note="Its seats count for the government, without ministers.",
+)
+def _interpret_outside_support(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for parties supporting the government without joining the cabinet."""
+    situation = sentence.situation
+    if "outside" not in sentence.words:
+        supporters = {*situation.parties_of(slots["parties"])}
+        if supporters & {*situation.parties_of(situation.cabinet.parties)}:
+            raise ModelError(
+                "it is in the cabinet; if it leaves and goes on supporting it, add 'from outside'"
+            )
+    yield {"cabinet": {**slots, "do": "support"}}
+
+
+@sentence_pattern(
+    "The SPD withdraws support from the government.",
+    (
+        "{parties:speakers} <will> (withdraw | pull | end) (support | backing) "
+        "[(from | for | to) <government>]"
+    ),
+    "{parties:speakers} <will> (no longer (support | back) | break with) <cabinet>",
+    fallback=True,
+    note="If it is in the cabinet, it leaves that too.",
+)
+def _interpret_support_withdrawal(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for parties withdrawing their support from the government."""
+    yield {"cabinet": {**slots, "do": "withdraw"}}
+
+
+@sentence_pattern(
+    "Finance minister Lars Klingbeil resigns.",
+    (
+        "{ministers:ministers} [all] "
+        "(<resign> [[from] <cabinet>] | announce resignation | be <dismiss> {dismissed=true})"
+    ),
+    (
+        "{who:person} "
+        "(<resign> | (announce | offer) resignation | [be] <dismiss> <by> {dismissed=true}) "
+        "as {title:minister} [(of | for) {:country}]"
+    ),
+    (
+        "({:head} | {:authority}) (<dismiss> {dismissed=true} | (accept | approve) resignation of) "
+        "({ministers:ministers} | {who:person} as {title:minister}) [from <cabinet>]"
+    ),
+    "{who:person} (leave | quit | resign from) (cabinet | government) {untitled=yes}",
+    note="Or 'is dismissed'. No seat moves.",
+)
+def _interpret_minister_exit(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the events for ministers who resign or are dismissed, if they hold no other office."""
+    if slots.pop("untitled", None) and slots["who"] not in sentence.situation.formation.people:
+        return  # an unknown name may as well be a party
+    ministers = [{**minister, **slots} for minister in slots.pop("ministers", [{}])]
+    is_identified = "who" in ministers[0] or _has_portfolio(ministers[0]["title"])
+    holders = sentence.situation.state.holders.values()
+    if is_identified and all(minister.get("who", "") not in holders for minister in ministers):
+        yield [{"minister": minister} for minister in ministers]
+
+
+def _has_portfolio(title: str) -> bool:
+    """Return whether a title names a portfolio: "health minister", but not "French minister"."""
+    return title.startswith("minister ") or title.split()[0] in PORTFOLIOS
+
+
+@sentence_pattern(
+    "Merz resigns.",
+    "{who:person} [and [all | entirety] [of] <cabinet>] <resign> [as {office:office}]",
+    "{office:office} [{who:person}] <resign>",
+    "<cabinet> <resign>",
+    (
+        "{:authority} (accept | approve) "
+        "(resignation [request] of ({who:person} | <cabinet>) "
+        "| ({who:person} | <cabinet>) resignation)"
+    ),
+    "{who:person} (submit | tender | hand in) (<cabinet> resignation | resignation of <cabinet>)",
+    fallback=True,
+    note="Or 'the government resigns'. The office is vacant, and the procedure to fill it begins.",
+)
+def _interpret_resignation(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for the resignation of an office holder or of the whole government."""
+    situation = sentence.situation
+    holders = situation.state.holders
+    leading_office = situation.procedure.leading_office or ""
+    if person_id := slots.get("who"):
+        offices = [office for office, holder in holders.items() if holder == person_id]
+    else:
+        offices = [slots.get("office", leading_office)]
+    matching = [office for office in offices if slots.get("office", office) == office]
+    occupied = [office for office in matching if office and not situation.is_vacant(office)]
+    if not occupied:
+        raise ModelError(_describe_missing_holder(sentence, slots))
+    waiting = [track.step for track in situation.state.tracks]
+    deciding_steps = [
+        step for step in waiting if "resigns" in situation.procedure.steps[step].choices
+    ]
+    for office in occupied:
+        if office == leading_office and deciding_steps:
+            yield {"act": {"step": deciding_steps[0], "choice": "resigns"}}
+        elif (holders.get(office) or "") in situation.formation.people:
+            yield {"resigns": {"who": holders[office], "offices": {office: "vacant"}}}
+        else:
+            yield {"office": {office: "vacant"}}
+
+
+def _describe_missing_holder(sentence: Sentence, slots: Data) -> str:
+    """Return the error message for a resignation from an office that the person does not hold."""
+    situation = sentence.situation
+    office = slots.get("office", situation.procedure.leading_office) or ""
+    if not office:
+        return "the rules have no single head of government; name the office, or write 'Note: …'"
+    title = describe_office(office, situation)
+    holder = situation.state.holders.get(office)
+    if holder is None:
+        since = situation.state.latest_milestones.get(f"vacancy of {office}")
+        return (
+            f"the record has had no {title} since "
+            f"{format_date(since or situation.formation.begins)}"
+        )
+    actual = f"the {title} is {situation.name(holder)}"
+    if office == situation.procedure.leading_office and situation.government.since:
+        actual += f", since {format_date(situation.government.since)}"
+        if (entry := situation.basis.get(Subject.GOVERNMENT)) and entry.event.sources:
+            actual += f" ({situation.formation.sources[entry.event.sources[0]].describe()})"
+    name = person_name(slots["who"], sentence)
+    advice = f"of a minister say '{name} resigns as minister'"
+    return f"{name} holds no such office on record: {actual}; {advice}"
+
+
+@sentence_pattern(
+    "The president dismisses Merz.",
+    "({:authority} | {:court}) <dismiss> <government> [as {:office} | from office]",
+    "{:head} (be <dismiss> [from office] | <dismiss> from office) {passive=yes}",
+    "(<cabinet> (fall | collapse) | {:head} (dies | died)) {passive=yes}",
+    fallback=True,
+    note="Or 'the government falls'. The same follows as from a resignation.",
+)
+def _interpret_dismissal(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the vacancy that follows when the head of government is dismissed, falls or dies."""
+    if "coalition" in sentence.words and sentence.stems[-2] in map(stem, ("fall", "collapse")):
+        raise ModelError("a coalition can end and its head stay; say who leaves, or who resigns")
+    new_people = (sentence.new_people or {}).values()
+    subject_is_new = sentence.words[0] in {name_words(person.name)[0] for person in new_people}
+    # A head of government who dismisses the cabinet stays in office.
+    if slots or not (subject_is_new or sentence.match_slot("head", 0)):
+        if not (office := sentence.situation.procedure.leading_office):
+            raise ModelError(_describe_missing_holder(sentence, {}))
+        yield {"office": {office: "vacant"}}
+
+
+@sentence_pattern(
+    "Merz offers to resign.",
+    (
+        "({who:head} | <cabinet>) (<to resign> | will (submit | tender) <cabinet> resignation) "
+        "[as {:office}] [{:day}]"
+    ),
+    note="Or 'will resign'. That is news; the office is not vacant until it is done.",
+)
+def _interpret_resignation_notice(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for a resignation that is offered or announced but not yet effective."""
+    yield {"notice": slots}
+
+
+@sentence_pattern(
+    (
+        "The CDU, the CSU and the SPD sign a deal to govern under Merz, "
+        "unless the AfD joins the government."
+    ),
+    (
+        "[leaders of] {parties:signers} "
+        "((sign | reach | strike | seal | conclude | agree [on | to]) "
+        "(~ (coalition | government) (deal | agreement | pact | treaty) "
+        "| ~ (deal | agreement) (to govern | <to form> | on <cabinet>) "
+        "| deal) "
+        "| agree (to form | on) <cabinet> "
+        "| form ~ [minority | majority] (coalition [government] | government) {forms=yes}) "
+        "[with {others:actors}] [(under | (led | headed) by) {under:person}] "
+        "[supported by {support:actors}] [until {until:day}] <conditions>"
+    ),
+    note=(
+        "They act as one, vote for who is to lead, and form the cabinet. Also 'supported by', "
+        "'until', 'if'."
+    ),
+)
+def _interpret_coalition_agreement(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for parties signing an agreement to govern together."""
+    parties = [*slots["parties"], *slots.pop("others", ())]
+    governs_alone = slots.pop("forms", False) and sentence.is_assumption
+    if len(sentence.situation.parties_of(parties)) > 1 or "support" in slots or governs_alone:
+        yield {"agreement": {**slots, "parties": parties}}
+
+
+@sentence_pattern(
+    "The government loses a vote of confidence.",
+    (
+        "<government> ((win | gain | survive | secure | pass) {stands=yes} | lose | fail [to win]) "
+        "(<confidence> | {:parliament} (confidence | support) | <no confidence> {against=yes}) "
+        "[{counts:counts}]"
+    ),
+    (
+        "<government> "
+        "([be] (ousted | toppled | removed | dissolved | brought down) | fall | collapse) "
+        "(in | by | following | after [losing | approval of]) "
+        "(<confidence> | <no confidence> {against=yes}) [against <government>] [{counts:counts}]"
+    ),
+    (
+        "{:parliament} (oust | topple | bring down) <government> (in | with) "
+        "(<confidence> | <no confidence> {against=yes})"
+    ),
+    (
+        "({:parliament} (pass | approve | (reject | vote down) {stands=yes}) <no confidence> "
+        "[(in | against) <government>] "
+        "| <no confidence> [(in | against) <government>] "
+        "(pass | (fail | be defeated) {stands=yes})) "
+        "{against=yes} [{counts:counts}]"
+    ),
+    fallback=True,
+    note="Or 'wins' it; 'survives' or 'loses a vote of no confidence'. The rules say what follows.",
+)
+def _interpret_confidence_result(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the ballot for a government winning or losing a vote of confidence or no confidence."""
+    procedure = sentence.situation.procedure
+    steps = no_confidence_motions(procedure) if "against" in slots else confidence_votes(sentence)
+    if not steps and "against" not in slots:
+        yield {"confidence_vote": {"outcome": "won" if "stands" in slots else "lost"}}
+    elif not steps:
+        raise ModelError(f"the rules on record for {procedure.country} have no such vote")
+    for step in require_pending(steps, sentence):
+        is_against_government = (
+            procedure.is_censure_motion(step) or procedure.elements[step].votes_on == "rejection"
+        )
+        passed = ("stands" in slots) != is_against_government
+        if passed and getattr(procedure.elements[step], "constructive", False):
+            raise ModelError(
+                "a government falls here only if a successor is elected; say: "
+                "'Parliament replaces the government with NAME'"
+            )
+        outcome = "passed" if passed else "failed"
+        yield {"ballot": {"step": step, **slots.get("counts", {}), "outcome": outcome}}
+
+
+@sentence_pattern(
+    "Merz announces a vote of confidence.",
+    (
+        "(<government> <will> (announce | call | seek | face) <confidence> "
+        "| <confidence> be (announced | called)) "
+        "[[for] {sitting:day}]"
+    ),
+    fallback=True,
+    note="Where the rules on record have no such vote, it is news and no more.",
+)
+def _interpret_informal_confidence_vote(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the announcement of a confidence vote for which the constitution has no rule."""
+    if not confidence_votes(sentence):
+        yield {"confidence_vote": slots}
+
+
+@sentence_pattern(
+    "Parliament replaces the government with Scholz.",
+    "{:parliament} replace <government> with {elected:person} [{counts:counts}]",
+    note="A constructive vote of no confidence.",
+)
+def _interpret_constructive_vote(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the ballot for a constructive vote of no confidence that elects a successor."""
+    procedure = sentence.situation.procedure
+    for step in no_confidence_motions(procedure):
+        if not getattr(procedure.elements[step], "constructive", False):
+            raise ModelError(
+                "no successor is elected here; say: 'The government loses a vote of no confidence'"
+            )
+        yield {"ballot": {"step": step, **slots.pop("counts", {}), "outcome": "passed", **slots}}
+
+
+@sentence_pattern(
+    "Parliament is dissolved for an election on 28 September.",
+    (
+        "({:parliament} ([be] dissolved | [vote to] dissolve [itself]) "
+        "| ({:authority} | <government>) dissolve {:parliament}) "
+        "[(for | [and] (call [for] | set | schedule)) "
+        "[early | snap | new] [general] election [[for] {election:day}]]"
+    ),
+    (
+        "[there be | ({:authority} | <government>) call] "
+        "(early | snap | new | fresh) [general] election [be (called | held)] "
+        "[[for] {election:day}]"
+    ),
+    fallback=True,
+    note=(
+        "The government stays until a new one comes. Whether whoever did it had the right is not "
+        "checked."
+    ),
+)
+def _interpret_dissolution(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the dissolution of parliament, as a step of the procedure if one is due."""
+    situation = sentence.situation
+    dissolution_ends = {
+        name for name, end in situation.procedure.ends.items() if end.end == "dissolution"
+    }
+    provided_acts: list[Data] = [
+        {"step": obligation.target}
+        for obligation in situation.state.owed
+        if obligation.target in dissolution_ends
+    ]
+    for track in situation.state.tracks:
+        step = situation.procedure.steps[track.step]
+        exits = step.choices.items() or [(None, step.then if not step.chooses_person else None)]
+        provided_acts += [
+            {"step": track.step, "choice": choice}
+            for choice, target in exits
+            if target in dissolution_ends
+        ]
+    if provided_acts and not slots:
+        yield {"act": provided_acts[0]}
+    else:
+        yield {"dissolves": slots}

@@ -1,0 +1,429 @@
+"""Sentence patterns for making, changing and lifting commitments.
+
+There is one pattern for each kind of commitment, generated from the wordings that its class
+declares in ``record.commitments``. The *subject* of a commitment is what it is about: a candidate,
+a vote, other parties.
+"""
+
+import re
+from collections.abc import Iterable, Iterator
+from functools import partial
+from itertools import chain
+from typing import Any
+
+from formateur.errors import ModelError
+from formateur.formatting import format_date, join_list
+from formateur.record.commitment_terms import Candidacy, Commitment, Holding
+from formateur.record.commitments import KINDS, Votes
+from formateur.record.descriptions import describe_commitment, describe_names
+from formateur.record.situation import Situation
+from formateur.syntax.grammar import (
+    SENTENCE_PATTERNS,
+    Data,
+    Interpretations,
+    Match,
+    Sentence,
+    SentencePattern,
+    escape_pattern,
+    slot,
+)
+from formateur.syntax.name_slots import match_list
+from formateur.syntax.vocabulary import PARTY_DESCRIPTORS
+from formateur.voting.references import ReferenceKind
+
+TERMS = (
+    "[{sitting:day}] [until {until:day}] [<ballots>] "
+    "[{except:number} of members excepted] <conditions> "
+    "[preference {firmness=preference} | presumed {firmness=presumed}]"
+)
+CANDIDACY = (
+    "([~ (candidacy | bid | nomination) of] {candidate:people} [candidacy | bid | investiture] "
+    "| [any] [{office:office}] candidate of {of:actors} "
+    "| {of:actors} [{office:office}] candidate "
+    "| anybody | anyone) "
+    "[(as | for | to be | to become) {office:office} | <to form>]"
+)
+MEMBERS = "(<members> | representatives | backbenchers | rebels | MKs | TDs | {chamber:senators})"
+VOTERS = (
+    f"({{members:number}} ([{{chamber:chamber}}] {{party:actor}} [{MEMBERS}] "
+    f"| {MEMBERS} (of | from) {{party:actor}} | of {{party:actor}} [{MEMBERS}]) "
+    f"| [all] ({{by:actors}} {MEMBERS} | {MEMBERS} of {{by:actors}}) "
+    "| {chamber:chamber} {by:actors} "
+    "| {by:speakers} {named=yes}) "
+    "[in {chamber:chamber}]"
+)
+EXAMPLES = {
+    "step_or_next": "the election of a chancellor",
+    "candidacy": "Merz",
+    "holding": "Scholz as chancellor",
+    "actors": "the CDU",
+    "together": "the SPD and the Greens",
+    "nothing": "",
+}
+
+
+@slot("voters")
+def match_voters(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match who makes a commitment: "the SPD", "90 Labour MPs", "4 Republican senators".
+
+    The value holds the commitment's ``by`` and, if they are given, ``members`` and ``chamber``.
+    """
+    # A name such as "Former FPM deputies" or "5 Stars" is read as a name.
+    name_ends = {end for end, _ in sentence.match_slot("speakers", position)}
+    for end, slots in sentence.match(VOTERS, position):
+        if end in name_ends and slots.keys() != {"by", "named"}:
+            continue
+        terms = {key: slots[key] for key in ("by", "members", "chamber") if key in slots}
+        if slots.get("members"):
+            yield end, {"by": [slots["party"]], **terms}
+        elif "by" in slots and not _is_faction(sentence, position, end):
+            yield end, terms
+
+
+def _is_faction(sentence: Sentence, start: int, end: int) -> bool:
+    """Return whether words may mean only part of a party: "SPD rebels", "centrist Democrats"."""
+    words = sentence.words[start:end]
+    is_described = words[0] in PARTY_DESCRIPTORS and not any(
+        sentence.words[name_end] != "wing"
+        for name_end, _ in sentence.match_slot("known_actor", start)
+    )
+    is_name = end in dict(sentence.match_slot("speakers", start))
+    return (sentence.is_assumption and is_described and words[-1].endswith("s")) or (
+        not is_name and not {"rebels", "backbenchers"}.isdisjoint(words)
+    )
+
+
+@slot("chamber")
+def match_named_chamber(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match one chamber of a parliament that has several; the value is its id."""
+    chambers = sentence.situation.procedure.chambers
+    separate = [name for name, chamber in chambers.items() if not chamber.joins]
+    generic_names = dict(zip(separate, ("lower", "upper"), strict=False)) if separate[1:] else {}
+    for name, chamber in chambers.items():
+        names = [escape_pattern(text) for text in (name, chamber.name, chamber.plain) if text]
+        if chamber.name.startswith("House of "):  # "House Republicans", "the Lords"
+            names.append("House" if name == separate[0] else chamber.name.split()[-1])
+        if name in generic_names:
+            names.append(f"{generic_names[name]} (house | chamber)")
+        yield from ((end, name) for end in sentence.match_ends(" | ".join(names), position))
+
+
+@slot("senators")
+def match_senators(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match "senators" if the constitution has a senate; the value is that chamber's id."""
+    for name, chamber in sentence.situation.procedure.chambers.items():
+        if "senat" in f"{name} {chamber.name} {chamber.plain}".lower() and not chamber.joins:
+            yield from ((end, name) for end in sentence.match_ends("senators", position))
+
+
+@slot("candidacy")
+def match_candidacy(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a candidate, any candidate of a party, or "anybody", with an optional office.
+
+    The value holds the fields of a ``Candidacy``.
+    """
+    for end, slots in sentence.match(CANDIDACY, position):
+        if "office" in slots:
+            yield end, slots
+        elif sentence.is_assumption and _has_bare_new_name(slots.get("candidate", ()), sentence):
+            continue  # it might as well be a party or a law
+        elif slots:
+            yield end, slots | infer_office(slots.get("candidate", ()), sentence.situation)
+
+
+def _has_bare_new_name(people: Iterable[str], sentence: Sentence) -> bool:
+    """Return whether one of these people is not on record, and is named without a party."""
+    new_people = sentence.new_people or {}
+    return any(person in new_people and not new_people[person].party for person in people)
+
+
+def infer_office(people: Iterable[str], situation: Situation) -> Data:
+    """Return ``{"office": id}`` for the one office people stand for, unless head of government."""
+    offices = {
+        step.fills
+        for name, step in situation.procedure.steps.items()
+        if situation.candidates.get(name, {}).keys() & people
+    }
+    if len(offices) == 1 and offices - {None, situation.procedure.leading_office}:
+        return {"office": offices.pop()}
+    return {}
+
+
+@slot("holding")
+def match_office_holders(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match "A or B as OFFICE"; the value holds the fields of a ``Holding``."""
+    for end, holders in match_list(sentence, position, "holder"):
+        for office_end, slots in sentence.match("as {office:office}", end):
+            yield office_end, {**slots, "in": holders}
+
+
+@slot("holder")
+def match_holder(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a person or "somebody of PARTY"; the value is the id of the person or party."""
+    for end, slots in sentence.match("{who:person} | somebody of {who:actor}", position):
+        yield end, slots["who"]
+
+
+@slot("condition")
+def match_condition(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match the condition of a commitment, after "if" or "unless".
+
+    The value is a dictionary if the model can evaluate the condition (who is in the cabinet, who
+    holds an office), and otherwise its text.
+    """
+    structured = [
+        *_match_cabinet_condition(sentence, position),
+        *sentence.match("{in:anybodies} become {office:office}", position),
+    ]
+    free_text = [
+        (end, text)
+        for end, text in sentence.match_slot("text", position)
+        if not re.search(r"\((preference|presumed)\)", text)
+    ]
+    yield from structured or free_text[-1:]
+
+
+def _match_cabinet_condition(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match "A and B join the cabinet" or "A or B joins the cabinet"."""
+    pattern = "[either] {cabinet:actors} (join | be in) <cabinet>"
+    for end, slots in sentence.match(pattern, position):
+        words = sentence.words[position:end]
+        if "or" not in words:
+            yield end, slots
+            continue
+        ands_in_names = sum(
+            sentence.situation.name(actor).count(" and ") for actor in slots["cabinet"]
+        )
+        if words.count("and") <= ands_in_names:  # "A and B or C" is ambiguous and stays text
+            yield end, {**slots, "either": "true"}
+
+
+@slot("ballot")
+def match_ballot(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match the id of a ballot of any step, such as "first"; the value is that id."""
+    names = [
+        ballot.id for step in sentence.situation.procedure.steps.values() for ballot in step.ballots
+    ]
+    for name in dict.fromkeys(names):
+        for end, _ in sentence.match(name, position):
+            yield end, name
+
+
+@slot("ballots")
+def match_ballots(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a list of ballots, such as "first and second"; the value is the list of their ids."""
+    return match_list(sentence, position, "ballot")
+
+
+@slot("ballots_from")
+def match_ballots_from(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a ballot; the value lists its id and the ids of the ballots that follow it."""
+    for end, first in sentence.match_slot("ballot", position):
+        ballots: list[str] = []
+        for step in sentence.situation.procedure.steps.values():
+            names = [ballot.id for ballot in step.ballots]
+            ballots += names[names.index(first) :] if first in names else []
+        yield end, [*dict.fromkeys(ballots)]
+
+
+def interpret_commitment(kind: str, sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the events for a sentence that makes, changes or lifts a commitment of a given kind.
+
+    ``slots`` holds the commitment's fields, the value of a ``voters`` slot, and ``how``, which is
+    the kind of event if it is not ``commits``.
+    """
+    slots = {**slots.pop("voters", {}), **slots}
+    if slots.pop("onward", None) and kind == "backs" and slots["ballots"][0] == "second":
+        return  # "from the second ballot on" is a second choice
+    event_kind = slots.pop("how", "commits")
+    if slots.get(kind) == "itself":
+        slots[kind] = (
+            [*sentence.situation.parties_of(slots["by"])] if kind == "together" else slots["by"]
+        )
+    subject, procedure = slots.get(kind), sentence.situation.procedure
+    says_or = sentence.lenient and "or" in sentence.words
+    if isinstance(subject, list) and says_or and ":or" not in KINDS[kind].PROMISE_TEMPLATE:
+        raise ModelError("'or' is not allowed here; name everybody who is meant, with 'and'")
+    if (
+        isinstance(subject, str)
+        and subject in procedure.elements
+        and subject not in procedure.steps
+    ):
+        raise ModelError(
+            "who comes is counted only at the votes that fill an office, not at a motion"
+        )
+    if event_kind == "lifts" and (narrowed := _narrowed_commitments(kind, slots, sentence)):
+        yield narrowed
+    elif (
+        event_kind == "lifts"
+        and slots["by"][1:]
+        and not _commitments_of_kind(kind, slots, sentence)
+    ):
+        by_actor = (
+            _commitments_to_lift(kind, {**slots, "by": [actor]}, sentence) for actor in slots["by"]
+        )
+        yield [{"lifts": {"id": commitment_id}} for commitment_id in chain.from_iterable(by_actor)]
+    elif event_kind == "lifts":
+        yield from (
+            {"lifts": {"id": commitment_id}}
+            for commitment_id in _commitments_to_lift(kind, slots, sentence)
+        )
+    elif kind not in slots:
+        return
+    elif event_kind == "changes" and (existing := _commitments_of_kind(kind, slots, sentence)):
+        same_subject = [
+            commitment_id
+            for commitment_id in existing
+            if _has_subject(commitment_id, slots[kind], sentence)
+        ]
+        terms = {key: value for key, value in slots.items() if key != "by"}
+        yield from (
+            {"changes": {"id": commitment_id, **terms}}
+            for commitment_id in same_subject or existing
+        )
+    else:
+        yield [{"commits": {**slots, "by": by}} for by in _group_authors(kind, slots)]
+
+
+def _group_authors(kind: str, slots: Data) -> list[list[str]]:
+    """Return the ``by`` list of each commitment to create: usually one for each actor named."""
+    commitment = KINDS[kind].model_validate({**slots, "id": "new", "by": slots["by"][0]})
+    if commitment.allows_several_authors:
+        return [slots["by"]]
+    if commitment.authors != commitment.by:
+        return [slots["by"][:1]]
+    return [[actor] for actor in slots["by"]]
+
+
+def _commitments_of_kind(kind: str, slots: Data, sentence: Sentence) -> list[str]:
+    """Return the ids of the voters' commitments of a kind, or the id given in the file's entry."""
+    actors = slots["by"]
+    if "id" in sentence.extra_keys:
+        active = sentence.situation.commitments.get(str(sentence.extra_keys["id"]))
+        return [active.commitment.id] if active and {*active.commitment.by} & {*actors} else []
+    in_force = (active.commitment for active in sentence.situation.commitments.values())
+    return [
+        commitment.id
+        for commitment in in_force
+        if commitment.kind == kind
+        and {*actors} == {*commitment.by}
+        and _has_same_scope(commitment, slots)
+    ]
+
+
+def _has_same_scope(commitment: Commitment, slots: Data) -> bool:
+    """Return whether a commitment has the members, chamber and motion of a sentence."""
+    keys = ("members", "chamber", "motion")
+    return all(getattr(commitment, key, None) == slots.get(key) for key in keys)
+
+
+def _has_subject(commitment_id: str, subject: Any, sentence: Sentence) -> bool:
+    """Return whether a commitment is about this subject, which may be partly specified or None."""
+    if subject is None or commitment_id not in sentence.situation.commitments:
+        return True
+    terms = sentence.situation.commitments[commitment_id].commitment
+    recorded = terms.model_dump(mode="json", by_alias=True)[terms.kind]
+    if isinstance(subject, dict) and isinstance(recorded, dict):
+        return all(
+            recorded.get(key) in (value, None)
+            or (key == "candidate" and {*value} <= {*recorded[key]})
+            for key, value in subject.items()
+        )
+    return {*subject} == {*recorded} if isinstance(subject, list) else bool(subject == recorded)
+
+
+def _narrowed_commitments(kind: str, slots: Data, sentence: Sentence) -> list[Data]:
+    """Return the events that strike some parties, but not all, from those that a refusal names."""
+    events: list[Data] = []
+    if kind not in ("never_with", "not_relying_on") or "id" in sentence.extra_keys:
+        return events
+    for commitment_id in _commitments_of_kind(kind, slots, sentence):
+        refused = sentence.situation.commitments[commitment_id].commitment.subject
+        if {*slots.get(kind, refused)} == {*refused}:
+            return []
+        if {*slots[kind]} < {*refused}:
+            remaining = [actor for actor in refused if actor not in slots[kind]]
+            events.append({"changes": {"id": commitment_id, kind: remaining}})
+    return events
+
+
+def _commitments_to_lift(kind: str, slots: Data, sentence: Sentence) -> list[str]:
+    """Return the ids of the commitments that a sentence lifts; raise ``ModelError`` if none."""
+    situation = sentence.situation
+    existing = _commitments_of_kind(kind, slots, sentence)
+    if matching := [
+        commitment_id
+        for commitment_id in existing
+        if _has_subject(commitment_id, slots.get(kind), sentence)
+    ]:
+        return matching
+    parties = {*situation.parties_of(slots["by"])}
+    descriptions = [
+        f"{describe_commitment(active.commitment, situation)} (since "
+        f"{format_date(active.entry.day)})"
+        for active in situation.commitments.values()
+        if parties & {*situation.parties_of(active.commitment.by)}
+    ]
+    authors = describe_names(slots["by"], situation)
+    raise ModelError(
+        f"the record has no such commitment of {authors}; it has "
+        f"{join_list(descriptions or ['none'])}"
+    )
+
+
+def _subject_slot(key: str, kind: type[Commitment]) -> str:
+    """Return the name of the slot that matches the subject of a kind of commitment."""
+    field = kind.model_fields[key]
+    if field.annotation is Candidacy:
+        return "candidacy"
+    if field.annotation is Holding:
+        return "holding"
+    if ReferenceKind.STEP in field.metadata:
+        return "step_or_next"
+    return "actors" if ReferenceKind.ACTOR in field.metadata else "nothing"
+
+
+def commitment_pattern(key: str, kind: type[Commitment]) -> SentencePattern:
+    """Build the sentence pattern that makes, changes and lifts one kind of commitment.
+
+    Parameters
+    ----------
+    key
+        The kind's key in files, such as ``backs``.
+    kind
+        Its class. ``PROMISE_TEMPLATE`` and ``SYNONYM_PATTERNS`` give the verb phrases,
+        ``OBSTACLE_TEMPLATE`` the noun phrase.
+    """
+    slot_name = _subject_slot(key, kind)
+    placeholder, subject_slot = rf"\{{{key}(:or)?\}}", f"{{{key}:{slot_name}}}"
+    verb_pattern = re.sub(
+        placeholder, subject_slot, " | ".join((kind.PROMISE_TEMPLATE, *kind.SYNONYM_PATTERNS))
+    )
+    noun_pattern = re.sub(placeholder, subject_slot, kind.OBSTACLE_TEMPLATE)
+    # A final "of …", "for …" or "on …" is optional: "ends its boycott".
+    noun_pattern = re.sub(r" ((?:of|for|on) \{[^}]*\})$", r" [\1]", noun_pattern)
+    patterns = (
+        f"<will> [now {{how=changes}} | no longer {{how=lifts}}] ({verb_pattern}) {TERMS}"
+        f" | {noun_pattern} end {{how=lifts}}"
+        f" | (end | drop | lift | withdraw) {noun_pattern} {{how=lifts}}"
+    )
+    # Other concessions, such as "come to", are commitments of their own.
+    if kind.CONCESSION_TEMPLATE.startswith(("accept", "do without", "give up")):
+        concession = re.sub(placeholder, subject_slot, kind.CONCESSION_TEMPLATE)
+        patterns += f" | <will> {concession} {{how=lifts}}"
+    example = (
+        "The SPD will "
+        f"{re.sub(placeholder, EXAMPLES.get(key, EXAMPLES[slot_name]), kind.PROMISE_TEMPLATE)}."
+    )
+    return SentencePattern(
+        "commitment_patterns",
+        example,
+        f"{{voters:voters}} ({patterns})",
+        partial(interpret_commitment, key),
+        (kind.__doc__ or "").replace("``", "'"),
+    )
+
+
+SENTENCE_PATTERNS.extend(
+    commitment_pattern(key, kind) for key, kind in KINDS.items() if kind is not Votes
+)

@@ -1,0 +1,683 @@
+"""Slot matchers for the names of parties, blocs, people, offices and ministers.
+
+They accept any name or alias in the record, optionally preceded by the titles and descriptions that
+news reports use. An *actor* is a party or a bloc. See ``grammar.slot`` for the signature that all
+matchers share.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from difflib import get_close_matches
+from typing import Any
+
+from formateur.formatting import NUMBER_WORDS, fold_text
+from formateur.record.countries import code_of
+from formateur.record.descriptions import describe_office
+from formateur.record.schema import Person
+from formateur.record.situation import Situation
+from formateur.syntax.grammar import Match, Sentence, escape_pattern, slot
+from formateur.syntax.vocabulary import (
+    CHAMBER_PATTERN,
+    FILLERS,
+    GUARD_WORDS,
+    LINKING_WORDS,
+    NAME_PARTICLES,
+    PARTY_DESCRIPTORS,
+    PORTFOLIOS,
+    TITLES,
+    name_words,
+)
+
+NameIndex = Mapping[tuple[str, ...], list[str]]  # from the words of a name to all ids of that name
+MAX_NAME_WORDS = 12
+MISSPELLING_SIMILARITY = 0.8  # the least difflib ratio at which a name counts as misspelt
+COUNTRY_PREFIX_LENGTH = 4  # letters shared by a country and its adjective: Slovakia, Slovak
+DEMONYMS = {
+    "Madagascar": "malagasy", "Poland": "polish", "Finland": "finnish", "Switzerland": "swiss",
+    "Wales": "welsh", "the United Kingdom": "british uk britain", "Britain": "uk united kingdom",
+    "the United States": "american u s us", "Czechia": "republic", "France": "french",
+    "the Netherlands": "dutch", "Spain": "spanish", "Denmark": "danish", "Ireland": "irish",
+    "Greece": "hellenic",
+}  # fmt: skip
+MAX_ADJECTIVES = 5
+SPEAKER = "[parliament | parliamentary] speaker | (speaker | president | chairman) of {:parliament}"
+PREMIER = "prime minister | premier | PM | head of government | prime ministerial post"
+OFFICE_PREFIX = (
+    "[{:country}] [new | next | first female] [acting | interim | caretaker] [{:country}]"
+)
+# Harmless before a party's name, but "the Catalan government" is another government.
+PARTY_ONLY_ADJECTIVES = ("catalan", "basque", "kurdish", "european", "opposition", "former")
+TITLE_CONNECTORS = ("the", "and", "for", ",")
+NON_PORTFOLIO_WORDS = TITLES | LINKING_WORDS | FILLERS | GUARD_WORDS | {"some", "all"}
+DESCRIPTIVE_WORDS = FILLERS | TITLES | PARTY_DESCRIPTORS | PORTFOLIOS
+SIGNIFICANT_WORDS = GUARD_WORDS | (LINKING_WORDS - {"party", "cabinet", "government", "coalition"})
+PARTY_NAME_PREFIXES = (PARTY_DESCRIPTORS - {"ruling", "opposition", "party"}) | PORTFOLIOS | {"new"}
+PARTY_SUFFIXES = ("party", "bloc", "movement", "alliance", "group")
+PARTY_TITLES = ("leader", "chief", "lawmaker", "chairman", "founder")
+
+
+def name_index(situation: Situation, kind: str) -> NameIndex:
+    """Return a mapping from every accepted name, as a tuple of words, to the ids of that name.
+
+    ``kind`` is ``"actors"`` (parties and blocs) or ``"people"``. Where names collide, a label beats
+    an alias, and an alias beats a derived short form. The index is cached on the formation.
+    """
+    entities: Mapping[str, Any] = (
+        situation.formation.people if kind == "people" else {**situation.blocs, **situation.parties}
+    )
+    key = (kind, *(entity.name for entity in entities.values()))
+    if key not in situation.formation.answers:
+        index: dict[tuple[str, ...], list[str]] = {}
+        short_names = _short_person_names if kind == "people" else _short_party_names
+        for list_names in (short_names, _aliases, _labels):  # later ones take priority
+            index |= _build_index(
+                (name, entity_id)
+                for entity_id, entity in entities.items()
+                for name in list_names(entity_id, entity)
+            )
+        situation.formation.answers[key] = index
+    cached: NameIndex = situation.formation.answers[key]
+    return cached
+
+
+def _build_index(names: Iterable[tuple[str | None, str]]) -> NameIndex:
+    """Group (name, id) pairs by the words of the name."""
+    index: dict[tuple[str, ...], list[str]] = {}
+    for name, entity_id in names:
+        if name and entity_id not in index.setdefault(name_words(name), []):
+            index[name_words(name)].append(entity_id)
+    return index
+
+
+def _labels(_: str, entity: Any) -> Iterable[str | None]:
+    """Return the display name of a party, bloc or person, with and without a part in brackets."""
+    label = getattr(entity, "label", entity.name)
+    return label, label.split(" (")[0]
+
+
+def _aliases(_: str, entity: Any) -> Iterable[str | None]:
+    """Return the full name, the native name and the aliases of a party, bloc or person."""
+    return entity.name, entity.name.split(" (")[0], getattr(entity, "native", None), *entity.aliases
+
+
+def _short_person_names(person_id: str, person: Any) -> Iterable[str | None]:
+    """Return a person's id and short names: the first name, the surnames, and both together."""
+    words = re.split(r"[ -]", person.name.split(" (")[0])
+    if not words[0][:1].isupper():  # "a candidate of the Sadrists"
+        return (person_id,)
+    surnames = [" ".join(words[start:]) for start in range(1, len(words))]
+    return person_id, person.surname, words[0], f"{words[0]} {words[-1]}", *surnames
+
+
+def _short_party_names(actor_id: str, actor: Any) -> Iterable[str | None]:
+    """Return a party's id and informal names: "Social Democrats" for "Social Democratic Party"."""
+    label = getattr(actor, "label", actor.name)
+    variants = (
+        re.sub(r"s$", ending, name)
+        for name in (actor.name, label)
+        for ending in ("", " Party", "ic Party")
+    )
+    bare = re.sub(r"(?<= Party) of .*", "", actor.name)
+    return (
+        actor_id,
+        bare,
+        re.sub(r"(?:ic)? Party$", "s", bare),
+        bare.removesuffix(" Party"),
+        *variants,
+    )
+
+
+def make_id(name: str) -> str:
+    """Turn a name into an id of lower-case ASCII letters, digits and underscores.
+
+    Examples
+    --------
+    >>> make_id("Bärbel Bas"), make_id("50PLUS")
+    ('barbel_bas', 'x_50plus')
+    """
+    slug = re.sub(r"[^a-z0-9]+", "_", fold_text(name)).strip("_") or name.encode().hex()
+    return slug if slug[0].isalpha() else f"x_{slug}"
+
+
+def _match_known_name(sentence: Sentence, position: int, kind: str) -> list[Match]:
+    """Match the longest name on record at a position; an exact id beats others of that name."""
+    index = name_index(sentence.situation, kind)
+    for end in range(min(position + MAX_NAME_WORDS, len(sentence.tokens)), position, -1):
+        if ids := index.get(sentence.words[position:end]):
+            written = sentence.text_between(position, end)
+            if written in ids:
+                return [(end, written)]
+            return [(end, entity_id) for entity_id in ids]
+    return []
+
+
+@slot("known_actor")
+def match_known_actor(sentence: Sentence, position: int) -> Iterable[Match]:
+    """Match the bare name of a party or bloc on record; the value is its id."""
+    return _match_known_name(sentence, position, "actors")
+
+
+@slot("known_person")
+def match_known_person(sentence: Sentence, position: int) -> Iterable[Match]:
+    """Match the bare name of a person on record; the value is their id."""
+    return _match_known_name(sentence, position, "people")
+
+
+def is_country_word(word: str, situation: Situation) -> bool:
+    """Return whether a lower-case word names the situation's country or is its adjective."""
+    procedure = situation.procedure
+    names = (procedure.country, *procedure.aliases, DEMONYMS.get(procedure.country, ""), "country")
+    if word in LINKING_WORDS or word in FILLERS:
+        return False
+    if word in name_words(" ".join(names)):
+        return True
+    prefixes = {part[:COUNTRY_PREFIX_LENGTH] for part in name_words(procedure.country)}
+    if word[:COUNTRY_PREFIX_LENGTH] not in prefixes:
+        return False
+    codes = {code_of(word), code_of(word[:-1])}
+    return codes <= {None, code_of(procedure.country)}  # Slovenian is not Slovak
+
+
+@slot("adjectives")
+def match_adjectives(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match zero or more adjectives that do not change the meaning of the noun after them."""
+    yield position, None
+    start = sentence.skip_fillers(position)
+    for current in range(start, start + MAX_ADJECTIVES):
+        if not _is_ignorable(sentence, current) or sentence.words[current] in PARTY_ONLY_ADJECTIVES:
+            return
+        yield current + 1, None
+
+
+def _is_ignorable(sentence: Sentence, position: int) -> bool:
+    """Return whether the word at a position can be skipped: it is no name, verb or guard word."""
+    word = sentence.words[position]
+    if word in ("new", "next", "ruling", "governing"):
+        return True
+    if not sentence.lenient or not word or word in SIGNIFICANT_WORDS:
+        return False
+    if word in DESCRIPTIVE_WORDS - FILLERS:
+        return True
+    if sentence.is_assumption or word in NUMBER_WORDS:
+        return is_country_word(word, sentence.situation)
+    token = sentence.tokens[position]
+    is_attributive = sentence.text[: token.start].endswith("-") or sentence.words[position - 1] in (
+        "the",
+        "a",
+        "'s",
+    )
+    is_verb = re.search(r"[^su]s$", word) or (word.endswith(("ed", "ing")) and not is_attributive)
+    opens_compound = position == 0 and sentence.text[token.end :].startswith("-")
+    if not is_verb and (token.text.islower() or opens_compound):
+        return True
+    return is_country_word(word, sentence.situation)
+
+
+@slot("described")
+def match_description(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match any words that describe the name after them, such as "Germany's SPD leader"."""
+    while word := sentence.words[position]:
+        yield position, None
+        name_ends = [
+            end
+            for end, _ in (
+                *sentence.match_slot("known_actor", position),
+                *sentence.match_slot("known_person", position),
+            )
+        ]
+        end = max(name_ends, default=0)
+        if end and sentence.words[end : end + 2] == ("party", ","):
+            return
+        if end and (sentence.words[end] in TITLES | {"party"} or _is_possessive(sentence, end)):
+            position = end
+        elif (
+            not end
+            and sentence.lenient
+            and (title_position := _find_leader_title(sentence, position))
+        ):
+            position = title_position
+        elif (
+            sentence.lenient
+            and word == "minister"
+            and sentence.words[position + 1] in ("of", "for")
+        ):
+            position = max(_title_suffix_ends(sentence, position + 1), default=position + 1)
+        elif word in DESCRIPTIVE_WORDS or is_country_word(word, sentence.situation):
+            if end and sentence.words[end] in (",", "/"):
+                return  # "the Left, the SPD" names two parties
+            position += 1
+        elif _is_title_connector(sentence, position) or (
+            not end and _is_ignorable(sentence, position)
+        ):
+            position += 1
+        else:
+            return
+
+
+def _is_title_connector(sentence: Sentence, position: int) -> bool:
+    """Return whether an "of" or "and" is part of a title, as in "president of Iraq"."""
+    if sentence.words[position] == "of":
+        return bool(sentence.match_slot("country", position + 1))
+    if sentence.words[position] == "and":
+        previous = position - 1
+        return sentence.words[previous] in TITLES and not sentence.match_slot(
+            "known_actor", previous
+        )
+    return False
+
+
+def _find_leader_title(sentence: Sentence, position: int) -> int | None:
+    """Return the position of a title such as "leader" after capitalised words, or None."""
+    end = position
+    while (
+        sentence.words[end]
+        and sentence.words[end] not in TITLES
+        and sentence.tokens[end].text[0].isupper()
+    ):
+        end += 1
+    if end > position and sentence.words[end] in PARTY_TITLES:
+        return end
+    return None
+
+
+def _is_possessive(sentence: Sentence, end: int) -> bool:
+    """Return whether an apostrophe directly follows the token before position ``end``."""
+    return sentence.text[sentence.tokens[end - 1].end :].startswith(("'", "’"))
+
+
+def _first_match_per_end(groups: Iterable[list[Match]]) -> Iterator[Match]:
+    """Yield for each end position only the matches of the first group that reaches it.
+
+    So the longest name wins: "New Left", not "new" and "Left".
+    """
+    ends: set[int] = set()
+    for matches in groups:
+        yield from (match for match in matches if match[0] not in ends)
+        ends |= {end for end, _ in matches}
+
+
+@slot("actor")
+def match_actor(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a party or bloc, described or not, or "NAME's party"; the value is its id."""
+    starts = [start for start, _ in sentence.match_slot("described", position)]
+    name_starts = [
+        start
+        for start in starts
+        if start == position or not _is_inside_longer_name(sentence, start)
+    ]
+    for end, actor_id in _first_match_per_end(
+        sentence.match_slot("known_actor", start) for start in name_starts
+    ):
+        yield end, actor_id
+        if sentence.words[end] in PARTY_SUFFIXES and not _is_possessive(sentence, end):
+            yield end + 1, actor_id
+    for end, person_id in _first_match_per_end(
+        sentence.match_slot("known_person", start) for start in starts
+    ):
+        noun = sentence.skip_fillers(end)
+        party = sentence.situation.formation.people[person_id].party
+        if party and sentence.words[noun] in ("party", "bloc"):
+            yield noun + 1, party
+
+
+def _is_inside_longer_name(sentence: Sentence, position: int) -> bool:
+    """Return whether a name here is only the end of a longer one, as "Left" is in "New Left"."""
+    previous = sentence.tokens[position - 1]
+    both_capitalized = (
+        previous.text.istitle()
+        and sentence.tokens[position].text.istitle()
+        and not _is_possessive(sentence, position)
+    )
+    return both_capitalized and previous.folded in PARTY_NAME_PREFIXES
+
+
+def match_list(sentence: Sentence, position: int, slot_name: str) -> Iterator[Match]:
+    """Match one or more distinct values of a slot, as in "A, B and C"; the value is their list."""
+    for end, first in sentence.match_slot(slot_name, position):
+        yield end, [first]
+        next_start = end + (sentence.words[end] in (",", "/"))
+        next_start += sentence.words[next_start] in ("and", "or")
+        if next_start == end:
+            continue
+        for list_end, rest in match_list(sentence, next_start, slot_name):
+            if first not in rest:
+                yield list_end, [first, *rest]
+
+
+@slot("actors")
+def match_actors(sentence: Sentence, position: int) -> Iterable[Match]:
+    """Match a list of parties or blocs; the value is the list of their ids."""
+    return match_list(sentence, position, "actor")
+
+
+@slot("speakers")
+def match_speakers(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match parties or blocs, or a leader who speaks for one; the value is a list of actor ids."""
+    yield from sentence.match_slot("actors", position)
+    actor_ends = {end for end, _ in sentence.match_slot("actors", position)}
+    leader_pattern = (
+        "{parties:actors} (leader | chief | chairman | head) {:person} "
+        "| leader of {parties:actors} {:person} "
+        "| {:person} leader of {parties:actors}"
+    )
+    for end, slots in sentence.match(leader_pattern, position):
+        yield end, slots["parties"]
+    for end, person_id in sentence.match_slot("person", position):
+        if end not in actor_ends and (
+            party := _find_party_led_by(person_name(person_id, sentence), sentence.situation)
+        ):
+            yield end, [party]
+
+
+@slot("signers")
+def match_signers(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match the parties to an agreement, or two leaders; the value is a list of actor ids."""
+    yield from sentence.match_slot("actors", position)
+    for end, slots in sentence.match("{first:speakers} and {second:speakers}", position):
+        if end not in dict(sentence.match_slot("actors", position)):
+            yield end, [*slots["first"], *slots["second"]]
+
+
+def person_name(person_id: str, sentence: Sentence) -> str:
+    """Return the name of a person who is on record or was newly introduced by the sentence."""
+    return {**sentence.situation.formation.people, **(sentence.new_people or {})}[person_id].name
+
+
+def _find_party_led_by(name: str, situation: Situation) -> str | None:
+    """Return the id of the only party whose leader has this name, or None."""
+    words = {*name_words(name)}
+    party_ids = [
+        party_id
+        for party_id, party in situation.parties.items()
+        if party.leader and words <= {*name_words(party.leader)}
+    ]
+    return party_ids[0] if len(party_ids) == 1 else None
+
+
+@slot("person")
+def match_person(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a person, with optional titles before and party after the name; the value is their id.
+
+    If the sentence allows new people, an unknown name is added to ``sentence.new_people``.
+    """
+    starts = [start for start, _ in sentence.match_slot("described", position)]
+    name_starts = [start for start in starts if sentence.words[start] not in TITLES]
+    matches = [
+        *_first_match_per_end(sentence.match_slot("known_person", start) for start in name_starts)
+    ]
+    if starts:
+        matches += _match_new_person(sentence, starts[-1])
+    for end, person_id in matches:
+        yield end, person_id
+        if sentence.words[end] not in ("of", "("):
+            continue
+        for party_end, party in sentence.match_slot("actor", end + 1):
+            if (
+                sentence.new_people
+                and person_id in sentence.new_people
+                and party in sentence.situation.parties
+            ):
+                sentence.new_people[person_id] = Person(
+                    name=sentence.new_people[person_id].name, party=party
+                )
+            yield party_end, person_id
+
+
+def _match_new_person(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match and register a capitalised name that is neither on record nor a typo of one that is."""
+    if sentence.new_people is None:
+        return
+    stop_words = LINKING_WORDS | TITLES | FILLERS | {""}
+    end = position
+    while sentence.words[end] not in stop_words and is_name_part(sentence, end):
+        end += 1
+    if end == position or sentence.words[end] == "party":
+        return
+    name, words = sentence.text_between(position, end), sentence.words[position:end]
+    if (
+        name.isupper()
+        or name.islower()
+        or any(word in name_words(CHAMBER_PATTERN) for word in words)
+    ):
+        return
+    if sentence.lenient and (known_id := _find_variant_spelling(words, sentence.situation)):
+        yield end, known_id
+        return
+    known_names = [
+        " ".join(key)
+        for kind in ("people", "actors")
+        for key in name_index(sentence.situation, kind)
+    ]
+    if not get_close_matches(" ".join(words), known_names, 1, MISSPELLING_SIMILARITY):
+        sentence.new_people.setdefault(
+            make_id(name), Person(name=name, party=_find_party_led_by(name, sentence.situation))
+        )
+        yield end, make_id(name)
+
+
+def is_name_part(sentence: Sentence, position: int) -> bool:
+    """Return whether a token can be part of a person's name, as in "Li-wun" or "van der Bellen"."""
+    token = sentence.tokens[position]
+    follows_hyphen = sentence.text[: token.start].endswith("-") and token.folded != "led"
+    return token.text.lstrip("ʻ")[:1].isupper() or token.folded in NAME_PARTICLES or follows_hyphen
+
+
+def _find_variant_spelling(name: tuple[str, ...], situation: Situation) -> str | None:
+    """Return the id of a person whose name differs only by extra words or spelling, or None."""
+    for person_id, person in situation.formation.people.items():
+        shorter, longer = sorted((name, name_words(person.name)), key=len)
+        if len(shorter) > 1 and all(
+            get_close_matches(word, longer, 1, MISSPELLING_SIMILARITY) for word in shorter
+        ):
+            return person_id
+    return None
+
+
+@slot("people")
+def match_people(sentence: Sentence, position: int) -> Iterable[Match]:
+    """Match a list of people; the value is the list of their ids."""
+    return match_list(sentence, position, "person")
+
+
+@slot("anybody")
+def match_actor_or_person(sentence: Sentence, position: int) -> Iterable[Match]:
+    """Match a party, a bloc or, failing those, a person; the value is the id."""
+    return _first_match_per_end(
+        [sentence.match_slot("actor", position), sentence.match_slot("person", position)]
+    )
+
+
+@slot("anybodies")
+def match_actors_or_people(sentence: Sentence, position: int) -> Iterable[Match]:
+    """Match a list of parties, blocs or people; the value is the list of their ids."""
+    return match_list(sentence, position, "anybody")
+
+
+@slot("country")
+def match_country(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match the name or adjective of the situation's country; there is no value."""
+    position = sentence.skip_fillers(position)
+    while word := sentence.words[position]:
+        position += 1
+        if word == "and":
+            continue
+        if not is_country_word(word, sentence.situation):
+            return
+        yield position, None
+
+
+def skip_country(sentence: Sentence, position: int) -> int:
+    """Return the first position after any filler words and any mention of the country."""
+    ends = [end for end, _ in sentence.match_slot("country", position)]
+    return sentence.skip_fillers(max(ends, default=position))
+
+
+@slot("office")
+def match_office(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match an office of the constitution by any of its names; the value is its id."""
+    procedure = sentence.situation.procedure
+    for start, _ in sentence.match(OFFICE_PREFIX, position):
+        for office_id, office in procedure.offices.items():
+            names = [
+                office_id,
+                escape_pattern(office.name),
+                escape_pattern(describe_office(office_id, sentence.situation)),
+            ]
+            if office_id == procedure.leading_office and office.plain != "president":
+                names.append(PREMIER)
+            if office.plain == "speaker":
+                names.append(SPEAKER)
+            alternatives = " | ".join(names)
+            for end in sentence.match_ends(f"({alternatives}) [of {{:country}}]", start):
+                yield end, office_id
+
+
+@slot("head")
+def match_head_of_government(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match the sitting or designated head of government, by name or title; the value is an id."""
+    situation = sentence.situation
+    nominees = [track.nominee for track in situation.state.tracks]
+    leaders = {situation.government.head, situation.incoming.under, *nominees}
+    for end, person_id in sentence.match_slot("person", position):
+        if person_id in leaders:
+            yield end, person_id
+    for end, office_id in sentence.match_slot("office", position):
+        if office_id == situation.procedure.leading_office:
+            yield end, situation.government.head
+
+
+@slot("whose")
+def match_government_qualifier(sentence: Sentence, position: int) -> Iterable[Match]:
+    """Match the words that say whose government is meant, such as "Dutch" or "SPD-led"."""
+    situation = sentence.situation
+    cabinet_parties = (
+        {*situation.parties_of(situation.cabinet.parties)}
+        if situation.state.government_since
+        else set()
+    )
+    matches = sentence.match("{:country} | {:head} [led] | {of:actors} [led]", position)
+    return [
+        (end, None)
+        for end, slots in matches
+        if not cabinet_parties or {*situation.parties_of(slots.get("of", ()))} <= cabinet_parties
+    ]
+
+
+@slot("minister")
+def match_minister_title(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a minister's title; the value is the title in lower case.
+
+    The speaker's title also matches if the constitution on record has no such office.
+    """
+    start = skip_country(sentence, position)
+    ends = sentence.match_ends("chancellor of exchequer | vice chancellor", start)
+    noun = _portfolio_end(sentence, start, ("minister", "secretary"))
+    has_qualifier = (
+        sentence.words[start] not in PORTFOLIOS
+        and sentence.words[min(start + 1, noun)] in PORTFOLIOS
+    )
+    if has_qualifier and sentence.tokens[start].text.endswith(("an", "sh", "ch", "ese")):
+        return  # the Bavarian interior minister
+    is_title = sentence.words[noun] in ("minister", "secretary")
+    if is_title and not _is_head_of_government_title(sentence, start, noun):
+        portfolio = {*sentence.words[start:noun]} - {"deputy", "vice"}
+        is_complete = portfolio and sentence.words[noun + 1] != "and"
+        ends |= {noun + 1} if is_complete else _title_suffix_ends(sentence, noun + 1)
+    yield from ((end, sentence.text_between(start, end).lower()) for end in ends)
+    if not any(
+        office.plain == "speaker" for office in sentence.situation.procedure.offices.values()
+    ):
+        yield from ((end, "speaker") for end, _ in sentence.match(SPEAKER, start))
+
+
+@slot("one_minister")
+def match_minister(sentence: Sentence, position: int) -> Iterable[Match]:
+    """Match a minister's title and optional name; the value has keys ``title`` and ``who``."""
+    title = "{title:minister} [of {:country}]"
+    yield from sentence.match(f"{title} [{{who:person}}]", position)
+    if sentence.words[position] != "the":  # "the French" is nobody's name
+        yield from sentence.match(f"{{who:person}} {title}", position)
+
+
+@slot("ministers")
+def match_ministers(sentence: Sentence, position: int) -> Iterable[Match]:
+    """Match one minister, or a list of ministers who are all named; the value is a list."""
+    for end, ministers in match_list(sentence, position, "one_minister"):
+        if len(ministers) == 1 or all("who" in minister for minister in ministers):
+            yield end, ministers
+
+
+def _portfolio_end(sentence: Sentence, position: int, stop_words: tuple[str, ...] = ()) -> int:
+    """Return the position after the name of a portfolio, such as "foreign affairs"."""
+    end = position
+    while sentence.words[end] not in ("", *stop_words):
+        word = sentence.words[end]
+        is_first = end == position or sentence.words[end - 1] in ("and", ",")
+        continues_list = (
+            end > position and word in ("and", ",") and _is_portfolio_list(sentence, end)
+        )
+        if not (
+            word in PORTFOLIOS or continues_list or (is_first and word not in NON_PORTFOLIO_WORDS)
+        ):
+            return end + (word == "prime" and bool(stop_words))
+        end += 1
+    return end
+
+
+def _is_portfolio_list(sentence: Sentence, position: int) -> bool:
+    """Return whether a comma or "and" continues a portfolio: "Education, Culture and Science"."""
+    rest = sentence.text[sentence.tokens[position].start :]
+    return bool(re.match(r"(?:, \w+(?: [A-Z]\w+)?)*,? ?\band (?!the |[a-z]+s )\w", rest))
+
+
+def _is_head_of_government_title(sentence: Sentence, start: int, noun: int) -> bool:
+    """Return whether a title is "prime minister" (not deputy) and that office leads the cabinet."""
+    procedure = sentence.situation.procedure
+    leading_title = describe_office(procedure.leading_office or "", sentence.situation)
+    if leading_title.lower().split()[-1:] == ["president"]:
+        return False  # the prime minister is then one of the president's ministers
+    is_deputy = not {"deputy", "vice"}.isdisjoint(sentence.words[start:noun])
+    return sentence.words[noun - 1] == "prime" and not is_deputy
+
+
+def _title_suffix_ends(sentence: Sentence, position: int) -> set[int]:
+    """Return the possible end positions of what follows "minister" in a title: "of justice"."""
+    if sentence.words[position : position + 2] == ("of", "state"):
+        position += 2
+    if sentence.words[position] == "and":
+        return {end for end, _ in sentence.match_slot("minister", position + 1)} or {position}
+    start = (
+        sentence.skip_fillers(position + 1)
+        if sentence.words[position] in ("of", "for")
+        else position
+    )
+    if (
+        start == position
+        or sentence.match_slot("country", start)
+        or sentence.match_slot("known_actor", start)
+    ):
+        return {position}
+    end = last = _portfolio_end(sentence, start)
+    while sentence.words[last] and (
+        sentence.tokens[last].text.istitle() or sentence.words[last] in TITLE_CONNECTORS
+    ):
+        last += 1
+    no_name_follows = "as" in sentence.words[:position] and not sentence.words[last]
+    ends_in_connector = sentence.words[last - 1] in TITLE_CONNECTORS
+    is_complete = not ends_in_connector and not sentence.match_slot("country", last - 1)
+    return {last if no_name_follows and is_complete else end} - {start}
+
+
+@slot("new_name")
+def match_new_party_name(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match capitalised words that name no party on record; the value is the name as written."""
+    position = end = sentence.skip_fillers(position)
+    if not sentence.words[position] or not sentence.tokens[position].text[0].isupper():
+        return
+    while sentence.words[end]:
+        is_capitalized = sentence.tokens[end].text[0].isupper()
+        if not is_capitalized and sentence.words[end] not in ("for", "of", "and", "the", "'s"):
+            return
+        end += 1
+        if is_capitalized and end not in dict(sentence.match_slot("actors", position)):
+            yield end, sentence.text_between(position, end)

@@ -1,0 +1,294 @@
+"""Normalise a sentence of news prose: keep who did what, and drop when, why and with what result.
+
+Only wording that is known to be harmless is dropped. "Threatens to", "denies" and "may" never are,
+and a sentence with a condition is parsed whole or not at all.
+"""
+
+import re
+from collections.abc import Iterator
+from datetime import date
+
+from formateur.dates import DateMention, find_dates, find_impossible_date
+from formateur.errors import SentenceError
+from formateur.formatting import fold_text
+from formateur.record.situation import Situation
+from formateur.syntax.grammar import SENTENCE_PATTERNS
+from formateur.syntax.name_slots import is_country_word, name_index
+from formateur.syntax.vocabulary import (
+    LINKING_WORDS,
+    PARTY_DESCRIPTORS,
+    SYNONYMS,
+    TITLES,
+    name_words,
+    stem,
+    tokenize,
+)
+from formateur.voting.scalars import parse_date
+
+# These regular expressions are compiled on first use, because loading a file needs none of them.
+DATELINE = r"^(?:[A-Z][A-Z ]{3,}(?:,[^:—–-]{0,20})?(?:\(\w+\))? ?[—–-]+|\w+:) +(?=[A-Z])"
+INTRODUCTION = (
+    r"^(?:In|At|On|After|Ahead|Amid|Despite|Due|With|By|Once|Today|Meanwhile|[A-Z][a-z]{2,}ing|"
+    r"(?:\w+ ){0,3}(?i:hour|day|week|month|year)s? (?:after|before))\b[^,]*, "
+    r"(?:(?:[a-z]+ed|which) [^,]*, )?"
+)
+ADVERBS = (
+    r"\b(?:formally|officially|finally|narrowly|easily|comfortably|unanimously|overwhelmingly|"
+    r"unexpectedly|abruptly|successfully|immediately|suddenly|once again|again|"
+    r"also|thus|ultimately)\b"
+)
+ATTRIBUTION = (
+    r"\b(?:says?|said|announce[sd]?|confirm(?:s|ed)?|declare[sd]|"
+    r"(?:informed|tells|told)(?: [\w.]+){1,4}?) +(?:that +)?"
+    r"(?:it|he|she|they|(?:its|his|her) party)\b(?: (?:is|was)(?= \w+ing))?"
+)
+ASIDES = (
+    r" ?\([^)]*\)|[\"“”‘]|(?<= )'",
+    ADVERBS,
+    (
+        r"\b(?:another|unopposed|"
+        r"for (?:the|a|his|her)? ?\w+ (?:time|session|term)|for now|"
+        r"\d+(?:st|nd|rd|th)(?= (?i:prime|president|chancellor)))\b"
+    ),
+    ATTRIBUTION,
+    (
+        r"\b(?:announce[sd]? +(?:\w+ )?decision to|"
+        r"(?:issue|sign)\w* +(?:an? )?(?:decree|order)(?: to)?|"
+        r"vote[sd]? +(?:by )?(?:\d+(?:[–-]| to )\d+ )?"
+        r"(?:with \w+ abstentions? )?to(?! elect an?))\b"
+    ),
+)
+NAME_WITH_ABBREVIATION = r"(?:[A-Z][\w'’-]* )+\(([^)]+)\)"
+APPOSITION = r", (?!and |or )[^,]*,(?= (?!and |or )[a-z])"
+# Where a sentence may be cut short: before a preposition or conjunction, unless what follows may
+# name another participant, an office or another place.
+CUT_POINT = (
+    r"[,;:] | [—–-] | (?:after|amid|amidst|over|following|because|due|despite|citing|ahead|before|"
+    r"while|just|less|(?:\w+ )?(?:hour|day|week|month|year)s?|during|but|that|which|when|upon|at|"
+    r"pending(?= an? (?:case|trial))|thanks|along|(?:succeed|replac|becom|consist|compris)ing|"
+    r"and(?= (?:[A-Z]\S+ )+(?:is|was) )|"
+    r"by|effective|earlier|as part|since|(?:[a-z]+ed|put forward|brought) (?:by|at|to)|"
+    r"(?:and|with|under)(?! the)(?= [a-z\d])|(?:on|between)(?= [a-z])|"
+    r"for(?= (?:an?|his|her|its|second|third|fourth|early|snap|\w+ing|\w+ly|alleged) )|"
+    r"to(?! form| be| the| [A-Z])|(?:to|from)(?= (?:the )?(?i:president|king|prime minister))|"
+    r"in(?! the (?:state|city|region|province))(?= [a-z\d]| Parl)|"
+    r"as(?! (?:\S+ ){0,2}(?:leader|chair))(?=(?: (?!of )\S+){1,4} [a-z]+(?:s|ed)\b))\b"
+)
+MAIN_CLAUSE_END = (
+    r"; | (?:after|amid|following|because|despite|ahead of|before|while|over|but) |"
+    r", (?:\w+ing|with|which) "
+)
+# Two kinds of cut that would change the meaning. They are searched for in "kept part|dropped part".
+OPINION_ON_ISSUE = (
+    r"\b(?:back|support|oppose|reject)\w* (?!.*\b(?:as|for|from|to|motion|vote)\b).*\|"
+    r"(?: over| on| in(?!.* vote)| at| with)"
+)
+HEDGE = (
+    r"\b(?:may|might|could(?! not)|would have|threat\w+|urge[sd]?|den(?:y|ies|ied)|"
+    r"consider(?:s|ing)|warn(?:s|ed)|reportedly)\b"
+)
+INCOMPLETE_CLAUSE = (
+    r"\b(?:comes?|came|deal|support|backing|(?:leaves?|left|quits?) (?:the )?parliament)\| "
+    r"(?!after|amid)"
+)
+FUTURE_CUE = (
+    r"(?i)\b(?:will|would|to (?:hold|face|seek|resign|leave|quit)|"
+    r"calls?|called|faces?|stays? away|comes?|attends?|boycotts?|election)\b"
+)
+TIME_LIMIT_CUE = r"\b(?:for|until|by|to|of|from|since) $"  # precedes a date that limits a period
+DOUBT = (
+    r"(?i)\b(?:if|unless|provided|should|den(?:y|ies|ied)|rumou?r\w*|false(?:ly)?|reportedly|"
+    r"unconfirmed|not confirmed|in the event|as long as|only as|in (?:his|her) party)\b|\?"
+)
+QUESTION = (
+    r"(?i)^(?:(?:and |so )?what (?:(?:happens|(?:would|will) happen) )?if|"
+    r"(?:suppose|supposing|assume|assuming|imagine)(?: that)?|if) +(.*?)[ ?]*$"
+)
+CONJUNCTION = r",? (?:and then|and|but|while|whereas|then) |, "
+
+
+def strip_question(text: str) -> str:
+    """Return the statement that a hypothetical question is about; other text is unchanged.
+
+    Examples
+    --------
+    >>> strip_question("What if the SPD were to leave the cabinet?")
+    'the SPD leave the cabinet'
+    """
+    if question := re.match(QUESTION, text):
+        text = re.sub(r" would (?!have)", " ", question[1])
+    return re.sub(r" (?:were|was) to ", " ", text)
+
+
+def equivalent_forms(text: str, situation: Situation) -> Iterator[str]:
+    """Yield a sentence, and then wordings of it that leave out nothing that could matter.
+
+    Only capitals, adverbs such as "finally", "would", "says it", a party's long name and a past
+    date may go.
+    """
+    if "would have" in text and not text.startswith("Note"):
+        return
+    yield text
+    text = re.sub(r"won['’]t", "will not", _lowercase_headline(text.replace("´", "'")))
+    text = re.sub(r"\b(do|does|did)n['’]t", r"\1 not", text)
+    text = re.sub(
+        NAME_WITH_ABBREVIATION, lambda match: _prefer_abbreviation(match, situation), text
+    )
+    text = re.sub(rf"{ADVERBS}|\b(?:would|instead(?! of)|after all|anyway|too|both)\b", " ", text)
+    yield " ".join(re.sub(ATTRIBUTION, " ", _strip_past_dates(text)).split())
+
+
+def split_clauses(text: str) -> Iterator[tuple[str, str]]:
+    """Yield each way to cut a sentence in two at a conjunction, the longest first part first.
+
+    A sentence with a condition is not cut, since the condition may belong to both parts.
+
+    Examples
+    --------
+    >>> [*split_clauses("After the SPD leaves the cabinet, the Greens join")]
+    [('the SPD leaves the cabinet', 'the Greens join')]
+    """
+    if re.search(DOUBT, text):
+        return
+    text = re.sub(r"^(?:After|Once|When) (?=.*, )", "", text)
+    for cut in reversed([*re.finditer(CONJUNCTION, text)]):
+        yield text[: cut.start()], text[cut.end() :]
+
+
+def normalized_forms(text: str, situation: Situation) -> Iterator[tuple[str, str]]:
+    """Yield a sentence and then ever shorter forms of it, each paired with the ending cut off.
+
+    A conditional or doubtful sentence is yielded only as it is, and a counterfactual not at all.
+    """
+    if "would have" in text and not text.startswith("Note"):
+        return
+    yield text, ""
+    if re.search(DOUBT, text):
+        return
+    stripped = strip_asides(text, situation)
+    forms = (stripped, re.sub(APPOSITION, "", stripped, count=1), re.sub(APPOSITION, "", stripped))
+    for form in dict.fromkeys(forms):
+        yield form, ""
+        for cut in reversed([*re.finditer(f"(?={CUT_POINT})", form)]):
+            kept, dropped = form[: cut.start()], form[cut.start() :]
+            # "backs Merz over pensions" promises no vote.
+            if not re.search(f"{OPINION_ON_ISSUE}|{INCOMPLETE_CLAUSE}", f"{kept}|{dropped}"):
+                yield kept, dropped.strip(" ,;:.")
+
+
+def strip_asides(text: str, situation: Situation) -> str:
+    """Return a sentence without its dateline, introduction, past dates, adverbs and attribution."""
+    text = re.sub(r"won['’]t", "will not", _lowercase_headline(text.replace("´", "'")))
+    text = re.sub(
+        DATELINE,
+        lambda match: (
+            match[0] if ":" in match[0] and _is_other_place(f"In {match[0]}", situation) else ""
+        ),
+        text,
+    )
+    text = re.sub(
+        INTRODUCTION, lambda match: match[0] if _is_other_place(match[0], situation) else "", text
+    )
+    text = re.sub(
+        r" in ([A-Z]\w+)(?: [A-Z]\w+)?\b(?:['’]s parliament|(?!['’]))",
+        lambda match: match[0] if _is_other_place(f"In {match[1]}", situation) else "",
+        text,
+    )
+    text = re.sub(
+        NAME_WITH_ABBREVIATION, lambda match: _prefer_abbreviation(match, situation), text
+    )
+    text = _strip_past_dates(text)
+    for aside in ASIDES:
+        text = re.sub(aside, " ", text)
+    return " ".join(text.split()).replace(" ,", ",")
+
+
+def _strip_past_dates(text: str) -> str:
+    for mention in reversed([*find_dates(text)]):
+        if not _is_future_date(mention, text):
+            text = text[: mention.start] + text[mention.end :]
+    return text
+
+
+def _lowercase_headline(text: str) -> str:
+    """Lower-case the words of a Title Case Headline that the grammar knows, leaving names alone."""
+    if re.search(r"\b[a-z]{5}", text):
+        return text
+    patterns = [
+        CUT_POINT,
+        *ASIDES,
+        *SYNONYMS.values(),
+        *(pattern.patterns for pattern in SENTENCE_PATTERNS),
+    ]
+    known_stems = {token.stem for token in tokenize(" ".join(patterns))}
+    known_stems |= {*map(stem, TITLES | PARTY_DESCRIPTORS | LINKING_WORDS)}
+
+    def lowercase_known(match: re.Match[str]) -> str:
+        return match[0].lower() if stem(match[0].lower()) in known_stems else match[0]
+
+    return re.sub(r"\b[A-Z][a-z]+\b", lowercase_known, text)
+
+
+def _prefer_abbreviation(match: re.Match[str], situation: Situation) -> str:
+    """Replace "Christian Democrats (CDU/CSU)" by the party in brackets; leave a person's name."""
+    is_party = re.search(r"Party|Union|Movement|Alliance|Front|League|[a-z]s \(", match[0])
+    return (
+        match[1]
+        if is_party and name_words(match[1]) in name_index(situation, "actors")
+        else match[0]
+    )
+
+
+def _is_other_place(introduction: str, situation: Situation) -> bool:
+    """Return whether an introduction such as "In Bavaria," names a place other than the country."""
+    place = re.match(r"In (?:the )?([A-Z]\w+)", introduction)
+    return place is not None and not is_country_word(fold_text(place[1]), situation)
+
+
+def _is_future_date(mention: DateMention, text: str) -> bool:
+    """Return whether a date is that of something scheduled or a time limit, not of the event."""
+    if mention.is_attributive:
+        return False
+    if mention.offset > 0 or mention.which == "next" or "called off" in text:
+        return True
+    before = text[: mention.start]
+    return bool(re.search(FUTURE_CUE, before) or re.search(TIME_LIMIT_CUE, before))
+
+
+def extract_date(text: str, today: date) -> tuple[date, str]:
+    """Return the date of the event that a sentence reports, and the sentence to parse.
+
+    A leading ISO date is used and removed. Otherwise the first past date in the main clause is
+    used, resolved relative to ``today``, and the text is unchanged. The default is ``today``.
+
+    Raises
+    ------
+    SentenceError
+        If a date is not in the calendar, or the date in the main clause is after ``today``.
+
+    Examples
+    --------
+    >>> extract_date("2022-02-06 The KDP stays away", date(2022, 3, 1))
+    (datetime.date(2022, 2, 6), 'The KDP stays away')
+    >>> extract_date("Fico resigned yesterday", date(2026, 3, 2))[0]
+    datetime.date(2026, 3, 1)
+    """
+    if prefix := re.match(r"\s*(\d{4}-\d\d-\d\d):?\s*", text):
+        try:
+            return parse_date(prefix[1]), text[prefix.end() :]
+        except ValueError as error:
+            raise SentenceError(text, str(error)) from None
+    if impossible := find_impossible_date(text, today):
+        raise SentenceError(text, f"there is no day {impossible!r} in the calendar; correct it")
+    body = text if text.startswith("On ") else re.sub(INTRODUCTION, "", text)
+    clause = re.split(MAIN_CLAUSE_END, body)[0]
+    past_mentions = (
+        mention
+        for mention in find_dates(clause)
+        if not mention.is_attributive and not _is_future_date(mention, clause)
+    )
+    days = (mention.resolve(today) for mention in past_mentions)
+    day = next(filter(None, days), today)
+    if day > today:
+        raise SentenceError(text, f"{day} is still to come; say the day with its year")
+    return day, text

@@ -1,0 +1,95 @@
+"""Slot matchers for numbers, dates, vote counts and free text."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+
+from formateur.dates import find_dates
+from formateur.formatting import NUMBER_WORDS
+from formateur.syntax.grammar import Data, Match, Sentence, slot
+from formateur.voting.scalars import parse_date
+
+VOTE_COUNT = (
+    "{n:number} [votes] "
+    "(in favour {cell=in_favour} "
+    "| against {cell=against} "
+    "| (abstaining | abstentions) {cell=abstaining} "
+    "| invalid {cell=invalid} "
+    "| blank {cell=blank} "
+    "| absent {cell=absent} "
+    "| present {cell=present}) "
+    "| {who:person} {n:number}"
+)
+# A date without a year that lies further back than this means next year: "30 June" in November.
+RECENT_DAYS = 60
+MAX_DIGITS, MAX_DATE_LENGTH = 6, 40  # characters
+
+
+@slot("number")
+def match_number(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a whole number in digits, or a small one in words; the value is an ``int``."""
+    position = sentence.skip_fillers(position)
+    word = sentence.words[position]
+    if word.isdecimal() and len(word) <= MAX_DIGITS:
+        yield position + 1, int(word)
+    elif word in NUMBER_WORDS[1:]:
+        yield position + 1, NUMBER_WORDS.index(word)
+
+
+@slot("day")
+def match_date(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a date such as "30 June", "Friday" or "tomorrow"; the value is a ``date``."""
+    position, today = sentence.skip_fillers(position), sentence.situation.day
+    if not sentence.words[position]:
+        return
+    start = sentence.tokens[position].start
+    mention = next(find_dates(sentence.text[start : start + MAX_DATE_LENGTH]), None)
+    if mention and mention.start == 0 and (day := mention.resolve(today, ahead=True)):
+        with suppress(ValueError):  # 29 February
+            if (today - day).days > RECENT_DAYS and mention.day and not mention.day[0]:
+                day = day.replace(year=day.year + 1)
+            end = sum(token.end <= start + mention.end for token in sentence.tokens)
+            yield end, parse_date(day.isoformat())
+
+
+@slot("text")
+def match_text(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match any run of words with balanced brackets; the value is the text as written."""
+    position += sentence.words[position] in (":", ",", "(")
+    for end in range(position + 1, len(sentence.tokens) + 1):
+        text = sentence.text_between(position, end)
+        if sentence.words[end - 1] not in (",", ";", ":") and text.count("(") == text.count(")"):
+            yield end, text
+
+
+@slot("counts")
+def match_vote_counts(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a tally: "310 in favour, 307 against" or "Ishiba 221, Noda 160".
+
+    The value maps ``in_favour``, ``against`` and so on to counts, and ``votes`` to the counts by
+    candidate id.
+    """
+    counts: Data = {}
+    while matches := sentence.match(f"[with | and] ({VOTE_COUNT})", position):
+        position, slots = matches[0]
+        if slots.get("cell") in counts or slots.get("who") in counts.get("votes", ()):
+            return  # a second figure must not replace the first
+        if "cell" in slots:
+            counts = {**counts, slots["cell"]: slots["n"]}
+        else:
+            votes = {**counts.get("votes", {}), slots["who"]: slots["n"]}
+            counts = {**counts, "votes": votes}
+        yield position, counts
+
+
+@slot("bracket")
+def match_parenthesis(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match text in round brackets; the value is the text inside."""
+    for end, text in sentence.match_slot("text", position):
+        if sentence.words[position] == "(" and sentence.words[end] == ")":
+            yield end, text
+
+
+@slot("clause")
+def match_clause(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match any text that contains no semicolon; the value is the text as written."""
+    yield from (match for match in sentence.match_slot("text", position) if ";" not in match[1])

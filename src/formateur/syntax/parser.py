@@ -1,0 +1,471 @@
+"""Parse a sentence into events, complete a partial sentence, or explain why parsing failed."""
+
+import re
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from datetime import date
+from difflib import get_close_matches
+from typing import Any
+
+from pydantic import ValidationError
+
+from formateur.constitution.step_text import step_label
+from formateur.errors import ModelError, SentenceError, suggest
+from formateur.formatting import capitalize
+from formateur.formatting import sentence as format_sentence
+from formateur.record.commitment_terms import Commitment
+from formateur.record.commitments import commitment
+from formateur.record.descriptions import describe_office
+from formateur.record.event import Event
+from formateur.record.schema import Person
+from formateur.record.situation import Situation
+from formateur.syntax.grammar import SENTENCE_PATTERNS, Data, Sentence, SentencePattern
+from formateur.syntax.normalization import (
+    DOUBT,
+    HEDGE,
+    MAIN_CLAUSE_END,
+    equivalent_forms,
+    normalized_forms,
+    strip_asides,
+)
+from formateur.syntax.vocabulary import (
+    FILLERS,
+    GUARD_WORDS,
+    LINKING_WORDS,
+    Token,
+    stem,
+    tokenize,
+)
+
+ASSUMPTION = "assume"  # the key, in place of an event kind, of a rule change or a poll
+MAX_TOKENS = 150
+# Limits on the search for a suggestion by dropping words.
+MAX_SHORTENED_WORDS, MAX_GAP_WORDS = 30, 10
+TYPO_SIMILARITY = 0.65  # the least difflib ratio at which a word may be a typo of another
+
+
+@dataclass(frozen=True)
+class ParsedSentence:
+    """The meaning of a sentence.
+
+    Attributes
+    ----------
+    events
+        The events as plain data, each ``{kind: fields}``, without date or source.
+    people
+        The people named who are not in the record yet, by id.
+    unread
+        The end of the sentence, if lenient parsing ignored it.
+    """
+
+    events: tuple[Data, ...]
+    people: Mapping[str, Person] = field(default_factory=dict)
+    unread: str = ""
+
+    @property
+    def notes(self) -> tuple[str, ...]:
+        """Notices for the user about new people and about words that were ignored."""
+        notes = [f"{person.name} is new to this record." for person in self.people.values()]
+        if self.unread:
+            notes.append(f"Not read: “{self.unread}”.")
+        return tuple(notes)
+
+    @property
+    def commitments(self) -> list[Commitment]:
+        """The new commitments among the events, each with the placeholder id ``new``."""
+        return [
+            commitment({"id": "new", **event["commits"]})
+            for event in self.events
+            if "commits" in event
+        ]
+
+    def describe(self, situation: Situation) -> str:
+        """Return the events as English sentences in their canonical wording."""
+        situation = add_people(situation, self.people)
+        descriptions = []
+        for event in self.events:
+            if ASSUMPTION in event:
+                descriptions.append(
+                    event[ASSUMPTION].get("description", "a new parliament is elected")
+                )
+            else:
+                descriptions.append(build_event(event, situation.day).what.describe(situation))
+        return " ".join(map(format_sentence, descriptions))
+
+
+def add_people(situation: Situation, people: Mapping[str, Person]) -> Situation:
+    """Return a copy of a situation whose record also contains these people, given by id."""
+    if not people:
+        return situation
+    return replace(
+        situation,
+        formation=replace(situation.formation, people={**situation.formation.people, **people}),
+    )
+
+
+def build_event(data: Data, day: date, source: str = "placeholder") -> Event:
+    """Validate the plain data of a parsed event, and return it as an ``Event`` dated ``day``.
+
+    ``source`` is the id of the source that it cites. A commitment without an id gets the id
+    ``new``.
+    """
+    fields = {"commits": {"id": "new", **data["commits"]}} if "commits" in data else data
+    return Event.model_validate({"date": day, "sources": [source], **fields})
+
+
+def parse_sentence(
+    text: str, situation: Situation, extra_keys: Mapping[str, Any] | None = None
+) -> ParsedSentence:
+    """Parse a sentence strictly, as in a file: every word must be matched.
+
+    Parameters
+    ----------
+    text
+        The sentence, without a leading date.
+    situation
+        The state of the record on the sentence's day.
+    extra_keys
+        The other keys of its entry in the file; ``id`` and ``step`` can resolve an ambiguity.
+
+    Raises
+    ------
+    SentenceError
+        If the sentence matches no pattern, contradicts the record, or is ambiguous.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> parse_sentence("The Sadrists stay away.", fm.load("iraq-2021").on("2022-02-06")).events
+    ({'commits': {'by': ['sadrists'], 'stays_away': 'president'}},)
+    """
+    if parsed := _parse_unambiguous(text, situation, extra_keys or {}):
+        return parsed
+    raise _build_syntax_error(text, situation)
+
+
+def parse_free_text(text: str, situation: Situation) -> ParsedSentence:
+    """Parse a sentence leniently, as a user types it or a news report words it.
+
+    Asides are ignored. So are trailing clauses that give a reason or a consequence; these are
+    returned in ``ParsedSentence.unread``.
+
+    Raises
+    ------
+    SentenceError
+        If no form of the sentence matches, or it contradicts the record, or is ambiguous.
+    """
+    for form, unread in normalized_forms(text, situation):
+        try:
+            if parsed := _parse_unambiguous(form, situation, {}, lenient=True):
+                return replace(parsed, unread=unread)
+        except SentenceError as error:
+            error.text = text
+            raise
+    raise _build_syntax_error(text, situation)
+
+
+def parse_assumption(text: str, situation: Situation) -> ParsedSentence | None:
+    """Parse a sentence of a scenario: titles and variant spellings are allowed, nothing is ignored.
+
+    Returns None if the sentence matches no pattern; ``build_assumption_error`` explains why.
+
+    Raises
+    ------
+    SentenceError
+        If the sentence contradicts the record, or is ambiguous.
+    """
+    if " or " in _find_subject(text, situation):
+        raise SentenceError(text, "'or' makes two scenarios; ask for one after the other")
+    for form in dict.fromkeys(equivalent_forms(text, situation)):
+        try:
+            if parsed := _single_interpretation(
+                Sentence(form, situation, lenient=True, is_assumption=True)
+            ):
+                return parsed
+        except SentenceError as error:
+            error.text = text
+            raise
+    return None
+
+
+def build_assumption_error(text: str, situation: Situation) -> SentenceError:
+    """Return the error for a sentence that is not understood whole, with what would work."""
+    try:
+        partial = parse_free_text(text, situation)
+    except SentenceError as error:
+        return error
+    if partial.people and not partial.unread:
+        name = next(iter(partial.people.values())).name
+        office = describe_office(situation.procedure.leading_office or "", situation)
+        advice = f"for a person say '{name} as {office}' or '{name} of the PARTY'"
+        if _parse_prefix(text, situation)[0].furthest <= len(tokenize(text.partition(name)[0])):
+            return SentenceError(text, f"the record knows no {name}; {advice}")
+    problem = f"“{partial.unread}” is not" if partial.unread else "not every word is"
+    wording = partial.describe(situation)
+    if ASSUMPTION in partial.events[0]:  # the wording of a poll is not known until it is counted
+        wording = strip_asides(text, situation).removesuffix(partial.unread).strip(" ,")
+    reason = f"{problem} understood, so nothing is assumed; this would work:"
+    return SentenceError(text, reason, [wording])
+
+
+def complete_clause(clause: str, previous: str, situation: Situation) -> list[str]:
+    """Return the readings of a clause: as it is, then with the subject of the clause before it.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> complete_clause("10 abstain", "20 SPD MPs rebel", fm.load("Germany").on("2026-11-01"))
+    ['10 abstain', '10 SPD MPs abstain']
+    """
+    subject = _find_subject(previous, situation)
+    if not subject or _find_subject(clause, situation):
+        return [clause]
+    if (number := re.match(r"(\d+) (?:more |others )?", clause)) and subject[0].isdigit():
+        return [clause, f"{number[1]} {subject.partition(' ')[2]} {clause[number.end() :]}"]
+    if clause[:1].isdigit():  # in "CDU 200, 100" a name is missing
+        return [clause]
+    return [clause, f"{subject} {clause.removeprefix('it ').removeprefix('they ')}"]
+
+
+def _find_subject(text: str, situation: Situation) -> str:
+    """Return the words at the start of a sentence that name parties, members or a person, or ""."""
+    sentence = Sentence(text, situation, lenient=True, is_assumption=True)
+    end = max(sentence.match_ends("{:voters} | {:person}", 0), default=0)
+    return sentence.text_between(0, end) if end else ""
+
+
+def _parse_unambiguous(
+    text: str, situation: Situation, extra_keys: Mapping[str, Any], *, lenient: bool = False
+) -> ParsedSentence | None:
+    return _single_interpretation(Sentence(text, situation, extra_keys, lenient=lenient))
+
+
+def _single_interpretation(sentence: Sentence) -> ParsedSentence | None:
+    """Return a sentence's only meaning, or None; raise if it is ambiguous or impossible."""
+    text, situation = sentence.text, sentence.situation
+    try:
+        interpretations = _find_interpretations(sentence)
+        if len(interpretations) > 1:
+            descriptions = [parsed.describe(situation) for parsed in interpretations]
+            # One of the wordings that we offer must not be refused in its turn.
+            offered = [wording.rstrip(".") for wording in descriptions]
+            if offered.count(typed := capitalize(text.rstrip("."))) == 1:
+                return interpretations[offered.index(typed)]
+            raise SentenceError(text, "this may mean more than one thing; say which:", descriptions)
+    except ModelError as error:
+        raise SentenceError(text, str(error)) from None
+    except ValidationError as error:
+        raise SentenceError(text, error.errors()[0]["msg"].removeprefix("Value error, ")) from None
+    return interpretations[0] if interpretations else None
+
+
+def _find_interpretations(original: Sentence) -> list[ParsedSentence]:
+    """Return all distinct meanings of a sentence, allowing new people only as a last resort."""
+    if len(original.tokens) > MAX_TOKENS:
+        raise ModelError("that is too long; say one thing at a time")
+    stems = {*original.stems}
+    candidates = [pattern for pattern in SENTENCE_PATTERNS if pattern.may_match(stems)]
+    for allow_new_people in (False, True):
+        sentence = replace(original, new_people={}) if allow_new_people else original
+        rejections: list[ModelError] = []
+        for fallback in (False, True):
+            tried = [pattern for pattern in candidates if pattern.fallback is fallback]
+            interpretations = [
+                parsed
+                for pattern in tried
+                for parsed in _interpret_with(pattern, sentence, rejections)
+            ]
+            if interpretations:
+                return [
+                    parsed
+                    for index, parsed in enumerate(interpretations)
+                    if parsed not in interpretations[:index]
+                ]
+        if rejections:
+            raise rejections[-1]
+    return []
+
+
+def _interpret_with(
+    pattern: SentencePattern, sentence: Sentence, rejections: list[ModelError]
+) -> Iterator[ParsedSentence]:
+    """Yield a sentence's meanings under one pattern, appending its errors to ``rejections``."""
+    for end, slots in sentence.match(pattern.patterns, 0):
+        if sentence.skip_fillers(end) < len(sentence.tokens):
+            continue
+        try:
+            for meaning in pattern.interpret(sentence, dict(slots)):
+                events = tuple(map(_drop_none, meaning if isinstance(meaning, list) else [meaning]))
+                new_people = sentence.new_people or {}
+                named = {
+                    person_id: person
+                    for person_id, person in new_people.items()
+                    if person_id in _flatten(events)
+                }
+                yield ParsedSentence(events, named)
+        except ModelError as error:
+            rejections.append(error)
+
+
+def _drop_none(value: Any) -> Any:
+    """Return nested dictionaries without the keys whose value is None."""
+    if not isinstance(value, dict):
+        return value
+    return {key: _drop_none(child) for key, child in value.items() if child is not None}
+
+
+def _flatten(value: Any) -> Iterator[Any]:
+    """Yield every key and scalar value in nested dictionaries and lists."""
+    if isinstance(value, dict):
+        value = [*value.items()]
+    if isinstance(value, list | tuple):
+        for child in value:
+            yield from _flatten(child)
+    else:
+        yield value
+
+
+# --- errors and completion ------------------------------------------------------------------------
+
+
+def _parse_prefix(text: str, situation: Situation) -> tuple[Sentence, list[str]]:
+    """Match as far as any pattern can; return the sentence and the words that could come next."""
+    sentence = Sentence(text, situation)
+    has_number = any(word.isdecimal() for word in sentence.words)
+    for pattern in SENTENCE_PATTERNS:
+        if pattern.required_stems or has_number:  # a list of results accepts any name
+            sentence.match(pattern.patterns, 0)
+    actors = [*map(situation.name, (*situation.parties, *situation.blocs))]
+    people = [person.name for person in situation.formation.people.values()]
+    names_by_slot = {
+        "actor": actors,
+        "speakers": actors,
+        "voters": actors,
+        "person": people,
+        "people": people,
+        "step": [
+            step_label(situation.procedure, name).removeprefix("the ")
+            for name in situation.procedure.formation_elements
+        ],
+        "office": [describe_office(office, situation) for office in situation.procedure.offices],
+    }
+    slot_names = [
+        element.matcher or "" for element in sentence.expected if not isinstance(element, Token)
+    ]
+    continuations = []
+    for prefix, names in names_by_slot.items():
+        if any(name.startswith(prefix) for name in slot_names):
+            continuations += names
+    continuations += [element.text for element in sentence.expected if isinstance(element, Token)]
+    return sentence, [*dict.fromkeys(continuations)]
+
+
+def complete_sentence(text: str, situation: Situation) -> list[str]:
+    """Return the ways to complete the last word or name of a partly typed sentence.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> complete_sentence("The KDP backs Hosh", fm.load("iraq-2021").on("2022-02-06"))
+    ['The KDP backs Hoshyar Zebari']
+    """
+    starts = [0, *(space.end() for space in re.finditer(" ", text))]
+    last_starts = starts[-4:]  # a name may have several words
+    return [
+        *dict.fromkeys(
+            completion
+            for start in last_starts
+            for completion in _complete_from(start, text, situation)
+        )
+    ]
+
+
+def _complete_from(start: int, text: str, situation: Situation) -> Iterator[str]:
+    """Yield the text with its ending, from character ``start``, completed to a word or name."""
+    before, partial = text[:start], text[start:].lower()
+    sentence, words = _parse_prefix(before, situation)
+    if sentence.furthest == len(sentence.tokens):
+        yield from (before + word for word in words if word.lower().startswith(partial))
+
+
+def _build_syntax_error(text: str, situation: Situation) -> SentenceError:
+    """Return the error for a sentence that matches no pattern: where it fails, and a suggestion."""
+    sentence, continuations = _parse_prefix(text, situation)
+    token = sentence.tokens[sentence.furthest] if sentence.words[sentence.furthest] else None
+    problem = (
+        f"{token.text!r} is not understood there" if token else "something is missing at its end"
+    )
+    if hedge := re.search(HEDGE, re.split(MAIN_CLAUSE_END, text)[0]):
+        return SentenceError(
+            text,
+            f"with {hedge[0]!r} it says nothing certain; say what was done, or begin with 'Note:'",
+        )
+    corrected = token and _parse_with_typo_fixed(text, token, continuations, situation)
+    if suggestion := corrected or _parse_with_words_dropped(text, situation):
+        return SentenceError(text, f"{problem}; did you mean:", [suggestion.describe(situation)])
+    stems = {*sentence.stems}
+    nearest_pattern = max(
+        SENTENCE_PATTERNS,
+        key=lambda pattern: (
+            2 * _count_shared_stems(stems, pattern.example) + pattern.may_match(stems)
+        ),
+    )
+    advice = "'formateur list --sentences' lists what can be said"
+    if _count_shared_stems(stems, nearest_pattern.example):
+        advice = f"the nearest sentence is like {nearest_pattern.example!r}; {advice}"
+    parties = [situation.name(party) for party in situation.parties]
+    if token and token.text[0].isupper() and any(party in continuations for party in parties):
+        problem += f" (parties {suggest('', parties)})"
+    return SentenceError(text, f"{problem}; {advice}")
+
+
+def _parse_with_typo_fixed(
+    text: str, token: Token, continuations: list[str], situation: Situation
+) -> ParsedSentence | None:
+    """Parse a sentence with a token replaced by a similar valid word; None if none works."""
+    spellings = {part.lower(): part for name in continuations for part in (name, *name.split())}
+    for correction in get_close_matches(token.folded, spellings, 5, TYPO_SIMILARITY):
+        with suppress(SentenceError):
+            corrected = text[: token.start] + spellings[correction] + text[token.end :]
+            if parsed := _parse_unambiguous(corrected, situation, {}):
+                return parsed
+    return None
+
+
+def _parse_with_words_dropped(text: str, situation: Situation) -> ParsedSentence | None:
+    """Parse the main clause with as few consecutive words dropped as possible; None if in vain."""
+    if re.search(DOUBT, text):
+        return None
+    words = re.split(MAIN_CLAUSE_END, strip_asides(text, situation))[0].split()[
+        :MAX_SHORTENED_WORDS
+    ]
+    for shortened in _shortened_texts(words):
+        with suppress(SentenceError):
+            parsed = _parse_unambiguous(shortened, situation, {}, lenient=True)
+            if parsed and all(
+                " " in person.name and person.name in text for person in parsed.people.values()
+            ):
+                return parsed
+    return None
+
+
+def _shortened_texts(words: list[str]) -> Iterator[str]:
+    """Yield the text with a run of words dropped, short runs first; guard words and counts stay."""
+    protected = {*map(stem, GUARD_WORDS | {"fail", "decline", "leader"})}
+    for size in range(1, min(len(words) - 1, MAX_GAP_WORDS)):
+        for start in reversed(range(len(words) - size + 1)):
+            gap = tokenize(" ".join(words[start : start + size]))
+            has_number = any(token.text.isdecimal() for token in gap) and start == 0
+            if not has_number and protected.isdisjoint(token.stem for token in gap):
+                yield " ".join(words[:start] + words[start + size :])
+
+
+def _count_shared_stems(stems: set[str], text: str) -> int:
+    """Count how many of ``stems`` occur among the lower-case content words of a text."""
+    text_stems = {
+        token.stem
+        for token in tokenize(text)
+        if token.text.islower() and token.folded not in FILLERS | LINKING_WORDS
+    }
+    return len(stems & text_stems)

@@ -1,0 +1,520 @@
+"""Sentence patterns for forming a government: nominations, mandates, sittings, ballots, rulings."""
+
+from collections.abc import Iterator
+
+from formateur.constitution.outline import HEAD_OF_GOVERNMENT
+from formateur.constitution.step_text import verb_phrase
+from formateur.constitution.steps import GOVERNMENT_VOTES, Step
+from formateur.errors import ModelError
+from formateur.formatting import format_date
+from formateur.record.descriptions import describe_office
+from formateur.record.events import Act
+from formateur.syntax.grammar import Data, Interpretations, Sentence, sentence_pattern
+from formateur.syntax.name_slots import person_name
+from formateur.syntax.step_slots import (
+    describe_procedure_state,
+    earliest_steps,
+    next_voting_steps,
+    require_pending,
+    voting_steps,
+    voting_steps_for_office,
+)
+from formateur.voting.evaluation import quotas_of
+
+
+@sentence_pattern(
+    "The SPD nominates Scholz as chancellor.",
+    (
+        "{by:actors} (nominate | propose | put forward | pick | name | choose) {candidate:person} "
+        "[(as [candidate for] | for) {office:office} [candidate] | for {step:step}]"
+    ),
+    "{candidate:person} be put forward [by {by:anybodies}] [for {step:step}]",
+    "{candidate:person} (stand | run) for {office:office}",
+    note="Somebody stands.",
+)
+def _interpret_nomination(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for a candidate being nominated or standing for an office."""
+    procedure = sentence.situation.procedure
+    if office := slots.pop("office", None):
+        personal_votes = [
+            name
+            for name in voting_steps_for_office(office, procedure)
+            if procedure.steps[name].votes_on not in GOVERNMENT_VOTES
+        ]
+        steps = personal_votes or (
+            _nomination_steps(sentence) if office == procedure.leading_office else []
+        )
+        yield from (
+            {"nominates": {**slots, "step": step}} for step in earliest_steps(steps, sentence)
+        )
+    else:
+        yield {"nominates": slots}
+
+
+@sentence_pattern(
+    "Merz no longer stands.",
+    "{candidate:person} (no longer stand | withdraw [candidacy | from race] | drop out)",
+    note="A candidate withdraws.",
+)
+def _interpret_candidate_withdrawal(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for a candidate withdrawing."""
+    candidate = slots["candidate"]
+    if candidate not in sentence.situation.formation.people:
+        return
+    steps = [
+        step
+        for step, people in sentence.situation.candidates.items()
+        if step and candidate in people
+    ]
+    if len(steps) == 1 and "step" not in sentence.extra_keys:
+        yield {"withdraws": {**slots, "step": steps[0]}}
+    else:
+        yield {"withdraws": slots}
+
+
+@sentence_pattern(
+    "The president nominates Merz as chancellor.",
+    "({:authority} | {subject:person}) {action:verb_phrase} <with cabinet>",
+    note="Any step, in the answer's words: 'waits for the president to nominate a chancellor'.",
+)
+def _interpret_step_action(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for a pending step without a ballot, worded as in the constitution."""
+    situation, procedure = sentence.situation, sentence.situation.procedure
+    steps, whom, choice = slots.pop("action")
+    if subject := slots.pop("subject", None):
+        nominees = [track.nominee for track in situation.state.tracks]
+        if whom or subject not in (situation.government.head, *nominees):
+            return
+    elif choice == "resigns" and sentence.match_slot("person", 0):
+        return  # the person who resigns is not the head of government
+    acts = [name for name in steps if name in procedure.steps and not procedure.steps[name].ballots]
+    for step in require_pending(acts, sentence):
+        yield {"act": {"step": step, "whom": whom, "choice": choice, **slots}}
+
+
+def _nomination_steps(sentence: Sentence) -> list[str]:
+    """Return the steps at which somebody is named to form or lead a government."""
+    procedure = sentence.situation.procedure
+    acts = {
+        name: step for name, step in procedure.steps.items() if step.act and step.by != "nominee"
+    }
+    return [
+        name
+        for name, step in acts.items()
+        if step.chooses_person or "NAME" in verb_phrase(procedure, name, "NAME")
+    ]
+
+
+def _is_direct_succession(sentence: Sentence) -> bool:
+    """Return whether a new head of government takes office at once, as the record has no steps."""
+    situation = sentence.situation
+    is_sparse = (
+        situation.cabinet.status == "acting"
+        or situation.procedure.leading_office == HEAD_OF_GOVERNMENT
+        or situation.are_steps_unknown
+    )
+    return is_sparse and not situation.state.tracks
+
+
+def _nomination_events(steps: list[str], sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield an event that names a person for each of the given steps that is pending."""
+    procedure = sentence.situation.procedure
+    for step in require_pending(steps, sentence):
+        choice = next(iter(procedure.steps[step].choices), None)
+        yield {"act": {"step": step, "choice": choice, **slots}}
+
+
+@sentence_pattern(
+    "The president charges Merz.",
+    (
+        "{:authority} "
+        "(charge | task | mandate | entrust | designate | nominate | propose "
+        "| pick | select | tap) "
+        "{whom:person} [<as>] [<to form> | with <mandate>]"
+    ),
+    (
+        "{:authority} (ask | invite | choose | name | appoint | reappoint) {whom:anybody} "
+        "(<to form> | [as] (formateur | informateur))"
+    ),
+    (
+        "{:authority} (give | hand [over] | grant | present) "
+        "({whom:anybody} <mandate> | <mandate> to {whom:anybody})"
+    ),
+    "{whom:person} [be] (designated | nominated | proposed) <by> <as> [<to form>]",
+    "{whom:person} [be] (appointed | named) [as] (formateur | informateur)",
+    (
+        "{whom:anybody} "
+        "([be] (asked | charged | tasked | invited | tapped) <to form> "
+        "| (get | receive | [be] (given | handed)) <mandate>)"
+    ),
+    fallback=True,
+    note="A mandate to form a government is given.",
+)
+def _interpret_mandate_grant(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for a person or party being asked to form a government."""
+    procedure = sentence.situation.procedure
+    if slots.pop("office", procedure.leading_office) != procedure.leading_office:
+        return
+    mandate_steps = [
+        name for name in _nomination_steps(sentence) if procedure.steps[name].chooses_person
+    ]
+    lacks_step = procedure.leading_office == HEAD_OF_GOVERNMENT and not mandate_steps
+    if sentence.situation.are_steps_unknown or lacks_step:
+        recipient = slots["whom"]
+        is_party = recipient in sentence.situation.parties or recipient in sentence.situation.blocs
+        name = (
+            sentence.situation.name_with_article(recipient)
+            if is_party
+            else person_name(recipient, sentence)
+        )
+        yield {"incident": f"{name} is asked to form a government"}
+    else:
+        non_appointing = [
+            name
+            for name in mandate_steps
+            if not verb_phrase(procedure, name, "NAME").startswith("appoint")
+        ]
+        yield from _nomination_events(non_appointing or mandate_steps, sentence, slots)
+
+
+@sentence_pattern(
+    "The president appoints Merz chancellor.",
+    (
+        "{:authority} ([re] appoint | reappoint | name | swear in {oath=yes}) {whom:person} <as> "
+        "<with cabinet>"
+    ),
+    (
+        "{whom:person} "
+        "([be] ([re] appointed | reappointed | named) <by> "
+        "| ([be] sworn [in] | take (office | over | oath)) {oath=yes}) "
+        "<as> <by> <with cabinet>"
+    ),
+    "{whom:person} become {office:office} {oath=yes} <with cabinet>",
+    "{whom:head} [~ (cabinet | government)] be sworn in {oath=yes}",
+    fallback=True,
+    note="Or 'is sworn in as', 'becomes'. It may end in 'cabinet of A and B, supported by C'.",
+)
+def _interpret_appointment(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the events for a person being appointed or sworn in, and for their cabinet if named."""
+    situation, whom = sentence.situation, slots["whom"]
+    sworn = slots.pop("oath", None)
+    office = slots.pop("office", situation.procedure.leading_office)
+    steps = _nomination_steps(sentence)
+    if sworn and not sentence.situation.are_steps_unknown:
+        steps = [
+            name
+            for name in steps
+            if verb_phrase(situation.procedure, name, "NAME").startswith("appoint")
+        ]
+    awaits_vote = sworn and not steps and situation.track and situation.track.nominee == whom
+    is_already_named = awaits_vote or (
+        situation.state.government_since and situation.government.head == whom
+    )
+    if (
+        office == situation.procedure.leading_office
+        and not is_already_named
+        and not _is_direct_succession(sentence)
+    ):
+        require_pending(steps or voting_steps_for_office(office, situation.procedure), sentence)
+        yield from _nomination_events(steps, sentence, slots)
+        return
+    if office == situation.procedure.leading_office and situation.are_steps_unknown:
+        sides = {key: slots[key] for key in ("cabinet", "support") if key in slots}
+        yield {"government": {"head": whom, **sides}}
+        return
+    events: list[Data] = []
+    if situation.state.government_since and situation.state.holders.get(office) == whom:
+        # They hold the office already, so this is only an incident.
+        participle = "sworn in" if sworn else "appointed"
+        description = (
+            f"{person_name(whom, sentence)} is {participle} as {describe_office(office, situation)}"
+        )
+        events.append({"incident": description})
+    else:
+        events.append({"office": {office: whom}})
+    for key, action in (("cabinet", "form"), ("support", "support")):
+        if key in slots:
+            events.append({"cabinet": {"parties": slots[key], "do": action}})
+    yield events
+
+
+@sentence_pattern(
+    "The president appoints Klingbeil finance minister.",
+    (
+        "({:authority} | {:head}) (appoint | name) {who:person} [as | to be] [new] "
+        "{title:minister} [of {:country}]"
+    ),
+    (
+        "{who:person} be (appointed | named | sworn in) <by> [as] [new] {title:minister} "
+        "[of {:country}]"
+    ),
+    note="That is news, and changes no answer.",
+)
+def _interpret_minister_appointment(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield a minister's appointment as an incident, which is recorded but changes no answer."""
+    yield {"incident": f"{person_name(slots['who'], sentence)} is appointed {slots['title']}"}
+
+
+@sentence_pattern(
+    "Merz returns the mandate.",
+    (
+        "({whom:person} | {party:actor}) "
+        "((return | hand back | give back | give up) [to {:authority}] <mandate> "
+        "| (give | hand) <mandate> back "
+        "| (fail | be unable | (give up | abandon) [attempt | bid | effort]) <to form>) "
+        "{outcome=returned}"
+    ),
+    "{whom:person} give up {outcome=returned}",
+    (
+        "[{whom:person}] <mandate> "
+        "(be returned {outcome=returned} "
+        "| (run out | expire | lapse) {outcome=lapsed} "
+        "| be extended [until {until:day}] {outcome=extended})"
+    ),
+    fallback=True,
+    note="Or 'the mandate runs out', or 'is extended until' a day.",
+)
+def _interpret_mandate_outcome(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for a mandate to form a government being returned, expiring or extended."""
+    situation = sentence.situation
+    running = situation.state.mandate
+    track = running or situation.track
+    holder = track.nominee if track else None
+    since = track.since if track else situation.day
+    acts = [entry.what for entry in situation.valid_entries if isinstance(entry.what, Act)]
+    granting_steps = [act.step for act in acts if holder and act.whom == holder]
+    if not running and not granting_steps:
+        raise ModelError(f"nobody holds a mandate: {describe_procedure_state(situation)}")
+    person = situation.formation.people.get(holder or "")
+    party = person.party if person else None
+    if "party" in slots and slots.pop("party") not in (holder, party):
+        return
+    if person and slots.get("whom", holder) != holder:
+        actual = f"{situation.name(holder or '')} has had it since {format_date(since)}"
+        raise ModelError(f"{person_name(slots['whom'], sentence)} holds no mandate: {actual}")
+    yield {"act": {"step": running.step if running else granting_steps[-1], **slots}}
+
+
+@sentence_pattern(
+    "The nomination of a chancellor is passed over.",
+    "{step:step} be passed over",
+    note="Where the constitution lets a mandate or a vote be left out.",
+)
+def _interpret_skipped_step(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for an optional step of the procedure being skipped."""
+    yield {"act": {**slots, "outcome": "skipped"}}
+
+
+@sentence_pattern(
+    "A vote of confidence is called for 30 June.",
+    (
+        "{step:step} "
+        "([be] (called | set | announced | scheduled) for {sitting:day} "
+        "| {sitting:day} be (called off | cancelled) {cancels=true}) "
+        "[with {candidate:person} as candidate]"
+    ),
+    (
+        "({:head} | <cabinet> | {:authority}) [will | to] "
+        "(call | announce | set | schedule | face | seek | hold) {step:step} [for] {sitting:day}"
+    ),
+    note="Any vote; or 'the vote on 30 June is called off'.",
+)
+def _interpret_scheduled_vote(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for a vote being scheduled for a date, or cancelled."""
+    yield {"calls": slots}
+
+
+@sentence_pattern(
+    "A vote of no confidence is announced.",
+    "{step:step} be (announced | moved | tabled | filed)",
+    "<government> [will | to] (announce | call [for] | seek | ask for | face) {step:step}",
+    (
+        "({:speakers} | {:person} | [{:country}] ~ opposition [party | <members>]) "
+        "(file | submit | table | move | launch | present) {step:step}"
+    ),
+    fallback=True,
+    note="That is news; votes are counted once it has a day.",
+)
+def _interpret_announced_vote(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for a motion or confidence vote being announced without a date."""
+    if slots["step"] not in sentence.situation.procedure.steps or "confidence" in sentence.words:
+        yield {"announces": slots}
+
+
+@sentence_pattern(
+    "58 of 630 came.",
+    (
+        "[only] {present:number} [[out] of {members:number}] [<members>] "
+        "(came | attended | showed up | turned up | be present) [[to] {step:step}]"
+    ),
+    (
+        "{:parliament} could not {action:verb_phrase} "
+        "(only {present:number} | too few) members came "
+        "[it became {turned_into:clause}] [put off to {postponed_to:day}]"
+    ),
+    (
+        "({:parliament} (fail to ({action:verb_phrase} | meet | convene) "
+        "| (postpone | adjourn) {step:step}) "
+        "| {step:step} [be] (fail | postponed | adjourned)) "
+        "(for | due to | over | amid | because of) lack of quorum"
+    ),
+    "{:parliament} (fail to reach | lack) ~ quorum [to {action:verb_phrase} | for {step:step}]",
+    note="Too few came, and no ballot was held.",
+)
+def _interpret_failed_quorum(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for a sitting at which no ballot was held for lack of a quorum."""
+    situation = sentence.situation
+    members = slots.pop("members", None)
+    if "action" in slots:
+        steps = slots.pop("action")[0]
+    elif "step" in slots:
+        steps = [slots.pop("step")]
+    else:
+        steps = next_voting_steps(sentence)
+    if not steps:
+        raise ModelError(f"no vote is pending: {describe_procedure_state(situation)}")
+    for step in require_pending(steps, sentence):
+        composition = situation.composition(step)
+        if members not in (None, composition.whole.members, composition.whole.seated):
+            raise ModelError(f"the chamber has {composition.whole.members} members, not {members}")
+        quorum = (
+            quotas_of(situation.procedure.rule(step), composition).present
+            if step in voting_steps(situation.procedure)
+            else None
+        )
+        if quorum and "could" not in sentence.words and slots.get("present", 0) >= quorum:
+            raise ModelError(f"that is a quorum, since {quorum} are enough; say how the vote went")
+        yield {"lost_sitting": {"step": step, **slots}}
+
+
+@sentence_pattern(
+    "Parliament fails to elect Merz chancellor (310 in favour, 307 against).",
+    "{:parliament} [fail to {outcome=failed}] {action:verb_phrase} <figures>",
+    note=(
+        "Or 'elects'; any vote, in the words that the answer has for it. Between several: "
+        "'(Ishiba 221, Noda 160)'."
+    ),
+)
+def _interpret_ballot(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for a vote in parliament, worded as in the constitution."""
+    procedure = sentence.situation.procedure
+    steps, candidate, _ = slots["action"]
+    voting = [
+        name for name in steps if name not in procedure.steps or procedure.steps[name].ballots
+    ]
+    # If a step without a ballot has the same wording, only figures or a failure indicate the vote.
+    if voting == steps or len(slots) > 1:
+        yield from _ballot_events(voting, candidate, sentence, slots)
+
+
+@sentence_pattern(
+    "Merz is elected chancellor with 325 votes.",
+    (
+        "{who:person} [be] "
+        "([re] elected | reelected | confirmed | approved | voted in | rejected {outcome=failed}) "
+        "<as> [by {:parliament}] <figures>"
+    ),
+    (
+        "{:parliament} "
+        "([re] elect | reelect | confirm | approve "
+        "| vote in [favour of] | choose | select "
+        "| (reject | vote down) {outcome=failed}) "
+        "([nomination of] {who:person} [nomination | bid] [<as>] "
+        "| [{who:person}] ~ (government | cabinet) [(of | led by) {who:person}]) "
+        "<figures>"
+    ),
+    "{who:head} be (re elected | reelected)",
+    "{:parliament} fail to (elect | choose) {office:office} {outcome=failed}",
+    (
+        "{who:person} "
+        "((fail | lose) [in] ~ (bid | attempt | vote) "
+        "| fail to (secure | win | get) ~ (majority | votes | support) [in {:parliament} [vote]]) "
+        "<as> {outcome=failed}"
+    ),
+    fallback=True,
+    note="Or 'parliament rejects Merz'.",
+)
+def _interpret_election_to_office(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for a person being elected to an office, confirmed or rejected."""
+    procedure = sentence.situation.procedure
+    office = slots.get("office") or (None if "who" in slots else procedure.leading_office)
+    elected = "who" in slots and "outcome" not in slots
+    is_unfollowed = (
+        not sentence.situation.formation.is_day_by_day and not sentence.situation.state.tracks
+    )
+    if elected and is_unfollowed and office and office != procedure.leading_office:
+        yield {"office": {office: slots["who"]}}  # the steps to it are not on record
+        return
+    becomes_head = elected and office == procedure.leading_office
+    if becomes_head and _is_direct_succession(sentence):
+        yield from _interpret_appointment(sentence, {"whom": slots["who"]})
+        return
+    steps = voting_steps_for_office(office, procedure) if office else next_voting_steps(sentence)
+    elections = [
+        name for name in steps if procedure.elements[name].votes_on not in ("rejection", "motion")
+    ]
+    yield from _ballot_events(elections, slots.get("who"), sentence, slots)
+
+
+def _ballot_events(
+    steps: list[str], candidate: str | None, sentence: Sentence, slots: Data
+) -> Iterator[Data]:
+    """Yield a ballot event, with outcome and counts, for each given step that is pending."""
+    outcome = slots.get("outcome", "passed")
+    if outcome == "failed" and "ayes" in slots:
+        return  # "rejected by 200 votes" and "failed by 6 votes" count different things
+    counts = slots.get("counts") or {"in_favour": slots.get("ayes"), "against": slots.get("noes")}
+    is_contested = "votes" in counts  # several candidates
+    for step in require_pending(steps, sentence):
+        element = sentence.situation.procedure.elements[step]
+        elects = (
+            outcome == "passed" and isinstance(element, Step) and (element.fills or is_contested)
+        )
+        people = {
+            "candidate": None if is_contested else candidate,
+            "elected": candidate if elects else None,
+        }
+        yield {"ballot": {"step": step, **people, **counts, "outcome": outcome}}
+
+
+@sentence_pattern(
+    "The office of speaker falls vacant.",
+    (
+        "office of {office:office} "
+        "(fall vacant {who=vacant} "
+        "| (come to end of term | be to be filled for time after {:day}) {who=expires} "
+        "| go to {who:anybody})"
+    ),
+    note="Or 'goes to' somebody, or 'comes to the end of its term'.",
+)
+def _interpret_office_change(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for an office falling vacant, ending its term or changing hands."""
+    yield {"office": {slots["office"]: slots["who"]}}
+
+
+@sentence_pattern(
+    "The court bars Merz.",
+    (
+        "{by:court} "
+        "((bar | disqualify | ban) {bars:person} "
+        "| suspend {suspends:person} "
+        "| (restore | reinstate) {restores:person}) "
+        "[(as | from (running | standing) for) {office:office} "
+        "| from (running | office | duty | ~ race | presidency)] "
+        "[{cite:bracket}]"
+    ),
+    note="Or 'suspends', or 'restores'; 'as president' if it is about one office.",
+)
+def _interpret_court_ruling(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for a court barring, suspending or reinstating a person."""
+    yield {"ruling": slots}
+
+
+@sentence_pattern(
+    "Note: talks are broken off.",
+    "note {text:text}",
+    note="Anything else, in your own words. It changes no answer.",
+)
+def _interpret_note(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the free text after "Note:" as an incident, which is recorded but changes no answer."""
+    yield {"incident": sentence.text[sentence.tokens[0].end :].lstrip(": ").removesuffix(".")}

@@ -1,0 +1,243 @@
+"""Sentence patterns for parties and seats: splits, mergers, leaders, vacancies and elections."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator
+from fractions import Fraction
+
+from formateur.errors import ModelError
+from formateur.record.chambers import UPPER
+from formateur.syntax.grammar import (
+    Data,
+    Interpretations,
+    Match,
+    Sentence,
+    sentence_pattern,
+    slot,
+)
+from formateur.syntax.name_slots import make_id
+
+
+def _add_new_party_id(slots: Data) -> Data:
+    """Return the slot values with ``into`` set to an id for the new party, if one is named."""
+    return {**slots, "into": make_id(slots["name"])} if "name" in slots else slots
+
+
+@sentence_pattern(
+    "12 members leave the SPD to form New Left.",
+    (
+        "({members:number} <members> (leave | quit | (split | defect | break away) from) "
+        "{party:actor} "
+        "| {members:number} {party:actor} [<members>] "
+        "((leave | quit) [party] | defect | cross floor | break away) "
+        "| {party:actor} split {members:number} [<members>]) "
+        "[[to | and] "
+        "(form [new party] {name:new_name} | join {into:actor} | (sit as | become) independents) "
+        "| (for | to) {into:actor}]"
+    ),
+    (
+        "{members:number} ({party:actor} [<members>] | <members> of {party:actor}) "
+        "((join | (defect | switch | go over) to) {into:actor} | (sit as | become) independents)"
+    ),
+    "{members:number} <members> of {party:actor} defect",
+    note="Or 'to join' another party; if neither is said, they sit as independents.",
+)
+def _interpret_split(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for members leaving a party for another, a new one, or to be independents."""
+    if "into" in slots or "name" in slots:
+        yield {"split": _add_new_party_id(slots)}
+        return
+    situation = sentence.situation
+    # A separate group, because other independents may have commitments or be in the cabinet.
+    into = f"formerly_{slots['party']}"
+    name = (
+        None
+        if into in situation.parties
+        else f"former members of {situation.name_with_article(slots['party'])}"
+    )
+    yield {"split": {**slots, "into": into, "name": name, "independents": "true"}}
+
+
+@sentence_pattern(
+    "The Greens and the Left merge into Green Left.",
+    (
+        "{parties:actors} merge [with {others:actors}] (into | to form) "
+        "({into:actor} | [new party] {name:new_name})"
+    ),
+    "{parties:actors} merge with {into:actor}",
+    note="Into a new party, or into one that is there.",
+)
+def _interpret_merger(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for parties merging into a new or an existing party."""
+    parties = sentence.situation.parties_of([*slots["parties"], *slots.pop("others", ())])
+    if absorbed := [party for party in parties if party != slots.get("into")]:
+        yield {"merger": _add_new_party_id({**slots, "parties": absorbed})}
+    # "merges with" does not say which of them stays.
+    if len(absorbed) == 1 and {"into", "form"}.isdisjoint(sentence.words):
+        yield {"merger": {"parties": [slots["into"]], "into": absorbed[0]}}
+
+
+@sentence_pattern(
+    "Bärbel Bas becomes leader of the SPD.",
+    (
+        "{who:person} "
+        "(become "
+        "| [be] (elected | chosen | named | appointed) [as] "
+        "| (replace | succeed) {:person} as) "
+        "((<leader> | ~ president) of {party:actor} | {party:actor} (<leader> | president))"
+    ),
+    "{party:actor} (elect | choose | pick | name | appoint) {who:person} [as] <leader>",
+    "{who:person} win {party:actor} leadership [election | race | contest]",
+    note="What the party has promised stands.",
+)
+def _interpret_leader_change(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for a person becoming the leader of a party."""
+    yield {"leader": slots}
+
+
+@sentence_pattern(
+    "3 seats go from the SPD to the CDU.",
+    "{n:number} seats (go from {giver:actor} to {taker:actor} | of {giver:actor} fall vacant)",
+    note="Or '3 seats of the SPD fall vacant'.",
+)
+def _interpret_seat_transfer(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for seats passing from one party to another, or falling vacant."""
+    yield {"seats": {slots["giver"]: -slots["n"], slots.get("taker", "vacant"): slots["n"]}}
+
+
+@sentence_pattern(
+    "The members of the Left resign their seats.",
+    (
+        "([all] <members> of {party:actor} | {party:actor} <members>) "
+        "resign [seats | from {:parliament}]"
+    ),
+    (
+        "{party:actor} "
+        "((leave | quit) [{:parliament}] | (resign | withdraw) from {:parliament} | give up seats)"
+    ),
+    note="All its seats are vacant.",
+)
+def _interpret_mass_resignation(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the event for all members of a party or bloc giving up their seats."""
+    if {"member", "lawmaker", "deputy", "legislator", "mp"} & {*sentence.words}:
+        return  # a single member is not the party
+    moves: dict[str, Data] = {}
+    vacant = Counter[str]()
+    for party, number in sentence.situation.members_of(slots["party"]).items():
+        split = sentence.situation.seats[party]
+        seats_by_group = {group: seats for group, seats in split.items() if group != UPPER} or split
+        vacated = seats_by_group if number is None else {next(iter(seats_by_group)): number}
+        moves[party] = {group: -seats for group, seats in vacated.items()}
+        vacant.update(vacated)
+    moves["vacant"] = dict(vacant)
+    yield {"seats": {party: move.get("", move) for party, move in moves.items()}}
+
+
+@slot("results")
+def match_results(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a list of parties with seats or vote shares, such as "SPD 110, Greens 80".
+
+    The value is a list of (contestant, figure). A contestant has one key: ``parties`` (ids),
+    ``name`` (a new party) or ``others`` (the rest, which is no party). It also has ``below`` if
+    the figure is an upper limit, as in "FDP <5%".
+    """
+    results: list[tuple[Data, Fraction]] = []
+    while figures := [*_locate_figure(sentence, position)]:
+        end, contestant = figures[0]
+        results = [*results, (contestant, Fraction(sentence.words[end]))]
+        position = sentence.match("[% | per cent | percent | seats]", end + 1)[0][0]
+        yield position, results
+
+
+def _locate_figure(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Read a contestant; yield the index of the number after it and who it is, best first."""
+    party, rest = "{parties:actors}", "(others | other parties | rest) {others=yes}"
+    # A record may have a group called "others", which can hold seats but wins none in a poll.
+    known = f"{rest} | {party}" if _is_poll(sentence) else f"{party} | {rest}"
+    pattern = f"[and] ({known} | {{name:new_name}}) [=] [(under | below | less than) {{below=yes}}]"
+    for name_end, contestant in sentence.match(pattern, position):
+        words = sentence.words[sentence.skip_fillers(position) + 1 : name_end]
+        if len(contestant.get("parties", ())) > 1 and "," in words and "and" not in words:
+            continue  # in "AfD, SPD 130" a figure is missing; a joint one is "AfD/SPD 130"
+        end = sentence.skip_fillers(name_end)
+        limit = {"below": "yes"} if sentence.words[end] == "<" else {}
+        end += len(limit)
+        if re.fullmatch(r"[0-9]{1,4}(\.[0-9]+)?", sentence.words[end]):
+            yield end, contestant | limit
+
+
+def _require_seat_counts(results: list[tuple[Data, Fraction]]) -> None:
+    """Raise ``ModelError`` if a figure is an upper limit or a fraction."""
+    if any("below" in contestant for contestant, _ in results):
+        raise ModelError("seats are exact numbers; for a poll write % behind the figures")
+    if any(figure.denominator > 1 for _, figure in results):
+        raise ModelError("seats are whole numbers; for a poll write % behind the figures")
+
+
+def _is_poll(sentence: Sentence) -> bool:
+    return not {"%", "cent", "percent", "poll"}.isdisjoint(sentence.words)
+
+
+@sentence_pattern(
+    "CDU/CSU 190, SPD 110, AfD 170, Greens 80, Left 80.",
+    "[new house be elected | new parliament be elected | election | poll] {results:results} [...]",
+    note=(
+        "An election. For a scenario, some parties are enough, or a poll: 'CDU/CSU 26%, AfD 25%, "
+        "SPD 14%, …'."
+    ),
+)
+def _interpret_election(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield an election event for a full result, or an assumption for a poll or partial result."""
+    situation, results = sentence.situation, slots["results"]
+    if not any("parties" in contestant for contestant, _ in results):
+        return  # "June 11" is no result
+    is_poll = _is_poll(sentence)
+    if re.search(r"[+−±]\s*\d|\s[-–]\d", sentence.text):
+        raise ModelError("gains and losses cannot be counted; give each party's new figure")
+    if not is_poll:
+        _require_seat_counts(results)
+    seats_by_party = {
+        contestant["parties"][0]: int(seats)
+        for contestant, seats in results
+        if len(contestant.get("parties", ())) == 1
+    }
+    is_exact = len(seats_by_party) == len(results) and all(
+        {*situation.seats.get(party, ())} - {UPPER} == {""} for party in seats_by_party
+    )
+    if (
+        is_exact
+        and not is_poll
+        and sum(seats_by_party.values()) == situation.composition().whole.members
+    ):
+        yield {"election": {"seats": seats_by_party}}
+    else:
+        yield {"assume": {"poll" if is_poll else "seats": results}}
+
+
+@sentence_pattern(
+    "CDU–SPD states 40, SPD–Green states 29 in the Bundesrat.",
+    "{results:results} in {chamber:chamber}",
+    "[in] {chamber:chamber} {results:results}",
+    note="The seats of one chamber of two. For the upper house, give them all.",
+)
+def _interpret_chamber_seats(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield a count of the upper house, or else what the same figures mean for the first."""
+    situation, results = sentence.situation, slots["results"]
+    if slots["chamber"] == situation.composition().chamber:
+        yield from _interpret_election(sentence, slots)
+        return
+    if slots["chamber"] != UPPER or _is_poll(sentence):
+        return
+    if any(len(contestant.get("parties", ())) != 1 for contestant, _ in results):
+        raise ModelError("for the upper house, give seats to single parties that are on record")
+    _require_seat_counts(results)
+    seats = {contestant["parties"][0]: int(number) for contestant, number in results}
+    if len(seats) < len(results):
+        raise ModelError("a party is named twice; name each party once")
+    members = situation.chamber(UPPER).whole.members
+    if sum(seats.values()) != members:
+        raise ModelError(
+            f"these are {sum(seats.values())} seats, and the upper house has {members}; "
+            "give them all"
+        )
+    yield {"count": {"members": members, "seats": seats, "chamber": UPPER}}

@@ -1,0 +1,270 @@
+"""Slot matchers for the steps of a procedure and the bodies that take them; lookups of steps.
+
+Steps and motions are identified by their ids in the constitution.
+"""
+
+from collections.abc import Iterable, Iterator
+
+from formateur.constitution.procedure import Procedure, shortest_paths
+from formateur.constitution.step_text import acting_body, step_label, verb_phrase
+from formateur.constitution.steps import GOVERNMENT_VOTES
+from formateur.errors import ModelError
+from formateur.formatting import format_date, join_list
+from formateur.record.situation import Situation
+from formateur.syntax.grammar import Match, Sentence, escape_pattern, slot
+from formateur.syntax.name_slots import is_name_part, skip_country
+from formateur.syntax.vocabulary import CHAMBER_PATTERN, name_words
+
+SITTING = "(vote | election | ballot | sitting | session)"
+COURT = "[federal] [supreme | constitutional | high | highest | top] court [of justice]"
+HEAD_OF_STATE = (
+    "president | king | queen | monarch | emperor | emir | governor general | head of state"
+)
+
+
+def earliest_steps(steps: Iterable[str], sentence: Sentence) -> list[str]:
+    """Return those of the given steps that the procedure can reach in the fewest moves from now.
+
+    This tells apart steps with the same wording, such as a first and a second attempt. A ``step``
+    key in the sentence's entry overrides the choice.
+    """
+    situation = sentence.situation
+    candidates = [*dict.fromkeys(steps)]
+    if len(candidates) < 2:
+        return candidates
+    if (chosen := sentence.extra_keys.get("step")) in candidates:
+        return [chosen]
+    waiting = [track.step for track in situation.state.tracks]
+    starts = waiting or situation.procedure.start_steps(
+        f"vacancy of {situation.procedure.leading_office}"
+    )
+    route_to = shortest_paths(situation.procedure.successors, *starts)
+    distances = {
+        name: len(route_to.get(name, situation.procedure.formation_elements)) for name in candidates
+    }
+    return [name for name in candidates if distances[name] == min(distances.values())]
+
+
+def require_pending(steps: Iterable[str], sentence: Sentence) -> list[str]:
+    """Return the earliest of the given steps that can be taken now; motions always can.
+
+    Raises
+    ------
+    ModelError
+        If steps are given but none is pending. The message says what the procedure is waiting for.
+    """
+    situation, candidates = sentence.situation, [*steps]
+    pending = [
+        name
+        for name in candidates
+        if name not in situation.procedure.steps or situation.state.track_at(name)
+    ]
+    if pending or not candidates:
+        return earliest_steps(pending, sentence)
+    first = step_label(situation.procedure, earliest_steps(candidates, sentence)[0])
+    raise ModelError(f"it has not come to {first}: {describe_procedure_state(situation)}")
+
+
+def describe_procedure_state(situation: Situation) -> str:
+    """Return a clause for error messages: which step is awaited, or who governs, and since when."""
+    if situation.state.tracks:
+        steps = (
+            f"{step_label(situation.procedure, track.step)} since {format_date(track.since)}"
+            for track in situation.state.tracks
+        )
+        return f"the record has been waiting for {join_list(steps)}"
+    if dissolution := situation.state.dissolution:
+        return f"parliament has been dissolved since {format_date(dissolution.since)}"
+    government = situation.government
+    head = situation.name(government.head) if government.head else "the government"
+    since = f" since {format_date(government.since)}" if government.since else ""
+    return f"{head} has been in office{since}; say first: '{head} resigns'"
+
+
+def voting_steps(procedure: Procedure) -> list[str]:
+    """Return the ids of the steps of a procedure at which a ballot is held."""
+    return [name for name, step in procedure.steps.items() if step.ballots]
+
+
+def next_voting_steps(sentence: Sentence) -> list[str]:
+    """Return the steps of the next scheduled sitting, else the nearest vote of the procedure."""
+    situation = sentence.situation
+    if situation.sittings:
+        first_day = min(sitting.day for sitting in situation.sittings)
+        return earliest_steps(
+            [sitting.step for sitting in situation.sittings if sitting.day == first_day], sentence
+        )
+    return (
+        earliest_steps(voting_steps(situation.procedure), sentence)
+        if situation.state.tracks
+        else []
+    )
+
+
+def voting_steps_for_office(office: str | None, procedure: Procedure) -> list[str]:
+    """Return the steps whose vote fills an office.
+
+    If no vote elects the head of government, the investiture votes are returned for that office.
+    """
+    electing = [name for name in voting_steps(procedure) if procedure.steps[name].fills == office]
+    investitures = [
+        name
+        for name in voting_steps(procedure)
+        if procedure.steps[name].votes_on in ("nominee", *GOVERNMENT_VOTES)
+    ]
+    return electing or (investitures if office == procedure.leading_office else [])
+
+
+def no_confidence_motions(procedure: Procedure) -> list[str]:
+    """Return a list of the first motion that can bring down a government, or an empty list."""
+    return procedure.motions_of_kind("censure")[:1]
+
+
+def confidence_votes(sentence: Sentence) -> list[str]:
+    """Return the steps or motions that "vote of confidence" can mean on the sentence's day.
+
+    That is the investiture vote while no government is in office, and otherwise the confidence
+    motion that a sitting government can ask for.
+    """
+    procedure = sentence.situation.procedure
+    if not sentence.situation.state.government_since and (
+        investitures := voting_steps_for_office(procedure.leading_office, procedure)
+    ):
+        return earliest_steps(investitures, sentence)
+    return procedure.motions_of_kind("confidence")
+
+
+@slot("step")
+def match_step(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a step or motion, such as "the election of a president"; the value is its id."""
+    procedure = sentence.situation.procedure
+    steps_by_end: dict[int, list[str]] = {}
+    for name in procedure.formation_elements:
+        for end, _ in sentence.match(escape_pattern(step_label(procedure, name)), position):
+            steps_by_end.setdefault(end, []).append(name)
+    may_continue = not steps_by_end or sentence.words[max(steps_by_end)] in ("in", "against")
+    if may_continue or sentence.lenient:
+        for end, names in _match_step_synonyms(sentence, position):
+            if names:
+                steps_by_end.setdefault(end, names)
+    for end, names in steps_by_end.items():
+        for name in earliest_steps(names, sentence):
+            yield end, name
+
+
+def _match_step_synonyms(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a step by a generic wording or by its id; the value is a list of the steps meant."""
+    procedure = sentence.situation.procedure
+    if not sentence.words[sentence.skip_fillers(position)]:
+        return
+    sitting = f"[next | parliament | parliamentary | {{:day}}] {SITTING}"
+    office_vote = (
+        f"{sitting} (of | for | on | to elect) {{office:office}} "
+        f"| {{office:office}} {SITTING} "
+        f"| presidential {SITTING} [session]"
+    )
+    for end, slots in sentence.match(office_vote, position):
+        yield end, voting_steps_for_office(slots.get("office", "president"), procedure)
+    for end, _ in sentence.match("<no confidence> [(in | against) <government>]", position):
+        yield end, no_confidence_motions(procedure)
+    confidence = "(<confidence> | investiture [vote]) [(in | on) <government>]"
+    for end, _ in sentence.match(confidence, position):
+        yield end, confidence_votes(sentence)
+    for end, _ in sentence.match(sitting.replace("election | ", ""), position):
+        yield end, next_voting_steps(sentence)
+    for name in procedure.formation_elements:  # a step may also be named by its id
+        end = position + len(name_words(name))
+        if end <= len(sentence.tokens) and sentence.text_between(position, end) == name:
+            yield end, [name]
+
+
+@slot("step_or_next")
+def match_step_or_next_vote(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a step, or match nothing and default to the next vote; the value is the step's id."""
+    yield from sentence.match_slot("step", position)
+    if not sentence.match_slot("step", position):
+        yield from ((position, name) for name in next_voting_steps(sentence))
+
+
+@slot("verb_phrase")
+def match_step_action(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match the action of a step in the constitution's wording, such as "elect NAME president".
+
+    The value is a tuple: the ids of the steps with that wording, the id of the person named or
+    None, and the option chosen or None.
+    """
+    procedure = sentence.situation.procedure
+    steps_by_match: dict[tuple[int, str | None, str | None], list[str]] = {}
+    for name, element in procedure.formation_elements.items():
+        choices = getattr(element, "choices", {})
+        wordings = {
+            verb_phrase(procedure, name): None,
+            verb_phrase(procedure, name, "NAME"): next(iter(choices), None),
+        }
+        for wording, choice in [*wordings.items(), *((option, option) for option in choices)]:
+            if choices and wording == verb_phrase(procedure, name) and wording != choice:
+                continue  # "decide whether to resign" does not say which
+            pattern = (
+                escape_pattern(wording)
+                .replace(" a ", " [new] ")
+                .replace("NAME", "{who:person} [as]")
+            )
+            for end, slots in sentence.match(pattern, position):
+                steps_by_match.setdefault((end, slots.get("who"), choice), []).append(name)
+    for (end, person_id, choice), names in steps_by_match.items():
+        yield end, (names, person_id, choice)
+
+
+@slot("parliament")
+def match_parliament(sentence: Sentence, position: int) -> Iterable[Match]:
+    """Match parliament or one of its chambers by any name; there is no value."""
+    names = []
+    for chamber in sentence.situation.procedure.chambers.values():
+        names += [escape_pattern(name) for name in (chamber.name, chamber.plain) if name]
+    alternatives = " | ".join([*names, CHAMBER_PATTERN])
+    pattern = (
+        "[([{:number}] <members> | lower house) of] "
+        f"[{{:country}}] [federal] ~ ({alternatives}) [(of | in) {{:country}}]"
+    )
+    return [(end, None) for end in sentence.match_ends(pattern, position)]
+
+
+@slot("authority")
+def match_authority(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a body that acts in the procedure, such as the head of state or parliament.
+
+    A title, a name or both are accepted. There is no value.
+    """
+    situation = sentence.situation
+    titles = [
+        escape_pattern(acting_body(situation.procedure, name))
+        for name, step in situation.procedure.steps.items()
+        if step.act
+    ]
+    alternatives = " | ".join([HEAD_OF_STATE, *dict.fromkeys(titles)])
+    ends = sentence.match_ends(f"~ [{{:country}}] ({alternatives}) [of {{:country}}]", position)
+    ends |= {
+        name_end for end in ends for name_end in _name_ends(sentence, sentence.skip_fillers(end))
+    }
+    for end, person_id in sentence.match_slot("person", position):  # "Macron appoints"
+        person = {**situation.formation.people, **(sentence.new_people or {})}[person_id]
+        if not person.party or person_id in (*situation.state.holders.values(), "president"):
+            ends.add(end)
+    for end in ends | {end for end, _ in sentence.match_slot("parliament", position)}:
+        yield end, None
+
+
+def _name_ends(sentence: Sentence, position: int) -> Iterator[int]:
+    """Yield each position at which a person's name that starts here could end."""
+    while sentence.words[position] and is_name_part(sentence, position):
+        position += 1
+        yield position
+
+
+@slot("court")
+def match_court(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match a court, such as "Iraq's Federal Supreme Court"; the value is its name as written."""
+    start = skip_country(sentence, position)
+    for end, _ in sentence.match(COURT, start):
+        for country_end, _ in sentence.match("[of {:country}]", end):
+            yield country_end, sentence.text_between(start, end)

@@ -1,0 +1,169 @@
+"""Sentence patterns for how parties or some of their members vote: rebels, absentees, motions."""
+
+import re
+from collections.abc import Iterator
+
+from formateur.constitution.decisions import DecisionKind
+from formateur.errors import ModelError
+from formateur.record.situation import Situation
+from formateur.syntax.commitment_patterns import (
+    TERMS,
+    infer_office,
+    interpret_commitment,
+)
+from formateur.syntax.grammar import (
+    Data,
+    Interpretations,
+    Match,
+    Sentence,
+    sentence_pattern,
+    slot,
+)
+from formateur.syntax.step_slots import next_voting_steps
+
+MOTIONS: dict[DecisionKind, str] = {
+    "censure": "(<no confidence> | censure | no confidence) [(in | against) <government>]",
+    "confidence": "(<confidence> | confidence) [in <government>]",
+    "budget": "[{:head} | government] (budget [bill] | finance bill)",
+    "bill": "[{:head} | government] (bill | law | legislation)",
+    "amendment": "[constitutional] amendment [(of | to) constitution]",
+    "veto": "[veto] override [of [president | presidential] veto]",
+    "impeachment": "impeachment | conviction",
+}
+# Verbs that name the motion and the vote at once.
+VOTES_TO = (
+    "override [president | presidential] veto {motion=veto} "
+    "| (impeach | convict) [president | {:head}] {motion=impeachment} "
+    "| amend constitution {motion=amendment} "
+    "| (censure | topple | oust | bring down) <government> {motion=censure}"
+)
+WILL = "<will> [no longer {how=lifts} | now]"
+ABSENT = "(be absent | stay (away | home) | <not> (vote | turn up | show up) | walk out)"
+# "Votes against" and its like at the end of a clause, with no object or with "the motion".
+BARE_VOTE = re.compile(
+    r"(?i)\b(votes?|voted) (?:(for|in favou?r(?: of)?|yes)|against|no)(?: the motion| it)?"
+    r"(?= *(?:$|[.,;?]|(?:and|but)\b))"
+)
+
+
+def motion_name(kind: DecisionKind) -> str:
+    """Return the words by which a sentence refers to a kind of motion."""
+    return "veto override" if kind == "veto" else kind
+
+
+def complete_votes(text: str, kind: DecisionKind) -> str:
+    """Return a text in which each vote without an object is a vote on one kind of motion.
+
+    >>> complete_votes("The SPD votes no, and the Greens vote for Merz", "budget")
+    'The SPD votes against budget, and the Greens vote for Merz'
+    """
+    return BARE_VOTE.sub(
+        lambda vote: f"{vote[1]} {'for' if vote[2] else 'against'} {motion_name(kind)}", text
+    )
+
+
+@slot("motion")
+def match_motion(sentence: Sentence, position: int) -> Iterator[Match]:
+    """Match what is voted on, such as "the budget"; the value is a ``DecisionKind``.
+
+    "The motion" is the motion of censure or confidence for which a sitting has been called.
+    """
+    situation = sentence.situation
+    called = {sitting.step for sitting in situation.sittings}
+    for kind, pattern in MOTIONS.items():
+        ends = sentence.match_ends(f"[vote on] ({pattern}) [vote]", position)
+        if kind in ("censure", "confidence"):
+            is_called = not called.isdisjoint(situation.procedure.motions_of_kind(kind))
+            ends |= sentence.match_ends("motion", position) if is_called else set()
+        yield from ((end, kind) for end in ends)
+
+
+@sentence_pattern(
+    "5 SPD members rebel.",
+    (
+        f"{{voters:voters}} {WILL} "
+        "(((rebel | revolt) [against <government>] | break ranks | defy whip "
+        "| vote (against <government> | with opposition)) {votes=against} "
+        "| vote (with | for) <cabinet> {votes=for} "
+        "| abstain (in | on) every vote {votes=abstain} "
+        f"| be absent [from every vote] {{votes=absent}}) {TERMS}"
+    ),
+    f"{{voters:voters}} {WILL} {ABSENT} {{votes=absent}} {{if_no_vote=yes}}",
+    fallback=True,
+    note="Or 'abstain', 'are absent', 'vote with the government'. They keep their seats.",
+)
+def _interpret_general_vote(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the commitment to vote in one way on whatever is in question."""
+    if not (slots.pop("if_no_vote", None) and "absent" in sentence.words):
+        yield from interpret_commitment("votes", sentence, slots)
+
+
+@sentence_pattern(
+    "The Left votes for censure.",
+    (
+        f"{{voters:voters}} {WILL} "
+        "(((vote (for | in favour of | yes (to | on)) | back | support | join) {votes=for} "
+        "| (vote (against | down | no (to | on)) | oppose | reject "
+        "| (rebel | revolt) (against | on | over)) {votes=against} "
+        "| abstain (on | in | from) {votes=abstain} "
+        "| ((be absent | stay away) from | miss | skip | boycott) {votes=absent}) {motion:motion} "
+        "| <not> (vote for | back | support) {motion:motion} ({votes=against} | {votes=abstain}) "
+        f"| ({VOTES_TO}) {{votes=for}}) [in {{chamber:chamber}}] {TERMS}"
+    ),
+    note=(
+        "Or 'votes against the budget', 'abstains on the bill'; also the motion of confidence, the "
+        "veto override, the constitutional amendment, impeachment."
+    ),
+)
+def _interpret_vote_on_motion(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the commitment to vote in one way on a motion."""
+    situation, motion = sentence.situation, slots["motion"]
+    is_forming = not situation.state.government_since
+    if is_forming and motion == "censure":
+        raise ModelError("no government is in office that could be censured")
+    if is_forming and motion == "confidence" and next_voting_steps(sentence):
+        # This vote of confidence is the investiture, for which a boycott has its own commitment.
+        if slots["votes"] != "absent" or {"absent", "miss"} & {*sentence.stems}:
+            yield from interpret_commitment("votes", sentence, {**slots, "motion": None})
+        return
+    decision = situation.procedure.decision(motion)
+    if decision and not decision.paths:
+        reason = (decision.note or "the constitution knows no such vote").removesuffix(".")
+        raise ModelError(f"{reason} ({decision.cite})")
+    yield from interpret_commitment("votes", sentence, slots)
+
+
+@sentence_pattern(
+    "The Left abstains.",
+    (
+        "{voters:voters} <will> "
+        "((abstain | stay neutral) {kind=abstains} "
+        "| vote (against | no) {kind=refuses} "
+        "| vote (in favour | yes) {kind=backs}) "
+        "[(in | at) {step:step}] [<ballots>]"
+    ),
+    fallback=True,
+    note="Also 'votes against' and 'votes in favour': on whoever is put to the vote.",
+)
+def _interpret_vote_on_nominee(sentence: Sentence, slots: Data) -> Interpretations:
+    """Yield the commitment for "PARTY abstains" or "votes no", about whoever is up for the vote."""
+    situation, kind, step = sentence.situation, slots.pop("kind"), slots.pop("step", None)
+    nominees = situation.nominees_in_question(step)
+    is_governed = bool(situation.state.government_since)
+    is_general = "members" in slots["voters"] or (is_governed and not nominees)
+    if kind == "abstains" and is_general and not step:
+        yield from interpret_commitment("votes", sentence, {**slots, "votes": "abstain"})
+        return
+    if not nominees:
+        raise ModelError(_describe_missing_question(situation))
+    for nominee in nominees:
+        subject = {"candidate": [nominee], **infer_office([nominee], situation)}
+        yield from interpret_commitment(kind, sentence, {**slots, kind: subject})
+
+
+def _describe_missing_question(situation: Situation) -> str:
+    if situation.state.government_since:
+        return "say on what: 'votes against the government', 'votes for censure', 'for the budget'"
+    return (
+        "nobody has been put to the vote yet; say on whom: 'abstains on NAME', 'votes against NAME'"
+    )

@@ -1,0 +1,198 @@
+"""A report's count of seats as a hemicycle and its key: who sits where, and in which colour."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from functools import cached_property
+from math import inf, isfinite
+
+from formateur.formatting import join_list
+from formateur.record.situation import Situation
+from formateur.report.document.messages import format_short_day, phrase
+from formateur.report.document.sections import Answer, PartySeats, SeatCount, SeatRow, Side
+from formateur.report.polity.coalition_builder import CoalitionBuilder
+from formateur.web.figures.colors import NEUTRAL, ThemeColor, assign_colors
+from formateur.web.figures.hemicycle import STYLES, Kind, Slice, Topic, View
+
+MAX_COLORS = 12  # more cannot be told apart; the smallest groups are grey
+MAX_LEADERS = 2
+MIN_PLACED_SHARE = 0.85  # of the seats need a left-right position, or all sit by size
+MAX_UNFOLDED = 12  # rows of a key
+COUNTED, OPEN, EXCLUDED = range(3)  # the sides of a picture, in the order in which it is filled
+KINDS: Mapping[str, Kind] = {"in_favour": "for", "present": "quorum", "against": "against"}
+# By kind of picture: the sides of a `SeatRow` that are counted, and those that still may be.
+SIDES: Mapping[Kind, tuple[set[Side], set[Side]]] = {
+    "for": ({"for", "conditional"}, {"abstains", "attends", "undeclared"}),
+    "quorum": ({"attends"}, {"undeclared"}),
+    "against": ({"against"}, {"conditional", "attends", "undeclared", "others"}),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class KeyEntry:
+    """The members of a party or bloc who are in one row of a count.
+
+    ``id`` is that of the builder's group, if there is a builder.
+    """
+
+    id: str | None
+    party: PartySeats
+    position: str
+    side: int
+    color: ThemeColor
+    note: str
+
+    @property
+    def style(self) -> str:
+        """The class of its dots."""
+        return STYLES[self.side]
+
+
+@dataclass(frozen=True, eq=False)
+class Seating:
+    """The picture of a count. With a ``builder``, even the smallest parties have an entry.
+
+    ``answer`` is that of the report, which tells whether a vote is won as it stands.
+    """
+
+    count: SeatCount
+    situation: Situation = field(repr=False)
+    builder: CoalitionBuilder | None = None
+    answer: Answer | None = None
+
+    @cached_property
+    def entries(self) -> tuple[KeyEntry, ...]:
+        """The parties from left to right, or else by size."""
+        listed: list[tuple[str | None, SeatRow, PartySeats]]
+        if self.builder:
+            listed = [(group.id, group.row, group.party) for group in self.builder.groups]
+        else:
+            listed = [(None, row, party) for row in self.count.rows for party in row.parties]
+        colors = self._colors(party for *_, party in listed)
+        order = [*colors]
+        listed.sort(key=lambda item: order.index(item[2].id))
+        return tuple(
+            KeyEntry(
+                key,
+                party,
+                "" if self.is_plain else row.label,
+                self._side(row),
+                colors[party.id],
+                " · ".join(self._notes(party)),
+            )
+            for key, row, party in listed
+        )
+
+    @property
+    def key(self) -> tuple[list[KeyEntry], list[KeyEntry]]:
+        """The entries by side and size: those that are always shown, and the smallest."""
+        by_size = sorted(self.entries, key=lambda entry: -entry.party.seats)
+        cut = MAX_UNFOLDED if len(by_size) > MAX_UNFOLDED + 2 else len(by_size)
+        return sorted(by_size[:cut], key=lambda entry: entry.side), by_size[cut:]
+
+    @property
+    def party_colors(self) -> dict[str, ThemeColor]:
+        """The colour of each bloc and party that has one of its own, by id."""
+        colored = (entry for entry in self.entries if entry.color != NEUTRAL)
+        return {key: e.color for e in colored for key in (str(e.party.id), *e.party.parties)}
+
+    @property
+    def is_plain(self) -> bool:
+        """True for a chamber without a vote, a government or a coalition to show."""
+        rows = self.count.rows
+        return self.count.topic == "chamber" and all(row.key != "coalition" for row in rows)
+
+    @cached_property
+    def kind(self) -> Kind:
+        """What is counted. Where votes against decide and there are none, it is those in favour."""
+        count, threshold = self.count, self.count.threshold
+        if threshold and (threshold.counts != "against" or count.seats("against")):
+            return KINDS[threshold.counts]
+        return "quorum" if count.seats("attends") else "for"
+
+    @cached_property
+    def view(self) -> View:
+        """What the hemicycle shows."""
+        count, kind, threshold = self.count, self.kind, self.count.threshold
+        slices = tuple(
+            Slice(entry.party.name, entry.color, entry.party.seats, entry.side)
+            for entry in self.entries
+        )
+        if self.is_plain:
+            return View(count.members, kind, slices, "chamber")
+        has_line = threshold and not threshold.is_plurality and KINDS[threshold.counts] == kind
+        line, label = (threshold.seats, threshold.label) if threshold and has_line else (None, "")
+        if count.topic == "result":
+            held = count.seats(*SIDES[kind][COUNTED])
+            return View(count.members, kind, (), "result", line, label, held=held)
+        if count.topic != "vote":
+            topic: Topic = "government" if count.topic == "government" else "coalition"
+            return View(count.members, kind, slices, topic, line, label, counts_pale=True)
+        counted, still_open = (count.seats(*sides) for sides in SIDES[kind])
+        is_secured = self.answer is not None and self.answer.verdict in ("will", "on paper")
+        if line and is_secured and kind == "for" and counted < line:
+            line = None  # abstentions have lowered it, so it would show a gap that is none
+        is_out_of_reach = kind == "quorum" and counted + still_open < (line or 0)
+        is_fixed = (threshold and threshold.is_fixed) or not count.seats("abstains", "boycotts")
+        return View(
+            count.members, kind, slices, "vote", line, label, is_out_of_reach, has_gap=is_fixed
+        )
+
+    def _side(self, row: SeatRow) -> int:
+        if self.count.topic == "government":
+            return {"government": COUNTED, "support": OPEN}.get(row.key, EXCLUDED)
+        if self.count.topic == "chamber":
+            return COUNTED if row.side == "for" or self.is_plain else EXCLUDED
+        counted, still_open = SIDES[self.kind]
+        if row.side in counted:
+            return COUNTED
+        return OPEN if row.side in still_open else EXCLUDED
+
+    def _colors(self, parties: Iterable[PartySeats]) -> dict[str | None, ThemeColor]:
+        """Return the colour of each party or bloc, in the order of their seats in the chamber."""
+        largest: dict[str | None, PartySeats] = {}
+        for party in sorted(parties, key=lambda party: -party.seats):
+            largest.setdefault(party.id, party)
+        independents = {key for key, party in self.situation.parties.items() if party.independents}
+        distinct: list[str | None] = [key for key in largest if key and key not in independents]
+        del distinct[MAX_COLORS:]
+        places = {key: self._place(party) for key, party in largest.items()}
+        placed = sum(largest[key].seats for key in distinct if isfinite(places[key]))
+        is_placed = placed >= MIN_PLACED_SHARE * sum(largest[key].seats for key in distinct)
+        order = sorted(
+            largest, key=places.__getitem__ if is_placed else lambda k: k not in distinct
+        )
+        colored = [key for key in order if key in distinct]
+        shades = dict(
+            zip(colored, assign_colors(largest[key].color for key in colored), strict=True)
+        )
+        return {key: shades.get(key, NEUTRAL) for key in order}
+
+    def _place(self, entry: PartySeats) -> float:
+        """Return where a group sits: as the record seats it, or by its largest party's position."""
+        situation, party = self.situation, max(entry.parties, key=entry.parties.__getitem__)
+        if entry.id is None:
+            return inf
+        if seating := situation.formation.file.seating:
+            blocs = (bloc.id for bloc in situation.blocs.values() if party in bloc.members)
+            actors = (actor for actor in (entry.id, party, *blocs) if actor in seating)
+            return next(map(seating.index, actors), len(seating) / 2)
+        position = situation.parties[party].left_right
+        return inf if position is None else position
+
+    def _notes(self, entry: PartySeats) -> Iterator[str]:
+        """Yield who leads a group, since when it holds its position, and how that is known."""
+        situation = self.situation
+        largest = sorted(entry.parties, key=lambda party: -entry.parties[party])[:MAX_LEADERS]
+        leaders = dict.fromkeys(filter(None, (situation.parties[key].leader for key in largest)))
+        if entry.id and leaders:
+            yield ", ".join(leaders)
+        elif entry.id and largest[1:]:
+            yield join_list(map(situation.name, largest))
+        if entry.since:
+            yield format_short_day(entry.since, situation.day)
+        marks = {
+            "inferred": entry.is_inferred,
+            "conditional": entry.is_conditional,
+            "assumed": entry.is_assumed,
+        }
+        yield from (phrase("page-mark", mark=mark) for mark, applies in marks.items() if applies)

@@ -1,0 +1,1 @@
+"""The table of pages, and the static build."""

@@ -1,0 +1,240 @@
+"""The table of pages: the inputs of each, and the function that builds its files.
+
+The static site and the server both use it.
+"""
+
+import json
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from datetime import date
+from functools import cache
+from operator import itemgetter
+from typing import Any
+
+from formateur.news.reading import read_report
+from formateur.record.countries import country
+from formateur.record.library import (
+    LIBRARY,
+    library_constitutions,
+    library_formations,
+    polity_id_of,
+)
+from formateur.report.document.sections import Report
+from formateur.report.listings.coverage import coverage_report
+from formateur.report.listings.track_record_report import track_record_report
+from formateur.report.listings.wait_statistics import wait_statistics_report
+from formateur.report.parts.constitution_report import constitution_data
+from formateur.report.timeline.follow import countries_on_record
+from formateur.storage.audit import library_audits
+from formateur.storage.files import load_constitution, load_formation, load_polity
+from formateur.storage.formats.yaml_reader import read_yaml
+from formateur.storage.lookup import formation_headers
+from formateur.web.addresses import FEED_PREFIX, POLL_SUFFIX, day_page, published_days
+from formateur.web.figures.pictures import preview_png
+from formateur.web.fingerprint import ALL, fingerprint
+from formateur.web.render import templates
+from formateur.web.search import index_scripts
+from formateur.web.views.about import corrections_page, coverage_page, llms_text, method_page
+from formateur.web.views.follow_page import FeedLink, feed_links, polity_feeds, world_files
+from formateur.web.views.formations_page import (
+    constitution_page,
+    formation_row,
+    formations_page,
+    list_page,
+)
+from formateur.web.views.home_page import home_data, home_page
+from formateur.web.views.missing_page import missing_page
+from formateur.web.views.polity_page import PolityPage
+from formateur.web.views.poll_page import poll_page, takes_polls
+from formateur.web.views.report_page import report_page
+from formateur.web.views.track_record_page import track_record_page
+from formateur.web.views.waits_page import waits_page
+
+# A file goes by what follows the name of its page (".html", "-poll.html"), or by its whole name.
+Files = Iterable[tuple[str, str | bytes]]
+
+
+class Page:
+    """A page of the site, whose files are yielded by ``build(*arguments)``.
+
+    ``scope`` is the id of the polity whose data it shows, or ``ALL``. Whatever else it depends on,
+    such as the day, must be among the arguments, so that it enters the fingerprint.
+    """
+
+    def __init__(
+        self, name: str, scope: str, build: Callable[..., Files], *arguments: str | date | None
+    ) -> None:
+        self.name, self.scope, self.build, self.arguments = name, scope, build, arguments
+
+    def fingerprint(self, url: str | None = None) -> str:
+        """Return a hash of all the page's inputs, which changes whenever the page may."""
+        return fingerprint(self.scope, self.name, url, *self.arguments)
+
+    def files(self, url: str | None = None) -> Iterator[tuple[str, bytes]]:
+        """Yield the name and the content of each file.
+
+        All templates have the address of the site as ``url``.
+        """
+        templates().globals.update(url=url, page_name=self.name)
+        for ending, content in self.build(*self.arguments):
+            name = self.name + ending if ending[0] in ".-" else ending
+            yield name, content.encode() if isinstance(content, str) else content
+
+
+def pages(today: date, url: str | None = None) -> dict[str, Page]:
+    """Return every page of the site by its name.
+
+    ``url`` is where the site will stand, and ends with a slash.
+    """
+    followed = {country(code).slug: code for code in countries_on_record(today)}
+    table = (
+        Page("index", ALL, _home, today),
+        Page("names", ALL, index_scripts),
+        Page("method", ALL, _method),
+        Page("coverage", ALL, _coverage, today),
+        Page("corrections", ALL, _corrections),
+        Page("404", ALL, _missing),
+        Page("formations", ALL, _formations, today),
+        Page("follow", ALL, world_files, today, url),
+        Page("llms", ALL, _llms_file),
+        Page("laws", ALL, _constitutions),
+        Page("reports", ALL, _reports),
+        Page("since-1945", ALL, _waits_since_1945),
+        Page("track-record", ALL, _track_record),
+        *(Page(name, ALL, _report, name) for name in library_audits()),
+        *(Page(name, polity_id_of(name), _formation, name) for name in library_formations()),
+        *(
+            Page(f"law-{name}", polity_id_of(name), _constitution, name)
+            for name in library_constitutions()
+        ),
+        *(Page(slug, slug, _polity, slug, today) for slug in followed),
+        *(Page(FEED_PREFIX + slug, slug, polity_feeds, slug, today, url) for slug in followed),
+    )
+    return {page.name: page for page in table}
+
+
+def _formation(name: str) -> Files:
+    """Yield a formation's last day under its own name, and each of its days under theirs."""
+    formation = load_formation(name)
+    days = [PolityPage(formation.on(day)) for day in published_days(formation)]
+    yield from _polity_files(days[-1], days=[_answer(page.report) for page in days])
+    for page in days:
+        day_name = day_page(page.place, page.situation.day)
+        yield f"{day_name}.html", page.html(in_site=True, page_name=day_name)
+
+
+def _answer(report: Report) -> dict[str, Any]:
+    answer = Report(report.kind, report.title, answer=report.answer).to_data()["answer"]
+    return {"date": str(report.date), "headline": report.headline, "answer": answer}
+
+
+def _polity(polity_id: str, today: date) -> Files:
+    page = PolityPage(load_polity(polity_id).on(today))
+    yield from _polity_files(page, feed_links(polity_id, today))
+    if takes_polls(page.situation):
+        name = polity_id + POLL_SUFFIX
+        yield f"{POLL_SUFFIX}.html", poll_page(page.situation, page_name=name)
+
+
+def _polity_files(page: PolityPage, feeds: Sequence[FeedLink] = (), **more: Any) -> Files:
+    has_preview = bool(templates().globals["url"])  # it is found only by its full address
+    yield ".html", page.html(in_site=True, has_preview=has_preview, feeds=feeds)
+    yield ".json", _json(page.data() | more)
+    if has_preview:
+        yield ".png", preview_png(page.situation, page.report)
+
+
+def _constitution(name: str) -> Files:
+    data = constitution_data(load_constitution(name))
+    formations = {
+        formation_id: head["title"]
+        for formation_id, head in formation_headers().items()
+        if head["constitution"] == name
+    }
+    yield ".html", constitution_page(data, formations)
+    yield ".json", _json(data)
+
+
+def _report(name: str) -> Files:
+    reading = read_report(name)
+    yield ".html", report_page(reading, in_site=True)
+    yield ".json", _json(reading.report.to_data())
+
+
+def _home(today: date) -> Files:
+    yield ".html", home_page(today)
+    yield ".json", _json(home_data(today))
+
+
+def _method() -> Files:
+    yield ".html", method_page()
+
+
+def _coverage(today: date) -> Files:
+    report = coverage_report(today)
+    yield ".html", coverage_page(report)
+    yield ".json", report.render("json")
+
+
+def _corrections() -> Files:
+    yield ".html", corrections_page()
+
+
+def _missing() -> Files:
+    yield ".html", missing_page()
+
+
+def _formations(today: date) -> Files:
+    formations = [
+        row for name in library_formations() if (row := formation_row(load_formation(name)))
+    ]
+    lead = _front_page_settings()["lead"]
+    page = PolityPage(load_formation(lead["formation"]).on(str(lead["date"])))
+    yield ".html", formations_page(formations, page, today)
+    yield ".json", _json(formations)
+
+
+def _llms_file() -> Files:
+    yield ".txt", llms_text()
+
+
+def _constitutions() -> Files:
+    constitutions = {
+        name: constitution_data(load_constitution(name)) for name in library_constitutions()
+    }
+    rows = [
+        (f"law-{name}.html", data["country"], data["summary"])
+        for name, data in constitutions.items()
+    ]
+    text = "Who must act, how many it takes, and what happens when time runs out."
+    yield ".html", list_page("The rules, country by country", text, sorted(rows, key=itemgetter(1)))
+
+
+def _reports() -> Files:
+    rows = []
+    for name in library_audits():
+        audit = read_report(name)
+        rows.append((f"{name}.html", audit.source.title, audit.summary))
+    text = (
+        "What a news report said, what it left out, and what misleads: "
+        "claim by claim, with sources."
+    )
+    yield ".html", list_page("Reports, checked by hand", text, rows, "reports.html")
+
+
+def _waits_since_1945() -> Files:
+    yield ".html", waits_page()
+    yield ".json", wait_statistics_report().render("json")
+
+
+def _track_record() -> Files:
+    yield ".html", track_record_page()
+    yield ".json", track_record_report().render("json")
+
+
+@cache
+def _front_page_settings() -> Mapping[str, Any]:
+    return read_yaml(LIBRARY / "front.yaml").data
+
+
+def _json(data: object) -> str:
+    return json.dumps(data, ensure_ascii=False, indent=1)

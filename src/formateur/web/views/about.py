@@ -1,0 +1,63 @@
+"""The pages about the site itself: method, coverage, corrections, and ``llms.txt``."""
+
+from formateur.formatting import capitalize
+from formateur.report.document.layout import Typesetter
+from formateur.report.document.sections import Passage, Report, Table
+from formateur.report.lead.outlook import Outlook
+from formateur.storage.lookup import formation_headers
+from formateur.storage.summary import polities
+from formateur.web.render import render, templates
+
+
+def method_page() -> str:
+    """Render the page on how answers are worked out, for a reader who does not program."""
+    return render(
+        "method.html.j2",
+        in_site=True,
+        here="method.html",
+        title="How Formateur works out its answers",
+        description=(
+            "It counts seats, applies the constitution, and holds parties to what they have said "
+            "in public. The arithmetic is exact; what goes into it is not."
+        ),
+    )
+
+
+def coverage_page(report: Report) -> str:
+    """Render the page of the coverage report: a row for each polity, which leads to its page."""
+    (table,), (notes,) = report.find(Table), report.find(Passage)
+    polity_ids = [row["polity"] for row in table.rows]
+    return render(
+        "coverage.html.j2",
+        in_site=True,
+        here="coverage.html",
+        title=report.title,
+        description=report.headline,
+        columns=table.columns.values(),
+        rows=list(zip(polity_ids, Typesetter(report).cells(table), strict=True)),
+        notes=notes,
+    )
+
+
+def corrections_page() -> str:
+    """Render the page on how to report a wrong fact."""
+    return render(
+        "corrections.html.j2",
+        in_site=True,
+        here="corrections.html",
+        title="If a fact is wrong, please say so",
+        description=(
+            "A count can be misread, a date can be off by a day, and a remark can be taken for a "
+            "pledge. Reporting it needs no programming."
+        ),
+    )
+
+
+def llms_text() -> str:
+    """Render ``llms.txt``, the site's index for language models (llmstxt.org)."""
+    rows = [
+        (polity.id, capitalize(polity.name), Outlook(polity.on(polity.ends)).summary, polity.ends)
+        for polity in polities()
+    ]
+    template = templates().get_template("llms.txt.j2")
+    return template.render(rows=rows, formations=formation_headers())

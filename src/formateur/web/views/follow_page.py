@@ -1,0 +1,86 @@
+"""The feeds and calendars of the world and of each polity, and the page that lists them."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date, timedelta
+from itertools import islice
+
+from formateur.report.document.messages import phrase
+from formateur.report.timeline.follow import FollowedCountry, describe_coverage, follow, follow_all
+from formateur.storage.files import load_polity
+from formateur.web.addresses import FEED_PREFIX
+from formateur.web.feeds import atom, ics, latest_news
+from formateur.web.render import render
+from formateur.web.views.home_page import next_dates
+
+WORLD = "follow"
+ONE_DAY = timedelta(days=1)
+MAX_ENTRIES = 10  # on the page, and in the feed of a polity
+MAX_WORLD_ENTRIES = 50
+
+
+@dataclass(frozen=True, slots=True)
+class FeedLink:
+    """A feed or a calendar: its address in the site, its media type, and the text of a link."""
+
+    href: str
+    media_type: str
+    title: str
+
+
+def feed_links(polity_id: str, today: date) -> list[FeedLink]:
+    """Return the feeds that the site has for a polity.
+
+    It has an Atom feed if any news is on record, and a calendar if any date is. A page passes the
+    result to its template as ``feeds``, and the page's head then announces them.
+
+    Examples
+    --------
+    >>> [link.href for link in feed_links("sweden", date(2026, 11, 24))]
+    ['follow-sweden.atom', 'follow-sweden.ics']
+    """
+    return _links(_follow(polity_id, today))
+
+
+def _links(country: FollowedCountry) -> list[FeedLink]:
+    name, links = FEED_PREFIX + country.id, []
+    if next(latest_news([country]), None):
+        links.append(FeedLink(f"{name}.atom", "application/atom+xml", "Feed"))
+    if country.dates:
+        links.append(FeedLink(f"{name}.ics", "text/calendar", "Calendar"))
+    return links
+
+
+def _follow(polity_id: str, today: date) -> FollowedCountry:
+    return follow(load_polity(polity_id), today - ONE_DAY, today)
+
+
+def polity_feeds(polity_id: str, today: date, url: str | None = None) -> Iterator[tuple[str, str]]:
+    """Yield the feed and the calendar of a polity, unless they would be empty."""
+    country = _follow(polity_id, today)
+    if news := list(islice(latest_news([country]), MAX_ENTRIES)):
+        yield ".atom", atom([country], news, name=FEED_PREFIX + polity_id, url=url or "")
+    if country.dates:
+        yield ".ics", ics([country])
+
+
+def world_files(today: date, url: str | None = None) -> Iterator[tuple[str, str]]:
+    """Yield the page, the feed and the calendar of the world."""
+    followed = follow_all(today - ONE_DAY, today)
+    news = list(islice(latest_news(followed), MAX_WORLD_ENTRIES))
+    page = render(
+        "follow.html.j2",
+        in_site=True,
+        title=f"What has changed in {len(followed)} countries and regions, and what is to come",
+        description=" ".join(map(str, describe_coverage(followed))),
+        here=f"{WORLD}.html",
+        about="The world",
+        as_of=today,
+        countries=[(country, _links(country)) for country in followed],
+        dates=next_dates(followed, today)[:MAX_ENTRIES],
+        news=news[:MAX_ENTRIES],
+        only=phrase("timeline-only"),
+    )
+    yield ".html", page
+    yield ".atom", atom(followed, news, name=WORLD, url=url or "")
+    yield ".ics", ics(followed)

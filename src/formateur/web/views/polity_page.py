@@ -1,0 +1,371 @@
+"""The page of a polity on a day: its report and its forecast, on the record or in a scenario."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from functools import cached_property
+from typing import Any
+
+from formateur.formatting import capitalize
+from formateur.record.event import Subject
+from formateur.record.events import SeatCount as CountedSeats
+from formateur.record.library import is_library_polity, library_constitutions
+from formateur.record.situation import Situation
+from formateur.report.answers.assumptions import assume
+from formateur.report.answers.forecast import Forecast, forecast
+from formateur.report.answers.scenario_report import what_if
+from formateur.report.document.messages import format_day, format_month, phrase
+from formateur.report.document.sections import (
+    Chronology,
+    Comparison,
+    Obstacles,
+    Passage,
+    RecordNote,
+    Report,
+    RouteItem,
+    Routes,
+    SeatCount,
+    Section,
+    Sentence,
+    Table,
+    walk,
+)
+from formateur.report.lead.outlook import Outlook
+from formateur.report.parts.counts import chamber_count
+from formateur.report.polity.coalition_builder import CoalitionBuilder, create_builder
+from formateur.report.polity.polity_report import polity_report
+from formateur.report.wording.assemble import cite, cite_rules, provenance_of, sources_of
+from formateur.report.wording.naming import Names
+from formateur.scenarios.scenario import Scenario
+from formateur.web.addresses import day_page, place_of, published_days
+from formateur.web.figures.bars import SeatBar, ballot_bar, count_bar, route_bar
+from formateur.web.figures.builder_data import builder_data, preset_address
+from formateur.web.figures.colors import ThemeColor
+from formateur.web.figures.forecast_figures import forecast_html
+from formateur.web.figures.hemicycle import BOX, draw
+from formateur.web.figures.seating import Seating
+from formateur.web.figures.strips import DayStrip, GovernmentStrip, day_strip, government_strip
+from formateur.web.footnotes import Footnotes
+from formateur.web.render import EXPORT_SCRIPTS, render
+
+SCRIPTS = ("formulas.js", "builder.js", "page.js", *EXPORT_SCRIPTS)
+
+
+@dataclass(frozen=True, eq=False)
+class PolityPage:
+    """A polity on a day. Everything is worked out at its first use.
+
+    Under ``assumptions``, which are sentences as for `assume`, it shows only what they change. Its
+    methods then raise `SentenceError` for a sentence that is not understood.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> page = PolityPage(fm.load("Germany").on("2026-11-01"), ["SPD leaves the cabinet"])
+    >>> page.seating.view.total, "An assumption, not the record." in page.html()
+    (208, True)
+    """
+
+    situation: Situation = field(repr=False)
+    assumptions: Sequence[str] = ()
+    TEMPLATE = "polity.html.j2"
+
+    @cached_property
+    def scenario(self) -> Scenario | None:
+        """The situation before and after the assumptions, if there are any."""
+        return assume(self.situation, *self.assumptions) if self.assumptions else None
+
+    @cached_property
+    def shown(self) -> Situation:
+        """The situation under the assumptions."""
+        return self.scenario.after if self.scenario else self.situation
+
+    @cached_property
+    def outlook(self) -> Outlook:
+        """The outlook under the assumptions."""
+        return Outlook(self.shown)
+
+    @cached_property
+    def report(self) -> Report:
+        """The report that the page shows, without the forecast."""
+        return what_if(self.scenario) if self.scenario else polity_report(self.outlook)
+
+    @cached_property
+    def forecast(self) -> Forecast:
+        """The forecast, or the reason why there is none."""
+        return forecast(self.scenario or self.situation, with_context=False)
+
+    def forecast_html(self, *, has_site: bool) -> str:
+        """Return the forecast's section; empty if there is no number."""
+        return forecast_html(self.forecast, has_site=has_site, page_colors=self._colors)
+
+    @property
+    def no_forecast(self) -> str:
+        """Why there is no forecast, if there is none."""
+        return "" if self.forecast.find(Table) else self.forecast.headline
+
+    def data(self) -> dict[str, Any]:
+        """Return both reports as plain data."""
+        return {"report": self.report.to_data(), "forecast": self.forecast.to_data()}
+
+    def html(
+        self,
+        *,
+        in_site: bool = False,
+        has_preview: bool = False,
+        server: object = None,
+        **context: Any,
+    ) -> str:
+        """Return the page's HTML.
+
+        Parameters
+        ----------
+        in_site
+            Link to the styles, scripts and other pages of a site; otherwise it is a single file.
+        has_preview
+            The site has a picture of the same name, which messaging apps show beside a link.
+        server
+            What the local server gives to its own template, which stands under the hemicycle.
+        """
+        return render(
+            self.TEMPLATE,
+            *SCRIPTS,
+            in_site=in_site,
+            has_preview=has_preview,
+            server=server,
+            page=self,
+            title=phrase("page-headline", text=self.headline, basis=self.provenance),
+            about=capitalize(Names(self.situation).country.removeprefix("the ")),
+            as_of=self.shown.day,
+            caveat=self.caveat,
+            box=BOX,
+            **context,
+        )
+
+    # --- the top ----------------------------------------------------------------------------------
+
+    @property
+    def headline(self) -> str:
+        """The report's first sentence."""
+        return self.report.headline
+
+    @property
+    def place(self) -> str:
+        """The name of the polity's own page."""
+        return place_of(self.situation.formation)
+
+    @property
+    def is_latest(self) -> bool:
+        """True if the record goes no further."""
+        return not self.situation.is_past and self.situation.day >= self.situation.formation.ends
+
+    @property
+    def dateline(self) -> str:
+        """The day, and how long after the election it is while there is no government."""
+        situation, state = self.situation, self.situation.state
+        day = format_day(situation.day)
+        if self.is_latest:
+            return phrase("page-as-of", date=day)
+        is_waiting = state.election_day and not state.government_since
+        days = situation.days_since_election if is_waiting else None
+        return phrase("page-dateline", weekday=f"{situation.day:%A}", date=day, days=days)
+
+    @property
+    def caveat(self) -> str:
+        """The warning for a scenario or a user's own facts, which every export carries too."""
+        bases = dict.fromkeys((self.provenance, provenance_of(self.situation)))
+        caveats = [phrase("page-caveat", basis=basis) for basis in bases if basis != "record"]
+        caveats[1:1] = self.scenario.assumptions if self.scenario else ()
+        return " ".join(caveats)
+
+    @property
+    def provenance(self) -> str:
+        """Whose facts it shows: see `provenance_of`."""
+        return "scenario" if self.scenario else provenance_of(self.situation)
+
+    @cached_property
+    def days(self) -> DayStrip | None:
+        """The strip of days, for a formation that is followed day by day."""
+        return None if self.scenario else day_strip(self.situation)
+
+    # --- seats and routes -------------------------------------------------------------------------
+
+    @cached_property
+    def counts(self) -> list[SeatCount]:
+        """The count that is drawn as the hemicycle, then those that are drawn as bars."""
+        compared = [(pair.after, pair.before) for pair in self.report.find(Comparison)]
+        counts = [*(count for pair in compared for count in pair), *self.report.find(SeatCount)]
+        counts = counts or [*self.outlook.counts[:1]]
+        return counts or [*filter(None, [chamber_count(self.shown)])]
+
+    @cached_property
+    def builder(self) -> CoalitionBuilder | None:
+        """The coalition builder, unless a scenario shows another count than its brief would."""
+        counts = self.outlook.counts
+        is_shown = counts and self.counts and counts[0].rows == self.counts[0].rows
+        return create_builder(self.outlook) if is_shown else None
+
+    @cached_property
+    def seating(self) -> Seating | None:
+        """The hemicycle and its key; None if no seats are on record."""
+        if not self.counts:
+            return None
+        return Seating(self.counts[0], self.shown, self.builder, self.report.answer)
+
+    @cached_property
+    def _colors(self) -> dict[str, ThemeColor]:
+        return self.seating.party_colors if self.seating else {}
+
+    @property
+    def hemicycle(self) -> str:
+        """The content of the hemicycle's SVG."""
+        return draw(self.seating.view) if self.seating else ""
+
+    @property
+    def builder_data(self) -> dict[str, Any] | None:
+        """What the builder's script reads."""
+        return builder_data(self.builder, self.seating) if self.builder and self.seating else None
+
+    @property
+    def pledge_labels(self) -> dict[str, str]:
+        """The firmness of each of the builder's pledges, such as "Red line", by its id."""
+        builder = self.builder
+        firmness = {key: builder.firmness(key) for key in builder.pledges} if builder else {}
+        return {key: phrase("page-firmness", firmness=value) for key, value in firmness.items()}
+
+    @property
+    def other_counts(self) -> list[SeatBar]:
+        """The further counts as bars: a second chamber, or the record beside a scenario."""
+        return [count_bar(count, self._colors) for count in self.counts[1:]]
+
+    @cached_property
+    def routes(self) -> Routes | None:
+        """The section of routes."""
+        return next(iter(self.report.find(Routes)), None)
+
+    @cached_property
+    def route_bars(self) -> list[tuple[SeatBar, str | None]]:
+        """Each route as a bar, with the address that sets the builder to it, if there is one."""
+        routes = self.routes.routes if self.routes else ()
+        return [(route_bar(route, self._colors), self._preset(route)) for route in routes]
+
+    def _preset(self, route: RouteItem) -> str | None:
+        settings = self.builder.preset(route) if self.builder else None
+        return preset_address(settings) if settings else None
+
+    @property
+    def obstacles(self) -> list[Obstacles]:
+        """The pledges that stand in the way, or that a scenario breaks."""
+        return self.report.find(Obstacles)
+
+    # --- procedure and history --------------------------------------------------------------------
+
+    @cached_property
+    def sections(self) -> dict[str, Any]:
+        """The passages, chronologies and tables of the report, by topic."""
+        kinds = Passage | Chronology | Table
+        return {part.topic: part for part in self.report.sections if isinstance(part, kinds)}
+
+    @property
+    def rules_page(self) -> str | None:
+        """The page that has the whole constitution, if the library has it in full."""
+        name = self.situation.procedure.constitution
+        return f"law-{name}" if name in library_constitutions() else None
+
+    @property
+    def are_rules_unchecked(self) -> bool:
+        """True if some rule in the tables rests on general knowledge."""
+        tables = filter(None, map(self.sections.get, ("steps", "thresholds")))
+        return any(row["is_unchecked"] for table in tables for row in table.rows)
+
+    @property
+    def ballot_bars(self) -> list[SeatBar]:
+        """The ballots so far, the latest first."""
+        return [*map(ballot_bar, self.sections["ballots"].display_rows)]
+
+    @property
+    def governments(self) -> GovernmentStrip:
+        """The strip of governments."""
+        return government_strip(self.sections["governments"].display_rows, self.situation.day)
+
+    @property
+    def formations(self) -> dict[str, str]:
+        """The pages of the polity's formations that had begun, with when; the latest first."""
+        polity = self.situation.formation.polity
+        ranges = polity.ranges if polity and is_library_polity(polity.id) else ()
+        begun = (days for days in reversed(ranges) if days.begins <= self.situation.day)
+        return {
+            days.id: format_month(days.begins, is_short=True)
+            for days in begun
+            if days.is_day_by_day
+        }
+
+    def page_of(self, day: date, *, is_served: bool) -> str | None:
+        """Return the page of an earlier day, if there is one: the static site has only some."""
+        has_page = is_served or day in self._published_days
+        return day_page(self.place, day) if has_page and day != self.situation.day else None
+
+    @cached_property
+    def _published_days(self) -> frozenset[date]:
+        return frozenset(published_days(self.situation.formation))
+
+    # --- sources ----------------------------------------------------------------------------------
+
+    @property
+    def record_note(self) -> list[Sentence]:
+        """Of when the seats are, and what is missing or unchecked."""
+        return [sentence for note in self.report.find(RecordNote) for sentence in note.sentences]
+
+    @cached_property
+    def seat_sources(self) -> tuple[str, ...]:
+        """The ids of the sources of the seats."""
+        situation = self.shown
+        return sources_of(situation, *filter(None, [situation.basis.get(Subject.SEATS)]))
+
+    @property
+    def count_sources(self) -> tuple[str, ...]:
+        """The ids of the sources of the seats, the headline and the parties' positions."""
+        entries = self.seating.entries if self.seating else ()
+        positions = (name for entry in entries for name in entry.party.sources)
+        return *self.seat_sources, *self.report.lead[0].sources, *positions
+
+    @cached_property
+    def other_sources(self) -> tuple[str, ...]:
+        """The ids of the sources of the seats in `other_counts`."""
+        upper = [
+            entry
+            for entry in self.shown.entries
+            if isinstance(entry.what, CountedSeats) and entry.what.chamber != "lower"
+        ][-1:]
+        is_other_chamber = self.counts[1:] and self.counts[1].chamber != self.counts[0].chamber
+        return sources_of(self.shown, *upper) if upper and is_other_chamber else self.seat_sources
+
+    @property
+    def route_sources(self) -> tuple[str, ...]:
+        """The ids of the sources of the seats, and of the pledges that routes break."""
+        return *self.seat_sources, *self.sources_of(self.routes, *self.obstacles)
+
+    @staticmethod
+    def sources_of(*sections: Section | None) -> tuple[str, ...]:
+        """Return the ids of the sources that some sections cite."""
+        return _sources_in(item for item in walk(sections) if isinstance(item, Sentence))
+
+    @cached_property
+    def rule_sources(self) -> tuple[str, ...]:
+        """The ids of the texts in which the rules were read."""
+        return _sources_in(cite_rules(self.situation))
+
+    @cached_property
+    def footnotes(self) -> Footnotes:
+        """Every source that the page may cite."""
+        entries = self.seating.entries if self.seating else ()
+        pledges = self.builder.pledges.values() if self.builder else ()
+        further = [*self.seat_sources, *self.other_sources, *self.rule_sources]
+        further += _sources_in(pledges)
+        further += [name for entry in entries for name in entry.party.sources]
+        everything = Passage("", "", (Sentence("", sources=tuple(further)),))
+        return Footnotes((*self.report.sources, *cite(self.shown, [everything])))
+
+
+def _sources_in(sentences: Iterable[Sentence]) -> tuple[str, ...]:
+    return tuple(name for sentence in sentences for name in sentence.sources)

@@ -1,0 +1,175 @@
+"""Why: one cause, each obstacle once with its date and source, the routes, and the law."""
+
+import re
+
+import pytest
+
+import formateur as fm
+from formateur.report.document.messages import LOCALES
+from formateur.report.document.sections import Obstacles, Routes, SeatCount
+from formateur.report.parts.next_steps import next_steps_section
+from formateur.report.parts.route_list import routes_section
+
+CAUSES = [
+    ("iraq-2021", "2022-02-06", "boycott"),
+    ("iraq-2021", "2022-02-07", "failed-boycott"),
+    ("iraq-2021", "2022-03-25", "boycott-short"),
+    ("Israel", "2026-11-27", "vetoed"),
+    ("Sweden", "2026-11-24", "depends"),
+    ("Northern Ireland", "2022-12-06", "opposed"),
+    ("Spain", "2016-01-13", "excluded"),
+    ("Spain", "2023-09-27", "failed-blocked"),
+    ("Belgium", "2020-03-01", "no-leader"),
+    ("Germany", "2025-05-05", "secured"),
+    ("Germany", "2025-05-06", "failed-upset"),
+    ("Serbia", "2026-11-26", "secured-alone"),
+    ("Germany", "2026-11-01", "safe-partners"),
+    ("United Kingdom", "2026-11-01", "safe-own"),
+    ("France", "2026-11-01", "exposed-needs"),
+    ("United States", "2026-11-01", "no-censure"),
+    ("Spain", "2026-11-27", "dissolved"),
+    ("China", "2026-11-01", "ruled"),
+    ("Bosnia", "2026-10-24", "no-seats"),
+]
+
+
+def on(place: str, day: str) -> fm.Situation:
+    return fm.load(place).on(day)
+
+
+@pytest.mark.parametrize(("place", "day", "cause"), CAUSES)
+def test_why_gives_the_cause_and_never_repeats_the_brief(place: str, day: str, cause: str) -> None:
+    situation = on(place, day)
+    report = fm.why(situation)
+    assert report.lead[0].key == f"why-{cause}"
+    texts = {sentence.text for sentence in report.sentences}
+    assert texts.isdisjoint(sentence.text for sentence in fm.brief(situation).lead)
+    assert not report.find(SeatCount)
+    obstacles = [item for section in report.find(Obstacles) for item in section.obstacles]
+    ids = [key for item in obstacles for key in item.commitments]
+    assert len(ids) == len({*ids})
+
+
+def test_an_opponent_whom_independents_could_replace_is_not_called_necessary() -> None:
+    # 282 are against and 23 undeclared; 233 topple. Without the USR's 59, 246 remain.
+    situation = on("Romania", "2026-11-15")
+    for sentence in (fm.why(situation).headline, fm.brief(situation).lead[1].text):
+        assert "AUR and the PNL" in sentence
+        assert "USR" not in sentence
+
+
+def test_a_majority_against_does_not_rule_out_a_ballot_that_needs_less() -> None:
+    headline = fm.why(on("Saxony-Anhalt", "2026-11-28")).headline
+    assert "cannot form a government before the third ballot" in headline
+    assert "the BSW are expected to oppose him" in headline  # most of those seats are inferred
+
+
+def test_no_votes_are_asked_for_where_only_the_quorum_is_in_doubt() -> None:
+    pledges = ["cdu-attends", "cdu-tolerates-ramelow"]
+    scenario = fm.assume(on("Thuringia", "2020-03-02"), without=pledges)
+    assert "only if enough others attend to make a quorum" in fm.why(scenario.after).headline
+
+
+def test_each_obstacle_has_its_authors_its_day_and_a_source() -> None:
+    report = fm.why(on("iraq-2021", "2022-02-06"))
+    boycotts, ruling = report.find(Obstacles)[0].obstacles
+    assert boycotts.commitments == ("sadrist-boycott", "siyada-boycott", "kdp-boycott")
+    assert (str(boycotts.date), str(ruling.date)) == ("2022-02-06", "2022-02-03")
+    assert "kdp" in boycotts.parties
+    for obstacle in (boycotts, ruling):
+        assert {*obstacle.sentence.sources} & {source.id for source in report.sources}
+
+
+def test_why_looks_past_a_formality_as_the_brief_does() -> None:
+    eve_of_speaker = on("sweden-2026", "2026-09-27")
+    assert fm.why(eve_of_speaker).answer == fm.brief(eve_of_speaker).answer
+    assert fm.why(eve_of_speaker, "sitting").answer.step == "speaker"
+
+
+def test_an_old_pledge_has_its_age() -> None:
+    first = fm.why(on("Bosnia", "2019-08-22")).find(Obstacles)[0].obstacles[0]
+    assert "seven months ago" in first.sentence.text
+
+
+def test_a_government_is_not_brought_down_by_the_party_of_its_head() -> None:
+    headline = fm.why(on("Germany", "2026-11-01")).headline
+    assert "the SPD" in headline
+    assert ("CDU" in headline, "CSU" in headline) == (False, False)
+
+
+@pytest.mark.parametrize(
+    ("place", "day", "keys"),
+    [
+        ("Israel", "2026-11-27", ["mandate", "vote", "after-failure", "last-resort"]),
+        ("Sweden", "2026-11-24", ["vote-negative", "attempts"]),
+        ("Germany", "2026-11-01", ["censure"]),  # a constructive vote leaves nothing to follow
+        ("France", "2026-11-01", ["censure", "succession"]),
+        ("Austria", "2025-01-10", ["no-investiture", "no-deadline"]),
+    ],
+)
+def test_the_next_steps_give_the_vote_its_deadlines_and_what_failure_brings(
+    place: str, day: str, keys: list[str]
+) -> None:
+    sentences = next_steps_section(on(place, day)).sentences
+    assert [sentence.key.partition("-")[2] for sentence in sentences] == keys
+
+
+def test_a_route_in_a_brief_has_two_sentences_at_most() -> None:
+    for place, day in (("Israel", "2026-11-27"), ("Sweden", "2018-12-12"), ("Iraq", "2022-02-06")):
+        routes = routes_section(fm.analyze(on(place, day)), brief=True).routes
+        assert {len(route.sentences) for route in routes} in ({1}, {2}, {1, 2})
+
+
+@pytest.mark.parametrize("topic", ["routes", "law", "why", "scenario", "coalitions", "pledge"])
+def test_a_message_refers_only_to_messages_that_are_loaded_with_it(topic: str) -> None:
+    text = (LOCALES / "en" / f"{topic}.ftl").read_text(encoding="utf-8")
+    assert {*re.findall(r"\{ ([a-z]+)-[a-z-]+ \}", text)} <= {topic, "common"}
+
+
+def test_whoever_has_withdrawn_does_not_return_by_giving_the_mandate_back() -> None:
+    (listed,) = fm.why(on("austria-2024", "2025-02-13")).find(Routes)
+    assert [route.leader for route in listed.routes] == ["stocker"]
+    assert "Nehammer" not in " ".join(map(str, listed.routes[0].sentences))
+
+
+def test_a_route_is_counted_at_the_vote_that_needs_its_partners() -> None:
+    route = fm.analyze(on("New Zealand", "2026-11-28")).routes[0]
+    assert route.tolerating == {"opportunity": 7}
+
+
+def test_sworn_enemies_are_no_first_route() -> None:
+    bulgaria = fm.analyze(on("Bulgaria", "2021-07-25")).routes
+    assert not [route for route in bulgaria if {"itn", "gerb"} <= {*route.supporters}]
+    budget = fm.analyze(on("France", "2026-11-01"), "budget").routes
+    assert budget
+    assert not [route for route in budget if "lfi" in route.supporters]
+
+
+@pytest.mark.parametrize(
+    ("place", "day"),
+    [
+        ("Lebanon", "2025-01-09"),  # only small parties may lead
+        ("Belgium", "2024-06-10"),  # mere arithmetic
+        ("Bulgaria", "2021-04-27"),  # nobody stands, and every route breaks a pledge
+        ("Netherlands", "2025-06-05"),  # the party that has just left
+        ("Austria", "2025-01-04"),  # the talks that have just collapsed
+    ],
+)
+def test_a_brief_leaves_out_routes_that_are_no_news(place: str, day: str) -> None:
+    situation = on(place, day)
+    assert fm.analyze(situation, "government").routes
+    assert not [route for listed in fm.brief(situation).find(Routes) for route in listed.routes]
+
+
+@pytest.mark.parametrize(
+    ("place", "day", "text"),
+    [
+        ("France", "2026-01-13", "265 of the 288 votes"),  # the Socialists are only presumed
+        ("New Zealand", "2026-11-10", "probably has the votes"),
+        ("Sweden", "2021-11-24", "Andersson resigned"),
+        ("Germany", "2017-11-20", "ended coalition talks"),
+        ("Netherlands", "2024-05-16", "Together those parties have 88"),
+    ],
+)
+def test_a_lead_claims_no_more_and_no_less_than_the_record(place: str, day: str, text: str) -> None:
+    assert text in " ".join(map(str, fm.brief(on(place, day)).lead))

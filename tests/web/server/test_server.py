@@ -1,0 +1,240 @@
+"""`formateur serve`, started as a user starts it and asked over the wire."""
+
+import re
+import subprocess
+import sys
+from collections.abc import Iterator
+from html import unescape
+from pathlib import Path
+
+import pytest
+from httpx2 import Client
+from server_load import running
+
+import formateur as fm
+from formateur.cli import run
+from formateur.editing.template import copy_formation
+from formateur.web.server.routing import today
+from formateur.web.server.tools import polled_parties, revocable_rulings
+from formateur.web.views.polity_page import PolityPage
+
+EVENT = {"event": "SPD leaves the cabinet", "source": "https://example.org/a", "day": "2026-12-01"}
+POLL = {"CDU/CSU": "26", "AfD": "25", "SPD": "14", "Greens": "12", "Left": "10.5", "FDP": "6"}
+
+
+@pytest.fixture(scope="module")
+def mine(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    path = tmp_path_factory.mktemp("home") / "mine.yaml"
+    path.write_text(copy_formation("mine", fm.load("germany-2025")).text, encoding="utf-8")
+    return path
+
+
+@pytest.fixture(scope="module")
+def client(mine: Path) -> Iterator[Client]:
+    with (
+        running(mine.parent, str(mine), "--url", "https://example.org/site") as address,
+        Client(base_url=address.removesuffix("mine.html"), timeout=60, trust_env=False) as client,
+    ):
+        yield client
+
+
+def tools_of(html: str) -> str:
+    return html.partition('id="server-tools"')[2].partition('id="server-status"')[0]
+
+
+def links_in(html: str) -> list[str]:
+    return [*map(unescape, re.findall(r'<a [^>]*href="([^"]+)"', tools_of(html)))]
+
+
+def undo_form(html: str) -> dict[str, str]:
+    """Return the fields of the form that takes back the latest event."""
+    form = html.partition('action="undo"')[2].partition("</form>")[0]
+    return dict(re.findall(r'name="(\w+)" value="([^"]*)"', form))
+
+
+def test_a_day_has_a_page_its_json_and_a_canonical_address(client: Client) -> None:
+    page = client.get("/denmark-1975-06-01.html")
+    assert 'href="https://example.org/site/denmark-1975-06-01.html"' in page.text
+    assert page.headers["content-security-policy"].startswith("default-src 'none'")
+    assert page.headers["content-encoding"] == "gzip"
+    expected = PolityPage(fm.load("Denmark").on("1975-06-01")).data()
+    assert client.get("/denmark-1975-06-01.json").json() == expected
+
+
+def test_a_day_before_the_record_leads_to_its_first(client: Client) -> None:
+    page = client.get("/denmark-1800-01-01.html")
+    assert page.status_code == 404
+    assert f'href="denmark-{fm.load("Denmark").begins}.html"' in page.text
+
+
+def test_the_other_pages_and_the_static_files_are_those_of_the_site(client: Client) -> None:
+    assert client.get("/law-germany-1949.json").json()["country"] == "Germany"
+    assert client.get("/follow-germany.atom").headers["content-type"] == "application/atom+xml"
+    etag = client.get("/server.css").headers["etag"]
+    assert client.get("/server.css", headers={"If-None-Match": etag}).status_code == 304
+
+
+def test_each_assumption_can_be_taken_back(client: Client) -> None:
+    page = client.get("/germany.html?if=SPD+leaves+the+cabinet&if=Merz+resigns&if=")
+    assert links_in(page.text)[:2] == [
+        "germany.html?if=Merz+resigns",
+        "germany.html?if=SPD+leaves+the+cabinet",
+    ]
+
+
+def test_the_sentence_that_fails_is_named_kept_and_corrected(client: Client) -> None:
+    sentences = ["Merz resigns", "SDP leaves the cabinet", "The Greens join the cabinet"]
+    page = client.get("/germany.html", params={"if": sentences})
+    assert page.status_code == 422
+    assert 'value="SDP leaves the cabinet"' in page.text
+    assert 'id="server-assumptions"' not in page.text
+    corrected, without = links_in(page.text)[:2]
+    assert "resigns&if=The+SPD+leaves+the+cabinet.&if=The+Greens" in corrected
+    assert without == "germany.html?if=Merz+resigns&if=The+Greens+join+the+cabinet"
+    assert client.get(corrected).status_code == 200
+    assert "SDP" in client.get("/germany.json", params={"if": sentences}).json()["error"]
+
+
+@pytest.mark.parametrize("name", ["iraq-2021", "lebanon-2022", "bosnia-2018"])
+def test_every_ruling_that_is_offered_can_be_switched_off(name: str) -> None:
+    formation = fm.load(name)
+    situation = formation.on(formation.ends)
+    rulings = revocable_rulings(situation)
+    assert rulings
+    for sentence, _ in rulings:
+        assert len(revocable_rulings(fm.assume(situation, sentence).after)) == len(rulings) - 1
+
+
+def test_the_poll_form_offers_polled_parties_that_have_no_seats() -> None:
+    assert {*POLL, "BSW"} <= {*polled_parties(fm.load("Germany").on("2026-12-01"))}
+
+
+def test_a_poll_leads_to_the_same_page_from_the_form_and_from_a_sentence(client: Client) -> None:
+    offered = re.findall(r'name="party" value="([^"]*)"', client.get("/germany.html").text)
+    expected = polled_parties(fm.load("Germany").on(today()))  # it changes as the polls age
+    assert {*offered} == {*expected, ""}
+    form = {"party": offered, "share": [POLL.get(party, "") for party in offered]}
+    address = client.get("/germany.html", params=form).headers["location"]
+    assert address.startswith("/germany-poll.html?if=")
+    sentence = ", ".join(f"{party} {POLL[party]}%" for party in offered if party in POLL)
+    assert client.get("/germany.html", params={"if": sentence}).headers["location"] == address
+    assert client.get(address).status_code == 200
+
+
+@pytest.mark.parametrize("shares", [["70", "60"], ["", ""], ["70", ""], ["70", "x"]])
+def test_a_poll_that_cannot_be_counted_comes_back(client: Client, shares: list[str]) -> None:
+    page = client.get("/germany.html", params={"party": ["SPD", "AfD"], "share": shares})
+    assert page.status_code == 422
+    assert f'name="share" value="{shares[0]}"' in page.text
+
+
+def test_an_event_counts_from_when_it_is_kept_until_it_is_taken_back(
+    client: Client, mine: Path
+) -> None:
+    record, before = mine.parent / "records" / "germany.yaml", client.get("/germany.json").json()
+    assert "208 of 630" in tools_of(client.get("/germany.html", params=EVENT).text)
+    assert not record.exists()
+    answers = [client.post("/keep", data={**EVENT, "page": "germany"}) for _ in range(2)]
+    assert [answer.status_code for answer in answers] == [303, 422]
+    assert client.get("/germany.json").json() != before
+    form = undo_form(client.get(answers[0].headers["location"]).text)
+    assert [client.post("/undo", data=form).status_code for _ in range(2)] == [303, 422]
+    assert client.get("/germany.json").json() == before
+
+
+def test_undo_restores_a_formation_file_and_refuses_a_stale_page(
+    client: Client, mine: Path
+) -> None:
+    before = mine.read_bytes()
+    stale = undo_form(client.get("/mine.html").text)
+    client.post("/keep", data={**EVENT, "page": "mine"})
+    assert mine.read_bytes() != before
+    assert client.post("/undo", data=stale).status_code == 422
+    client.post("/undo", data=undo_form(client.get("/mine.html").text))
+    assert mine.read_bytes() == before
+
+
+def test_a_saved_file_is_shown_and_a_broken_one_keeps_its_last_answer(
+    client: Client, mine: Path
+) -> None:
+    valid = mine.read_text(encoding="utf-8").replace("Friedrich", "Fritz")
+    versions = set()
+    for text in (valid, f"{valid}<i>: [", "", valid):
+        mine.write_text(text, encoding="utf-8")
+        page = client.get("/mine.html").text
+        assert "Fritz Merz" in page
+        assert ("the last answer that it gave" in page) == (text != valid)
+        versions.add(client.get("/api/version?page=mine").json()["version"])
+    assert len(versions) == 3
+
+
+@pytest.mark.parametrize(
+    "headers",
+    [
+        {"Host": "127.0.0.1.example.org"},
+        {"Origin": "http://127.0.0.1:1"},
+        {"Origin": "null"},
+        {"Sec-Fetch-Site": "same-site"},
+    ],
+)
+def test_another_site_can_neither_read_nor_write(client: Client, headers: dict[str, str]) -> None:
+    assert client.get("/mine.html", headers=headers).status_code == 403
+    assert client.post("/keep", data={**EVENT, "page": "mine"}, headers=headers).status_code == 403
+
+
+def test_no_name_leads_to_a_file_or_to_another_site(client: Client, mine: Path) -> None:
+    for path in ("/..%2fapp.py", "/%2e%2e/mine.yaml", f"/%2f{mine}", "/%2f%5cexample.org"):
+        answer = client.get(path, follow_redirects=True)
+        assert (answer.status_code, answer.url.host) == (404, "127.0.0.1")
+    for name in (str(mine)[-100:], "../mine"):
+        assert client.post("/keep", data={**EVENT, "page": name}).status_code == 404
+
+
+@pytest.mark.parametrize(
+    ("address", "page"),
+    [
+        ("Deutschland", "germany.html"),
+        ("swedn.html", "sweden.html"),
+        ("laws", "laws.html"),
+        ("old/iraq-2021.html", "iraq-2021.html"),
+        ("iraq-2021.html?on=2022-02-06&if=a", "iraq-2022-02-06.html?if=a"),
+        ("denmark-1975.html?on=1975-06-01", "denmark-1975-06-01.html"),
+        ("denmark-1975.html", "denmark.html"),
+        ("denmark-1976.html", "denmark.html"),
+        ("danmark-1976.html", "denmark-1976-12-31.html"),
+        ("follow-iraq.html", "iraq.html"),
+        ("germany-poll.html?if=Merz+resigns", "germany.html?if=Merz+resigns"),
+    ],
+)
+def test_an_old_or_misspelt_address_leads_on(client: Client, address: str, page: str) -> None:
+    assert client.get(f"/{address}").headers["location"].partition("#")[0] == f"/{page}"
+
+
+@pytest.mark.parametrize("option", ["--port", "--url"])
+def test_a_bad_option_is_named(
+    client: Client, option: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert run(["serve", "--no-browser", option, str(client.base_url.port)]) == 2
+    assert f"{option}: " in capsys.readouterr().err
+
+
+def test_a_report_is_pasted_or_sent_as_a_file(client: Client) -> None:
+    text = "Iraq's parliament failed to elect a president. Only 85 of the 329 members came."
+    pasted = client.post("/read.html", data={"text": text, "day": "2022-02-07"})
+    assert "<mark>85</mark>" in pasted.text
+    picture = client.post("/read.html", files={"file": ("a.png", b"\x89PNG" * 100_000)})
+    assert "The file is a picture" in picture.text
+    assert "has only 1 word" in client.post("/read.html", data={"text": "a.md", "day": ""}).text
+
+
+@pytest.mark.slow
+def test_every_answer_to_schemathesis_is_as_described(client: Client, tmp_path: Path) -> None:
+    checks = ("status_code", "content_type", "response_headers", "response_schema")
+    command = [sys.executable, "-X", "utf8", "-m", "schemathesis.cli"]
+    command += ["run", f"{client.base_url}openapi.json"]
+    command += ["--checks", ",".join(["not_a_server_error", *map("{}_conformance".format, checks)])]
+    command += ["--phases", "examples,fuzzing", "--max-examples", "20", "--max-redirects", "0"]
+    command += ["--generation-deterministic", "--request-timeout", "60"]
+    process = subprocess.run(command, cwd=tmp_path, capture_output=True, encoding="utf-8")  # noqa: S603 - our own command
+    assert process.returncode == 0, process.stdout + process.stderr
+    assert "generated" in process.stdout

@@ -1,0 +1,181 @@
+"""Feeds and calendars, read back by parsers that share no code with their writers."""
+
+from datetime import date
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+import feedparser
+import pytest
+import vobject
+from bs4 import BeautifulSoup
+from typer.testing import CliRunner
+
+from formateur.cli.commands import app
+from formateur.record.library import library_formations, library_polities
+from formateur.storage.files import load_formation
+from formateur.web.addresses import day_page, place_of, published_days
+from formateur.web.site.pages import pages
+from formateur.web.views.follow_page import feed_links, polity_feeds
+
+TODAY = date(2026, 12, 25)
+
+
+@cache
+def files() -> dict[str, str]:
+    feeds = (page for name, page in pages(TODAY).items() if name.startswith("follow"))
+    return {name: content.decode() for page in feeds for name, content in page.files()}
+
+
+def timeline(*arguments: str) -> bytes:
+    return CliRunner().invoke(app, ["timeline", *arguments], catch_exceptions=False).stdout_bytes
+
+
+def entries(text: bytes) -> Any:
+    feed = feedparser.parse(text)
+    assert (feed.bozo, feed.version) == (False, "atom10")
+    return feed.entries
+
+
+def events(text: str) -> Any:
+    return vobject.readOne(text, validate=True).contents.get("vevent", [])
+
+
+@pytest.mark.slow
+def test_every_feed_can_be_read_has_entries_and_leads_to_a_page() -> None:
+    addresses = {f"{polity_id}.html" for polity_id in library_polities()}
+    for formation in map(load_formation, library_formations()):
+        days = published_days(formation)
+        addresses |= {f"{day_page(place_of(formation), day)}.html" for day in days}
+    for name, text in files().items():
+        if name == "follow.html":
+            continue
+        if name.endswith(".atom"):
+            items = entries(text.encode())
+            ids = [item.id for item in items]
+            assert {item.link for item in items} <= addresses
+        else:
+            ids = [event.uid.value for event in events(text)]
+        assert len(ids) == len(set(ids)) > 0, name
+    assert len(entries(files()["follow.atom"].encode())) == 50
+    assert len(events(files()["follow.ics"])) > 150
+
+
+@pytest.mark.slow
+def test_exactly_the_feeds_that_are_written_are_linked() -> None:
+    written = {name for name in files() if name.startswith("follow-")}
+    links = (link for polity_id in library_polities() for link in feed_links(polity_id, TODAY))
+    assert {link.href for link in links} == written
+    page = BeautifulSoup(files()["follow.html"], "html.parser")
+    assert {link["href"] for link in page.select("#countries small a")} == written
+
+
+def test_a_quiet_country_has_its_old_news_and_no_calendar() -> None:
+    feeds = dict(polity_feeds("saudi-arabia", TODAY))
+    assert list(feeds) == [".atom"]
+    latest = entries(feeds[".atom"].encode())[0]
+    assert (latest.published < "2025", latest.link) == (True, "saudi-arabia.html")
+
+
+def test_an_entry_leads_to_its_day_and_none_is_later_than_today() -> None:
+    feed = dict(polity_feeds("iraq", date(2022, 2, 6)))[".atom"]
+    assert entries(feed.encode())[0].link == "iraq-2022-02-06.html"
+
+
+def test_a_calendar_without_dates_has_a_component() -> None:
+    text = timeline("Saudi Arabia", "--upcoming", "--format", "ics").decode()
+    assert not events(text)
+    assert list(vobject.readOne(text, validate=True).components())
+
+
+def test_an_entry_stays_the_same_whenever_and_with_whom_it_is_asked_for() -> None:
+    (item,) = entries(
+        timeline("Iraq", "--since", "2022-02-05", "--date", "2022-02-06", "--format", "atom")
+    )
+    later = entries(
+        timeline(
+            "Lebanon", "Iraq", "--since", "2022-02-04", "--date", "2022-02-07", "--format", "atom"
+        )
+    )
+    assert item in later
+    assert item.title.startswith("Iraq: Siyada and the KDP said that they would boycott")
+
+
+def test_a_feed_without_news_does_not_use_the_system_time() -> None:
+    text = timeline("Britain", "--date", "2025-03-01", "--format", "atom")
+    assert not entries(text)
+    assert feedparser.parse(text).feed.updated.startswith("2025-03-01T12:00:00")
+    assert b"<link" not in text
+
+
+def test_a_fixed_date_is_confirmed_and_a_deadline_tentative() -> None:
+    text = timeline("Sweden", "Israel", "Spain", "--date", "2026-11-24", "--format", "ics")
+    assert [
+        (item.dtstart.value, item.summary.value, item.status.value)
+        for item in events(text.decode())
+    ] == [
+        (
+            date(2026, 11, 30),
+            "Sweden: Parliament votes on whether to elect Ulf Kristersson prime minister",
+            "CONFIRMED",
+        ),
+        (
+            date(2026, 12, 6),
+            "Israel: Gadi Eisenkot's mandate to form a government expires (ss 7(a) and 8)",
+            "TENTATIVE",
+        ),
+        (date(2026, 11, 29), "Spain: Parliamentary election", "CONFIRMED"),
+        (date(2026, 11, 29), "Spain: Election of the upper house", "CONFIRMED"),
+        (date(2026, 12, 23), "Spain: First sitting of the new parliament", "CONFIRMED"),
+    ]
+    assert max(map(len, text.split(b"\r\n"))) <= 75
+
+
+OWN = """
+format: 2
+overlay: mine
+polity: iraq-2021
+events: [{date: 2022-02-06, incident: "a <b>bold</b> move", sources: [mine]}]
+sources: {mine: {title: my notes, url: 'https://example.org/"><script>alert(1)</script>'}}
+"""
+
+
+def test_what_an_overlay_adds_is_in_the_feed_as_text(tmp_path: Path) -> None:
+    (own := tmp_path / "mine.yaml").write_text(OWN, encoding="utf-8")
+    text = timeline(
+        "Iraq",
+        "--since",
+        "2022-02-05",
+        "--date",
+        "2022-02-06",
+        "--overlay",
+        str(own),
+        "--format",
+        "atom",
+    )
+    assert "A &lt;b&gt;bold&lt;/b&gt; move" in entries(text)[0].content[0].value
+    assert b"<script" not in text
+    assert "<script" not in entries(text)[0].content[0].value
+
+
+OWN_DATES = """
+format: 2
+overlay: mine
+polity: iraq-2021
+events:
+  - {date: 2022-02-05, incident: talks went on, unchecked: true}
+  - {date: 2022-02-06, scheduled: {what: election, due: 2022-12-01}, unchecked: true}
+"""
+
+
+def test_own_events_are_marked_in_every_title_and_body(tmp_path: Path) -> None:
+    (own := tmp_path / "mine.yaml").write_text(OWN_DATES, encoding="utf-8")
+    arguments = ("Iraq", "--date", "2022-02-06", "--overlay", str(own), "--format")
+    earlier, *later = reversed(entries(timeline(*arguments, "atom", "--since", "2022-02-03")))
+    texts = [text for item in later for text in (item.title, item.content[0].value)]
+    calendar = events(timeline(*arguments, "ics").decode())
+    texts += [text.value for event in calendar for text in (event.summary, event.description)]
+    assert len(later) == 2
+    assert any("by your own entry" in event.summary.value for event in calendar)
+    assert [text for text in texts if "your own" not in text] == []
+    assert "your own" not in earlier.title + earlier.content[0].value

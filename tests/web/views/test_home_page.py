@@ -1,0 +1,86 @@
+"""The home page says of each country what its brief says."""
+
+import gzip
+from datetime import date
+
+import pytest
+from bs4 import BeautifulSoup
+
+from formateur.record.countries import countries, country
+from formateur.report.answers.brief import brief
+from formateur.report.document.sections import SeatCount
+from formateur.storage.files import load
+from formateur.storage.lookup import find_formation
+from formateur.web.render import FONT, STATIC
+from formateur.web.views.home_page import home_data, home_page
+
+TODAY = date(2026, 12, 25)
+
+
+@pytest.fixture(scope="module")
+def html() -> str:
+    return home_page(TODAY)
+
+
+def test_the_state_of_each_country_is_that_of_its_brief() -> None:
+    for row in home_data(TODAY):
+        report = brief(load(find_formation(row["name"])[0]).on(TODAY))
+        assert row["headline"] == report.headline
+        bars = [count for count in report.find(SeatCount) if count.topic == "government"]
+        if row["state"] in ("majority", "minority") and bars:
+            seats = sum(
+                item.seats for item in bars[0].rows if item.key in ("government", "support")
+            )
+            assert (seats >= bars[0].threshold.seats) == (row["state"] == "majority"), row["name"]
+        if row["state"] != "election":
+            assert report.answer.is_acting <= (row["state"] in ("forming", "caretaker")), row[
+                "name"
+            ]
+
+
+def test_every_country_is_on_the_map_and_in_one_list(html: str) -> None:
+    page, pages = (
+        BeautifulSoup(html, "html.parser"),
+        sorted(f"{country(code).slug}.html" for code in countries()),
+    )
+    # A region needs no place of its own on the map, which has the Union's members.
+    sovereign = {f"{country(code).slug}.html" for code in countries() if "-" not in code}
+    mapped = {item["href"] for item in page.select(".world a")}
+    assert sovereign - mapped == {"european-union.html"}
+    assert mapped <= {*pages}
+    assert sorted(item["href"] for item in page.select(".summaries a, .roll a")) == pages
+
+
+def test_it_begins_with_what_is_open_and_says_what_is_old(html: str) -> None:
+    page = BeautifulSoup(html, "html.parser")
+    assert (
+        page.select("h1")[0].text
+        == "At the last count, eight countries and regions were waiting for a government."
+    )
+    sweden = next(item.text for item in page.select("section li") if "Sweden" in item.text)
+    assert all(
+        item in sweden for item in ("as of 25 November", "30 November", "That day has passed")
+    )
+    assert "Assimi Goïta (junta)" in page.select("#uncounted")[0].text
+
+
+def test_what_is_open_due_and_changed_comes_first_and_nothing_twice(html: str) -> None:
+    page = BeautifulSoup(html, "html.parser")
+    sections = [section["id"] for section in page.select("main section")]
+    assert sections == ["forming", "due", "changed", "countries"]
+    due, changed = (
+        [time["datetime"] for time in page.select(f"#{name} time")] for name in ("due", "changed")
+    )
+    assert str(TODAY) <= due[0] <= due[-1]
+    assert str(TODAY) >= changed[0] >= changed[-1]
+    waiting = {link.text for link in page.select("#forming a")}
+    assert waiting.isdisjoint(link.text for link in page.select(".agenda li a"))
+
+
+def test_it_is_sent_in_less_than_100_kb(html: str) -> None:
+    linked = BeautifulSoup(html, "html.parser").select("link[rel=stylesheet], script[src]")
+    files = [
+        (STATIC / name).read_bytes()
+        for name in (FONT, *(item.get("href") or item["src"] for item in linked))
+    ]
+    assert sum(len(gzip.compress(item)) for item in (html.encode(), *files)) < 100_000

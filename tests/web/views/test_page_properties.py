@@ -1,0 +1,204 @@
+"""What holds for every page: one count, presets that pass, and sources and links that lead on."""
+
+import re
+from collections import Counter
+from datetime import date
+from functools import cache
+
+import pytest
+from bs4 import BeautifulSoup
+
+import formateur as fm
+from formateur.analysis.counts.choices import IN_FAVOR, Choice, truth_under
+from formateur.analysis.stability import assess_stability
+from formateur.record.situation import Situation
+from formateur.report.document.sections import SeatCount
+from formateur.report.lead.outlook import Outlook
+from formateur.report.polity.coalition_builder import CoalitionBuilder, create_builder
+from formateur.web.addresses import POLL_SUFFIX, day_page, place_of, published_days
+from formateur.web.figures.seating import Seating
+from formateur.web.site.pages import pages
+from formateur.web.views.polity_page import PolityPage
+from formateur.web.views.poll_page import takes_polls
+from sweeps import POLITIES, sweep
+
+TODAY = date(2026, 12, 25)
+SAMPLE = (
+    *((place, TODAY) for place in ("india", "indonesia", "poland", "germany", "saudi-arabia")),
+    ("israel", "2026-11-27"),
+    ("iraq", "2022-02-06"),
+    ("iraq", "2022-02-07"),
+    ("france", "2025-01-15"),  # a route on which part of a group abstains
+    ("spain", "2016-10-28"),
+    ("sweden", "2019-01-17"),
+)
+MIN_WORDS = 6  # of a sentence that must not be repeated
+
+
+# --- the numbers ----------------------------------------------------------------------------------
+
+
+def assert_builder_starts_from_the_brief(builder: CoalitionBuilder, outlook: Outlook) -> None:
+    count, units = outlook.counts[0], builder.model.units
+    assert sorted(unit for group in builder.groups for unit in group.units) == [*range(len(units))]
+    in_groups, in_rows = Counter[str](), Counter[str]()
+    for group in builder.groups:
+        assert sum(units[unit].seats for unit in group.units) == group.party.seats
+        in_groups[group.row.key] += group.party.seats
+    for row in count.rows:
+        in_rows[row.key] += row.seats
+    if count.topic == "chamber":  # whose rows may cut through a bloc
+        assert in_groups.total() == in_rows.total()
+    else:
+        assert in_groups == in_rows
+    assert len({group.id for group in builder.groups}) == len(builder.groups)
+
+
+def assert_one_number(outlook: Outlook, seating: Seating) -> None:
+    """Wherever the headline gives the government's seats, the hemicycle has the same."""
+    view, (headline, *others) = seating.view, outlook.lead
+    if outgoing := [sentence for sentence in others if sentence.key == "government-outgoing"]:
+        headline = outgoing[0]  # the first sentence is on a chamber that does not sit yet
+        assert "until the new one" in seating.count.title
+    stated = re.search(r"([\d,]+) of (?:the )?([\d,]+) seats", headline.text)
+    if stated and view.topic == "government":
+        numbers = [int(number.replace(",", "")) for number in stated.groups()]
+        assert [view.total, view.members] == numbers
+
+
+def in_favor(builder: CoalitionBuilder, settings: dict[str, tuple[Choice, int]]) -> int:
+    counted = (Choice.ATTENDS,) if builder.mode == "quorum" else IN_FAVOR
+    return sum(unit.get(choice, 0) for unit in builder.assignment(settings) for choice in counted)
+
+
+@pytest.mark.parametrize("place", POLITIES)
+def test_headline_hemicycle_and_builder_agree_with_the_model(
+    place: str,
+) -> None:
+    situation = fm.load(place).on(TODAY)
+    outlook = Outlook(situation)
+    if not outlook.counts:
+        return
+    builder = create_builder(outlook)
+    seating = Seating(outlook.counts[0], situation, builder)
+    assert_one_number(outlook, seating)
+    if builder:
+        assert_builder_starts_from_the_brief(builder, outlook)
+    if seating.view.topic != "government":
+        return
+    stability = assess_stability(situation)
+    assert stability
+    assert seating.view.total == stability.supported
+    assert sum(part.seats for part in seating.view.slices) == stability.composition.whole.seated
+    if not builder:
+        return
+    assert in_favor(builder, {}) == stability.supported
+    whole = (g for g in builder.groups if g.party.parties == {g.id: situation.lower_seats_of(g.id)})
+    outside = [
+        g for g in whole if g.start is Choice.AGAINST and not situation.parties[g.id].independents
+    ]
+    for group in outside[:1]:
+        after = assess_stability(fm.assume(situation, f"{group.id} joins the cabinet").after)
+        assert after
+        assert in_favor(builder, {group.id: (Choice.CABINET, 0)}) == after.supported
+
+
+def assert_numbers(page: PolityPage) -> None:
+    builder, answer, brief = (
+        page.builder,
+        page.report.answer,
+        fm.brief(page.situation, routes=False),
+    )
+    assert page.headline == brief.headline
+    assert all(count == page.counts[0] for count in brief.find(SeatCount)[:1])
+    if page.seating:
+        assert_one_number(page.outlook, page.seating)
+    if not builder:
+        return
+    assert_builder_starts_from_the_brief(builder, page.outlook)
+    if answer and answer.verdict == "will" and page.counts[0].topic == "vote":
+        assert truth_under(builder.model.passes, builder.assignment({}))
+    for route in page.routes.routes if page.routes else ():
+        if settings := builder.preset(route):
+            assignment = builder.assignment(settings)
+            assert truth_under(builder.model.passes, assignment)
+            assert {*builder.broken(assignment)} <= {*route.breaks}
+            assert route.bar
+            own = route.bar.seats("for", *["attends"] * (builder.mode == "quorum"))
+            assert in_favor(builder, settings) == own
+
+
+# --- the text -------------------------------------------------------------------------------------
+
+
+@cache
+def site_pages() -> frozenset[str]:
+    """The names of the static site's pages, but for those of polls."""
+    names = {name for name in pages(TODAY) if not name.startswith("follow-")}
+    for formation in map(fm.load, fm.library_formations()):
+        names |= {day_page(place_of(formation), day) for day in published_days(formation)}
+    return frozenset(names)
+
+
+def assert_links(html: BeautifulSoup, situation: Situation) -> None:
+    ids = Counter(str(element["id"]) for element in html.select("[id]"))
+    assert [name for name, number in ids.items() if number > 1] == []
+    polls = {place_of(situation.formation) + POLL_SUFFIX} if takes_polls(situation) else set()
+    for link in html.select("a[href]:not(.preset, [href^='http'])"):
+        file, _, anchor = str(link["href"]).partition("#")
+        assert file.removesuffix(".html") in site_pages() | polls if file else anchor in ids, link
+
+
+def assert_sources(html: BeautifulSoup) -> None:
+    listed = [f"#{item['id']}" for item in html.select(".sources li")]
+    assert listed == [f"#s{number + 1}" for number in range(len(listed))]
+    for mark in html.select("a.s"):
+        assert mark["href"] == f"#s{mark.text}"
+        assert mark["href"] in listed
+    for figure in html.select("figure"):
+        (line,) = figure.select(":scope > figcaption.source")
+        assert line.text.strip().startswith("Source: "), figure["id"]
+
+
+def repeated_sentences(html: BeautifulSoup) -> list[str]:
+    """Return what is said twice. Each route and each day of the history stands by itself."""
+    for part in html.select("a.s, [hidden], figcaption, .routes .why, #history .story, #votes"):
+        part.extract()
+    blocks = html.select("main :is(h1, h2, h3, p, .points li, .names, .why)")
+    texts = (" ".join(block.text.split()) for block in blocks)
+    sentences = Counter(
+        sentence.removesuffix(".") for text in texts for sentence in re.split(r"(?<=\.) ", text)
+    )
+    return [text for text, n in sentences.items() if n > 1 and len(text.split()) >= MIN_WORDS]
+
+
+def assert_page(situation: Situation) -> None:
+    page = PolityPage(situation)
+    try:
+        assert_numbers(page)
+        html = BeautifulSoup(page.html(in_site=True), "html.parser")
+        assert_links(html, situation)
+        assert_sources(html)
+        assert repeated_sentences(html) == []
+    except AssertionError as error:
+        error.add_note(f"{page.place}, {situation.day}")
+        raise
+
+
+@pytest.mark.parametrize(("place", "day"), sweep(SAMPLE, quick=SAMPLE[::2]))
+def test_a_page_is_consistent(place: str, day: str | date) -> None:
+    assert_page(fm.load(place).on(day))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("place", fm.library_polities())
+def test_the_page_of_every_polity_is_consistent(place: str) -> None:
+    assert_page(fm.load(place).on(TODAY))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", fm.library_formations())
+def test_the_page_of_every_published_day_is_consistent(name: str) -> None:
+    formation = fm.load(name)
+    for day in published_days(formation):
+        assert_page(formation.on(day))

@@ -1,0 +1,252 @@
+"""Pages: what they are made of. How they behave in a browser is tested in ``tests/browser``."""
+
+import json
+import re
+from collections import Counter
+from datetime import date
+from functools import cache
+from itertools import groupby
+from pathlib import Path
+
+import pytest
+from bs4 import BeautifulSoup
+
+import formateur as fm
+from formateur.report.document.sections import Chronology, SeatCount
+from formateur.report.polity.polity_history import MAX_EVENTS
+from formateur.report.timeline.chronology import timeline_report
+from formateur.web.figures.colors import assign_colors
+from formateur.web.figures.hemicycle import Slice, View, draw
+from formateur.web.figures.seating import SIDES, Seating
+from formateur.web.render import prose, typeset
+from formateur.web.site.pages import pages
+from formateur.web.views.polity_page import PolityPage
+from small import load_text
+
+TODAY = "2026-12-25"
+
+
+@cache
+def page_of(place: str, day: str, *assumptions: str) -> PolityPage:
+    return PolityPage(fm.load(place).on(day), assumptions)
+
+
+def seating_of(place: str, day: str, *assumptions: str) -> Seating:
+    seating = page_of(place, day, *assumptions).seating
+    assert seating
+    return seating
+
+
+@pytest.mark.parametrize(
+    ("place", "day", "kind", "line", "total"),
+    [
+        ("iraq-2021", "2022-02-06", "quorum", 220, 175),
+        ("spain-2016", "2016-08-30", "for", 176, 170),
+        ("sweden-2018", "2018-11-13", "against", 175, 195),
+        ("spain-2016", "2016-09-01", "for", 176, 170),  # half of those who vote
+        ("northern-ireland-2022", "2022-05-29", "for", None, 9),  # no one number decides
+        ("iraq-2021", "2022-02-07", "quorum", 220, 58),
+        ("iraq-2010", "2010-12-16", "for", 163, 271),  # 91 of them on conditions
+        ("nepal-2026", "2026-03-12", "for", None, 182),  # votes against decide, and there are none
+    ],
+)
+def test_the_picture_has_the_numbers_of_the_headline(
+    place: str, day: str, kind: str, line: int | None, total: int
+) -> None:
+    view = seating_of(place, day).view
+    assert (view.kind, view.line, view.total) == (kind, line, total)
+
+
+def test_every_seat_is_drawn_once() -> None:
+    view = seating_of("iraq-2021", "2022-02-06").view
+    assert draw(view).count("zM") + draw(view).count('z"') == view.members
+
+
+def test_a_body_of_three_sits_in_one_row() -> None:
+    (color,) = assign_colors([None])
+    drawn = draw(View(3, "for", (Slice("A", color, 1, 0), Slice("A", color, 2, 1)), line=2))
+    tops = [float(top) for top in re.findall(r"M[\d.]+ ([\d.]+)a", drawn)]
+    assert tops[0] == tops[2] > tops[1]
+    assert ">in favour<" in drawn
+
+
+def test_the_title_of_a_later_source_does_not_give_away_what_came() -> None:
+    html = page_of("austria-2024", "2025-01-10").html()
+    assert "Kickl gives the charge back" not in html
+    assert ", a later account" in html
+    assert ": The talks of three have failed, 3 January 2025" in html
+
+
+def test_the_key_has_the_order_of_the_seats() -> None:
+    unfolded, _ = seating_of("israel-2026", "2026-11-27").key
+    styles = [style for style, _ in groupby(entry.style for entry in unfolded)]
+    assert styles == ["solid", "faded", "hollow"]
+
+
+def test_a_party_on_which_an_ally_will_not_rely_keeps_its_own_position() -> None:
+    seats = Counter[str]()
+    for entry in seating_of("israel-2026", "2026-11-27").entries:
+        seats[entry.position] += entry.party.seats
+    assert seats == {"For": 48, "Will not oppose": 19, "Undeclared": 7, "Against": 46}
+
+
+def test_presumed_opposition_is_marked_as_such() -> None:
+    entries = {entry.id: entry for entry in seating_of("israel-2021", "2021-06-12").entries}
+    assert entries["shas"].position == "Presumed against"
+
+
+def test_the_routes_of_iraq_are_two_boycotts_and_a_ruling_each_against_its_quorum() -> None:
+    page = page_of("iraq-2021", "2022-02-06")
+    assert page.routes
+    bars = [bar for bar, _ in page.route_bars]
+    assert {
+        route.breaks: bar.line for route, bar in zip(page.routes.routes, bars, strict=True)
+    } == {
+        ("siyada-boycott",): 220,
+        ("sadrist-boycott",): 220,
+        ("quorum-220",): 165,
+    }
+    assert all(bar.total >= bar.line for bar in bars)
+
+
+def test_a_route_by_abstention_has_a_lower_line_than_one_by_majority() -> None:
+    bars = page_of("israel-2026", "2026-11-27").route_bars
+    # With 26 abstaining 94 vote, and 48 are more than half of them.
+    assert {(bar.total, bar.line) for bar, _ in bars} >= {(61, 61), (48, 48)}
+
+
+def test_a_page_has_the_latest_lines_of_the_timeline() -> None:
+    formation = fm.load("germany-2017")
+    html = PolityPage(formation.on(formation.ends)).html()
+    lines = [line for year in timeline_report(formation).find(Chronology) for line in year.lines]
+    # The news of the last day is the headline's to tell.
+    earlier = [line for line in lines[-MAX_EVENTS:] if (formation.ends - line.date).days > 1]
+    assert len(earlier) > 5
+    assert [line for line in earlier if prose(line.sentences[0].text) not in html] == []
+
+
+def test_a_vote_that_abstentions_secure_is_not_drawn_as_short() -> None:
+    answer = page_of("spain-2016", "2016-10-28").report.answer
+    view = seating_of("spain-2016", "2016-10-28").view
+    assert answer
+    assert (answer.verdict, view.total, view.line) == ("will", 170, None)
+
+
+@pytest.mark.slow
+def test_page_and_json_have_the_headline_and_count_of_the_brief_on_every_day() -> None:
+    formation = fm.load("sweden-2018")
+    files = dict(pages(date.fromisoformat(TODAY))["sweden-2018"].files())
+    days = json.loads(files["sweden-2018.json"])["days"]
+    assert len(days) > 10
+    for data in days:
+        brief = fm.brief(formation.on(data["date"]))
+        assert (data["headline"], data["answer"]) == (brief.headline, brief.to_data()["answer"])
+        page = BeautifulSoup(files[f"sweden-{data['date']}.html"], "html.parser")
+        assert page.select("title")[0].text == typeset(brief.headline)
+        count = brief.find(SeatCount)[0]
+        if count.topic != "result":
+            seats = sum(int(number.text) for number in page.select(".key .n"))
+            assert seats == sum(row.seats for row in count.rows)
+        if count.topic == "vote":
+            kind = Seating(count, formation.on(data["date"])).kind
+            assert int(page.select(".big")[0].text) == count.seats(*SIDES[kind][0])
+
+
+def test_a_bloc_is_shown_as_its_parties_before_it_forms() -> None:
+    names = [entry.party.name for entry in seating_of("iraq-2021", "2021-10-10").entries]
+    assert "State of Law" in names
+    assert "Coordination Framework" not in names
+
+
+def test_a_page_asks_nothing_of_a_network_and_stays_small() -> None:
+    html = page_of("iraq-2021", "2022-02-06").html()
+    assert len(html.encode()) < 400_000
+    assert not re.findall(r'(?:src|srcset|@import|url\()\s*=?\s*["\']?https?:', html)
+
+
+def test_names_in_any_script_and_of_any_length_are_escaped_and_kept() -> None:
+    name = "</script><b>حزب</b> " + "Lang" * 20
+    text = f"""
+format: 2
+formation: x
+title: X
+constitution: sweden-1974
+election: 2022-09-11
+parties:
+  a: {{name: "{name}", seats: 200}}
+  b: {{name: B, seats: 149}}
+"""
+    html = PolityPage(load_text(text).on("2022-09-11")).html()
+    assert "&lt;b&gt;حزب" in html
+    assert "<b>حزب" not in html
+    data = json.loads(BeautifulSoup(html, "html.parser").select("#builder")[0].text)
+    assert data["groups"][0]["name"] == name
+
+
+def test_a_picture_without_a_vote_is_only_a_chamber() -> None:
+    (color,) = assign_colors(["#336699"])
+    view = View(9, "for", (Slice("A", color, 9, 0),), topic="chamber")
+    assert (view.total, view.caption) == (9, "members")
+
+
+def test_picture_and_words_follow_a_party_out_of_the_cabinet() -> None:
+    before, after = (seating_of("netherlands-2023", day) for day in ("2025-08-21", "2025-08-22"))
+    assert (before.view.total, after.view.total, after.view.line) == (51, 32, 76)
+    assert {entry.id for entry in after.entries if entry.position == "Government"} == {"vvd", "bbb"}
+    assert "NSC" in page_of("netherlands-2023", "2025-08-22").headline
+
+
+def test_a_vote_does_not_hide_the_other_news_of_its_day() -> None:
+    assert "resign" in " ".join(map(str, page_of("bulgaria-2024", "2025-12-11").report.lead))
+
+
+def test_rebels_leave_the_seats_of_a_government_and_its_key_says_so() -> None:
+    before, after = (
+        seating_of("britain", TODAY),
+        seating_of("britain", TODAY, "90 Labour MPs rebel"),
+    )
+    assert after.view.total == before.view.total - 90
+    labour = {e.position: e.party.seats for e in after.entries if e.party.name == "Labour"}
+    assert labour == {"Government": after.view.total, "Opposition": 90}
+
+
+def test_a_sitting_government_has_the_routes_to_a_successor() -> None:
+    page = page_of("finland", TODAY)
+    successor, bars = fm.analyze(page.situation, "successor"), [bar for bar, _ in page.route_bars]
+    assert successor
+    assert bars
+    assert [bar.total for bar in bars] == [route.votes_for for route in successor.routes]
+    lines = [(200 - sum(route.tolerating.values())) // 2 + 1 for route in successor.routes]
+    assert [bar.line for bar in bars] == lines
+
+
+def test_israel_runs_through_its_mandates_to_an_election() -> None:
+    page = BeautifulSoup(page_of("israel-2026", "2026-11-27").html(), "html.parser")
+    text = page.select("main")[0].text.replace("\xa0", " ")
+    places = [text.index(term) for term in ("6 December", "14 days", "90 days")]
+    assert places == sorted(places)
+
+
+def test_a_failed_ballot_is_drawn_beside_the_one_that_passed_that_day() -> None:
+    second, first, *_ = page_of("germany-2025", "2025-05-06").ballot_bars
+    assert [(bar.total, bar.line, bar.sentences[0].text[:6]) for bar in (first, second)] == [
+        (310, 316, "Failed"),
+        (325, 316, "Passed"),
+    ]
+    assert first.title.text.startswith("6 May 2025")
+
+
+def test_title_and_picture_say_when_the_facts_are_not_the_librarys() -> None:
+    germany = fm.load("Germany").on("2026-11-01")
+    rebels = fm.assume(germany, "5 members of the SPD vote against the government").after
+    invented = fm.load(next((Path(__file__).parents[2] / "data" / "invented").glob("*-*.yaml")))
+    openings = {
+        "Friedrich Merz leads": germany,
+        "Assumed: Friedrich Merz leads": rebels,
+        "From an own file: ": invented.on(invented.ends),
+    }
+    for opening, situation in openings.items():
+        page = BeautifulSoup(PolityPage(situation).html(), "html.parser")
+        assert page.select("title")[0].text.startswith(opening)
+        assert bool(page.select(".caveat")) == (situation is not germany)
+        assert f">{opening}" in fm.picture(situation)
