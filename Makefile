@@ -5,6 +5,7 @@ PLACE ?= iraq-2021
 DATE ?= 2022-02-07
 PACKAGE ?= voting
 WORKERS ?= 2
+BASE ?= HEAD
 SAMPLE_SITE := build/sample-site
 SITE ?= $(SAMPLE_SITE)
 
@@ -43,6 +44,9 @@ browser: .venv/ready-dev  ## test a page of each kind in Chromium (after make si
 
 slow: .venv/ready-dev  ## run the rest of each sweep: every polity, every day of every formation
 	@HYPOTHESIS_PROFILE=$${HYPOTHESIS_PROFILE:-ci} $(BIN)/python -m pytest -m "slow or hypothesis"
+
+diff: .venv/ready  ## list the answers that differ from BASE=HEAD, on a sample (or ALL=1, PLACES="…")
+	@PYTHONPATH=benchmarks $(BIN)/python tools/diff_answers.py --base $(BASE) --workers $(WORKERS) $(if $(ALL),--all) $(PLACES)
 
 mutants: .venv/ready-dev  ## count the planted faults that the tests catch (or PACKAGE=analysis)
 	@$(BIN)/python -m pip install --quiet --disable-pip-version-check 'mutmut>=3.10,<3.11'
@@ -91,4 +95,4 @@ wheel: dist  ## try the wheel on every supported Python on the PATH (or PYTHONS=
 ci:  ## run what CI runs
 	@.ci/run
 
-.PHONY: help brief site setup test browser slow mutants check fix docs screenshots accept bench forecast dist wheel ci
+.PHONY: help brief site setup test browser slow diff mutants check fix docs screenshots accept bench forecast dist wheel ci

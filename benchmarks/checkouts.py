@@ -25,7 +25,8 @@ class Checkout:
 
     def environment(self, home: str) -> dict[str, str]:
         """Return the variables under which this code runs, with ``home`` as the user's folder."""
-        folders = (self.folder / name for name in ("src", "packages/votegames/src"))
+        # The last is for a script elsewhere that imports this module.
+        folders = (self.folder / "src", self.folder / "packages/votegames/src", ROOT / "benchmarks")
         return os.environ | {
             "PYTHONPATH": os.pathsep.join(map(str, folders)),
             "PYTHONDONTWRITEBYTECODE": "",  # an installation has its modules compiled

@@ -19,6 +19,18 @@ jobs:
         with: {python-version: "3.12"}
       - run: pip install --quiet -c constraints.txt -e .
       - run: git diff --name-only --diff-filter=d HEAD^ -- 'src/formateur/library/*/*.yaml' ':!*/templates/*' | xargs --no-run-if-empty formateur check
+  # What a pull request changes in the answers, on the summary page of the run.
+  answers:
+    if: github.event_name == 'pull_request'
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+        with: {fetch-depth: 2}
+      - uses: actions/setup-python@v5
+        with: {python-version: "3.12"}
+      - run: make diff BASE=HEAD^ >> "$GITHUB_STEP_SUMMARY"
+      - uses: actions/upload-artifact@v4
+        with: {name: changed-answers, path: build/diff/changes.md}
   linux:
     runs-on: ubuntu-latest
     steps:

@@ -1,0 +1,29 @@
+"""`make diff` finds what differs, and samples the same days every time."""
+
+from diff_answers import Change, answer_days, compare, days_of, render, summarize
+
+import formateur as fm
+
+
+def test_days_between_events_are_asked_too() -> None:
+    eventful = {str(entry.day) for entry in fm.load("germany-2017").entries}
+    days = {day for _, day in days_of("germany", everything=True)}
+    assert eventful < {day for day in days if min(eventful) <= day <= max(eventful)}
+    assert {day for _, day in days_of("germany", everything=False)} < days
+
+
+def test_another_fact_shows_in_lead_verdict_and_first_route() -> None:
+    eve = fm.load("Iraq").on("2022-02-06")
+    other = fm.assume(eve, without=["siyada-boycott"]).after
+    old, new = ({"iraq day": summarize(fm.brief(day).to_data())} for day in (eve, other))
+    assert compare(old, new).keys() >= {"lead", "verdict", "first route"}
+    assert render(compare(old, old), 1) == "No answer differs on 1 days.\n"
+
+
+def test_a_day_that_only_one_side_has_is_a_difference() -> None:
+    new = answer_days([("iraq", "2022-02-06"), ("iraq", "1800-01-01")])
+    changes = compare({}, new)
+    assert changes["brief: verdict"] == [
+        Change("iraq 2022-02-06", "", new["iraq 2022-02-06"]["brief: verdict"])
+    ]
+    assert "| coalitions: first route | 1 | 1 |" in render(changes, 2)
