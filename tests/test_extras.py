@@ -54,8 +54,14 @@ def test_every_core_dependency_is_imported_and_every_import_is_declared() -> Non
 
 
 def test_the_modules_of_the_core_commands_load_without_the_extras() -> None:
-    modules = ("web.server.app", "web.build", "news.reading", "reform", "forecasting.poll_updates")
-    modules += ("storage.importers.spreadsheet", "storage.importers.poll_reader")
+    modules = (
+        "web.server.app",
+        "web.site.build",
+        "news.reading",
+        "reform",
+        "forecasting.poll_updates",
+    )
+    modules += ("editing.importers.spreadsheet", "editing.importers.poll_reader")
     process = run_without_extras("\n".join(f"import formateur.{name}" for name in modules))
     assert (process.returncode, process.stderr) == (0, "")
 
