@@ -24,8 +24,9 @@ from formateur.analysis.counts.positions import Basis, Position
 from formateur.analysis.election import SURE
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.goals.question import build_question, decision_questions
+from formateur.analysis.program.solver import Solver
 from formateur.analysis.queries import next_election
-from formateur.analysis.results import Analysis, Solver, Verdict
+from formateur.analysis.results import Analysis, Verdict
 from formateur.analysis.routing.routes import Route
 from formateur.record.commitments import commitment
 from formateur.record.events import Act, Election, HeldBallot

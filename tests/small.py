@@ -9,7 +9,8 @@ from formateur.constitution.procedure import Procedure
 from formateur.record.formation import Formation
 from formateur.record.schema import FormationFile
 from formateur.record.situation import Situation
-from formateur.storage.files import build_formation, load_formation
+from formateur.storage.documents import build_formation
+from formateur.storage.files import load_formation
 from formateur.storage.formats.yaml_reader import parse_yaml
 
 CONSTITUTION_HEADER = """

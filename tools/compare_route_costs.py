@@ -29,8 +29,8 @@ from formateur.forecasting.backtest.observations import (
     opening_observations,
     tested_polities,
 )
-from formateur.forecasting.opportunity import polity_of
 from formateur.forecasting.partners import partner_chances
+from formateur.scenarios.scenario import polity_of
 
 COSTS = {
     "distance": fm.RouteCosts(),

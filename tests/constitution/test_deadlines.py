@@ -9,7 +9,7 @@ import formateur as fm
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
 from formateur.record.schema import FormationFile
-from formateur.storage.files import build_formation
+from formateur.storage.documents import build_formation
 
 ELECTION = date(2020, 1, 5)
 

@@ -14,8 +14,8 @@ from formateur.cli import run
 from formateur.editing.template import Template, new_constitution, new_formation
 from formateur.errors import FormateurError
 from formateur.record.countries import code_of
+from formateur.record.party_sizes import is_chamber_pending
 from formateur.report.lead.outlook import Outlook
-from formateur.report.parts.counts import is_chamber_pending
 from formateur.storage.audit import check_file
 from formateur.storage.formats.atomic_write import save, save_new
 from formateur.storage.formats.yaml_edit import append_events

@@ -13,7 +13,8 @@ from formateur.export.dataset import KINDS, codebook_columns, export, situation_
 from formateur.record.formation import Formation
 from formateur.report.answers.brief import brief
 from formateur.report.document.sections import Row, Table
-from formateur.storage.files import build_formation, load
+from formateur.storage.documents import build_formation
+from formateur.storage.files import load
 from small import SPANISH, load_text
 from sweeps import FORMATIONS
 

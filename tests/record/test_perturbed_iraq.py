@@ -10,7 +10,7 @@ from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
 from formateur.record.library import LIBRARY
 from formateur.record.schema import FormationFile
-from formateur.storage.files import build_formation
+from formateur.storage.documents import build_formation
 from formateur.storage.formats.yaml_reader import read_yaml
 from sweeps import sweep
 

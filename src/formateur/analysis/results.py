@@ -9,7 +9,7 @@ from functools import cached_property
 
 from formateur.analysis.counts.counting import Side, ThresholdCount, VoteCount
 from formateur.analysis.counts.formulas import evaluate
-from formateur.analysis.counts.positions import MemberPosition, Position
+from formateur.analysis.counts.positions import MemberPosition, Position, grounds_of
 from formateur.analysis.goals.candidates import Candidate, eligible_leaders
 from formateur.analysis.goals.question import Question
 from formateur.analysis.program.conflicts import conflict_sets, correction_sets
@@ -220,14 +220,9 @@ class Analysis:
         """
         if not self.is_blocked:
             return ()
-        threshold = self.threshold
-        if threshold and not self.count.is_within_reach:
-            refusing = (
-                position
-                for position, _ in threshold.weights
-                if threshold.side_of(position) is Side.REFUSED
-            )
-            return _grounds(sorted(refusing, key=lambda position: -position.seats))
+        if self.threshold and not self.count.is_within_reach:
+            grounds = grounds_of(self.count.refusing)
+            return tuple(dict.fromkeys(active.commitment.id for active in grounds))
         if self.vetoes:
             return self.vetoes
         return tuple(dict.fromkeys(key for route in self.routes for key in route.broken))
@@ -378,8 +373,3 @@ class Analysis:
             next((end for end in ends if end.end == "dissolution"), None),
             procedure.no_dissolution,
         )
-
-
-def _grounds(positions: Iterable[MemberPosition]) -> tuple[str, ...]:
-    ids = (active.commitment.id for position in positions for active in position.grounds)
-    return tuple(dict.fromkeys(ids))

@@ -12,12 +12,11 @@ from operator import and_, or_
 import numpy as np
 
 from formateur.analysis.goals.candidates import is_still_eligible, mandate_holders, party_of
-from formateur.analysis.routing.credibility import collapsed_talks, current_talks
-from formateur.analysis.routing.route_costs import recent_leavers
 from formateur.forecasting.features import Feature, pariahs
 from formateur.forecasting.opportunity import Bools, Opportunity
 from formateur.forecasting.precedents import HALF
 from formateur.record import commitment_terms as terms
+from formateur.record.bargaining import collapsed_talks, current_talks, recent_leavers
 from formateur.record.commitment_terms import Candidacy, Commitment, Fact, Firmness
 from formateur.record.events import Agreement
 from formateur.record.situation import Situation

@@ -14,6 +14,7 @@ from formateur.analysis.goals.members import bound_members
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.queries import analyze
 from formateur.analysis.results import Analysis, Verdict
+from formateur.constitution.occasions import occasion_of
 from formateur.constitution.procedure import Amendment
 from formateur.constitution.step_text import acting_body, step_label, verb_phrase
 from formateur.news.facts import CELLS, ballot_facts, deadline_arguments
@@ -23,7 +24,7 @@ from formateur.record.descriptions import confidence_mark, describe_conditions
 from formateur.record.situation import ActiveCommitment, RecordedBallot, Situation
 from formateur.report.document.messages import Name, format_day, join, phrase, say
 from formateur.report.document.sections import Sentence
-from formateur.report.parts.news import decisive_ballot, describe_ballot, occasion_of
+from formateur.report.parts.news import decisive_ballot, describe_ballot
 from formateur.report.parts.next_steps import describe_needs, next_steps_section
 from formateur.report.wording.naming import Names
 from formateur.report.wording.pledges import describe_subject, name_authors

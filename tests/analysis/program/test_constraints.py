@@ -9,7 +9,7 @@ from formateur.analysis.counts.outcome import (
     VotingUnit,
     broken_commitments,
 )
-from formateur.analysis.results import Solver
+from formateur.analysis.program.solver import Solver
 from formateur.voting.tally import Cell
 from parliaments import (
     AGAINST_ADA,

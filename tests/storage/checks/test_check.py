@@ -12,7 +12,8 @@ from formateur.record.formation import Formation
 from formateur.record.schema import FormationFile
 from formateur.storage.audit import check_file
 from formateur.storage.checks.validation import raise_on_errors, record_problems
-from formateur.storage.files import build_formation, load, load_constitution
+from formateur.storage.documents import build_formation
+from formateur.storage.files import load, load_constitution
 from formateur.storage.formats.yaml_reader import parse_yaml
 from small import load_text
 from sweeps import FORMATIONS

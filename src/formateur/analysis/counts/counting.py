@@ -169,6 +169,10 @@ class VoteCount:
             if position.kind in kinds and position.members.is_counted(self.vote, group)
         )
 
+    def positions_of(self, *kinds: Position) -> list[MemberPosition]:
+        """Return the positions that are of some kinds, such as for or against."""
+        return [position for position in self.positions if position.kind in kinds]
+
     def conditional_seats(self, kind: Position) -> int:
         """Return how many members have a position only on conditions."""
         return sum(
@@ -294,6 +298,15 @@ class VoteCount:
             return missing, is_pressing, not is_settled, lacking, is_quorum == is_boycotted
 
         return max(self.thresholds, key=difficulty, default=None)
+
+    @property
+    def refusing(self) -> list[MemberPosition]:
+        """Those who deny the `decisive` threshold what it counts."""
+        threshold = self.decisive
+        if threshold is None:
+            return []
+        counted = (position for position, _ in threshold.weights)
+        return [position for position in counted if threshold.side_of(position) is Side.REFUSED]
 
     @cached_property
     def difficulty(self) -> tuple[float, int, float, bool]:

@@ -4,7 +4,7 @@ No solver is involved, so a position never depends on which optimum happened to 
 which an ally refuses to rely keeps its own position; the ally's refusal is the obstacle.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
@@ -209,3 +209,24 @@ def _is_coalition_signed(question: Question, holders: Mapping[str, Candidate], v
     if leader is None or not question.votes[vote].leads or question.goal.kind == "successor":
         return False
     return bool(incoming_parties(question.situation, leader))
+
+
+def seats_in(positions: Iterable[MemberPosition]) -> int:
+    """Return how many members have some positions."""
+    return sum(position.seats for position in positions)
+
+
+def parties_in(positions: Iterable[MemberPosition]) -> tuple[str, ...]:
+    """Return the parties of some positions, each once."""
+    return tuple(dict.fromkeys(position.party for position in positions))
+
+
+def whole_parties_in(positions: Iterable[MemberPosition]) -> tuple[str, ...]:
+    """Return the parties of some positions, but not for members who act one by one."""
+    return parties_in(position for position in positions if not position.members.is_individual)
+
+
+def grounds_of(positions: Iterable[MemberPosition]) -> list[ActiveCommitment]:
+    """Return the commitments behind some positions, the largest parties' first."""
+    by_size = sorted(positions, key=lambda position: -position.seats)
+    return [active for position in by_size for active in position.grounds]

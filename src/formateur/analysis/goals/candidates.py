@@ -289,3 +289,18 @@ def _entitled_parties(situation: Situation, procedure: Procedure, parties: list[
             in_them = situation.parties_of(largest)
             parties = [party for party in parties if party in in_them]
     return parties
+
+
+def named_person(situation: Situation, candidate: Candidate | None) -> str | None:
+    """Return a candidate's id if the record has their name; None for a placeholder."""
+    people = situation.formation.known_people
+    if not isinstance(candidate, str) or candidate not in people:
+        return None
+    name = people[candidate].name
+    return None if name[0].islower() or "(not named)" in name else candidate
+
+
+def is_for_own_candidate(commitment: Commitment, situation: Situation) -> bool:
+    """True if a commitment is a party's backing for its own candidate."""
+    parties = {party_of(situation, target) or target for target in commitment.targets}
+    return commitment.kind == "backs" and parties == {*commitment.by}

@@ -12,46 +12,13 @@ from functools import cached_property
 from formateur.analysis.goals.candidates import party_of
 from formateur.analysis.routing.route_costs import spectrum
 from formateur.analysis.routing.routes import Route
-from formateur.record.event import Entry
-from formateur.record.events import Agreement, Talks
+from formateur.record.bargaining import collapsed_talks
 from formateur.record.situation import Situation
 from formateur.voting.tally import Action
 
 # Shares of the chamber that sit between a coalition's two ends, and are no part of it.
 WIDE_GAP, GAP, GAP_MARGIN = 1 / 3, 0.15, 0.1
 MARGIN = 1.2  # a credible route, or one that breaks nothing, displaces those up to so much cheaper
-
-
-def current_talks(situation: Situation) -> tuple[Entry | None, tuple[str, ...]]:
-    """Return the parties that are in talks or have agreed, with the latest event that says so.
-
-    If some parties end talks, the others stay in them, unless only one is left.
-    """
-    start = situation.state.formation_start or situation.formation.begins
-    start = max(start, situation.state.government_since or start)
-    latest, parties = None, tuple[str, ...]()
-    for entry in (entry for entry in situation.valid_entries if entry.day >= start):
-        match entry.what:
-            case Talks(do="end", parties=leaving):
-                gone = {*situation.parties_of(leaving)}
-                parties = tuple(party for party in parties if party not in gone)
-            case Talks(parties=talking) | Agreement(parties=talking):
-                latest, parties = entry, situation.parties_of(talking)
-    is_lapsed = latest and isinstance(latest.what, Agreement) and not situation.incoming.parties
-    return (latest, parties) if len(parties) > 1 and not is_lapsed else (None, ())
-
-
-def collapsed_talks(situation: Situation) -> list[frozenset[str]]:
-    """Return each set of parties whose talks have ended in this formation."""
-    start = situation.state.formation_start or situation.formation.begins
-    collapsed, talking = [], frozenset[str]()
-    for entry in situation.valid_entries:
-        if entry.day >= start and isinstance(entry.what, Talks):
-            parties = frozenset(situation.parties_of(entry.what.parties))
-            if entry.what.do == "end" and talking:
-                collapsed.append(talking)
-            talking = talking - parties if entry.what.do == "end" else parties
-    return collapsed
 
 
 def credible_routes(routes: Sequence[Route], situation: Situation) -> tuple[Route, ...]:

@@ -17,9 +17,9 @@ from formateur.analysis.integer_program import Expression, linear_sum
 from formateur.analysis.program.model import Constraints, FormationModel, Mover
 from formateur.analysis.program.solver import ready_parties
 from formateur.errors import ModelError
+from formateur.record.bargaining import recent_leavers
 from formateur.record.commitment_terms import Candidacy, Commitment, Firmness, Holding
 from formateur.record.commitments import Custom, NeverWith, StaysAway
-from formateur.record.events import CabinetChange
 from formateur.record.situation import Situation
 from formateur.voting.tally import Action
 
@@ -27,7 +27,6 @@ COST_UNIT = 10_000
 """The objective of a route is its cost times this, in whole numbers."""
 TIE_BREAKS = 50  # the last units of each term are its place in a fixed order
 LEFT_RIGHT_POINTS = 10
-YEAR_DAYS = 365
 CORDON = 3  # parties that have ruled one out; more add nothing to its cost
 SEATING_POINTS = 8.5  # the parties of a chamber seldom span the whole scale
 LEAST_CHANCE = 0.01  # a smaller chance adds nothing more to a cost
@@ -152,18 +151,6 @@ def spectrum(situation: Situation) -> dict[str, float]:
         places[party] = (passed + seats[party] / 2) / total
         passed += seats[party]
     return places
-
-
-def recent_leavers(situation: Situation) -> frozenset[str]:
-    """Return the parties that have left the government in the last year, and have not come back."""
-    actors: list[str] = []
-    for entry in situation.valid_entries:
-        change, is_recent = entry.what, (situation.day - entry.day).days <= YEAR_DAYS
-        if is_recent and isinstance(change, CabinetChange) and change.do in ("leave", "withdraw"):
-            actors += change.parties
-    return frozenset(
-        party for party in situation.parties_of(actors) if not situation.side_of(party)
-    )
 
 
 @dataclass(frozen=True, eq=False)

@@ -13,14 +13,11 @@ from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.goals.question import Question, build_question
 from formateur.analysis.program.model import Constraints
 from formateur.analysis.program.solver import Solver, Verdict
-from formateur.analysis.routing.credibility import collapsed_talks, credible_routes, current_talks
-from formateur.analysis.routing.route_costs import (
-    Pricing,
-    RouteCosts,
-    recent_leavers,
-)
+from formateur.analysis.routing.credibility import credible_routes
+from formateur.analysis.routing.route_costs import Pricing, RouteCosts
 from formateur.analysis.routing.routes import SHOWN, Route, RouteList, search_routes
 from formateur.errors import UnknownNameError
+from formateur.record.bargaining import collapsed_talks, current_talks, recent_leavers
 from formateur.record.events import Act
 from formateur.record.situation import Situation
 from formateur.voting.tally import Action

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, timedelta
 
+from formateur.analysis.findings.finding import RECENT_DAYS, STALE_DAYS
 from formateur.constitution.step_text import step_label, verb_phrase
 from formateur.forecasting.track_record import track_record
 from formateur.formatting import capitalize, sentence
@@ -11,6 +12,7 @@ from formateur.record import events
 from formateur.record.builder import StateBuilder
 from formateur.record.descriptions import describe_event
 from formateur.record.event import Entry, Subject
+from formateur.record.party_sizes import is_chamber_pending
 from formateur.record.situation import Situation, require_situation
 from formateur.report.answers.decision_brief import decision_brief
 from formateur.report.document.messages import format_day, format_month, phrase, say
@@ -30,8 +32,7 @@ from formateur.report.listings.wait_precedents import (
     similar_waits,
 )
 from formateur.report.parts.constitution_report import describe_step
-from formateur.report.parts.counts import STALE_DAYS, is_chamber_pending
-from formateur.report.parts.news import RECENT_DAYS, recent_rulings
+from formateur.report.parts.news import recent_rulings
 from formateur.report.parts.next_steps import describe_needs
 from formateur.report.parts.route_list import routes_section
 from formateur.report.parts.upcoming import upcoming_dates

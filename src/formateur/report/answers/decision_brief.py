@@ -17,6 +17,7 @@ from formateur.errors import FormateurError
 from formateur.formatting import join_list
 from formateur.record.commitment_terms import Firmness
 from formateur.record.event import Subject
+from formateur.record.party_sizes import is_chamber_pending
 from formateur.record.situation import Situation
 from formateur.report.document.messages import Name, as_heading, join, phrase, say
 from formateur.report.document.sections import (
@@ -30,7 +31,7 @@ from formateur.report.document.sections import (
 )
 from formateur.report.lead.lead_dates import missed_outcome
 from formateur.report.lead.lead_government import own_parties
-from formateur.report.parts.counts import build_threshold, is_chamber_pending, vote_count
+from formateur.report.parts.counts import build_threshold, vote_count
 from formateur.report.parts.route_list import ALL_ROUTES, routes_section
 from formateur.report.wording.assemble import build_report, cite_rules, warn_unchecked
 from formateur.report.wording.drafts import compose, draft

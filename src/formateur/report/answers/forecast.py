@@ -8,7 +8,6 @@ from itertools import chain
 from statistics import median
 
 from formateur.analysis.goals.candidates import party_of
-from formateur.analysis.routing.credibility import current_talks
 from formateur.errors import FormateurError
 from formateur.forecasting.cabinets import CabinetForecast, cabinet_index
 from formateur.forecasting.opportunity import is_region, known_parties
@@ -21,6 +20,7 @@ from formateur.forecasting.survival import BANDS, band_of
 from formateur.forecasting.talks import own_waits
 from formateur.forecasting.track_record import track_record
 from formateur.formatting import sentence
+from formateur.record.bargaining import current_talks
 from formateur.record.polls import Poll
 from formateur.record.situation import Situation, require_situation
 from formateur.report.answers import forecast_tables as tables

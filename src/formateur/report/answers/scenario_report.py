@@ -11,6 +11,7 @@ from formateur.analysis.goals.question import Goal
 from formateur.analysis.queries import analyses_by_leader, analyze, violations
 from formateur.analysis.results import Analysis
 from formateur.analysis.stability import assess_stability
+from formateur.analysis.vote_arithmetic import rule_kind, turns_on_quorum, votes_needed
 from formateur.constitution.decisions import DecisionKind
 from formateur.constitution.step_text import step_label
 from formateur.formatting import capitalize
@@ -18,6 +19,7 @@ from formateur.record.commitment_terms import Commitment
 from formateur.record.commitments import Abstains, Backs, Votes
 from formateur.record.event import EventBody
 from formateur.record.events import Agreement, CabinetChange, Election, Notice
+from formateur.record.party_sizes import largest_parties
 from formateur.record.situation import ActiveCommitment, Situation
 from formateur.report.answers.assumptions import RouteScenario
 from formateur.report.answers.decision_brief import DecisionOutlook, explain_no_count
@@ -39,15 +41,7 @@ from formateur.report.document.sections import (
     SeatCount,
     Sentence,
 )
-from formateur.report.parts.counts import (
-    chamber_count,
-    government_count,
-    largest_parties,
-    rule_kind,
-    turns_on_quorum,
-    vote_count,
-    votes_needed,
-)
+from formateur.report.parts.counts import chamber_count, government_count, vote_count
 from formateur.report.parts.route_list import routes_section
 from formateur.report.wording.assemble import build_report
 from formateur.report.wording.naming import Names

@@ -3,23 +3,31 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from formateur.analysis.counts.counting import Side, VoteCount
+from formateur.analysis.counts.counting import Side
 from formateur.analysis.counts.positions import Basis, MemberPosition, Position
-from formateur.analysis.goals.candidates import party_of
+from formateur.analysis.goals.candidates import is_for_own_candidate, party_of
 from formateur.analysis.goals.pending_votes import default_goal
 from formateur.analysis.goals.question import Goal
 from formateur.analysis.queries import analyze, next_election
 from formateur.analysis.results import Analysis
-from formateur.analysis.routing.credibility import current_talks
 from formateur.analysis.routing.routes import Route
 from formateur.analysis.stability import Stability, assess_stability
+from formateur.analysis.vote_arithmetic import (
+    defections_to_defeat,
+    is_open_race,
+    rule_kind,
+    turns_on_quorum,
+)
+from formateur.constitution.occasions import is_formality, last_chance_after
 from formateur.constitution.step_text import acting_body, group_label, step_label, verb_phrase
 from formateur.errors import SolverLimitError
 from formateur.formatting import title_in_sentence
+from formateur.record.bargaining import current_talks
 from formateur.record.commitment_terms import Firmness
 from formateur.record.commitments import NeverWith, NotRelyingOn
 from formateur.record.descriptions import describe_commitment
 from formateur.record.event import Subject
+from formateur.record.party_sizes import largest_parties, merge_blocs
 from formateur.record.situation import RecordedBallot, Situation, require_situation
 from formateur.report.answers.decision_brief import decision_why
 from formateur.report.document.messages import Name, join, phrase, say
@@ -27,13 +35,11 @@ from formateur.report.document.sections import Lead, Obstacles, Passage, Report,
 from formateur.report.lead.lead_government import own_parties
 from formateur.report.lead.lead_vote import VoteLead
 from formateur.report.lead.outlook import Outlook, Story
-from formateur.report.parts.counts import largest_parties, rule_kind, turns_on_quorum
-from formateur.report.parts.news import is_formality
-from formateur.report.parts.next_steps import last_chance_after, next_steps_section
+from formateur.report.parts.next_steps import next_steps_section
 from formateur.report.parts.route_list import ALL_ROUTES, routes_section
 from formateur.report.wording.assemble import build_report, sources_of, warn_unchecked
 from formateur.report.wording.naming import Names
-from formateur.report.wording.pledges import describe_rule, is_for_own_candidate, list_obstacles
+from formateur.report.wording.pledges import describe_rule, list_obstacles
 from formateur.voting.tally import Action
 
 MAX_CONFLICT_SETS = 10
@@ -176,12 +182,6 @@ def analyze_as_brief(situation: Situation, goal: Goal | str | None = None) -> An
     return analyze(situation, goal)
 
 
-def _is_open_race(analysis: Analysis) -> bool:
-    """True if somebody will be elected once enough members attend, but not who."""
-    is_by_attendance = analysis.question.is_decided_by_attendance(0)
-    return is_by_attendance and not (analysis.question.contest or turns_on_quorum(analysis))
-
-
 def name_government(names: Names) -> Name:
     """Name the government by its head, if that is on record."""
     is_new = names.situation.is_formed_today
@@ -205,7 +205,7 @@ def describe_aim(analysis: Analysis) -> dict[str, str]:
         kind = "survival" if vote.must_fail else "confidence"
         return {"who": name_government(names), "aim": phrase("why-aim", kind=kind)}
     is_presence = question.is_sitting and turns_on_quorum(analysis)
-    if is_presence or _is_open_race(analysis) or not (person or question.chooses_cabinet):
+    if is_presence or is_open_race(analysis) or not (person or question.chooses_cabinet):
         step = question.votes[0].step
         return {"who": acting_body(procedure, step), "aim": verb_phrase(procedure, step)}
     kind = "government" if question.chooses_cabinet else "office"
@@ -229,7 +229,7 @@ def _describe_cause(analysis: Analysis, vote: VoteLead) -> Iterator[Sentence]:
         yield say("why-later-win", who=vote.who, ordinal=later.arguments["ordinal"])
     elif analysis.is_blocked:
         yield _describe_block(analysis)
-    elif analysis.is_winner_undecided or _is_open_race(analysis):
+    elif analysis.is_winner_undecided or is_open_race(analysis):
         yield say("why-winner-open", sources=(), is_assumed=False, **describe_aim(analysis))
     elif analysis.is_secured:
         yield from _describe_security(analysis, is_likely=bool(vote.presumed_allies))
@@ -367,7 +367,7 @@ def _describe_dependence(analysis: Analysis) -> Sentence:
     undeclared = [position for position in _undeclared(analysis) if position.party not in bound]
     if undeclared and not needed:
         nearest = VoteLead(analysis).nearest_parties(
-            names.merge_blocs(position.party for position in undeclared)
+            merge_blocs(names.situation, (position.party for position in undeclared))
         )
         examples = names.parties(nearest)
         return say("why-open", who=aim["who"], aim=aim["aim"], parties=examples)
@@ -382,12 +382,6 @@ def _describe_dependence(analysis: Analysis) -> Sentence:
         parties=_name(needed or free, analysis),
         position=str(kinds.pop()) if len(kinds) == 1 else None,
     )
-
-
-def _defections(count: VoteCount) -> int:
-    """Return how few of those who have promised their vote can defeat it by voting against."""
-    on_votes = (line for line in count.thresholds if line.counts != "present")
-    return min((line.margin // line.gain + 1 for line in on_votes), default=0)
 
 
 def _describe_security(analysis: Analysis, *, is_likely: bool) -> Iterator[Sentence]:
@@ -415,14 +409,14 @@ def _describe_security(analysis: Analysis, *, is_likely: bool) -> Iterator[Sente
     groups = count.smallest_groups(partners, Action.NO_SUPPORT, passes=False)
     pivotal = [group[0] for group in groups if len(group) == 1 and len(willing) > 1]
     step = analysis.question.procedure.steps.get(analysis.question.votes[count.vote].step)
-    if 0 < _defections(count) <= count.composition.whole.members * FEW_DEFECTORS:
+    if 0 < defections_to_defeat(count) <= count.composition.whole.members * FEW_DEFECTORS:
         yield say(
             "why-upset-by"
-            if 0 < len(pivotal) <= MAX_NAMED and _defections(count) > 1
+            if 0 < len(pivotal) <= MAX_NAMED and defections_to_defeat(count) > 1
             else "why-upset",
             who=aim["who"],
             parties=names.parties(pivotal, "or", MAX_NAMED),
-            defections=_defections(count),
+            defections=defections_to_defeat(count),
             is_secret=analysis.is_secret,
             is_last=step is None or count.condition.ballot == step.ballots[-1].id,
         )
@@ -697,4 +691,9 @@ def _describe_threat(stability: Stability) -> Sentence:
         key = "why-safe-partners"
     elif groups and not single:
         key, parties = "why-safe-pair", names.parties(groups[0])
-    return say(key, government=government, parties=parties, defections=_defections(stability.count))
+    return say(
+        key,
+        government=government,
+        parties=parties,
+        defections=defections_to_defeat(stability.count),
+    )

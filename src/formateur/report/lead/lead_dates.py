@@ -6,14 +6,14 @@ from datetime import timedelta
 
 from formateur.analysis.goals.pending_votes import called_vote, filling_step
 from formateur.constitution.deadlines import StartedDeadline
+from formateur.constitution.occasions import dissolution_at, is_formality
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.steps import Motion
 from formateur.record import events
 from formateur.record.situation import Situation
-from formateur.report.parts.news import describe_visit, is_formality, vote_arguments
+from formateur.report.parts.news import describe_visit, vote_arguments
 from formateur.report.parts.upcoming import (
     describe_deadline,
-    dissolution_at,
     format_period,
     implied_dates,
     scheduled_dates,

@@ -9,9 +9,9 @@ from formateur.constitution.steps import Motion
 from formateur.formatting import title_in_sentence
 from formateur.record.event import Subject
 from formateur.record.events import Notice
+from formateur.record.party_sizes import is_chamber_pending
 from formateur.record.situation import Situation
 from formateur.report.document.messages import Argument, Name, format_day, format_month, phrase
-from formateur.report.parts.counts import is_chamber_pending
 from formateur.report.wording.drafts import Draft, draft
 from formateur.report.wording.naming import Names
 from formateur.voting.tally import Action

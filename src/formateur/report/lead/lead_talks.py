@@ -3,17 +3,19 @@
 from collections.abc import Iterator
 from itertools import chain
 
-from formateur.analysis.routing.credibility import current_talks
+from formateur.analysis.findings.finding import RECENT_DAYS
+from formateur.constitution.occasions import is_formality
 from formateur.constitution.step_text import verb_phrase
 from formateur.formatting import sentence
 from formateur.record import events
+from formateur.record.bargaining import current_talks
 from formateur.record.commitment_terms import Firmness
 from formateur.record.event import Subject
+from formateur.record.party_sizes import is_chamber_pending, largest_parties
 from formateur.record.schema import split_of
 from formateur.record.situation import Situation
 from formateur.report.document.messages import Argument, Name
-from formateur.report.parts.counts import is_chamber_pending, largest_parties
-from formateur.report.parts.news import RECENT_DAYS, actor_name, is_formality
+from formateur.report.parts.news import actor_name
 from formateur.report.wording.drafts import Draft, draft
 from formateur.report.wording.naming import Names
 
@@ -52,13 +54,6 @@ def election_news(situation: Situation) -> Iterator[Draft | None]:
     entry = situation.basis.get(Subject.ELECTION)
     if entry and entry.event.note and not getattr(entry.what, "seats", None):
         yield draft("record-quote", entry, text=sentence(entry.event.note))
-
-
-def has_majority(situation: Situation) -> bool:
-    """True if one party has a majority by itself."""
-    composition = situation.composition()
-    seats = map(composition.seats_of, largest_parties(situation))
-    return max(seats, default=0) >= composition.majority
 
 
 def is_election_fresh(situation: Situation) -> bool:

@@ -12,21 +12,14 @@ from functools import cached_property
 from formateur.analysis.counts.counting import VoteCount
 from formateur.analysis.counts.positions import Basis, MemberPosition, Position
 from formateur.analysis.election import ElectionOutlook
+from formateur.analysis.findings.finding import RECENT_DAYS, STALE_DAYS
 from formateur.analysis.goals.candidates import Candidate, party_of
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.queries import analyze, next_election
 from formateur.analysis.results import Analysis
-from formateur.analysis.routing.credibility import current_talks
 from formateur.analysis.routing.route_costs import CORDON, spectrum
 from formateur.analysis.routing.routes import Route
-from formateur.constitution.step_text import group_label
-from formateur.record.descriptions import describe_conditions
-from formateur.record.event import Entry
-from formateur.record.situation import ActiveCommitment, RecordedBallot, Situation
-from formateur.report.document.messages import Argument, Name, format_month, join
-from formateur.report.lead.lead_government import own_parties
-from formateur.report.parts.counts import (
-    STALE_DAYS,
+from formateur.analysis.vote_arithmetic import (
     RuleKind,
     candidate_at_vote,
     rival_backers,
@@ -34,7 +27,16 @@ from formateur.report.parts.counts import (
     threshold_group,
     votes_needed,
 )
-from formateur.report.parts.news import RECENT_DAYS, occasion_of, vote_arguments
+from formateur.constitution.occasions import occasion_of
+from formateur.constitution.step_text import group_label
+from formateur.record.bargaining import current_talks
+from formateur.record.descriptions import describe_conditions
+from formateur.record.event import Entry
+from formateur.record.party_sizes import merge_blocs, sort_by_size
+from formateur.record.situation import ActiveCommitment, RecordedBallot, Situation
+from formateur.report.document.messages import Argument, Name, format_month, join
+from formateur.report.lead.lead_government import own_parties
+from formateur.report.parts.news import vote_arguments
 from formateur.report.wording.drafts import Draft, draft
 from formateur.report.wording.naming import Names
 from formateur.voting.evaluation import quotas_of
@@ -528,7 +530,7 @@ class VoteLead:
         route = self._route
         moves = [move for move in route.moves if move.vote == self.count.vote] if route else []
         parties = {move.party for move in moves if not move.members.is_individual}
-        is_few = 0 < len(self.names.merge_blocs(parties)) <= MAX_PIVOTS
+        is_few = 0 < len(merge_blocs(self.names.situation, parties)) <= MAX_PIVOTS
         if route is None or not is_few or any(move.party not in parties for move in moves):
             return
         is_clear = all(other.cost >= route.cost + CLEAR_LEAD for other in self.analysis.routes[1:])
@@ -593,7 +595,9 @@ class VoteLead:
             if active.commitment.kind in EXCLUSIONS:
                 excluded.update(_subjects(active.commitment.subject))
         others = sorted((actor for actor in actors if excluded[actor] < CORDON), key=self._distance)
-        return self.names.sort_by_size((on_route or sorted(pools) or others or actors)[:MAX_NAMED])
+        return sort_by_size(
+            self.names.situation, (on_route or sorted(pools) or others or actors)[:MAX_NAMED]
+        )
 
     def _missing_votes(self) -> Iterator[Draft]:
         """Name the undeclared parties that could supply the votes, or else the opponents."""
@@ -604,7 +608,7 @@ class VoteLead:
         is_refused = self.analysis.is_blocked or bool(self._route and self._route.broken)
         is_open = self.count.is_within_reach and not (is_refused and opposed)
         if is_open and undeclared and _statements(self.count.positions):
-            largest = self.names.merge_blocs(undeclared)
+            largest = merge_blocs(self.names.situation, undeclared)
             near = self.nearest_parties(largest)
             # Abstentions lower what is missing; that number would not add up to the bar's.
             missing = votes_needed(self.count) - self.count.seats(Position.FOR)
@@ -616,7 +620,9 @@ class VoteLead:
         if opposed and not self.positions_with(Position.AGAINST) and not self.count.is_within_reach:
             yield self._draft("obstacle-absent", opposed, parties=self._parties(opposed))
         if opposed := self._opponents:
-            largest = self.names.merge_blocs(position.party for position in opposed)[:MAX_NAMED]
+            largest = merge_blocs(self.names.situation, (position.party for position in opposed))[
+                :MAX_NAMED
+            ]
             parties = join(map(self.names.party, largest))
             is_all = {*self.situation.parties_of(largest)} >= {
                 position.party for position in opposed

@@ -10,35 +10,24 @@ from enum import StrEnum
 from functools import cached_property
 
 from formateur.analysis.counts.positions import Position
+from formateur.analysis.findings.finding import RECENT_DAYS
 from formateur.analysis.goals.candidates import UnnamedCandidate
 from formateur.analysis.goals.pending_votes import called_vote, default_goal, next_vote
 from formateur.analysis.queries import analyze, next_election
 from formateur.analysis.results import Analysis
-from formateur.analysis.routing.credibility import current_talks
+from formateur.analysis.vote_arithmetic import turns_on_quorum
+from formateur.constitution.occasions import is_formality
+from formateur.record.bargaining import current_talks
 from formateur.record.events import Talks
+from formateur.record.party_sizes import has_majority, is_chamber_pending, largest_parties
 from formateur.record.situation import RecordedBallot, Situation
 from formateur.report.document.messages import phrase
 from formateur.report.document.sections import SeatCount, Sentence
 from formateur.report.lead import lead_dates, lead_government, lead_talks
 from formateur.report.lead.lead_vote import VoteLead
 from formateur.report.listings.wait_precedents import LONG_WAIT
-from formateur.report.parts.counts import (
-    ballot_count,
-    chamber_count,
-    government_count,
-    is_chamber_pending,
-    largest_parties,
-    turns_on_quorum,
-    vote_count,
-)
-from formateur.report.parts.news import (
-    RECENT_DAYS,
-    News,
-    Weight,
-    days_waited,
-    is_formality,
-    select_news,
-)
+from formateur.report.parts.counts import ballot_count, chamber_count, government_count, vote_count
+from formateur.report.parts.news import News, Weight, days_waited, select_news
 from formateur.report.wording.assemble import mark_if_own
 from formateur.report.wording.drafts import Draft, compose, draft
 
@@ -161,7 +150,7 @@ class Outlook:
             return None
         if self.story is Story.TALKS:
             government = analyze(situation, "government")
-            is_hung = largest_parties(situation) and not lead_talks.has_majority(situation)
+            is_hung = largest_parties(situation) and not has_majority(situation)
             if government is None or not (is_hung and government.question.chooses_cabinet):
                 return None
             return government if _has_likely_leader(government) else None

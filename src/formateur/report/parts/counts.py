@@ -7,18 +7,23 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
-from typing import Literal
 
 from formateur.analysis.counts.counting import Side as Contribution
-from formateur.analysis.counts.counting import ThresholdCount, VoteCount
+from formateur.analysis.counts.counting import VoteCount
 from formateur.analysis.counts.positions import Basis, MemberPosition, Position
+from formateur.analysis.findings.finding import STALE_DAYS
 from formateur.analysis.goals.candidates import Candidate, party_of
 from formateur.analysis.goals.members import MemberRange
-from formateur.analysis.goals.question import Contest
 from formateur.analysis.results import Analysis
 from formateur.analysis.stability import Stability, assess_stability
-from formateur.record.event import Subject
-from formateur.record.events import Election
+from formateur.analysis.vote_arithmetic import (
+    candidate_at_vote,
+    rival_backers,
+    rule_kind,
+    threshold_group,
+    votes_needed,
+)
+from formateur.record.party_sizes import is_chamber_pending, largest_parties, merge_blocs
 from formateur.record.situation import RecordedBallot, Situation
 from formateur.report.document.messages import as_heading, format_month, phrase, say
 from formateur.report.document.sections import (
@@ -34,11 +39,7 @@ from formateur.report.wording.naming import Names, color_of
 from formateur.voting.chamber import Composition
 from formateur.voting.evaluation import quotas_of
 
-# How a vote is decided: by attendance, by a fixed number in favour, by a share of the votes cast,
-# by a number against, or by beating the other candidates.
-RuleKind = Literal["quorum", "absolute", "relative", "negative", "plurality"]
 MAX_NAMED = 7  # parties in a row
-STALE_DAYS = 365  # after which a position is shown with its age, and makes no headline
 SIDES: Mapping[str, Side] = {  # the rows of a table, in the order of the bar
     "for": "for",
     "government": "for",
@@ -57,65 +58,6 @@ SIDES: Mapping[str, Side] = {  # the rows of a table, in the order of the bar
     "other_parties": "against",
     "boycotts": "boycotts",
 }
-
-
-def rule_kind(count: VoteCount) -> RuleKind:
-    """Return how a vote is decided: by quorum, a kind of majority, votes against, or plurality."""
-    threshold = count.decisive
-    if threshold is None or threshold.requirement.rivals:
-        return "plurality"
-    kinds: dict[str, RuleKind] = {"": "relative", "in_favour": "absolute", "against": "negative"}
-    return kinds.get(threshold.counts, "quorum")
-
-
-def turns_on_quorum(analysis: Analysis) -> bool:
-    """True if attendance decides, and is in doubt: the quorum is high, or somebody boycotts."""
-    count, threshold = analysis.count, analysis.threshold
-    if threshold is None or rule_kind(count) != "quorum":
-        return False
-    is_high = threshold.required > count.composition.majority
-    return is_high or analysis.is_blocked or count.seats(Position.BOYCOTTS) > 0
-
-
-def threshold_group(threshold: ThresholdCount, composition: Composition) -> str | None:
-    """Return the group of members in which a threshold applies; None for the whole chamber."""
-    group = threshold.requirement.group
-    is_part = group and composition.groups[group].members < composition.whole.members - 1
-    return group if is_part else None
-
-
-def votes_needed(count: VoteCount) -> int:
-    """Return the number that decides a vote; where it depends on turnout, if everybody votes."""
-    threshold, composition = count.decisive, count.composition
-    if threshold is None or threshold.requirement.group or threshold.requirement.rivals:
-        return composition.majority
-    if threshold.counts:
-        return threshold.required
-    weights, seated = threshold.requirement.weights, composition.whole.seated
-    worst = seated * min(weights.values())
-    return -((worst - threshold.requirement.lower_bound) // threshold.gain)
-
-
-def candidate_at_vote(analysis: Analysis, count: VoteCount) -> Candidate | None:
-    """Return the candidate whom a vote is about, if any."""
-    question = analysis.question
-    return count.holders.get(question.votes[count.vote].fills or question.leading or "")
-
-
-def rival_backers(analysis: Analysis) -> dict[Candidate, frozenset[MemberRange]]:
-    """Return who votes for each other candidate at a contested ballot, the strongest first."""
-    contest, backers = analysis.question.contest, {}
-    if contest is None:
-        return {}
-    for rival in contest.rivals:
-        others = tuple(other for other in contest.candidates if other != rival)
-        reverse = Contest(contest.ballot, rival, others, contest.is_separate)
-        positions = Analysis.of(analysis.question.for_contest(reverse)).positions
-        backers[rival] = frozenset(
-            position.members for position in positions if position.kind is Position.FOR
-        )
-    order = sorted(backers, key=lambda rival: -sum(members.seats for members in backers[rival]))
-    return {rival: backers[rival] for rival in order if backers[rival]}
 
 
 def vote_count(analysis: Analysis, count: VoteCount | None = None) -> SeatCount:
@@ -193,15 +135,6 @@ def build_threshold(kind: str, seats: int, *, is_censure: bool = False) -> Thres
         return Threshold(seats, "present" if kind == "quorum" else "against", label)
     is_fixed = kind not in ("relative", "plurality")
     return Threshold(seats, "in_favour", label, is_fixed, is_plurality=kind == "plurality")
-
-
-def is_chamber_pending(situation: Situation) -> bool:
-    """True if a new chamber is elected but not yet sitting, so that the old seats still count."""
-    election = situation.basis.get(Subject.ELECTION)
-    if election is None or not isinstance(election.what, Election):
-        return False
-    is_counted = election is situation.basis.get(Subject.SEATS)
-    return election.what.is_pending_on(situation.day) and not is_counted
 
 
 def government_count(situation: Situation, chamber: str | None = None) -> SeatCount | None:
@@ -301,7 +234,7 @@ def party_seats(
     """Return parties with their seats, largest first; a bloc, or all past ``limit``, as one."""
     names = Names(situation)
     whole = [party for party, number in seats.items() if number == composition.seats_of(party)]
-    groups = {actor: [actor] for actor in names.merge_blocs(whole)}
+    groups = {actor: [actor] for actor in merge_blocs(names.situation, whole)}
     for bloc in groups.keys() & situation.blocs.keys():
         groups[bloc] = [party for party in situation.blocs[bloc].whole if party in whole]
     groups |= {party: [party] for party in seats if party not in whole}
@@ -390,14 +323,6 @@ def chamber_count(situation: Situation, coalition: Iterable[str] = ()) -> SeatCo
         build_threshold("majority", composition.majority),
         topic="chamber",
     )
-
-
-def largest_parties(situation: Situation) -> list[str]:
-    """Return the party with most seats in the first chamber, or all that are tied for it."""
-    seats = situation.composition().parties
-    parties = {party: seats[party] for party in seats if not situation.parties[party].independents}
-    most = max(parties.values(), default=0)
-    return sorted(party for party in parties if parties[party] == most and most)
 
 
 def ballot_count(ballot: RecordedBallot, situation: Situation) -> SeatCount | None:

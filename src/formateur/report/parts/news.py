@@ -6,19 +6,20 @@ from datetime import date, timedelta
 from enum import IntEnum
 from functools import cached_property
 from itertools import chain, takewhile
-from typing import Literal
 
+from formateur.analysis.findings.finding import RECENT_DAYS
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.results import Analysis
+from formateur.constitution.occasions import is_formality, occasion_of
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import acting_body, is_deputy_step, step_label, verb_phrase
-from formateur.constitution.steps import GOVERNMENT_VOTES, Motion
 from formateur.formatting import past_tense, title_in_sentence
 from formateur.record import events
 from formateur.record.event import Entry, EventBody
 from formateur.record.events.cabinet import ConfidenceVote
 from formateur.record.events.offices import Resignation
 from formateur.record.events.votes import Announcement
+from formateur.record.party_sizes import sort_by_size
 from formateur.record.schema import split_of
 from formateur.record.situation import RecordedBallot, Situation
 from formateur.report.document.messages import Argument, Name, join, phrase
@@ -28,9 +29,6 @@ from formateur.report.wording.naming import Names
 from formateur.voting.evaluation import quotas_of
 from formateur.voting.tally import Figure
 
-# What a vote is about: a person for an office, confidence in a government, its removal, or else.
-Occasion = Literal["office", "confidence", "censure", "motion"]
-RECENT_DAYS = 7
 MANY_SEATS = 5  # that fall vacant at once
 FEW_SEATS = 0.02  # of a chamber: by-elections and single defectors
 RULING_DAYS = 90
@@ -123,24 +121,6 @@ def day_before(situation: Situation) -> Situation:
 
 
 # --- votes ----------------------------------------------------------------------------------------
-
-
-def occasion_of(procedure: Procedure, step: str) -> Occasion:
-    """Return what the vote at a step or on a motion is about."""
-    element = procedure.elements.get(step)
-    if isinstance(element, Motion):
-        if procedure.is_censure_motion(step):
-            return "censure"
-        return "confidence" if element.kind == "confidence" else "motion"
-    if element and element.votes_on == "rejection":
-        return "censure"
-    return "confidence" if element is None or element.votes_on in GOVERNMENT_VOTES else "office"
-
-
-def is_formality(procedure: Procedure, step: str) -> bool:
-    """True if a vote fills an office other than those of the heads of state and government."""
-    fills = getattr(procedure.elements.get(step), "fills", None)
-    return fills not in (None, procedure.leading_office, procedure.head_of_state_office)
 
 
 def vote_arguments(situation: Situation, step: str) -> dict[str, Argument]:
@@ -596,7 +576,7 @@ class EventReader:
 
     def _bloc(self, event: events.BlocChange) -> Iterator[News]:
         situation, names = self.situation, self.names
-        members = names.sort_by_size(item for item in event.members if isinstance(item, str))
+        members = sort_by_size(situation, (item for item in event.members if isinstance(item, str)))
         if self._is_many(sum(map(situation.lower_seats_of, situation.parties_of(members)))):
             # "or" keeps them from being summed up as the bloc that they have just formed.
             parties, bloc = join(names.party_names(members, "or")), names.party(event.bloc)

@@ -11,6 +11,7 @@ from formateur.analysis.goals.pending_votes import (
     vote_at,
     votes_to_government,
 )
+from formateur.constitution.occasions import dissolution_at, is_formality, last_chance_after
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import (
     acting_body,
@@ -22,13 +23,7 @@ from formateur.constitution.steps import NO_CONSEQUENCE, Motion, Step, motion_ke
 from formateur.record.situation import Situation
 from formateur.report.document.messages import join, phrase, say
 from formateur.report.document.sections import Passage, Sentence
-from formateur.report.parts.news import is_formality
-from formateur.report.parts.upcoming import (
-    describe_deadline,
-    dissolution_at,
-    format_period,
-    implied_dates,
-)
+from formateur.report.parts.upcoming import describe_deadline, format_period, implied_dates
 from formateur.report.wording.assemble import warn_unchecked
 from formateur.report.wording.drafts import compose_line
 from formateur.report.wording.naming import Names
@@ -244,23 +239,6 @@ def _describe_failure(situation: Situation, step: str) -> Iterator[Sentence]:
         yield say("law-last-resort", is_next=is_next, period=period, cite=end.cite)
     elif procedure.no_dissolution and is_on_government:
         yield say("law-no-dissolution", cite=procedure.no_dissolution.cite)
-
-
-def last_chance_after(procedure: Procedure, step: str) -> str | None:
-    """Return the vote that is held if a step fails and parliament then votes not to dissolve.
-
-    Saxony-Anhalt's third ballot for premier is one (art. 65(2) of its constitution).
-    """
-    on_dissolution = _targets(procedure, _targets(procedure, step).get("failed", ""))
-    dissolves = dissolution_at(procedure, on_dissolution.get("passed", ""))
-    after = procedure.steps.get(on_dissolution.get("failed", ""))
-    return on_dissolution["failed"] if dissolves and after and after.ballots else None
-
-
-def _targets(procedure: Procedure, name: str) -> dict[str, str]:
-    """Return where each outcome of a step leads, by trigger."""
-    step = procedure.steps.get(name)
-    return {edge.trigger: edge.target for edge in step.transitions()} if step else {}
 
 
 def _describe_next_step(situation: Situation, name: str, step: Step) -> Iterator[Sentence]:

@@ -6,18 +6,19 @@ from functools import cached_property
 from itertools import chain, islice
 from typing import Literal
 
-from formateur.analysis.goals.candidates import Candidate, party_of
+from formateur.analysis.goals.candidates import Candidate, is_for_own_candidate, party_of
 from formateur.analysis.goals.winning_conditions import Requirement
 from formateur.analysis.results import Analysis
-from formateur.analysis.routing.credibility import collapsed_talks, current_talks
 from formateur.analysis.routing.patrons import patrons_of
-from formateur.analysis.routing.route_costs import recent_leavers
 from formateur.analysis.routing.routes import Route, RouteList
+from formateur.analysis.vote_arithmetic import rule_kind
 from formateur.constitution.step_text import step_label
 from formateur.formatting import sentence
+from formateur.record.bargaining import collapsed_talks, current_talks, recent_leavers
 from formateur.record.commitment_terms import Commitment
 from formateur.record.commitments import Custom, StaysAway, Together
 from formateur.record.descriptions import describe_authors, describe_terms
+from formateur.record.party_sizes import merge_blocs
 from formateur.report.document.messages import Name, join, phrase, say
 from formateur.report.document.sections import (
     RouteItem,
@@ -28,15 +29,10 @@ from formateur.report.document.sections import (
     Side,
     Threshold,
 )
-from formateur.report.parts.counts import party_seats, rule_kind
+from formateur.report.parts.counts import party_seats
 from formateur.report.wording.assemble import sources_of
 from formateur.report.wording.naming import Names
-from formateur.report.wording.pledges import (
-    describe_rule,
-    describe_subject,
-    is_for_own_candidate,
-    name_authors,
-)
+from formateur.report.wording.pledges import describe_rule, describe_subject, name_authors
 from formateur.voting.tally import Action
 
 LISTED, ALL_ROUTES = 10, 50  # by ``coalitions``, and with ``--all``
@@ -520,7 +516,9 @@ class RouteText:
     def _describe_swaps(self) -> Iterator[Sentence]:
         """Name the parties that could stand in; with what that breaks, if it breaks more."""
         names, free = self.names, dict[str, list[str]]()
-        named = names.merge_blocs(self.route.parties)  # not a party that is named only by its bloc
+        named = merge_blocs(
+            names.situation, self.route.parties
+        )  # not a party that is named only by its bloc
         for swap in (swap for swap in self.route.swaps if swap.replaced in named):
             more = tuple(key for key in swap.route.broken if key not in self.route.broken)
             broken = replace(swap.route, broken=more).broken_commitments

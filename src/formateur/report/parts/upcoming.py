@@ -8,9 +8,10 @@ from dataclasses import dataclass, field
 from datetime import date, timedelta
 
 from formateur.constitution.deadlines import StartedDeadline
+from formateur.constitution.occasions import dissolution_at
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import describe_task, verb_phrase
-from formateur.constitution.steps import NO_CONSEQUENCE, End, RequiredAct
+from formateur.constitution.steps import NO_CONSEQUENCE, RequiredAct
 from formateur.record.event import Subject
 from formateur.record.events import Election, Scheduled
 from formateur.record.events.cabinet import ConfidenceVote
@@ -158,12 +159,6 @@ def deadline_task(deadline: StartedDeadline, procedure: Procedure) -> str:
     name = deadline.id.partition(".")[0]
     own = procedure.steps[name].deadline if deadline.id in procedure.steps else None
     return (own.name if own else None) or describe_task(procedure, name)
-
-
-def dissolution_at(procedure: Procedure, target: object) -> End | None:
-    """Return the dissolution that a failed vote or a missed deadline leads to, if it does."""
-    end = procedure.ends.get(target.go if isinstance(target, RequiredAct) else str(target))
-    return end if end and end.end == "dissolution" else None
 
 
 def scheduled_dates(situation: Situation) -> list[UpcomingDate]:

@@ -23,13 +23,14 @@ from formateur.analysis.goals.winning_conditions import Requirement, WinningCond
 from formateur.analysis.queries import analyze
 from formateur.analysis.results import Analysis
 from formateur.analysis.stability import assess_stability
+from formateur.analysis.vote_arithmetic import rule_kind
 from formateur.constitution.step_text import step_label
 from formateur.record.commitment_terms import Firmness
 from formateur.record.situation import Situation
 from formateur.report.document.messages import phrase, say
 from formateur.report.document.sections import PartySeats, RouteItem, SeatCount, SeatRow, Sentence
 from formateur.report.lead.outlook import Outlook, Story
-from formateur.report.parts.counts import government_rows, party_seats, rule_kind, vote_rows
+from formateur.report.parts.counts import government_rows, party_seats, vote_rows
 from formateur.report.parts.next_steps import describe_threshold
 from formateur.report.wording.naming import Names
 from formateur.report.wording.pledges import list_obstacles

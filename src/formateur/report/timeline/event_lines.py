@@ -5,22 +5,24 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import NamedTuple
 
-from formateur.analysis.goals.candidates import Candidate
+from formateur.analysis.goals.candidates import Candidate, is_for_own_candidate
 from formateur.analysis.queries import analyze
+from formateur.analysis.vote_arithmetic import candidate_at_vote, rule_kind
 from formateur.constitution.step_text import is_deputy_step
 from formateur.record import events
 from formateur.record.commitment_terms import Commitment, Firmness
 from formateur.record.descriptions import describe_conditions
 from formateur.record.event import Entry
+from formateur.record.party_sizes import merge_blocs
 from formateur.record.situation import RecordedBallot, Situation
 from formateur.report.document.messages import join, phrase, say
 from formateur.report.document.sections import SeatCount, Sentence, Threshold
 from formateur.report.lead.lead_talks import election_result
-from formateur.report.parts.counts import candidate_at_vote, government_count, rule_kind, vote_count
+from formateur.report.parts.counts import government_count, vote_count
 from formateur.report.parts.news import EventReader, News, Weight, ballot_news, describe_visit
 from formateur.report.parts.upcoming import scheduled_dates
 from formateur.report.wording.drafts import Draft, compose_line, draft
-from formateur.report.wording.pledges import describe_subject, is_for_own_candidate, name_authors
+from formateur.report.wording.pledges import describe_subject, name_authors
 
 
 @dataclass(frozen=True, slots=True)
@@ -245,7 +247,8 @@ class EventLineWriter(EventReader):
             return False
         is_vague = commitment.kind in ("backs", "tolerates") and not commitment.subject.candidate
         is_vague |= (
-            commitment.kind == "together" and len(self.names.merge_blocs(commitment.authors)) == 1
+            commitment.kind == "together"
+            and len(merge_blocs(self.names.situation, commitment.authors)) == 1
         )
         if is_vague or is_for_own_candidate(commitment, self.situation):
             return False

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 
-from formateur.analysis.goals.candidates import Candidate, party_of
+from formateur.analysis.goals.candidates import Candidate, named_person, party_of
 from formateur.formatting import title_in_sentence
 from formateur.record.descriptions import (
     PLURAL,
@@ -13,6 +13,7 @@ from formateur.record.descriptions import (
     describe_office,
     describe_person,
 )
+from formateur.record.party_sizes import merge_blocs, sort_by_size
 from formateur.record.schema import Party
 from formateur.record.situation import Situation
 from formateur.report.document.messages import Name, format_day, join, phrase
@@ -82,33 +83,11 @@ class Names:
         self, actors: Iterable[str], conjunction: str = "and", limit: int = MAX_PARTIES
     ) -> list[str]:
         """Return the names of parties and blocs as a list, the largest first; see `parties`."""
-        actors = self.merge_blocs(actors) if conjunction == "and" else self.sort_by_size(actors)
-        names: list[str] = [self.party(actor) for actor in actors]
+        arrange = merge_blocs if conjunction == "and" else sort_by_size
+        names: list[str] = [self.party(actor) for actor in arrange(self.situation, actors)]
         if len(names) > limit + 1:
             names[limit:] = [phrase("common-smaller-parties", number=len(names) - limit)]
         return names
-
-    def merge_blocs(self, actors: Iterable[str]) -> list[str]:
-        """Replace all parties of a bloc by that bloc, and sort by size."""
-        situation, left = self.situation, dict.fromkeys(actors)
-        blocs = situation.blocs.values()
-        for bloc in sorted(blocs, key=lambda bloc: -len(bloc.members)):
-            members = [party for party in bloc.whole if situation.lower_seats_of(party)]
-            parties = [party for party in members if not situation.parties[party].independents]
-            is_umbrella = any({*other.members} < {*bloc.members} for other in blocs)
-            if len(parties) > 1 and not is_umbrella and all(party in left for party in parties):
-                left = {actor: None for actor in (*left, bloc.id) if actor not in members}
-        return self.sort_by_size(left)
-
-    def sort_by_size(self, actors: Iterable[str]) -> list[str]:
-        """Sort parties and blocs by their seats, the largest first."""
-        situation = self.situation
-
-        def seats(actor: str) -> int:
-            is_bloc = actor in situation.blocs
-            return situation.bloc_seats(actor) if is_bloc else situation.lower_seats_of(actor)
-
-        return sorted(dict.fromkeys(actors), key=lambda actor: (-seats(actor), actor))
 
     def person(self, person: str) -> Name:
         """Return a person, with surname and pronoun."""
@@ -122,13 +101,8 @@ class Names:
 
     def known_person(self, candidate: Candidate | None) -> Name | None:
         """Return a person's name; None for a placeholder, or if the record lacks it."""
-        people = self.situation.formation.known_people
-        if not isinstance(candidate, str) or candidate not in people:
-            return None
-        name = people[candidate].name
-        return (
-            self.person(candidate) if not name[0].islower() and "(not named)" not in name else None
-        )
+        person = named_person(self.situation, candidate)
+        return self.person(person) if person else None
 
     def candidate(self, candidate: Candidate | None) -> Name:
         """Return a candidate's name; for an unnamed one, *the candidate of* their party."""

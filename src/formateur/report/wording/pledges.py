@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Iterable
 
-from formateur.analysis.goals.candidates import party_of
 from formateur.analysis.goals.implied import CABINET, is_implied
 from formateur.constitution.procedure import Amendment
 from formateur.constitution.step_text import step_label
@@ -88,12 +87,6 @@ def _kind_of(commitment: Commitment, situation: Situation) -> str:
         "refuses_all": kind == "refuses" and not commitment.targets,
     }
     return next((variant for variant, applies in variants.items() if applies), kind)
-
-
-def is_for_own_candidate(commitment: Commitment, situation: Situation) -> bool:
-    """True if a commitment is a party's backing for its own candidate."""
-    parties = {party_of(situation, target) or target for target in commitment.targets}
-    return commitment.kind == "backs" and parties == {*commitment.by}
 
 
 def list_obstacles(title: str, keys: Iterable[str], situation: Situation) -> Obstacles:

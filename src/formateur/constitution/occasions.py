@@ -1,0 +1,50 @@
+"""What a vote is about, and what its failure leads to."""
+
+from typing import Literal
+
+from formateur.constitution.procedure import Procedure
+from formateur.constitution.steps import GOVERNMENT_VOTES, End, Motion, RequiredAct
+
+# A person for an office, confidence in a government, its removal, or anything else.
+Occasion = Literal["office", "confidence", "censure", "motion"]
+
+
+def occasion_of(procedure: Procedure, step: str) -> Occasion:
+    """Return what the vote at a step or on a motion is about."""
+    element = procedure.elements.get(step)
+    if isinstance(element, Motion):
+        if procedure.is_censure_motion(step):
+            return "censure"
+        return "confidence" if element.kind == "confidence" else "motion"
+    if element and element.votes_on == "rejection":
+        return "censure"
+    return "confidence" if element is None or element.votes_on in GOVERNMENT_VOTES else "office"
+
+
+def is_formality(procedure: Procedure, step: str) -> bool:
+    """True if a vote fills an office other than those of the heads of state and government."""
+    fills = getattr(procedure.elements.get(step), "fills", None)
+    return fills not in (None, procedure.leading_office, procedure.head_of_state_office)
+
+
+def dissolution_at(procedure: Procedure, target: object) -> End | None:
+    """Return the dissolution that a failed vote or a missed deadline leads to, if it does."""
+    end = procedure.ends.get(target.go if isinstance(target, RequiredAct) else str(target))
+    return end if end and end.end == "dissolution" else None
+
+
+def last_chance_after(procedure: Procedure, step: str) -> str | None:
+    """Return the vote that is held if a step fails and parliament then votes not to dissolve.
+
+    Saxony-Anhalt's third ballot for premier is one (art. 65(2) of its constitution).
+    """
+    on_dissolution = targets_of(procedure, targets_of(procedure, step).get("failed", ""))
+    dissolves = dissolution_at(procedure, on_dissolution.get("passed", ""))
+    after = procedure.steps.get(on_dissolution.get("failed", ""))
+    return on_dissolution["failed"] if dissolves and after and after.ballots else None
+
+
+def targets_of(procedure: Procedure, name: str) -> dict[str, str]:
+    """Return where each outcome of a step leads, by trigger."""
+    step = procedure.steps.get(name)
+    return {edge.trigger: edge.target for edge in step.transitions()} if step else {}
