@@ -4,13 +4,14 @@ This is a view of the model's count for a motion of no confidence or, where ther
 majority of the members.
 """
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from enum import StrEnum
 from functools import cached_property
 
 from formateur.analysis.counts.counting import VoteCount
 from formateur.analysis.counts.positions import MemberPosition, Position
-from formateur.analysis.goals.candidates import party_of
+from formateur.analysis.goals.candidates import Candidate, party_of
 from formateur.analysis.goals.question import build_question, majority_question
 from formateur.analysis.results import Analysis
 from formateur.record.situation import Situation
@@ -24,7 +25,7 @@ class CabinetType(StrEnum):
     """The type of a cabinet, by its support in the chamber."""
 
     MAJORITY = "majority"
-    SUPPORTED = "majority with support"
+    SUPPORTED = "supported minority"
     MINORITY = "minority"
 
 
@@ -53,6 +54,15 @@ class Stability:
     def side_of(self, position: MemberPosition) -> str | None:
         """Return ``cabinet`` or ``support`` for members who vote with the government as such."""
         return self.situation.side_of(position.party) if position.kind is Position.FOR else None
+
+    @property
+    def has_majority(self) -> bool:
+        """True if it has a majority, counting outside support."""
+        return self.supported >= self.majority
+
+    def outsiders(self, *kinds: Position) -> list[MemberPosition]:
+        """Return those with some positions who are neither in the cabinet nor support it."""
+        return [item for item in self.count.positions_of(*kinds) if not self.side_of(item)]
 
     @cached_property
     def cabinet(self) -> int:
@@ -141,3 +151,14 @@ def assess_stability(situation: Situation, chamber: str | None = None) -> Stabil
         return None
     motion = question.votes[0].step if censure else None
     return Stability(situation, Analysis.of(question).counts[0], motion)
+
+
+def leading_parties(
+    situation: Situation, leader: Candidate | None, supporters: Iterable[MemberPosition]
+) -> tuple[str, ...]:
+    """Return a leader's party among their supporters, with a sister party in its joint group."""
+    party, backing = party_of(situation, leader), {position.party for position in supporters}
+    for bloc in situation.blocs.values():
+        if party in bloc.whole and len(bloc.whole) == 2 and {*bloc.whole} < backing:
+            return tuple(bloc.whole)
+    return (party,) if party and party in backing else ()

@@ -72,8 +72,8 @@ def test_a_quorum(quorum: str, required: int, reds: int) -> None:
     ("reds", "greens", "cabinet_type"),
     [
         (51, 1, "majority"),
-        (50, 1, "majority with support"),
-        (49, 2, "majority with support"),
+        (50, 1, "supported minority"),
+        (49, 2, "supported minority"),
         (49, 1, "minority"),
         (48, 1, "minority"),
     ],

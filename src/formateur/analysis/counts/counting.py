@@ -393,3 +393,8 @@ def _fewest_changes(
         program.add_constraint(linear_sum(total) >= bound)
     solution = program.minimize(linear_sum(changes))
     return solution[linear_sum(changes)] if solution else None
+
+
+def single_parties(groups: Iterable[tuple[str, ...]]) -> tuple[str, ...]:
+    """Return the parties that are one of `VoteCount.smallest_groups` by themselves."""
+    return tuple(group[0] for group in groups if len(group) == 1)

@@ -11,6 +11,7 @@ from formateur.analysis.goals.candidates import party_of
 from formateur.analysis.queries import analyze_paths, best_path
 from formateur.analysis.results import Analysis
 from formateur.analysis.routing.route_costs import DEFAULT_COSTS, spectrum
+from formateur.analysis.stability import leading_parties
 from formateur.constitution.decisions import DECISION_KINDS, Decision, DecisionKind, Path
 from formateur.constitution.step_text import step_label
 from formateur.errors import FormateurError
@@ -30,7 +31,6 @@ from formateur.report.document.sections import (
     Table,
 )
 from formateur.report.lead.lead_dates import missed_outcome
-from formateur.report.lead.lead_government import own_parties
 from formateur.report.parts.counts import build_threshold, vote_count
 from formateur.report.parts.route_list import ALL_ROUTES, routes_section
 from formateur.report.wording.assemble import build_report, cite_rules, warn_unchecked
@@ -414,7 +414,7 @@ def _describe_dependence(vote: ChamberVote) -> Iterator[Sentence]:
         position for position in positions if position.kind in (Position.FOR, Position.ABSTAINS)
     ]
     allies = [*count.seats_by_party(backing)]
-    own = own_parties(situation, situation.government.head, backing) or allies[:1]
+    own = leading_parties(situation, situation.government.head, backing) or allies[:1]
     partners = [
         party for party in {*allies} - {*own} if not count.passes_if([party], Action.NO_SUPPORT)
     ]

@@ -7,6 +7,7 @@ from datetime import date, timedelta
 from itertools import chain
 from statistics import median
 
+from formateur.analysis.findings.government import is_leaving
 from formateur.analysis.goals.candidates import party_of
 from formateur.errors import FormateurError
 from formateur.forecasting.cabinets import CabinetForecast, cabinet_index
@@ -28,7 +29,6 @@ from formateur.report.answers.assumptions import assume
 from formateur.report.answers.coalition_report import mark_as_scenario, mark_own_rows
 from formateur.report.document.messages import Name, format_day, format_month, join, phrase, say
 from formateur.report.document.sections import Lead, Passage, Report, Section, Sentence, Table
-from formateur.report.lead.lead_government import is_leaving
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.route_list import routes_section
 from formateur.report.wording.assemble import build_report, dateline, has_own_events

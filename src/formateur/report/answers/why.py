@@ -11,7 +11,7 @@ from formateur.analysis.goals.question import Goal
 from formateur.analysis.queries import analyze, next_election
 from formateur.analysis.results import Analysis
 from formateur.analysis.routing.routes import Route
-from formateur.analysis.stability import Stability, assess_stability
+from formateur.analysis.stability import Stability, assess_stability, leading_parties
 from formateur.analysis.vote_arithmetic import (
     defections_to_defeat,
     is_open_race,
@@ -32,7 +32,6 @@ from formateur.record.situation import RecordedBallot, Situation, require_situat
 from formateur.report.answers.decision_brief import decision_why
 from formateur.report.document.messages import Name, join, phrase, say
 from formateur.report.document.sections import Lead, Obstacles, Passage, Report, Routes, Sentence
-from formateur.report.lead.lead_government import own_parties
 from formateur.report.lead.lead_vote import VoteLead
 from formateur.report.lead.outlook import Outlook, Story
 from formateur.report.parts.next_steps import next_steps_section
@@ -679,7 +678,7 @@ def _describe_threat(stability: Stability) -> Sentence:
             number=len(single),
         )
     willing = [position for position in stability.count.positions if position.kind in _WILLING]
-    own = own_parties(names.situation, names.situation.government.head, willing)
+    own = leading_parties(names.situation, names.situation.government.head, willing)
     partners = [party for party in single if party not in own]
     key, parties = "why-safe-own", names.parties(partners, "or", MAX_NAMED + 1)
     if stability.supported < stability.majority:

@@ -19,6 +19,7 @@ from formateur.analysis.queries import analyze, next_election
 from formateur.analysis.results import Analysis
 from formateur.analysis.routing.route_costs import CORDON, spectrum
 from formateur.analysis.routing.routes import Route
+from formateur.analysis.stability import leading_parties
 from formateur.analysis.vote_arithmetic import (
     RuleKind,
     candidate_at_vote,
@@ -35,7 +36,6 @@ from formateur.record.event import Entry
 from formateur.record.party_sizes import merge_blocs, sort_by_size
 from formateur.record.situation import ActiveCommitment, RecordedBallot, Situation
 from formateur.report.document.messages import Argument, Name, format_month, join
-from formateur.report.lead.lead_government import own_parties
 from formateur.report.parts.news import vote_arguments
 from formateur.report.wording.drafts import Draft, draft
 from formateur.report.wording.naming import Names
@@ -180,7 +180,7 @@ class VoteLead:
     def presumed_allies(self) -> list[MemberPosition]:
         """The allies who secure the vote only by our inference, not by anything they said."""
         inferred = self.analysis.inferred_authors if self.analysis.is_secured else ()
-        own = own_parties(self.situation, self.candidate, self.positions_with(Position.FOR))
+        own = leading_parties(self.situation, self.candidate, self.positions_with(Position.FOR))
         parties = {*self.situation.parties_of(inferred)} - {*own}
         return [
             position
@@ -475,7 +475,7 @@ class VoteLead:
             yield self._draft("obstacle-presumed", parties=self._parties(self.presumed_allies))
         if self.analysis.is_secret and self.kind == "absolute":
             yield self._draft("obstacle-secret", defections=threshold.margin + 1)
-        own = own_parties(self.situation, self.candidate, self.positions_with(Position.FOR))
+        own = leading_parties(self.situation, self.candidate, self.positions_with(Position.FOR))
         for kind, key in (
             (Position.ABSTAINS, "obstacle-toleration"),
             (Position.FOR, "obstacle-allies"),

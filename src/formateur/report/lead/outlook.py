@@ -10,11 +10,13 @@ from enum import StrEnum
 from functools import cached_property
 
 from formateur.analysis.counts.positions import Position
-from formateur.analysis.findings.finding import RECENT_DAYS
+from formateur.analysis.findings.finding import RECENT_DAYS, Finding
+from formateur.analysis.findings.government import find_dependency, find_government
 from formateur.analysis.goals.candidates import UnnamedCandidate
 from formateur.analysis.goals.pending_votes import called_vote, default_goal, next_vote
 from formateur.analysis.queries import analyze, next_election
 from formateur.analysis.results import Analysis
+from formateur.analysis.stability import assess_stability
 from formateur.analysis.vote_arithmetic import turns_on_quorum
 from formateur.constitution.occasions import is_formality
 from formateur.record.bargaining import current_talks
@@ -23,8 +25,9 @@ from formateur.record.party_sizes import has_majority, is_chamber_pending, large
 from formateur.record.situation import RecordedBallot, Situation
 from formateur.report.document.messages import phrase
 from formateur.report.document.sections import SeatCount, Sentence
-from formateur.report.lead import lead_dates, lead_government, lead_talks
+from formateur.report.lead import lead_dates, lead_government, lead_talks  # noqa: F401 - they register wordings
 from formateur.report.lead.lead_vote import VoteLead
+from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.listings.wait_precedents import LONG_WAIT
 from formateur.report.parts.counts import ballot_count, chamber_count, government_count, vote_count
 from formateur.report.parts.news import News, Weight, days_waited, select_news
@@ -182,7 +185,10 @@ class Outlook:
             case Story.VOTE if self._vote:
                 return self._vote.summary
             case Story.GOVERNMENT:
-                return lead_government.summarize_government(self.situation)
+                return word_finding(
+                    find_government(self.situation, assess_stability(self.situation)),
+                    Words(self.situation),
+                )
             case Story.DISSOLUTION:
                 return lead_talks.summarize_dissolution(self.situation)
         return lead_talks.summarize_talks(self.situation)
@@ -192,20 +198,14 @@ class Outlook:
         match self.story:
             case Story.VOTE if self._vote:
                 return self._vote.obstacle
-            case Story.GOVERNMENT if lead_government.is_leaving(self.situation):
-                return None
-            case Story.GOVERNMENT if self._has_survived_censure:
-                return None  # the vote has shown more than the positions do
-            case Story.GOVERNMENT:
-                return lead_government.government_dependency(self.situation)
+            case Story.GOVERNMENT if stability := assess_stability(self.situation):
+                return self._word(find_dependency(stability))
             case Story.TALKS if not lead_talks.chosen_leader(self.situation):
                 return next(lead_talks.talks_obstacles(self.situation), None)
         return None
 
-    @property
-    def _has_survived_censure(self) -> bool:
-        motions = self.situation.procedure.motions_of_kind("censure")
-        return any(ballot.step in motions for ballot in self.situation.ballots_today)
+    def _word(self, finding: Finding | None) -> Draft | None:
+        return word_finding(finding, Words(self.situation)) if finding else None
 
     @cached_property
     def _next_date(self) -> Draft | None:

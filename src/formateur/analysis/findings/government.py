@@ -1,0 +1,224 @@
+"""Findings on a government in office: who governs, how firmly, and on whom it depends."""
+
+from datetime import date, timedelta
+
+from formateur.analysis.counts.counting import single_parties
+from formateur.analysis.counts.positions import Position, parties_in
+from formateur.analysis.findings.finding import Finding, Parties, events_behind, statements_of
+from formateur.analysis.stability import CabinetType, Stability, assess_stability, leading_parties
+from formateur.constitution.steps import Motion
+from formateur.record.event import Subject
+from formateur.record.events import Notice
+from formateur.record.party_sizes import is_chamber_pending
+from formateur.record.situation import Situation
+from formateur.voting.tally import Action
+
+NOTICE_DAYS = 14  # after which a resignation that has not taken effect counts as withdrawn
+
+
+# --- who governs ----------------------------------------------------------------------------------
+
+
+class Ruler(Finding):
+    """The head of state rules over the government; ``person`` is None if not on record."""
+
+    person: str | None
+    title: str
+
+
+class Tenure(Finding):
+    """Who heads a government whose seats are not on record, or are not what it rests on."""
+
+    head: str | None
+    status: str | None
+    since: date | None
+
+
+class CabinetSupport(Finding):
+    """The government's ``seats``, of which ``outside`` only support it; its ``party`` if one."""
+
+    cabinet_type: CabinetType
+    party: str | None
+    seats: int
+    outside: int
+    members: int
+
+
+def find_government(situation: Situation, stability: Stability | None) -> Finding:
+    """Return who governs, with their seats if these can be counted."""
+    government = situation.government
+    evidence = events_behind(situation, Subject.GOVERNMENT, Subject.CABINET)
+    if ruler := _find_ruler(situation):
+        return ruler
+    if stability is None or government.cabinet.status:
+        return Tenure(
+            government.head, government.cabinet.status, government.since, evidence=evidence
+        )
+    seated = [
+        *filter(stability.composition.seats_of, situation.parties_of(government.cabinet.parties))
+    ]
+    is_single = len(seated) == 1 and not situation.parties[seated[0]].independents
+    return CabinetSupport(
+        stability.cabinet_type,
+        party=seated[0] if is_single else None,
+        seats=stability.supported,
+        outside=stability.supported - stability.cabinet,
+        members=stability.composition.whole.members,
+        evidence=evidence,
+    )
+
+
+def _find_ruler(situation: Situation) -> Ruler | None:
+    office, person = situation.formation.file.head_of_state, situation.head_of_state
+    if office is None or not situation.is_led_by_head_of_state:
+        return None
+    if person and person == situation.government.head:
+        return None
+    subjects = (Subject.HEAD_OF_STATE, Subject.GOVERNMENT, Subject.CABINET)
+    return Ruler(person, office.title, evidence=events_behind(situation, *subjects))
+
+
+def is_leaving(situation: Situation) -> bool:
+    """True if the government is outgoing: a new chamber is elected, or it will resign."""
+    if is_chamber_pending(situation):
+        return True
+    if situation.state.government_since is None:
+        return False
+    since = max(situation.state.government_since, situation.day - timedelta(days=NOTICE_DAYS))
+    notices = (entry for entry in situation.valid_entries if isinstance(entry.what, Notice))
+    return any(since <= entry.day <= situation.day for entry in notices)
+
+
+# --- on whom it depends ---------------------------------------------------------------------------
+
+
+class SecondChamber(Finding):
+    """The government's seats in another chamber, and whether it can pass bills against that."""
+
+    chamber: str
+    seats: int
+    members: int
+    has_majority: bool
+    can_overrule: bool = False
+
+
+class NeededPartners(Finding):
+    """Each of some partners could end the majority; ``are_all`` of its partners, perhaps."""
+
+    parties: Parties
+    are_all: bool
+    is_minority: bool
+
+
+class SurplusMajority(Finding):
+    """No one partner is needed; the leading ``parties`` may even be enough alone."""
+
+    parties: Parties
+    is_alone: bool
+
+
+class Toleration(Finding):
+    """A minority survives because some parties have promised not to vote it out."""
+
+    parties: Parties
+
+
+class ConstructiveCensure(Finding):
+    """A minority can be voted out only by a majority for a successor."""
+
+
+class OpposedMajority(Finding):
+    """Declared opponents could bring a minority down, if all of ``parties`` take part."""
+
+    parties: Parties
+
+
+class Restraint(Finding):
+    """A minority survives as long as one undeclared party backs no motion against it."""
+
+    party: str
+
+
+class Exposure(Finding):
+    """The others could bring a minority down, though not without each of ``parties``."""
+
+    parties: Parties
+
+
+def depends_on_parliament(situation: Situation) -> bool:
+    """True for a cabinet of parties that is staying in office, with no ruler above it."""
+    if situation.cabinet.status or not situation.cabinet.parties:
+        return False
+    return not (is_leaving(situation) or _find_ruler(situation))
+
+
+def find_dependency(stability: Stability) -> Finding | None:
+    """Return whose exit ends a majority, or on whose restraint a minority survives."""
+    situation = stability.situation
+    if not depends_on_parliament(situation):
+        return None
+    censure = situation.procedure.motions_of_kind("censure")
+    if any(ballot.step in censure for ballot in situation.ballots_today):
+        return None  # the vote has shown more than the positions do
+    if situation.is_presidential:
+        return _find_second_chamber(stability)
+    if stability.has_majority:
+        return _find_partners(stability)
+    return _find_protection(stability)
+
+
+def _find_second_chamber(first: Stability) -> SecondChamber | None:
+    for name, chamber in first.situation.procedure.chambers.items():
+        if chamber.joins or name == first.composition.chamber:
+            continue
+        if other := assess_stability(first.situation, name):
+            members = other.composition.whole.members
+            return SecondChamber(name, other.supported, members, other.has_majority)
+    return None
+
+
+def _find_partners(stability: Stability) -> Finding | None:
+    situation, spare = stability.situation, stability.supported - stability.majority
+    loyal = [*filter(stability.side_of, stability.count.positions)]
+    seats = stability.count.seats_by_party(loyal)
+    leading = leading_parties(situation, situation.government.head, loyal)
+    own = leading or (next(iter(seats)),)
+    organized = [party for party in seats if not situation.parties[party].independents]
+    partners = tuple(party for party in organized if party not in own)
+    if needed := tuple(party for party in partners if seats[party] > spare):
+        is_minority = stability.cabinet < stability.majority
+        return NeededPartners(needed, are_all=needed == partners, is_minority=is_minority)
+    if partners and leading and own[0] in organized:
+        return SurplusMajority(own, sum(map(seats.__getitem__, own)) >= stability.majority)
+    return None
+
+
+def _find_protection(stability: Stability) -> Finding | None:
+    motion = stability.situation.procedure.elements.get(stability.motion or "")
+    if not isinstance(motion, Motion):
+        return None
+    if not stability.survives:
+        return ConstructiveCensure() if motion.constructive else _find_exposure(stability)
+    return find_toleration(stability)
+
+
+def find_toleration(stability: Stability) -> Toleration | None:
+    """Return the parties outside the government that will not vote it out."""
+    tolerating = stability.outsiders(Position.FOR, Position.ABSTAINS, Position.BOYCOTTS)
+    if not tolerating:
+        return None
+    return Toleration(parties_in(tolerating), evidence=statements_of(tolerating))
+
+
+def _find_exposure(stability: Stability) -> Finding | None:
+    count, pivotal = stability.count, single_parties(stability.pivotal_parties)
+    if not pivotal:
+        others = count.seats(Position.UNDECLARED, Position.AGAINST)
+        return Exposure(()) if others >= stability.majority else None
+    against = {*parties_in(count.positions_of(Position.AGAINST))}
+    restrained = [party for party in pivotal if party not in against]
+    if len(restrained) == 1:
+        return Restraint(restrained[0])
+    if restrained or count.passes_if({*parties_in(count.positions)} - against, Action.FOR):
+        return Exposure(pivotal)
+    return OpposedMajority(pivotal)
