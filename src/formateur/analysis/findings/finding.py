@@ -1,9 +1,9 @@
 """The base class of findings, and their evidence."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from typing import Any, dataclass_transform
+from typing import Any, TypeVar, dataclass_transform
 
 from formateur.analysis.counts.positions import MemberPosition, grounds_of
 from formateur.record.event import Entry, Subject
@@ -13,6 +13,7 @@ RECENT_DAYS = 7  # for which an event is news
 STALE_DAYS = 365  # after which a position is shown with its age, and makes no headline
 MAX_NAMED = 3  # parties that a finding picks as examples
 
+T = TypeVar("T")
 Parties = tuple[str, ...]  # ids of parties or blocs
 
 
@@ -63,6 +64,11 @@ class Finding:
     def __repr__(self) -> str:
         facts = ", ".join(f"{name}={value!r}" for name, value in self.facts.items())
         return f"{type(self).__name__}({facts})"
+
+
+def first_found(finders: Iterable[Callable[[T], Finding | None]], subject: T) -> Finding | None:
+    """Try some finders in their order, and return the first finding."""
+    return next(filter(None, (find(subject) for find in finders)), None)
 
 
 def events_of(commitments: Iterable[ActiveCommitment]) -> tuple[Entry, ...]:

@@ -12,6 +12,14 @@ from functools import cached_property
 from formateur.analysis.counts.positions import Position
 from formateur.analysis.findings.finding import RECENT_DAYS, Finding
 from formateur.analysis.findings.government import find_dependency, find_government
+from formateur.analysis.findings.negotiations import (
+    find_election_ahead,
+    find_provisional_count,
+    find_talks_obstacle,
+    find_turn,
+    find_wait,
+    is_election_fresh,
+)
 from formateur.analysis.goals.candidates import UnnamedCandidate
 from formateur.analysis.goals.pending_votes import called_vote, default_goal, next_vote
 from formateur.analysis.queries import analyze, next_election
@@ -190,8 +198,8 @@ class Outlook:
                     Words(self.situation),
                 )
             case Story.DISSOLUTION:
-                return lead_talks.summarize_dissolution(self.situation)
-        return lead_talks.summarize_talks(self.situation)
+                return word_finding(find_election_ahead(self.situation), Words(self.situation))
+        return word_finding(find_wait(self.situation), Words(self.situation))
 
     @cached_property
     def _obstacle(self) -> Draft | None:
@@ -200,8 +208,8 @@ class Outlook:
                 return self._vote.obstacle
             case Story.GOVERNMENT if stability := assess_stability(self.situation):
                 return self._word(find_dependency(stability))
-            case Story.TALKS if not lead_talks.chosen_leader(self.situation):
-                return next(lead_talks.talks_obstacles(self.situation), None)
+            case Story.TALKS:
+                return self._word(find_talks_obstacle(self.situation))
         return None
 
     def _word(self, finding: Finding | None) -> Draft | None:
@@ -222,11 +230,11 @@ class Outlook:
         if message and message.key == "next-mandate" and "news-mandate-extended" in news_keys:
             return None
         if self.story is Story.GOVERNMENT and situation.track and situation.track.nominee:
-            return lead_talks.pending_act(situation) or message
+            return self._word(find_turn(situation)) or message
         if message is None and self.story is Story.TALKS:
             news_keys |= {self._recent_news.key} if self._recent_news else set()
             is_mentioned = not news_keys.isdisjoint(("news-act", "news-passed"))
-            return None if is_mentioned else lead_talks.pending_act(situation)
+            return None if is_mentioned else self._word(find_turn(situation))
         return message
 
     @cached_property
@@ -285,7 +293,7 @@ class Outlook:
             yield self._vote.later_win if self._vote else None
         else:
             yield from self._state_of_play(is_elected=is_elected)
-        yield lead_talks.provisional_count(situation)
+        yield self._word(find_provisional_count(situation))
         yield self._next_date
         if self.story is not Story.GOVERNMENT:
             yield lead_dates.other_election(situation)
@@ -301,7 +309,7 @@ class Outlook:
         recent = self._recent_news
         if self._summary.key == "vote-awaited" and recent and "task" in recent.arguments:
             yield recent  # that the vote failed says that it is still to come
-        elif lead_talks.is_election_fresh(self.situation):
+        elif is_election_fresh(self.situation):
             yield from (self._summary, self._recent_news)
         else:
             yield from (self._recent_news, self._summary)

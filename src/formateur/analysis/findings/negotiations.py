@@ -1,0 +1,285 @@
+"""Findings while nobody is a candidate: the result of the election, the talks, and the vetoes."""
+
+from collections.abc import Mapping
+from datetime import date
+from functools import partial
+
+from formateur.analysis.findings.finding import (
+    RECENT_DAYS,
+    Finding,
+    Parties,
+    authors_of,
+    events_behind,
+    events_of,
+    first_found,
+)
+from formateur.analysis.goals.candidates import named_person
+from formateur.constitution.occasions import is_formality
+from formateur.record import events
+from formateur.record.bargaining import current_talks
+from formateur.record.commitment_terms import Firmness
+from formateur.record.event import Entry, Subject
+from formateur.record.party_sizes import has_majority, is_chamber_pending, largest_parties
+from formateur.record.schema import split_of
+from formateur.record.situation import ActiveCommitment, Situation
+
+FRESH_DAYS = 14  # for which the result of an election is the news
+EXCLUSIONS = frozenset({"never_with", "not_relying_on"})  # kinds of commitment
+
+# --- where it stands ------------------------------------------------------------------------------
+
+
+class ElectionLead(Finding):
+    """The ``parties`` that won most seats at the last election; none if that is not on record."""
+
+    day: date
+    parties: Parties = ()
+    seats: int | None = None
+    members: int | None = None
+    has_majority: bool | None = None
+
+
+class ChosenLeader(Finding):
+    """Somebody has been elected to lead a government that is not yet in office."""
+
+    person: str
+
+
+class Caretaker(Finding):
+    """The wait for a new government has only just begun, or it is not known when it began."""
+
+    head: str | None
+
+
+class GovernmentAwaited(Finding):
+    """For how many ``days`` a government has been awaited, and who stays on meanwhile."""
+
+    since: date
+    days: int
+    is_after_election: bool
+    caretaker: str | None
+
+
+class ElectionAhead(Finding):
+    """Parliament is dissolved; ``day`` is that of the election, if it is set."""
+
+    day: date | None
+
+
+class ProvisionalCount(Finding):
+    """The seats are those of a preliminary count."""
+
+
+def find_wait(situation: Situation) -> Finding:
+    """Return how long the wait has lasted; in its first days, the result of the election."""
+    state, government = situation.state, situation.government
+    if chosen := _find_chosen_leader(situation):
+        return chosen
+    if is_election_fresh(situation) and (result := find_election_lead(situation)):
+        return result
+    since = state.formation_start or state.election_day
+    if since is None or (situation.day - since).days <= RECENT_DAYS:
+        return Caretaker(government.head)
+    is_after_election = since == state.election_day
+    cause = Subject.ELECTION if is_after_election else Subject.GOVERNMENT
+    return GovernmentAwaited(
+        since,
+        (situation.day - since).days,
+        is_after_election,
+        caretaker=government.head if government.acting or situation.are_steps_unknown else None,
+        evidence=events_behind(situation, cause),
+    )
+
+
+def find_election_lead(situation: Situation) -> ElectionLead | None:
+    """Return who won the last election; None if there is none on record."""
+    entry, day = situation.basis.get(Subject.ELECTION), situation.state.election_day
+    if entry and isinstance(entry.what, events.Election):
+        day = entry.day
+    if day is None:
+        return None
+    won, members = _seats_won(situation, entry)
+    parties = {**situation.formation.known_parties, **situation.parties}
+    seats = {party: number for party, number in won.items() if not parties[party].independents}
+    most = max(seats.values(), default=0)
+    largest = tuple(party for party in seats if seats[party] == most)
+    if not most or not situation.parties.keys() >= {*largest}:
+        return ElectionLead(day, evidence=events_behind(situation, Subject.ELECTION))
+    evidence = events_behind(situation, Subject.ELECTION, Subject.SEATS)[:1]
+    return ElectionLead(day, largest, most, members, 2 * most > members, evidence=evidence)
+
+
+def _seats_won(situation: Situation, entry: Entry | None) -> tuple[Mapping[str, int], int]:
+    """Return the seats by party and the size of the elected chamber, which may not sit yet."""
+    composition, result = situation.composition(), entry.what if entry else None
+    if isinstance(result, events.Election) and (is_chamber_pending(situation) or not result.seats):
+        seats = {party: sum(split_of(won).values()) for party, won in result.seats.items()}
+        return seats, result.members or composition.whole.members
+    return composition.parties, composition.whole.members
+
+
+def is_election_fresh(situation: Situation) -> bool:
+    """True in the first days after an election, while its result is the news."""
+    state = situation.state
+    is_after_election = state.election_day and state.formation_start in (None, state.election_day)
+    return bool(is_after_election) and situation.days_since_election <= FRESH_DAYS
+
+
+def _find_chosen_leader(situation: Situation) -> ChosenLeader | None:
+    state, office = situation.state, situation.procedure.leading_office or ""
+    won = [ballot for ballot in situation.ballots if ballot.recorded == "passed"]
+    if not won or office not in state.filled or state.government_since:
+        return None
+    step = situation.procedure.steps.get(won[-1].step)
+    if step is None or step.fills != office or won[-1].day < (state.formation_start or date.min):
+        return None
+    person = named_person(situation, state.holders.get(office))
+    return ChosenLeader(person, evidence=(won[-1].entry,)) if person else None
+
+
+def find_election_ahead(situation: Situation) -> ElectionAhead:
+    """Return the election that follows a dissolution."""
+    today = situation.requested_day or situation.day
+    for entry in situation.schedule:
+        match entry.what:
+            case events.Scheduled(what="election", latest=False, due=due) if due.precision == "day":
+                day = due.last_day if due.last_day >= today else None
+                return ElectionAhead(day, evidence=(entry,))
+    return ElectionAhead(None)
+
+
+def find_provisional_count(situation: Situation) -> ProvisionalCount | None:
+    """Return that the seats are those of a preliminary count, if they are."""
+    entry = situation.basis.get(Subject.SEATS)
+    if entry and isinstance(entry.what, events.Election) and entry.what.provisional:
+        return ProvisionalCount(evidence=(entry,))
+    return None
+
+
+# --- what it turns on -----------------------------------------------------------------------------
+
+
+class CoalitionTalks(Finding):
+    """Some parties are ``talking``, are ``remaining`` after others left, or have ``agreed``."""
+
+    parties: Parties
+    stage: str
+    seats: int
+    members: int
+
+
+class Cordon(Finding):
+    """Who has ruled out governing with the largest ``party``, and who is presumed to."""
+
+    party: str
+    declared: Parties
+    presumed: Parties
+
+
+class LargestParty(Finding):
+    """The party with most seats, or all that are tied for it."""
+
+    parties: Parties
+    seats: int
+    members: int
+    has_majority: bool
+
+
+def find_talks(situation: Situation) -> CoalitionTalks | None:
+    """Return the parties that are in talks, or have agreed."""
+    entry, parties = current_talks(situation)
+    if entry is None:
+        return None
+    chamber, stage = situation.composition(), "agreed"
+    if isinstance(entry.what, events.Talks):
+        began = situation.parties_of(entry.what.parties)
+        stage = "remaining" if len(parties) < len(began) else "talking"
+    seats = sum(map(chamber.seats_of, parties))
+    return CoalitionTalks(parties, stage, seats, chamber.whole.members, evidence=(entry,))
+
+
+def _find_cordon(situation: Situation) -> Cordon | None:
+    largest = largest_parties(situation)
+    if len(largest) != 1 or has_majority(situation):
+        return None
+    vetoes = [
+        active
+        for active in filter(_is_firm_exclusion, situation.commitments.values())
+        if largest[0] in situation.parties_of(active.commitment.targets)
+    ]
+    seated = {*filter(partial(situation.seats_in, situation.composition()), authors_of(vetoes))}
+    if not seated:
+        return None
+    stated = {*authors_of(veto for veto in vetoes if veto.commitment.basis != "inferred")}
+    declared, presumed = tuple(sorted(seated & stated)), tuple(sorted(seated - stated))
+    return Cordon(largest[0], declared, presumed, evidence=events_of(vetoes))
+
+
+def _is_firm_exclusion(active: ActiveCommitment) -> bool:
+    commitment = active.commitment
+    if commitment.when or commitment.unless:
+        return False
+    return commitment.kind in EXCLUSIONS and commitment.level >= Firmness.PLEDGE
+
+
+def _find_largest_party(situation: Situation) -> LargestParty | None:
+    largest, chamber = largest_parties(situation), situation.composition()
+    if not largest or is_election_fresh(situation):
+        return None
+    seats = chamber.seats_of(largest[0])
+    return LargestParty(tuple(largest), seats, chamber.whole.members, has_majority(situation))
+
+
+TALKS_FINDERS = (find_talks, _find_cordon, _find_largest_party)  # by priority
+
+
+def find_talks_obstacle(situation: Situation) -> Finding | None:
+    """Return what a formation without a candidate turns on."""
+    return None if _find_chosen_leader(situation) else first_found(TALKS_FINDERS, situation)
+
+
+# --- whose turn it is -----------------------------------------------------------------------------
+
+
+class Formateur(Finding):
+    """Somebody has been asked, or chosen, to lead the talks."""
+
+    person: str
+
+
+class PendingAct(Finding):
+    """Somebody must name a candidate, or make a choice, at a step of the procedure."""
+
+    step: str
+
+
+def find_turn(situation: Situation) -> Finding | None:
+    """Return who leads the talks, or else who must name a candidate; None for a formality."""
+    track, state = situation.track, situation.state
+    if track is None:
+        return None
+    nominee, step = named_person(situation, track.nominee), situation.procedure.steps[track.step]
+    is_in_talks = situation.procedure.leads_to_government.get(track.step)  # and no caretaker
+    if nominee and is_in_talks and nominee in _last_named(situation):
+        return Formateur(nominee)
+    if step.by in (None, "nominee"):
+        return None
+    # After an election, that the old government must decide whether to go is a formality.
+    if step.choices and state.formation_start != state.election_day:
+        return PendingAct(track.step)
+    return PendingAct(track.step) if step.chooses_person and not nominee else None
+
+
+def _last_named(situation: Situation) -> tuple[str | None, ...]:
+    """Return whom the last act or ballot that was no formality has asked or chosen."""
+    for entry in reversed(situation.valid_entries):
+        match entry.what:
+            case events.Act(step=step) | events.HeldBallot(step=step) if is_formality(
+                situation.procedure, step
+            ):
+                continue
+            case events.Act() as act:
+                return () if act.outcome or act.choice else (act.whom,)
+            case events.HeldBallot() as ballot:
+                return (ballot.elected, ballot.candidate) if ballot.outcome == "passed" else ()
+    return ()
