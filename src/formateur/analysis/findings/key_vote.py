@@ -1,0 +1,249 @@
+"""The hardest vote of an analysis, with the facts about it that several findings share."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date, timedelta
+from functools import cached_property
+
+from formateur.analysis.counts.counting import VoteCount
+from formateur.analysis.counts.positions import (
+    Basis,
+    MemberPosition,
+    Position,
+    grounds_of,
+    parties_in,
+    seats_in,
+    whole_parties_in,
+)
+from formateur.analysis.election import ElectionOutlook
+from formateur.analysis.findings.finding import STALE_DAYS, Finding, Parties, statements_of
+from formateur.analysis.goals.candidates import Candidate, named_person, party_of
+from formateur.analysis.goals.pending_votes import called_vote
+from formateur.analysis.later_ballots import analyze_later_ballot
+from formateur.analysis.queries import next_election
+from formateur.analysis.results import Analysis
+from formateur.analysis.routing.routes import Route
+from formateur.analysis.stability import leading_parties
+from formateur.analysis.vote_arithmetic import RuleKind, candidate_at_vote, rule_kind, votes_needed
+from formateur.constitution.occasions import Occasion, occasion_of
+from formateur.record.situation import Situation
+from formateur.voting.tally import Action
+
+ABSENT = frozenset({Action.STAYS_AWAY, Action.NO_SUPPORT})
+WILLING = (Position.FOR, Position.ABSTAINS)
+
+
+class LaterBallot(Finding):
+    """A candidate who lacks votes now wins the ``ordinal``-th ballot, if every pledge is kept.
+
+    It ``is_doubtful`` if that rests on a report of low confidence.
+    """
+
+    candidate: str
+    ordinal: int
+    votes_for: int
+    votes_against: int
+    tolerating: Parties
+    is_doubtful: bool
+
+
+@dataclass(frozen=True)
+class KeyVote:
+    """The vote on which a goal turns: who stands, on which day, and who is on which side."""
+
+    analysis: Analysis
+
+    @property
+    def situation(self) -> Situation:
+        """The situation that is analysed."""
+        return self.analysis.situation
+
+    @property
+    def count(self) -> VoteCount:
+        """Its count, which the bar shows too."""
+        return self.analysis.count
+
+    @property
+    def step(self) -> str:
+        """The step or motion that is voted on."""
+        return self.analysis.vote.step
+
+    @property
+    def rule(self) -> RuleKind:
+        """How it is decided."""
+        return rule_kind(self.count)
+
+    @property
+    def occasion(self) -> Occasion:
+        """What it is about."""
+        return occasion_of(self.situation.procedure, self.step)
+
+    @cached_property
+    def day(self) -> date | None:
+        """The day for which it is called."""
+        called = called_vote(self.situation)
+        return called.day if called and called.step == self.step else None
+
+    @property
+    def is_censure_called(self) -> bool:
+        """True for a motion against the government that has its day."""
+        return self.occasion == "censure" and self.day is not None
+
+    # --- who stands -------------------------------------------------------------------------------
+
+    @property
+    def candidate(self) -> Candidate | None:
+        """The candidate whom it is about, if any."""
+        return candidate_at_vote(self.analysis, self.count)
+
+    @property
+    def person(self) -> str | None:
+        """The candidate's id, if the record has their name."""
+        return named_person(self.situation, self.candidate)
+
+    @property
+    def party(self) -> str | None:
+        """The candidate's party."""
+        return party_of(self.situation, self.candidate)
+
+    @cached_property
+    def election(self) -> ElectionOutlook | None:
+        """The prospects of all candidates, if it is a choice between people."""
+        return next_election(self.situation) if self.analysis.question.is_sitting else None
+
+    @property
+    def is_stale(self) -> bool:
+        """True if most of the support was pledged more than a year ago."""
+        limit = self.situation.day - timedelta(days=STALE_DAYS)
+        stated = [position for position in self.backers if position.grounds]
+        old = [position for position in stated if last_stated([position]) < limit]
+        return 2 * seats_in(old) > seats_in(self.backers)
+
+    @property
+    def is_minor(self) -> bool:
+        """True if one of several candidates has under a third of the votes needed."""
+        contest = self.analysis.question.contest
+        if contest is None or not contest.rivals or self.analysis.is_secured:
+            return False
+        return 3 * seats_in(self.backers) < votes_needed(self.count)
+
+    @property
+    def has_contender(self) -> bool:
+        """True if the candidate is named, and has support that is neither stale nor minor."""
+        return self.person is not None and not (self.is_stale or self.is_minor)
+
+    @property
+    def is_disowned(self) -> bool:
+        """True if the candidate's own party is against them, and no vote on them is called."""
+        against = whole_parties_in(self.count.positions_of(Position.AGAINST))
+        return self.day is None and self.party in against
+
+    # --- who is on which side ---------------------------------------------------------------------
+
+    @property
+    def backers(self) -> list[MemberPosition]:
+        """Those who have promised their vote."""
+        return self.count.positions_of(Position.FOR)
+
+    @property
+    def opponents(self) -> list[MemberPosition]:
+        """Those against; while the vote is open, not those who are only presumed to be."""
+        opposed = self.count.positions_of(Position.AGAINST)
+        if self.analysis.is_blocked:
+            return opposed
+        return [position for position in opposed if position.basis is not Basis.PRESUMED]
+
+    @property
+    def boycotting(self) -> list[MemberPosition]:
+        """Those who cannot attend without breaking a commitment."""
+        return [position for position in self.count.positions if position.allowed <= ABSENT]
+
+    @property
+    def undeclared_parties(self) -> Parties:
+        """The parties that have not declared; no independents."""
+        return whole_parties_in(self.count.positions_of(Position.UNDECLARED))
+
+    @property
+    def own_parties(self) -> Parties:
+        """The candidate's party and its sister party, as far as they back the candidate."""
+        return leading_parties(self.situation, self.candidate, self.backers)
+
+    @cached_property
+    def presumed_allies(self) -> list[MemberPosition]:
+        """The allies who secure the vote only by our inference, not by anything they said."""
+        if not self.analysis.is_secured:
+            return []
+        parties = {*self.situation.parties_of(self.analysis.inferred_authors)} - {*self.own_parties}
+        return [item for item in self.count.positions_of(*WILLING) if item.party in parties]
+
+    @property
+    def has_positions(self) -> bool:
+        """True if anybody has a position that a bar could show."""
+        is_declared = self.count.seats(Position.UNDECLARED) < self.count.composition.whole.seated
+        return is_declared or bool(grounds_of(self.count.positions))
+
+    # --- how it ends ------------------------------------------------------------------------------
+
+    @property
+    def outlook(self) -> str:
+        """``secured``, ``blocked`` or ``open``."""
+        if self.analysis.is_secured:
+            return "secured"
+        return "blocked" if self.analysis.is_blocked else "open"
+
+    @property
+    def winner(self) -> str | None:
+        """Who wins if every pledge is kept; None if that is open."""
+        is_won = self.analysis.is_secured and not self.analysis.is_winner_undecided
+        return self.person if is_won and self.has_contender else None
+
+    @cached_property
+    def later_win(self) -> LaterBallot | None:
+        """The later ballot at which the candidate's pledges are enough, if there is one."""
+        later = analyze_later_ballot(self.analysis)
+        if later is None or self.person is None or not later.analysis.is_secured:
+            return None
+        count = later.analysis.count
+        neutral = count.positions_of(Position.ABSTAINS, Position.BOYCOTTS)
+        if count.passes_if(parties_in(neutral), Action.NO_SUPPORT):
+            neutral = []
+        evidence = statements_of([*count.positions_of(Position.FOR), *neutral])
+        return LaterBallot(
+            self.person,
+            later.ordinal,
+            votes_for=count.seats(Position.FOR),
+            votes_against=count.seats(Position.AGAINST, Position.UNDECLARED),
+            tolerating=parties_in(neutral),
+            is_doubtful=any(entry.event.confidence == "low" for entry in evidence),
+            evidence=evidence,
+        )
+
+    @property
+    def is_safe(self) -> bool:
+        """True if pledges win an open ballot, so that what failure would bring does not matter."""
+        if self.later_win:
+            return not self.later_win.is_doubtful
+        return self.analysis.is_secured and not self.analysis.is_secret and self.rule != "quorum"
+
+    @property
+    def is_settled(self) -> bool:
+        """True if no route matters: it is won, or a motion against it has the votes."""
+        return self.analysis.is_secured or (self.is_censure_called and self.analysis.is_blocked)
+
+    @property
+    def first_route(self) -> Route | None:
+        """The first route to this vote, if it is one of this candidate."""
+        routes = self.analysis.routes
+        return routes[0] if routes and routes[0].leader == self.candidate else None
+
+
+def last_stated(positions: Iterable[MemberPosition]) -> date:
+    """Return the day of the latest statement behind some positions."""
+    return max(entry.day for entry in statements_of(positions))
+
+
+def has_statements(analysis: Analysis) -> bool:
+    """True if any commitment that bears on the goal is on record, not merely implied."""
+    question = analysis.question
+    commitments = (*question.commitments, *question.sitting_promises)
+    return any(commitment.id in analysis.situation.commitments for commitment in commitments)

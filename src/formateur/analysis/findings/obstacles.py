@@ -1,0 +1,479 @@
+"""Findings on what a vote turns on. The tables at the end give the order in which they count."""
+
+from collections import Counter
+from collections.abc import Callable, Iterable
+from datetime import date
+from functools import partial
+
+from formateur.analysis.counts.counting import single_parties
+from formateur.analysis.counts.positions import Position, grounds_of, parties_in, seats_in
+from formateur.analysis.findings.finding import (
+    MAX_NAMED,
+    STALE_DAYS,
+    Finding,
+    Parties,
+    authors_of,
+    events_of,
+    first_found,
+    on_record,
+    statements_of,
+)
+from formateur.analysis.findings.key_vote import WILLING, KeyVote, last_stated
+from formateur.analysis.findings.negotiations import EXCLUSIONS, find_talks
+from formateur.analysis.routing.route_costs import CORDON, spectrum
+from formateur.analysis.routing.routes import Move, Route
+from formateur.analysis.vote_arithmetic import threshold_group, votes_needed
+from formateur.record.party_sizes import merge_blocs, sort_by_size
+from formateur.record.situation import ActiveCommitment, Situation
+from formateur.voting.tally import Action
+
+MAX_PIVOTS = 2
+NEAR = 0.2  # of the chamber, from left to right
+CLEAR_LEAD = 1.5  # in the costs of routes
+GROUP_SHARE = 3  # a third of a group is enough to withhold its consent
+
+# --- groups and quorums ---------------------------------------------------------------------------
+
+
+class GroupVeto(Finding):
+    """Some parties deny the votes that are ``required`` within a group of members."""
+
+    group: str
+    parties: Parties
+    required: int
+
+
+def find_group_veto(vote: KeyVote) -> GroupVeto | None:
+    """Return who withholds the consent of a group, such as the unionists."""
+    count = vote.count
+    opposed = count.positions_of(Position.AGAINST, Position.BOYCOTTS)
+    for threshold in count.thresholds:
+        group = threshold_group(threshold, count.composition)
+        if group is None or threshold.margin >= 0:
+            continue
+        refusing = [item for item in opposed if item.members.is_counted(count.vote, group)]
+        if GROUP_SHARE * seats_in(refusing) > count.composition.groups[group].members:
+            evidence = statements_of(refusing)
+            return GroupVeto(group, parties_in(refusing), threshold.required, evidence=evidence)
+    return None
+
+
+class Boycott(Finding):
+    """Some parties stay away, as its ``authors`` (parties or blocs) have announced.
+
+    ``shortfall`` is how many the ``quorum`` lacks if all others come; below 1, it can be met.
+    It ``threatens_quorum`` with half of the absences that would deny it.
+    """
+
+    parties: Parties
+    authors: Parties
+    seats: int
+    quorum: int
+    shortfall: int
+    threatens_quorum: bool
+
+
+def find_boycott(vote: KeyVote) -> Boycott | None:
+    """Return the boycott of a vote that turns on its quorum."""
+    absent, quorum = vote.boycotting, vote.count.decisive
+    if not absent or quorum is None or vote.rule != "quorum":
+        return None
+    spare = vote.count.composition.whole.seated - votes_needed(vote.count)
+    return Boycott(
+        parties_in(absent),
+        authors_of(grounds_of(absent)) or parties_in(absent),
+        seats_in(absent),
+        quorum.required,
+        shortfall=quorum.missing,
+        threatens_quorum=2 * seats_in(absent) > spare,
+        evidence=statements_of(absent),
+    )
+
+
+class OldBoycott(Finding):
+    """A boycott was last announced or seen over a year ago."""
+
+    parties: Parties
+    last_seen: date
+
+
+def find_old_boycott(vote: KeyVote) -> OldBoycott | None:
+    """Return a boycott that is too old to count on."""
+    situation, evidence = vote.situation, statements_of(vote.boycotting)
+    if not evidence:
+        return None
+    lost = [ballot.day for ballot in situation.ballots if ballot.recorded == "no_quorum"]
+    last = max([last_stated(vote.boycotting), *lost])
+    if (situation.day - last).days <= STALE_DAYS:
+        return None
+    return OldBoycott(parties_in(vote.boycotting), last, evidence=evidence)
+
+
+# --- what a secured vote rests on -----------------------------------------------------------------
+
+
+class PresumedSupport(Finding):
+    """It is secured only with parties whose support is inferred."""
+
+    parties: Parties
+
+
+def _find_presumed_support(vote: KeyVote) -> PresumedSupport | None:
+    return PresumedSupport(parties_in(vote.presumed_allies)) if vote.presumed_allies else None
+
+
+class SecretBallot(Finding):
+    """So many ``defections`` would lose a ballot in which nobody can see them."""
+
+    defections: int
+
+
+def _find_secret_ballot(vote: KeyVote) -> SecretBallot | None:
+    threshold = vote.count.decisive
+    if threshold and vote.analysis.is_secret and vote.rule == "absolute":
+        return SecretBallot(threshold.margin + 1)
+    return None
+
+
+class NeededAllies(Finding):
+    """It is lost without the votes, or the abstention, of any one of some parties."""
+
+    parties: Parties
+    by_abstaining: bool = False
+
+
+def _find_needed_allies(vote: KeyVote) -> NeededAllies | None:
+    for kind in (Position.ABSTAINS, Position.FOR):
+        needed = [
+            position
+            for position in vote.count.positions_of(kind)
+            if position.party not in vote.own_parties
+            and not position.members.is_individual
+            and not vote.count.passes_if([position.party], Action.NO_SUPPORT)
+        ]
+        if needed:
+            evidence = statements_of(needed)
+            return NeededAllies(parties_in(needed), kind is Position.ABSTAINS, evidence=evidence)
+    return None
+
+
+# --- a motion of no confidence --------------------------------------------------------------------
+
+
+class MotionNeeds(Finding):
+    """The motion cannot pass without each of some undeclared parties."""
+
+    parties: Parties
+
+
+def _find_motion_needs(vote: KeyVote) -> MotionNeeds | None:
+    if vote.analysis.is_blocked:
+        return None
+    groups = vote.count.smallest_groups(vote.undeclared_parties, Action.STAYS_AWAY, passes=True)
+    needed = single_parties(groups)
+    return MotionNeeds(needed) if needed else None
+
+
+class MotionBackers(Finding):
+    """Some parties have said that they will vote the government out."""
+
+    parties: Parties
+
+
+def _find_motion_backers(vote: KeyVote) -> MotionBackers | None:
+    stated = [position for position in vote.opponents if position.grounds]
+    return MotionBackers(parties_in(stated), evidence=statements_of(stated)) if stated else None
+
+
+# --- a candidate who lacks votes ------------------------------------------------------------------
+
+
+class StalePositions(Finding):
+    """Most of the support was pledged over a year ago."""
+
+    last_stated: date
+
+
+def _find_stale_positions(vote: KeyVote) -> StalePositions:
+    return StalePositions(last_stated(vote.backers))
+
+
+class Veto(Finding):
+    """Some ``allies`` refuse to rely on ``parties`` that would vote in favour, or abstain."""
+
+    allies: Parties
+    parties: Parties
+    is_backing: bool
+
+
+def find_veto(vote: KeyVote) -> Veto | None:
+    """Return the allies' refusal of support that is on offer."""
+    vetoes = on_record(vote.situation, vote.analysis.vetoes)
+    if not vetoes:
+        return None
+    shunned = _targeted_parties(vetoes, vote.situation)
+    willing = [item for item in vote.count.positions_of(*WILLING) if item.party in shunned]
+    return Veto(
+        authors_of(vetoes),
+        parties_in(willing),
+        is_backing=all(position.kind is Position.FOR for position in willing),
+        evidence=(*statements_of(willing), *events_of(vetoes)),
+    )
+
+
+def _targeted_parties(commitments: Iterable[ActiveCommitment], situation: Situation) -> set[str]:
+    targets = (name for active in commitments for name in active.commitment.targets)
+    return {*situation.parties_of(targets)}
+
+
+class PartnerTalks(Finding):
+    """The candidate's party is in talks with ``parties`` that would bring it to ``seats``."""
+
+    parties: Parties
+    seats: int
+    has_majority: bool
+
+
+def _find_partner_talks(vote: KeyVote) -> PartnerTalks | None:
+    talks, chamber = find_talks(vote.situation), vote.count.composition
+    if talks is None or vote.party not in talks.parties:
+        return None
+    partners = tuple(party for party in talks.parties if party not in parties_in(vote.backers))
+    if not partners:
+        return None
+    seats = seats_in(vote.backers) + sum(map(chamber.seats_of, partners))
+    return PartnerTalks(partners, seats, seats >= chamber.majority, evidence=talks.evidence)
+
+
+class ConditionalOpposition(Finding):
+    """A party decides the vote, and opposes only on the conditions of a ``commitment``."""
+
+    party: str
+    commitment: str
+
+
+def _find_conditional_opposition(vote: KeyVote) -> ConditionalOpposition | None:
+    for position in sorted(vote.opponents, key=lambda position: -position.seats):
+        if position.is_conditional and vote.count.passes_if([position.party], Action.ABSTAINS):
+            commitment, evidence = position.grounds[0].commitment, statements_of([position])
+            return ConditionalOpposition(position.party, commitment.id, evidence=evidence)
+    return None
+
+
+class PivotalParty(Finding):
+    """One or two undeclared parties would be enough, perhaps ``by_abstaining``."""
+
+    parties: Parties
+    by_abstaining: bool
+
+
+class VetoedPivot(Finding):
+    """One or two parties would be enough, but ``allies`` rule them out."""
+
+    parties: Parties
+    allies: Parties
+    is_cabinet_only: bool
+
+
+class RefusingPivot(Finding):
+    """One or two near parties would be enough, but have refused, or pledged something else."""
+
+    parties: Parties
+    is_refusal: bool
+
+
+def _find_pivot(vote: KeyVote) -> Finding | None:
+    route = vote.first_route
+    if route is None or not (moves := _pivotal_moves(route, vote)):
+        return None
+    parties = tuple(dict.fromkeys(move.party for move in moves))
+    if broken := on_record(vote.situation, (*route.broken, *route.circumvented)):
+        return _find_bound_pivot(vote, parties, broken, is_cabinet_only=not route.broken)
+    if not {*parties} <= {*vote.undeclared_parties}:
+        return None
+    return PivotalParty(parties, all(move.action is not Action.FOR for move in moves))
+
+
+def _pivotal_moves(route: Route, vote: KeyVote) -> list[Move]:
+    """Return a route's moves if they are of few parties, which are near or much the cheapest."""
+    moves = [move for move in route.moves if move.vote == vote.count.vote]
+    parties = {move.party for move in moves if not move.members.is_individual}
+    if len(merge_blocs(vote.situation, parties)) > MAX_PIVOTS:
+        return []
+    if any(move.party not in parties for move in moves):
+        return []
+    is_clear = all(other.cost >= route.cost + CLEAR_LEAD for other in vote.analysis.routes[1:])
+    return moves if is_clear or _are_near(vote, parties) else []
+
+
+def _find_bound_pivot(
+    vote: KeyVote, parties: Parties, broken: list[ActiveCommitment], *, is_cabinet_only: bool
+) -> Finding | None:
+    """Return whose commitments keep the pivotal parties away: the allies', or their own."""
+    authors, evidence = authors_of(broken), events_of(broken)
+    bound = {*vote.situation.parties_of(authors)}
+    kinds = {active.commitment.kind for active in broken}
+    are_excluded = kinds <= EXCLUSIONS and {*parties} <= _targeted_parties(broken, vote.situation)
+    if are_excluded and bound <= {*parties_in(vote.backers)}:
+        return VetoedPivot(parties, authors, is_cabinet_only, evidence=evidence)
+    if not is_cabinet_only and bound <= {*parties} and _are_near(vote, parties):
+        return RefusingPivot(parties, kinds <= {"refuses", "opposition"}, evidence=evidence)
+    return None
+
+
+def _are_near(vote: KeyVote, parties: Iterable[str]) -> bool:
+    return all(_distance(vote, party) <= NEAR for party in parties)
+
+
+def _distance(vote: KeyVote, actor: str) -> float:
+    """Return how far a party or bloc sits from the candidate's party, from 0 to 1."""
+    places = spectrum(vote.situation)
+    if vote.party not in places:
+        return 1
+    known = places.keys() & vote.situation.members_of(actor)
+    return min((abs(places[party] - places[vote.party]) for party in known), default=1)
+
+
+class PartnersAtOdds(Finding):
+    """Enough parties are free, but some will not govern with ``others``, or even rely on them."""
+
+    parties: Parties
+    others: Parties
+    is_reliance: bool
+
+
+def _find_partners_at_odds(vote: KeyVote) -> PartnersAtOdds | None:
+    if not (vote.analysis.is_blocked and vote.count.is_within_reach):
+        return None
+    routes = [route for route in vote.analysis.routes if route.leader == vote.candidate]
+    needed = {party for route in routes for party in (*route.supporters, *route.tolerating)}
+    for active in on_record(vote.situation, (key for route in routes for key in route.broken)):
+        commitment = active.commitment
+        if commitment.kind not in EXCLUSIONS or commitment.members:
+            continue
+        if shunned := tuple(sorted(needed & _targeted_parties([active], vote.situation))):
+            is_reliance = commitment.kind == "not_relying_on"
+            return PartnersAtOdds(commitment.by, shunned, is_reliance, evidence=(active.latest,))
+    return None
+
+
+class UndeclaredParties(Finding):
+    """The missing votes could come from some parties, which may be all that are undeclared."""
+
+    parties: Parties
+    are_all: bool
+
+
+def _find_undeclared(vote: KeyVote) -> UndeclaredParties | None:
+    count = vote.count
+    if not (count.is_within_reach and vote.undeclared_parties and grounds_of(count.positions)):
+        return None
+    is_refused = vote.analysis.is_blocked or (vote.first_route and vote.first_route.broken)
+    if is_refused and count.positions_of(Position.AGAINST, Position.BOYCOTTS):
+        return None
+    return parties_to_court(vote, vote.undeclared_parties)
+
+
+def parties_to_court(vote: KeyVote, undeclared: Iterable[str]) -> UndeclaredParties:
+    """Choose up to three of some parties: those on the first route, else the nearest."""
+    situation, actors = vote.situation, merge_blocs(vote.situation, undeclared)
+    courted = vote.first_route.parties if vote.first_route else frozenset()
+    on_route = [actor for actor in actors if courted & {*situation.members_of(actor)}]
+    independents = sorted(courted & {*parties_in(vote.count.positions_of(Position.UNDECLARED))})
+    excluded = Counter[str]()
+    for active in situation.commitments.values():
+        if active.commitment.kind in EXCLUSIONS:
+            excluded.update(active.commitment.targets)
+    nearest = [actor for actor in actors if excluded[actor] < CORDON]
+    nearest.sort(key=partial(_distance, vote))
+    chosen = sort_by_size(situation, (on_route or independents or nearest or actors)[:MAX_NAMED])
+    return UndeclaredParties(tuple(chosen), are_all=chosen == actors)
+
+
+class Absence(Finding):
+    """Nobody is against, but some parties take no part, which leaves too few votes."""
+
+    parties: Parties
+
+
+def _find_absence(vote: KeyVote) -> Absence | None:
+    absent = vote.count.positions_of(Position.BOYCOTTS)
+    if not absent or vote.count.is_within_reach or vote.count.positions_of(Position.AGAINST):
+        return None
+    return Absence(parties_in(absent), evidence=statements_of(absent))
+
+
+class Opponents(Finding):
+    """Some parties are against."""
+
+    parties: Parties
+
+
+def _find_opponents(vote: KeyVote) -> Opponents | None:
+    opposed = vote.opponents
+    return Opponents(parties_in(opposed), evidence=statements_of(opposed)) if opposed else None
+
+
+class FrontRunners(Finding):
+    """The strongest candidate and their strongest rival, with the parties behind each."""
+
+    candidate: str | None
+    parties: Parties
+    rival: str | None = None
+    rival_parties: Parties = ()
+
+
+def _find_front_runners(vote: KeyVote) -> FrontRunners | None:
+    if vote.election is None or not vote.election.ballots:
+        return None
+    strongest = sorted(vote.election.ballots[0], key=lambda prospect: -prospect.min_votes)[:2]
+    backed = [KeyVote(prospect.analysis) for prospect in strongest if prospect.min_votes]
+    match [runner for runner in backed if runner.person and not runner.is_stale]:
+        case [first, second]:
+            return FrontRunners(
+                first.person,
+                parties_in(first.backers),
+                second.person,
+                parties_in(second.backers),
+                evidence=statements_of([*first.backers, *second.backers]),
+            )
+        case [only] if vote.rule == "quorum":
+            evidence = statements_of(only.backers)
+            return FrontRunners(only.person, parties_in(only.backers), evidence=evidence)
+    return None
+
+
+# --- which of them counts: the first that is found ------------------------------------------------
+
+VoteFinders = tuple[Callable[[KeyVote], Finding | None], ...]
+QUORUM_FINDERS: VoteFinders = (find_old_boycott, find_boycott)
+SECURED_FINDERS: VoteFinders = (_find_presumed_support, _find_secret_ballot, _find_needed_allies)
+CENSURE_FINDERS: VoteFinders = (_find_motion_needs, _find_motion_backers)
+SHORTFALL_FINDERS: VoteFinders = (
+    lambda vote: vote.later_win,
+    find_veto,
+    _find_partner_talks,
+    _find_conditional_opposition,
+    _find_pivot,
+    _find_partners_at_odds,
+    _find_undeclared,
+    _find_absence,
+    _find_opponents,
+)
+
+
+def find_obstacle(vote: KeyVote) -> Finding | None:
+    """Return the one obstacle to a vote or, if it is secured, what it rests on."""
+    return first_found((find_group_veto, *_finders_for(vote), _find_front_runners), vote)
+
+
+def _finders_for(vote: KeyVote) -> VoteFinders:
+    if vote.rule == "quorum":
+        return QUORUM_FINDERS
+    if vote.analysis.is_secured:
+        return SECURED_FINDERS if vote.person and vote.count.decisive else ()
+    if vote.is_censure_called:
+        return CENSURE_FINDERS
+    if vote.is_stale:
+        return (_find_stale_positions,)
+    return SHORTFALL_FINDERS if vote.has_contender else ()
