@@ -1,0 +1,151 @@
+"""Findings on where a vote stands: who stands, and how many votes they have or lack."""
+
+from datetime import date
+
+from formateur.analysis.counts.positions import Position, seats_in
+from formateur.analysis.findings.finding import Finding, statements_of
+from formateur.analysis.findings.key_vote import KeyVote
+from formateur.analysis.findings.obstacles import find_boycott, find_old_boycott
+from formateur.analysis.vote_arithmetic import rival_backers, votes_needed
+
+
+class VoteAhead(Finding):
+    """A vote is to come, and nothing on record says how it stands."""
+
+    step: str
+    day: date | None
+
+
+class Attendance(Finding):
+    """The quorum decides. ``winner`` is who then has the votes, if anybody does."""
+
+    outlook: str
+    required: int
+    promised: int
+    at_most: int
+    away: int
+    absences_to_deny: int
+    winner: str | None
+    is_later_ballot: bool
+
+
+class CensureMotion(Finding):
+    """A motion against the government is called; ``outlook`` is that of its survival."""
+
+    outlook: str
+    declared: int
+
+
+class Race(Finding):
+    """The votes of a candidate and of their strongest rival."""
+
+    candidate: str | None
+    votes: int
+    rival: str
+    rival_votes: int
+    is_won: bool
+
+
+class Backing(Finding):
+    """The votes of a candidate or government at a vote that is called."""
+
+    candidate: str | None
+    outlook: str
+    votes: int
+    needed: int
+    is_later_ballot: bool
+
+
+class Bid(Finding):
+    """The votes of a candidate who is ``named``, ``mandated`` or ``appointed``; no vote is called.
+
+    ``outlook`` may also be ``unknown`` or ``unbacked``. ``party`` is theirs, if no other helps.
+    """
+
+    candidate: str | None
+    role: str
+    outlook: str
+    votes: int
+    has_majority: bool
+    party: str | None
+
+
+def find_standing(vote: KeyVote) -> Finding:
+    """Return where a vote stands."""
+    if vote.rule == "quorum":
+        return _find_attendance(vote) or VoteAhead(vote.step, vote.day)
+    if vote.is_censure_called:
+        evidence = statements_of(vote.count.positions_of(Position.AGAINST))
+        return CensureMotion(vote.outlook, seats_in(vote.opponents), evidence=evidence)
+    if vote.day and (vote.has_contender or vote.occasion == "confidence"):
+        return _find_race(vote) or _find_backing(vote)
+    return _find_bid(vote) if vote.has_contender else VoteAhead(vote.step, vote.day)
+
+
+def _find_attendance(vote: KeyVote) -> Attendance | None:
+    quorum, boycott = vote.count.decisive, find_boycott(vote)
+    if quorum is None or find_old_boycott(vote):
+        return None
+    if vote.outlook == "open" and not (boycott and boycott.threatens_quorum):
+        return None
+    return Attendance(
+        vote.outlook,
+        quorum.required,
+        quorum.promised,
+        at_most=quorum.at_best,
+        away=seats_in(vote.boycotting),
+        absences_to_deny=vote.count.composition.whole.seated - quorum.required + 1,
+        winner=vote.winner,
+        is_later_ballot=vote.winner is not None and _is_at_later_ballot(vote),
+        evidence=statements_of(vote.backers if vote.winner else vote.boycotting),
+    )
+
+
+def _find_race(vote: KeyVote) -> Race | None:
+    votes, is_won = seats_in(vote.backers), vote.analysis.is_secured
+    is_by_plurality = vote.rule == "plurality" and votes < vote.count.composition.majority
+    if vote.rule == "negative" or (is_won and not is_by_plurality):
+        return None
+    rivals = rival_backers(vote.analysis)
+    if not rivals:
+        return None
+    rival, members = next(iter(rivals.items()))
+    rival_votes, evidence = sum(part.seats for part in members), statements_of(vote.backers)
+    return Race(vote.person, votes, str(rival), rival_votes, is_won, evidence=evidence)
+
+
+def _find_backing(vote: KeyVote) -> Backing:
+    is_open = vote.analysis.is_blocked and vote.count.is_within_reach  # if an ally gives way
+    return Backing(
+        vote.person,
+        "open" if is_open else vote.outlook,
+        seats_in(vote.backers),
+        votes_needed(vote.count),
+        is_later_ballot=_is_at_later_ballot(vote),
+        evidence=statements_of(vote.backers),
+    )
+
+
+def _is_at_later_ballot(vote: KeyVote) -> bool:
+    ballots = vote.election.ballots if vote.election else ()
+    return bool(ballots) and vote.count.condition.ballot != ballots[0][0].ballot
+
+
+def _find_bid(vote: KeyVote) -> Bid:
+    votes, chamber, outlook = seats_in(vote.backers), vote.count.composition, vote.outlook
+    party = vote.party if vote.party and chamber.seats_of(vote.party) == votes else None
+    if outlook == "open" and (party or not vote.has_positions):
+        outlook = "unknown"
+    elif not votes:
+        outlook = "unbacked"
+    has_majority, evidence = votes >= chamber.majority, statements_of(vote.backers)
+    return Bid(vote.person, _role(vote), outlook, votes, has_majority, party, evidence=evidence)
+
+
+def _role(vote: KeyVote) -> str:
+    track, government = vote.situation.track, vote.situation.government
+    if not vote.analysis.vote.leads:
+        return "named"
+    if government.head == vote.candidate and not government.acting:
+        return "appointed"
+    return "mandated" if track and track.nominee == vote.candidate else "named"
