@@ -1,0 +1,363 @@
+"""Findings that give the reason for a verdict, and the commitments that bear on it."""
+
+from collections.abc import Iterable, Sequence
+from functools import partial
+
+from formateur.analysis.counts.counting import VoteCount, single_parties
+from formateur.analysis.counts.positions import (
+    Basis,
+    MemberPosition,
+    Position,
+    grounds_of,
+    parties_in,
+    seats_in,
+    whole_parties_in,
+)
+from formateur.analysis.findings.finding import (
+    Finding,
+    Parties,
+    events_behind,
+    events_of,
+    on_record,
+    statements_of,
+)
+from formateur.analysis.findings.key_vote import WILLING, KeyVote, has_statements
+from formateur.analysis.findings.negotiations import find_talks
+from formateur.analysis.findings.obstacles import (
+    GroupVeto,
+    find_boycott,
+    find_veto,
+    parties_to_court,
+)
+from formateur.analysis.goals.candidates import is_for_own_candidate, named_person, party_of
+from formateur.analysis.goals.question import Goal
+from formateur.analysis.results import Analysis
+from formateur.analysis.routing.routes import Route
+from formateur.analysis.stability import Stability, leading_parties
+from formateur.analysis.vote_arithmetic import defections_to_defeat, is_open_race, turns_on_quorum
+from formateur.constitution.occasions import last_chance_after
+from formateur.record.commitments import NeverWith, NotRelyingOn
+from formateur.record.event import Subject
+from formateur.record.party_sizes import largest_parties
+from formateur.record.situation import Situation
+from formateur.voting.tally import Action
+
+FEW_DEFECTORS = 0.15  # of the chamber: a revolt of more is not worth a thought
+
+
+def find_causes(vote: KeyVote) -> tuple[Finding, ...]:
+    """Return why a goal is blocked, secured or open; if it is secured, also who could upset it."""
+    analysis = vote.analysis
+    if vote.later_win:
+        return (vote.later_win,)
+    if analysis.is_blocked:
+        return (_find_block(vote),)
+    if analysis.is_winner_undecided or is_open_race(analysis):
+        return (OpenRace(),)
+    if analysis.is_secured:
+        return tuple(filter(None, (_find_winning_coalition(vote), _find_thin_margin(vote))))
+    return (_find_opening(vote),)
+
+
+# --- it is blocked --------------------------------------------------------------------------------
+
+
+class BlockingCoalition(Finding):
+    """Opponents hold enough ``seats`` to block it, at least until the step ``last_chance``."""
+
+    parties: Parties
+    seats: int
+    members: int
+    chamber: str
+    is_inferred: bool
+    last_chance: str | None
+
+
+class Gridlock(Finding):
+    """Every winning combination breaks a commitment or, if none is in the way, a rule."""
+
+    is_by_commitments: bool
+
+
+def _find_block(vote: KeyVote) -> Finding:
+    count, threshold, refusing = vote.count, vote.count.decisive, vote.count.refusing
+    if threshold is None or not refusing or count.is_within_reach:
+        in_the_way = on_record(vote.situation, vote.analysis.obstacles)
+        return find_veto(vote) or Gridlock(bool(in_the_way), evidence=events_of(in_the_way))
+    if (boycott := find_boycott(vote)) and boycott.shortfall > 0:
+        return boycott
+    parties, evidence = parties_in(refusing), statements_of(refusing)
+    if (group := threshold.requirement.group) and threshold.counts == "in_favour":
+        return GroupVeto(group, parties, threshold.required, evidence=evidence)
+    inferred = [position for position in refusing if position.is_inferred]
+    return BlockingCoalition(
+        parties,
+        seats_in(refusing),
+        count.composition.whole.members,
+        count.composition.chamber,
+        is_inferred=2 * seats_in(inferred) > seats_in(refusing),
+        last_chance=last_chance_after(vote.analysis.question.procedure, vote.step),
+        evidence=evidence,
+    )
+
+
+# --- it is open -----------------------------------------------------------------------------------
+
+
+class OpenRace(Finding):
+    """Somebody will be elected, but the pledges do not settle who."""
+
+
+class NotOnRecord(Finding):
+    """The record has no ``talks``, ``positions``, ``boycott`` or ``candidate``."""
+
+    subject: str
+
+
+class Turnout(Finding):
+    """No more votes can be won; it depends on who attends, or on who votes against."""
+
+    is_quorum: bool
+
+
+class NeededVotes(Finding):
+    """It needs each, or only some, of ``parties``; ``position`` is theirs if they share one."""
+
+    parties: Parties
+    needs_each: bool
+    position: Position | None
+
+
+def _find_opening(vote: KeyVote) -> Finding:
+    analysis, question = vote.analysis, vote.analysis.question
+    if vote.situation.are_steps_unknown:
+        return NotOnRecord("talks")
+    talks = find_talks(vote.situation)
+    undeclared = parties_in(vote.count.positions_of(Position.UNDECLARED))
+    if question.leading and talks and {*talks.parties} & {*undeclared}:
+        return talks
+    if not has_statements(analysis):
+        return NotOnRecord("positions")
+    if question.is_sitting and turns_on_quorum(analysis):
+        return find_boycott(vote) or NotOnRecord("boycott")
+    if question.chooses_cabinet and not named_person(vote.situation, analysis.candidate):
+        return NotOnRecord("candidate")
+    return _find_needed_votes(vote)
+
+
+def _find_needed_votes(vote: KeyVote) -> Finding:
+    """Return the parties without which it fails; if there are none, some that are undeclared."""
+    count = vote.count
+    free = [item for item in count.positions if item.is_free and item.kind is not Position.FOR]
+    if not free:
+        return Turnout(is_quorum=vote.rule == "quorum")
+    split = parties_in(
+        item for item in count.positions if item not in free or item.members.is_individual
+    )
+    whole = [position for position in free if position.party not in split]
+    if needed := [*filter(partial(_is_indispensable, count, {*parties_in(free)}), whole)]:
+        return _needed_votes(needed, needs_each=True)
+    if undeclared := {*parties_in(whole)} & {*vote.undeclared_parties}:
+        return parties_to_court(vote, undeclared)
+    return _needed_votes(free, needs_each=False)
+
+
+def _is_indispensable(count: VoteCount, free: set[str], position: MemberPosition) -> bool:
+    if position.kind is Position.ABSTAINS:
+        return False
+    return not count.passes_if(free - {position.party}, Action.FOR)
+
+
+def _needed_votes(positions: list[MemberPosition], *, needs_each: bool) -> NeededVotes:
+    kinds = {
+        Position.UNDECLARED if item.basis is Basis.PRESUMED else item.kind for item in positions
+    }
+    shared = kinds.pop() if len(kinds) == 1 else None
+    return NeededVotes(parties_in(positions), needs_each, shared, evidence=statements_of(positions))
+
+
+# --- it is secured --------------------------------------------------------------------------------
+
+
+class WinningCoalition(Finding):
+    """Who votes for it besides the candidate's party (or else that party), and who tolerates it."""
+
+    parties: Parties
+    tolerating: Parties
+    is_alone: bool
+    is_presumed: bool
+
+
+class ThinMargin(Finding):
+    """So few ``defections``, or that of any one of ``parties``, would lose the ballot."""
+
+    defections: int
+    parties: Parties
+    is_secret: bool
+    is_last_ballot: bool
+
+
+def _find_winning_coalition(vote: KeyVote) -> WinningCoalition:
+    own = party_of(vote.situation, vote.analysis.candidate)
+    backing, willing = parties_in(vote.backers), vote.count.positions_of(*WILLING)
+    return WinningCoalition(
+        tuple(party for party in backing if party != own) or backing,
+        tolerating=parties_in(vote.count.positions_of(Position.ABSTAINS)),
+        is_alone=parties_in(willing) == (own,),
+        is_presumed=bool(vote.presumed_allies),
+        evidence=statements_of(willing),
+    )
+
+
+def _find_thin_margin(vote: KeyVote) -> ThinMargin | None:
+    count, defections = vote.count, defections_to_defeat(vote.count)
+    if not 0 < defections <= count.composition.whole.members * FEW_DEFECTORS:
+        return None
+    willing = count.positions_of(*WILLING)
+    partners = {*whole_parties_in(willing)} - {party_of(vote.situation, vote.analysis.candidate)}
+    groups = count.smallest_groups(partners, Action.NO_SUPPORT, passes=False)
+    step = vote.analysis.question.procedure.steps.get(vote.step)
+    return ThinMargin(
+        defections,
+        single_parties(groups) if len(willing) > 1 else (),
+        vote.analysis.is_secret,
+        is_last_ballot=step is None or count.condition.ballot == step.ballots[-1].id,
+    )
+
+
+# --- a government in office -----------------------------------------------------------------------
+
+
+class NothingToCount(Finding):
+    """No vote can be counted, for a ``reason`` such as ``dissolved`` or ``no-seats``."""
+
+    reason: str
+
+
+class OfficeNotAtStake(Finding):
+    """No vote on an office is pending: it is filled, or no vote fills it."""
+
+    office: str
+    is_filled: bool
+    holder: str | None
+
+
+class Threat(Finding):
+    """Who could bring a government down, and how many ``defections`` that takes.
+
+    ``source`` is the ``opposition`` (which needs each of ``parties``), ``tolerating`` parties, any
+    one ``partner``, a ``group`` of partners, or only ``rebels`` of its own.
+    """
+
+    source: str
+    parties: Parties
+    defections: int
+
+
+def find_threat(situation: Situation, goal: Goal, stability: Stability | None) -> Finding:
+    """Return who could bring the government down, or why no vote on the goal can be counted."""
+    state = situation.state
+    if goal.office and goal.office != situation.procedure.leading_office:
+        return OfficeNotAtStake(
+            goal.office, goal.office in state.filled, state.holders.get(goal.office)
+        )
+    if reason := _why_uncounted(situation):
+        return NothingToCount(reason)
+    if stability is None or stability.motion is None:
+        return NothingToCount("no-cabinet")
+    defections = max(defections_to_defeat(stability.count), 0)
+    evidence = events_behind(situation, Subject.SEATS, Subject.CABINET)
+    return Threat(*_source_of_threat(stability), defections, evidence=evidence)
+
+
+def _why_uncounted(situation: Situation) -> str | None:
+    procedure, state = situation.procedure, situation.state
+    if situation.has_only_leader:
+        return "leader-only"
+    if state.dissolution:
+        return "dissolved"
+    if situation.is_led_by_head_of_state:
+        return "ruled"
+    if state.government_since and not procedure.motions_of_kind("censure"):
+        is_presidential = "the_people" in procedure.steps or procedure.decision("impeachment")
+        return "no-censure" if is_presidential else "no-rules"
+    if not largest_parties(situation):
+        return "no-seats"
+    return None if state.government_since else "no-vote"
+
+
+def _source_of_threat(stability: Stability) -> tuple[str, Parties]:
+    situation, groups = stability.situation, stability.pivotal_parties
+    pivotal = single_parties(groups)
+    if not stability.survives:
+        return "opposition", pivotal
+    if not stability.has_majority:
+        return "tolerating", parties_in(stability.outsiders(*WILLING))
+    willing = stability.count.positions_of(*WILLING)
+    own = leading_parties(situation, situation.government.head, willing)
+    if partners := tuple(party for party in pivotal if party not in own):
+        return "partner", partners
+    return ("group", groups[0]) if groups and not pivotal else ("rebels", ())
+
+
+# --- the commitments that bear on it --------------------------------------------------------------
+
+
+def relevant_commitments(analysis: Analysis, routes: Sequence[Route]) -> list[str]:
+    """Return the ids of what blocks a goal or narrows its routes; if secured, what it rests on."""
+    broken = [key for route in routes for key in route.broken]
+    narrowing = broken + [key for route in routes for key in route.circumvented]
+    if analysis.is_secured:
+        keys = commitment_ids(analysis.count.positions_of(*WILLING))
+    elif analysis.is_blocked:
+        keys = [*analysis.obstacles, *narrowing]
+    else:
+        keys = _limits_of_open_vote(analysis, narrowing)
+    return [key for key in keys if key in broken or not _is_self_evident(key, analysis)]
+
+
+def _limits_of_open_vote(analysis: Analysis, narrowing: list[str]) -> list[str]:
+    against = analysis.count.positions_of(Position.AGAINST)
+    conditional = [position for position in against if position.is_free and position.is_conditional]
+    keys = [*commitment_ids(conditional), *narrowing, *commitment_ids(analysis.count.refusing)]
+    if analysis.question.chooses_cabinet:
+        keys += exclusions(analysis, party_of(analysis.situation, analysis.candidate))
+    return keys
+
+
+def _is_self_evident(key: str, analysis: Analysis) -> bool:
+    """True for a party's backing of its own candidate, or an inference that decides nothing."""
+    active = analysis.situation.commitments.get(key)
+    if active is None:
+        return False
+    commitment, is_inferred = active.commitment, active.commitment.basis == "inferred"
+    if analysis.is_blocked:
+        return is_inferred and commitment.is_supportive
+    if is_inferred and not analysis.is_secured:
+        return True
+    return is_for_own_candidate(commitment, analysis.situation)
+
+
+def commitment_ids(positions: Iterable[MemberPosition]) -> list[str]:
+    """Return the ids of the commitments behind some positions, the largest parties' first."""
+    return [active.commitment.id for active in grounds_of(positions)]
+
+
+def exclusions(analysis: Analysis, party: str | None = None) -> list[str]:
+    """Return refusals to work together, of the largest authors first; or only those on a party."""
+    situation, chamber = analysis.situation, analysis.situation.composition()
+
+    def seats(actors: Iterable[str]) -> int:
+        return sum(situation.seats_in(chamber, actor) for actor in actors)
+
+    vetoes = [
+        commitment
+        for commitment in analysis.question.commitments
+        if isinstance(commitment, NeverWith | NotRelyingOn)
+        and seats(commitment.by)
+        and seats(commitment.targets)
+        if party is None or party in situation.parties_of((*commitment.by, *commitment.targets))
+    ]
+    return [
+        commitment.id for commitment in sorted(vetoes, key=lambda commitment: -seats(commitment.by))
+    ]
