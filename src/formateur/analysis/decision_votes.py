@@ -1,0 +1,186 @@
+"""A decision between elections, counted in each chamber that must agree."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from formateur.analysis.counts.counting import VoteCount
+from formateur.analysis.counts.positions import MemberPosition, Position
+from formateur.analysis.queries import analyze_paths, best_path
+from formateur.analysis.results import Analysis
+from formateur.constitution.decisions import Decision, DecisionKind, Path
+from formateur.record.commitment_terms import Firmness
+from formateur.record.situation import Situation
+from formateur.voting.tally import Action
+
+
+@dataclass(frozen=True, eq=False)
+class ChamberVote:
+    """One vote on a path, counted for the side that wants to win it.
+
+    That side is the government with whoever has promised to vote with it. Where the government is
+    against, it is everybody who is free to vote in favour; where it has no position, it is the
+    government's parties, should they want to.
+    """
+
+    analysis: Analysis
+    count: VoteCount
+
+    @property
+    def chamber(self) -> str:
+        """The id of the chamber."""
+        return self.count.composition.chamber
+
+    @cached_property
+    def unknown_chambers(self) -> list[str]:
+        """The chamber, or those parts of a joint sitting, whose seats are not on record."""
+        situation, chamber = self.analysis.situation, self.count.composition.chamber
+        parts = situation.procedure.chambers[chamber].joins or [chamber]
+        return [part for part in parts if not situation.chamber(part).parties]
+
+    def is_on_side(self, position: MemberPosition) -> bool:
+        """True if these members are counted with the side that wants to win the vote."""
+        situation = self.analysis.situation
+        government_side = self.analysis.question.votes[self.count.vote].government_side
+        if position.kind is not Position.UNDECLARED or government_side == "for":
+            return position.kind is Position.FOR
+        parties = situation.parties[position.party].follows or [position.party]
+        return government_side == "against" or all(map(situation.side_of, parties))
+
+    @cached_property
+    def seats(self) -> int:
+        """The seats of the side."""
+        return sum(position.seats for position in self.count.positions if self.is_on_side(position))
+
+    @property
+    def outside_parties(self) -> set[str]:
+        """The parties with members who are not on the side; no independents."""
+        outside = (position for position in self.count.positions if not self.is_on_side(position))
+        return {position.party for position in outside if not position.members.is_individual}
+
+    @cached_property
+    def voters(self) -> int:
+        """How many members vote, if all do who have not said that they abstain or stay away."""
+        composition = self.count.composition
+        if self.unknown_chambers:
+            return composition.whole.seated
+        neutral = self.count.seats(Position.ABSTAINS, Position.BOYCOTTS)
+        return sum(composition.parties.values()) - neutral
+
+    @cached_property
+    def needed(self) -> int:
+        """The fewest of these votes with which the side wins."""
+        requirements = self.count.condition.requirements
+        # Where the chair is a group of its own, every rule is about a group.
+        rules = [rule for rule in requirements if rule.group is None] or requirements
+        neutral = {
+            Action.ABSTAINS: self.count.seats(Position.ABSTAINS),
+            Action.STAYS_AWAY: self.count.seats(Position.BOYCOTTS),
+        }
+
+        def wins(votes: int) -> bool:
+            numbers = {Action.FOR: votes, Action.ATTENDS: max(self.voters - votes, 0), **neutral}
+            return all(rule.is_met_by(numbers) for rule in rules)
+
+        return next(filter(wins, range(self.count.composition.whole.members + 1)), self.voters + 1)
+
+    @property
+    def shortfall(self) -> int:
+        """How many more members the side must win over."""
+        return max(self.needed - self.seats, 0)
+
+    @property
+    def votes_to_defeat(self) -> int:
+        """How many votes against the side defeat it."""
+        return self.voters - self.needed + 1
+
+
+def path_of(analysis: Analysis) -> Path:
+    """Return the path to a decision that an analysis is about."""
+    return analysis.question.path or Path()
+
+
+def hardest_votes(analysis: Analysis) -> list[ChamberVote]:
+    """Return the hardest vote of each chamber whose seats are known, in the order of the path."""
+    hardest: dict[str, ChamberVote] = {}
+    for vote in (ChamberVote(analysis, count) for count in analysis.counts):
+        known = hardest.get(vote.chamber)
+        if not vote.unknown_chambers and (known is None or vote.needed > known.needed):
+            hardest[vote.chamber] = vote
+    return list(hardest.values())
+
+
+def short_votes(analysis: Analysis) -> list[ChamberVote]:
+    """Return the votes, one for each chamber, at which the side lacks members."""
+    return [vote for vote in hardest_votes(analysis) if vote.shortfall]
+
+
+def unknown_chambers(analysis: Analysis) -> list[str]:
+    """Return the chambers on a path whose seats are not on record."""
+    votes = (ChamberVote(analysis, count) for count in analysis.counts)
+    return list(dict.fromkeys(chamber for vote in votes for chamber in vote.unknown_chambers))
+
+
+def has_votes(analysis: Analysis) -> bool:
+    """True if the side is known to have enough votes in every chamber."""
+    return not unknown_chambers(analysis) and not short_votes(analysis)
+
+
+@dataclass(frozen=True, eq=False)
+class DecisionOutlook:
+    """How a decision stands on each of its ``paths``, the ordinary one first."""
+
+    decision: Decision
+    paths: Sequence[Analysis]
+
+    @classmethod
+    def of(
+        cls, situation: Situation, kind: DecisionKind, level: Firmness = Firmness.PLEDGE
+    ) -> "DecisionOutlook | None":
+        """Analyse a kind of vote on a day; None if it cannot be counted (`why_not_counted`)."""
+        decision = situation.procedure.decision(kind)
+        if decision is None or why_not_counted(situation, kind):
+            return None
+        return cls(decision, analyze_paths(situation, kind, level=level))
+
+    @cached_property
+    def best(self) -> Analysis:
+        """The path that comes nearest to success."""
+        return best_path(self.paths) or self.paths[0]
+
+    @property
+    def votes(self) -> list[ChamberVote]:
+        """The deciding vote of each chamber, even of one that the best path overrules."""
+        votes = (*short_votes(self.paths[0]), *hardest_votes(self.best))
+        by_chamber = {vote.count.composition.chamber: vote for vote in votes}
+        return [
+            by_chamber[key] for key in self.best.question.procedure.chambers if key in by_chamber
+        ]
+
+    @property
+    def has_routes(self) -> bool:
+        """True if votes are missing, and every chamber can be counted."""
+        return bool(short_votes(self.best)) and not unknown_chambers(self.best)
+
+    @property
+    def is_survival(self) -> bool:
+        """True if all that is asked is whether the government stays."""
+        return not any(path.passes for path in self.decision.paths)
+
+
+def why_not_counted(situation: Situation, kind: DecisionKind) -> str | None:
+    """Return why a vote cannot be counted on a day, such as ``no-seats``; None if it can."""
+    decision, cabinet = situation.procedure.decision(kind), situation.government.cabinet
+    if decision is None:
+        return "no-rules"
+    seats = situation.composition().parties
+    is_caretaker = situation.government.acting or not situation.state.government_since
+    reasons = {
+        "no-such-vote": not decision.paths,
+        "dissolved": situation.state.dissolution,
+        "no-seats": not seats,
+        "no-government": is_caretaker
+        and (kind in ("censure", "confidence") or not cabinet.parties),
+        "no-cabinet": not any(map(situation.side_of, seats)),
+    }
+    return next((reason for reason, applies in reasons.items() if applies), None)

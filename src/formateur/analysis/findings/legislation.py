@@ -1,0 +1,241 @@
+"""Findings on a decision between elections, such as a budget or a bill."""
+
+from collections.abc import Iterator
+
+from formateur.analysis.counts.counting import single_parties
+from formateur.analysis.counts.positions import Position, seats_in
+from formateur.analysis.decision_votes import (
+    ChamberVote,
+    DecisionOutlook,
+    hardest_votes,
+    has_votes,
+    path_of,
+    short_votes,
+    unknown_chambers,
+)
+from formateur.analysis.findings.finding import MAX_NAMED, Finding, Parties, statements_of
+from formateur.analysis.findings.government import SecondChamber, depends_on_parliament
+from formateur.analysis.findings.key_vote import WILLING
+from formateur.analysis.findings.obstacles import NeededAllies
+from formateur.analysis.goals.candidates import party_of
+from formateur.analysis.routing.route_costs import DEFAULT_COSTS, spectrum
+from formateur.analysis.stability import leading_parties
+from formateur.record.situation import Situation
+from formateur.voting.chamber import Composition
+from formateur.voting.tally import Action
+
+
+def find_decision_causes(outlook: DecisionOutlook) -> tuple[Finding, ...]:
+    """Return how a decision stands, on whom it turns, and what else the government can do."""
+    findings = (_find_count(outlook), *_find_obstacles(outlook), _find_other_path(outlook))
+    return tuple(filter(None, findings))
+
+
+class UncountedChambers(Finding):
+    """The decision turns on chambers whose seats are not on record."""
+
+    chambers: tuple[str, ...]
+
+
+class CensureCount(Finding):
+    """Whether a government ``survives`` a motion, is ``exposed`` to it, or ``falls``."""
+
+    outlook: str
+    chamber: str
+    seats: int
+    others: int
+    against: int
+    needed: int
+
+
+class DecisionCount(Finding):
+    """The seats of the side that wants a decision, in the chamber where it is hardest.
+
+    ``outlook`` is ``has-votes``, ``short``, ``short-twice``, ``other-path`` or ``neutral``.
+    ``margins`` has the votes to spare in the chambers that matter; below 0, they are missing.
+    """
+
+    outlook: str
+    chamber: str
+    seats: int
+    needed: int
+    margins: tuple[tuple[str, int], ...]
+
+
+def _find_count(outlook: DecisionOutlook) -> Finding:
+    """Return how a decision stands."""
+    best = outlook.best
+    if not short_votes(best) and (unknown := unknown_chambers(best)):
+        return UncountedChambers(tuple(unknown))
+    vote = min(hardest_votes(best), key=lambda vote: vote.seats - vote.needed)
+    if outlook.is_survival:
+        return _find_censure_count(vote)
+    kind, votes = _classify(outlook)
+    margins = tuple((other.chamber, other.seats - other.needed) for other in votes)
+    return DecisionCount(kind, vote.chamber, vote.seats, vote.needed, margins)
+
+
+def _classify(outlook: DecisionOutlook) -> tuple[str, list[ChamberVote]]:
+    if outlook.decision.government == "undeclared":
+        return "neutral", outlook.votes
+    if short := short_votes(outlook.best):
+        return "short-twice" if len(short) > 1 else "short", short
+    if path_of(outlook.best).name and (missed := short_votes(outlook.paths[0])):
+        return "other-path", missed
+    return "has-votes", outlook.votes
+
+
+def _find_censure_count(vote: ChamberVote) -> CensureCount:
+    outlook = "exposed" if vote.shortfall else "survives"
+    pledged = [item for item in vote.count.positions_of(Position.AGAINST) if not item.is_free]
+    return CensureCount(
+        outlook if vote.count.is_within_reach else "falls",
+        vote.chamber,
+        vote.seats,
+        others=vote.voters - vote.seats,
+        against=seats_in(pledged),
+        needed=vote.votes_to_defeat,
+        evidence=statements_of(pledged),
+    )
+
+
+class Suppliers(Finding):
+    """Who has the missing ``votes``: any one party of ``alone``, or all of ``together``."""
+
+    chamber: str
+    votes: int
+    alone: Parties
+    together: Parties
+
+
+class Rescuers(Finding):
+    """Who could save the government: any one party of ``alone``, or else all of ``together``."""
+
+    alone: Parties
+    together: Parties
+    by_abstaining: bool
+
+
+class NoSupplier(Finding):
+    """The parties that are free lack the missing votes; independents may make up for that."""
+
+    independents_suffice: bool
+
+
+class ShunnedParties(Finding):
+    """A party of the government has ruled out relying on these."""
+
+    parties: Parties
+
+
+class DefectorsNeeded(Finding):
+    """The opposition needs votes from among some parties of the other side."""
+
+    parties: Parties
+
+
+def _find_obstacles(outlook: DecisionOutlook) -> Iterator[Finding]:
+    """Yield who could supply the missing votes, or on whom the majority depends."""
+    best, short = outlook.best, short_votes(outlook.best)
+    match outlook.decision.government:
+        case "for" if short:
+            yield _find_suppliers(max(short, key=lambda vote: vote.shortfall))
+            if best.shunned_parties:
+                yield ShunnedParties(best.shunned_parties)
+        case "for" if has_votes(best) and (partners := _needed_partners(hardest_votes(best)[0])):
+            yield NeededAllies(partners)
+        case "against":
+            if parties := {party for vote in short for party in vote.outside_parties}:
+                yield DefectorsNeeded(tuple(sorted(parties)))
+
+
+def _needed_partners(vote: ChamberVote) -> Parties:
+    """Return the partners without whom the vote could be lost; never the leader's own party."""
+    situation, count = vote.analysis.situation, vote.count
+    backing = [item for item in count.positions_of(*WILLING) if not item.members.is_individual]
+    allies = [*count.seats_by_party(backing)]
+    own = leading_parties(situation, situation.government.head, backing) or allies[:1]
+    return tuple(
+        party
+        for party in allies
+        if party not in own and not count.passes_if([party], Action.NO_SUPPORT)
+    )
+
+
+def _find_suppliers(vote: ChamberVote) -> Finding:
+    count = vote.count
+    bound = {position.party for position in count.positions if not position.is_free}
+    free = vote.outside_parties - bound - {*vote.analysis.shunned_parties}
+    groups = _nearest_groups(vote, free)
+    if not groups:
+        independents = {item.party for item in count.positions if item.members.is_individual}
+        return NoSupplier(count.passes_if(free | independents - bound, Action.FOR))
+    alone = single_parties(groups)
+    together = () if len(alone) > 1 else next(iter(_nearest_groups(vote, free - {*alone})), ())
+    if vote.analysis.question.votes[count.vote].must_fail:
+        return Rescuers(
+            alone, together, all(count.passes_if(group, Action.ABSTAINS) for group in groups)
+        )
+    return Suppliers(vote.chamber, vote.shortfall, alone, together)
+
+
+def _nearest_groups(vote: ChamberVote, parties: set[str]) -> list[Parties]:
+    """Return up to three smallest groups with the missing votes, nearest to the cabinet first."""
+    situation = vote.analysis.situation
+    places = spectrum(situation)
+    own = places.get(party_of(situation, situation.government.head) or "")
+
+    def distance(party: str) -> float:
+        if own is None or party not in places:
+            return DEFAULT_COSTS.unknown_distance
+        return abs(places[party] - own)
+
+    groups = vote.count.smallest_groups(parties, Action.FOR, passes=True)
+    return sorted(groups, key=lambda group: sum(map(distance, group)))[:MAX_NAMED]
+
+
+class OtherPath(Finding):
+    """The government could do without a vote, or has the votes ``only_for`` some matters."""
+
+    name: str | None
+    only_for: str | None = None
+
+
+def _find_other_path(outlook: DecisionOutlook) -> OtherPath | None:
+    """Return what else a government can do that lacks the votes."""
+    if has_votes(outlook.best):
+        return None
+    others = [analysis for analysis in outlook.paths if analysis is not outlook.best]
+    for path in map(path_of, filter(has_votes, others)):
+        if path.only_for:
+            return OtherPath(path.name, path.only_for)
+    return next((OtherPath(path.name) for path in map(path_of, others) if not path.passes), None)
+
+
+def find_upper_house_minority(situation: Situation) -> SecondChamber | None:
+    """Return a second chamber that votes on bills, if the government lacks the votes there."""
+    if situation.is_presidential or not situation.state.government_since:
+        return None  # a president's second chamber is told whatever its count
+    upper = _upper_house(situation)
+    if upper is None or not depends_on_parliament(situation):
+        return None
+    bill = DecisionOutlook.of(situation, "bill")
+    if bill is None:
+        return None
+    for vote in short_votes(bill.paths[0]):
+        if vote.chamber == upper.chamber and vote.seats < upper.majority:
+            return SecondChamber(
+                upper.chamber,
+                vote.seats,
+                upper.whole.members,
+                has_majority=False,
+                can_overrule=has_votes(bill.best),
+            )
+    return None
+
+
+def _upper_house(situation: Situation) -> Composition | None:
+    """Return the second chamber, if the government's parties sit in it as such."""
+    names = [name for name, chamber in situation.procedure.chambers.items() if not chamber.joins]
+    chambers = map(situation.chamber, names[1:])
+    return next((house for house in chambers if any(map(situation.side_of, house.parties))), None)
