@@ -22,8 +22,10 @@ from formateur.analysis import integer_program
 from formateur.analysis.counts import positions
 from formateur.analysis.counts.positions import Basis, Position
 from formateur.analysis.election import SURE
+from formateur.analysis.findings.key_vote import KeyVote
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.goals.question import build_question, decision_questions
+from formateur.analysis.numbered_routes import NumberedRoute, RouteNumbering
 from formateur.analysis.program.solver import Solver
 from formateur.analysis.queries import next_election
 from formateur.analysis.results import Analysis, Verdict
@@ -31,7 +33,7 @@ from formateur.analysis.routing.routes import Route
 from formateur.record.commitments import commitment
 from formateur.record.events import Act, Election, HeldBallot
 from formateur.record.situation import ActiveCommitment, Situation
-from formateur.report.parts.route_list import RouteText, routes_section
+from formateur.report.parts.route_list import RouteText, explained_routes
 from formations import random_situation
 
 WHILE_FORMING = ("government", "sitting")
@@ -164,7 +166,7 @@ def route_as_data(subject: Subject) -> bool | str | None:
         return None
 
     def scenario(route: Route) -> fm.Scenario:
-        item = RouteText(route, analysis).item(())
+        item = RouteText(NumberedRoute.unlisted(route, analysis)).item(())
         return fm.assume(situation, *item.assumes, without=item.lifts)
 
     return _check_routes(
@@ -174,7 +176,7 @@ def route_as_data(subject: Subject) -> bool | str | None:
 
 def describe_route(route: Route, analysis: Analysis) -> str:
     """Return the first sentence that a report prints for a route."""
-    return RouteText(route, analysis).coalition().text
+    return RouteText(NumberedRoute.unlisted(route, analysis)).coalition().text
 
 
 def _check_routes(
@@ -503,13 +505,14 @@ def _figures(analysis: Analysis | None) -> dict[str, object]:
     """Return all that a reader sees."""
     if analysis is None:
         return {}
+    section = explained_routes(RouteNumbering(KeyVote(analysis)))
     return {
         "verdict": analysis.verdict,
         "candidate": analysis.candidate,
         "figures": (analysis.shortfall, analysis.promised, analysis.undeclared),
         "positions": {(held.party, held.seats, held.kind) for held in analysis.positions},
         "obstacles": analysis.obstacles,
-        "routes": [[*map(str, route.sentences)] for route in routes_section(analysis).routes],
+        "routes": section and [[*map(str, route.sentences)] for route in section.routes],
         "votes": [(route.broken, route.supporters, route.tolerating) for route in analysis.routes],
     }
 

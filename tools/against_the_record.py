@@ -15,13 +15,15 @@ from typing import Any
 import typer
 
 import formateur as fm
+from formateur.analysis.findings.key_vote import KeyVote
+from formateur.analysis.findings.standings import find_standing
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.queries import next_election
 from formateur.analysis.results import Verdict
 from formateur.cli.options import Scheduler, Workers, job_runner
 from formateur.record.events import HeldBallot, LostSitting
 from formateur.record.formation import Formation
-from formateur.report.lead.lead_vote import VoteLead
+from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.wording.drafts import compose
 
 PAGE = Path(__file__).resolve().parents[1] / "docs" / "explanation" / "accuracy.md"
@@ -86,7 +88,7 @@ def vote_eves(formation: Formation) -> Iterator[Evening]:
         )
         prediction = (
             str(analysis.verdict),
-            compose(situation, [VoteLead(analysis).summary])[0].text,
+            _summary(KeyVote(analysis)),
             min(analysis.shortfall / (analysis.undeclared or 1), 1)
             if analysis.verdict is Verdict.CAN
             else 0,
@@ -99,6 +101,11 @@ def vote_eves(formation: Formation) -> Iterator[Evening]:
             won,
             **_winner_fields(situation, elected.get((step, day))),
         )
+
+
+def _summary(vote: KeyVote) -> str:
+    message = word_finding(find_standing(vote), Words(vote.situation, vote))
+    return compose(vote.situation, [message])[0].text
 
 
 def _winner_fields(situation: fm.Situation, winner: str | None) -> dict[str, Any]:

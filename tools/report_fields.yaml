@@ -17,6 +17,7 @@ Report:
   answer: Who governs and the verdict, without any prose; null for a report that is not about one day.
   sources: The sources that are cited, in the order of their first use.
   lists_sources: True if the text numbers and lists its sources; false if it only names the publishers.
+  findings: What is so on that day, as the assessment has it; empty for a report of tables or of several days.
   generator: The version of Formateur that printed it, and the day.
 Answer:
   status: "The first that is true: formed, elected or voted (each on that day), dissolved, called, in office, waiting."
@@ -36,6 +37,19 @@ Answer:
   undeclared: How many members are free to give it, and have not promised to.
   shortfall: The fewest further members whose vote or presence passes it, whether or not they can be won.
   obstacles: The ids of the commitments that block it.
+  phase: "What the day is about: government, vote, talks or dissolution."
+  cabinet_type: majority, supported minority or minority; null if no cabinet in office can be counted.
+FindingItem:
+  kind: Its kind, such as boycott, veto or pivotal_party. New kinds may come in any release.
+  facts: The fields of that kind; parties and people are ids, and numbers are seats.
+  evidence: The events that it rests on; none if it follows from the seats and rules alone.
+EvidenceItem:
+  date: The day of the event.
+  kind: The kind of event, as files name it.
+  id: The id of the event, or of the commitment that it makes; null if it has none.
+  sources: Its sources, in full.
+  confidence: high, medium or low.
+  is_unchecked: True if it has not been checked against a source.
 Sentence:
   text: The sentence. Its wording may change in any release.
   key: Its key in the message catalogue; empty for text from the record.
@@ -85,7 +99,11 @@ RouteItem:
   patrons: The ids of outside powers with leverage over its parties.
   lifts: The ids that a scenario must drop to take this route.
   assumes: The sentences that a scenario must then assume.
+  number: Its number for this goal in every command; null beyond 50, or if only a search with a filter finds it.
+  demoted_by: The name of the rule that moved it down the list; null if none did.
+  later_ballot: Which ballot it wins, such as 3, if that follows a failure of the votes asked about; else null.
 Routes:
+  goal: What they lead to, such as sitting or government. Each goal has its own numbers.
   routes: The routes, the least to give up first.
   otherwise: How it may end if none is taken.
 Obstacle:

@@ -165,6 +165,7 @@ def report_schema() -> dict[str, Any]:
     """
     shape = TypeAdapter(Report).json_schema(schema_generator=_Generator)
     del shape["$defs"]["Table"]["properties"]["display_rows"]
+    del shape["$defs"]["Sentence"]["properties"]["tag"], shape["$defs"]["Tag"]
     texts = read_yaml(REPORT_FIELDS).data
     for name, definition in {**shape["$defs"], "Report": shape}.items():
         properties, descriptions = (

@@ -1,5 +1,8 @@
 # The public API. `lazy_loader` reads this file, and imports each name at its first use.
 
+from .analysis.assessment import Assessment as Assessment
+from .analysis.assessment import assess as assess
+from .analysis.findings.finding import Finding as Finding
 from .analysis.power.game import ballot_at as ballot_at
 from .analysis.queries import analyze as analyze
 from .analysis.results import Analysis as Analysis

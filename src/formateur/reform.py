@@ -16,6 +16,7 @@ from typing import Any
 
 from formateur.analysis.goals.pending_votes import next_vote, votes_to_government
 from formateur.analysis.goals.required_votes import required_vote, steps_to_government
+from formateur.analysis.numbered_routes import NumberedRoute
 from formateur.analysis.queries import analyze
 from formateur.constitution.procedure import NO_QUORUM, Amendment, Procedure
 from formateur.constitution.state import Track
@@ -454,7 +455,7 @@ def _describe_successors(eve: Situation) -> str:
     routes = analysis.find_routes(1, everything=True, without=seated).routes if analysis else ()
     if not (analysis and routes):
         return "no majority is possible without the party that leads the government"
-    route = RouteText(routes[0], analysis)
+    route = RouteText(NumberedRoute.unlisted(routes[0], analysis))
     text = " ".join(map(str, (route.coalition(), *route.concessions())))
     return f"the least to give up without the party that leads it: {text}"
 

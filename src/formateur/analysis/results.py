@@ -6,15 +6,19 @@ The definitions are in the manual ("The model"). Each figure is computed at its 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from itertools import islice
 
 from formateur.analysis.counts.counting import Side, ThresholdCount, VoteCount
 from formateur.analysis.counts.formulas import evaluate
 from formateur.analysis.counts.positions import MemberPosition, Position, grounds_of
 from formateur.analysis.goals.candidates import Candidate, eligible_leaders
+from formateur.analysis.goals.pending_votes import Vote
 from formateur.analysis.goals.question import Question
 from formateur.analysis.program.conflicts import conflict_sets, correction_sets
 from formateur.analysis.program.solver import Solver, Verdict
+from formateur.analysis.routing.route_context import RouteContext
 from formateur.analysis.routing.route_costs import DEFAULT_COSTS, RouteCosts
+from formateur.analysis.routing.route_rules import Tier
 from formateur.analysis.routing.route_search import RouteSearch
 from formateur.analysis.routing.routes import SHOWN, Route, RouteList
 from formateur.constitution.decisions import Prohibition
@@ -171,6 +175,11 @@ class Analysis:
         return max(reversed(self.counts), key=lambda count: count.difficulty)
 
     @property
+    def vote(self) -> Vote:
+        """The hardest vote: its step, its ballots, and the office that it fills."""
+        return self.question.votes[self.count.vote]
+
+    @property
     def threshold(self) -> ThresholdCount | None:
         """The quorum or majority that decides the hardest vote; None if it has neither."""
         return self.count.decisive
@@ -295,9 +304,9 @@ class Analysis:
 
     # --- what would reach it ----------------------------------------------------------------------
 
-    @property
+    @cached_property
     def routes(self) -> tuple[Route, ...]:
-        """Up to three routes to the goal, the cheapest first; `find_routes` gives more."""
+        """Up to three routes to the goal, the most plausible first; `find_routes` gives more."""
         return self.find_routes().routes
 
     def find_routes(
@@ -308,18 +317,19 @@ class Analysis:
         having: Collection[str] = (),
         without: Collection[str] = (),
     ) -> RouteList:
-        """Return the routes to the goal, the cheapest first.
+        """Return the routes to the goal, the cheapest first unless a rule demotes them.
+
+        For the routes as commands number them, with later ballots, see `Assessment.routes`.
 
         Parameters
         ----------
         limit
             The most routes to return.
         everything
-            List every route that does not merely add to a cheaper one. By default, routes that only
-            swap one party are merged, and these are left out while another exists: a party that
-            drops its own candidate, parties from opposite ends, a candidate who has already failed,
-            and a cost far above the lowest. For a successor to a government in office they are
-            always left out, as is that government itself.
+            List, by cost alone, every route that does not merely add to a cheaper one. By default,
+            routes that only swap one party are merged, and far-fetched ones are left out while
+            another exists. For a successor to a government in office they are always left out, as
+            is that government itself.
         having, without
             Lists of ids of parties or blocs that must vote in favour, or must give no support.
 
@@ -342,16 +352,24 @@ class Analysis:
         >>> analysis.find_routes(having=["gruene"]).routes[0].supporters
         {'cdu': 164, 'spd': 120, 'gruene': 85, 'csu': 44}
         """
-        return self._search.find(limit, everything, tuple(having), tuple(without))
+        search = RouteSearch(self.route_context, tuple(having), tuple(without))
+        if everything:
+            routes = tuple(islice(search.by_cost(), limit + 1))
+            return RouteList(routes[:limit], is_complete=len(routes) <= limit)
+        ranking = search.ranking(Tier.UNLIKELY if limit <= SHOWN else Tier.REMOTE, limit)
+        return RouteList(tuple(item.route for item in ranking.routes), ranking.is_complete)
 
     @cached_property
-    def _search(self) -> RouteSearch:
-        return RouteSearch(self.question, self._solver, self.candidates, self.candidate, self.costs)
+    def route_context(self) -> RouteContext:
+        """What the search for routes and its rules know of the day."""
+        return RouteContext(
+            self.question, self._solver, self.candidates, self.candidate, self.vetoes, self.costs
+        )
 
     @property
     def shunned_parties(self) -> tuple[str, ...]:
         """For a decision that the government wants, the parties that it will not rely on."""
-        return self._search.shunned_parties
+        return self.route_context.shunned_parties
 
     @cached_property
     def exits(self) -> Exits:

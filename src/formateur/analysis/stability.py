@@ -80,10 +80,15 @@ class Stability:
 
     @property
     def cabinet_type(self) -> CabinetType:
-        """Whether the cabinet has a majority by itself, with outside support, or not at all."""
-        if self.cabinet >= self.majority:
+        """Whether the cabinet has a majority by itself, with outside support, or not at all.
+
+        Under a president, or without a cabinet of parties, the governing side counts as a whole.
+        """
+        if not self.has_majority:
+            return CabinetType.MINORITY
+        if self.situation.is_presidential or not self.situation.cabinet.parties:
             return CabinetType.MAJORITY
-        return CabinetType.SUPPORTED if self.supported >= self.majority else CabinetType.MINORITY
+        return CabinetType.MAJORITY if self.cabinet >= self.majority else CabinetType.SUPPORTED
 
     @property
     def survives(self) -> bool:

@@ -103,7 +103,6 @@ def why(
 ) -> None:
     """The obstacles, and who would have to give up what."""
     from formateur.constitution.decisions import DECISION_KINDS
-    from formateur.report.answers.why import failed_vote
     from formateur.report.answers.why import why as explain
 
     if assumptions:
@@ -119,8 +118,11 @@ def why(
     if not assumptions:
         print_report(explain(situation, goal, everything=everything), output_format)
         return
-    if goal is None and failed_vote(situation):  # would the vote still have failed?
-        situation = situation.eve
+    from formateur.analysis.assessment import assess
+    from formateur.report.answers.assumptions import is_route
+
+    if assess(situation, goal).failed_vote and not is_route(assumptions[0]):
+        situation = situation.eve  # would the vote still have failed?
     print_report(_scenario_report(situation, assumptions, goal), output_format)
 
 

@@ -139,7 +139,7 @@ def coalitions(
         of_record = {"--if": assumptions, "--date": date, "--overlay": overlay}
         reject_options({**of_vote, **of_record}, "needs a country or a formation")
     from formateur.report.answers import coalition_report
-    from formateur.report.answers.assumptions import assume
+    from formateur.report.answers.assumptions import assume_among
     from formateur.report.answers.decision_brief import parse_decision_kind
     from formateur.report.answers.power import power_report
     from formateur.report.wording.assemble import has_own_events
@@ -147,7 +147,10 @@ def coalitions(
     kind = None if vote is None else parse_decision_kind(vote)
     scenario = None
     if situation and assumptions:
-        scenario = resolve_ambiguity(assumptions, partial(assume, situation, goal=kind))
+        routes_of = partial(coalition_report.coalition_routes, vote=kind, ballot=ballot)
+        scenario = resolve_ambiguity(
+            assumptions, partial(assume_among, routes_of, situation, goal=kind)
+        )
         situation = scenario.after
     if situation and not is_by_seats:
         report = coalition_report.routes_report(

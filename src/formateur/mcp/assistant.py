@@ -70,6 +70,7 @@ class ReportData(BaseModel):
     answer: dict[str, Any] | None = Field(description="The verdict and its numbers.")
     sections: list[dict[str, Any]] = Field(description="Each has a type: lead, seats, routes, …")
     sources: list[dict[str, Any]]
+    findings: list[dict[str, Any]]
 
 
 Result = Annotated[CallToolResult, ReportData]
@@ -130,8 +131,14 @@ class Assistant:
         assumptions: Annotated[list[Assumption], Field(min_length=1, max_length=MAX_ASSUMPTIONS)],
         day: dt.date | None = None,
         vote: DecisionKind | None = None,
+        goal: str | None = None,
     ) -> Result:
-        """What would change, and which pledges would be broken. Names may be in any spelling."""
+        """What would change, and which pledges would be broken. Names may be in any spelling.
+
+        goal: that of the routes whose number is given, if it is not the brief's.
+        """
+        if vote and goal:
+            raise FormateurError("goal does not go with vote: give one of them")
         situation = _load_situation(place, day)
         dropped: list[str] = []
         assumed: list[str | dict[str, Any]] = []
@@ -140,12 +147,12 @@ class Assistant:
                 dropped.append(item.id)
             else:
                 assumed.append(item.event if isinstance(item, RecordEvent) else item.to_syntax())
-        scenario = assume(situation, *assumed, without=dropped, goal=vote)
+        scenario = assume(situation, *assumed, without=dropped, goal=vote or goal)
         # The link keeps a poll as it was given; ids and events have only their canonical wording.
         sentences = [item for item in assumed if isinstance(item, str)]
         is_complete = len(sentences) == len(assumptions)
         linked = sentences if is_complete else scenario.assumptions
-        return self._answer(what_if(scenario, vote), situation, linked)
+        return self._answer(what_if(scenario, vote or goal), situation, () if goal else linked)
 
     def coalitions(
         self,
@@ -168,7 +175,9 @@ class Assistant:
         )
         lead, *rest, _ = report.sections  # the note on the record is made anew, with the seats
         with_seats = build_report(report.kind, situation, [lead, seats, *rest])
-        return self._answer(replace(with_seats, answer=report.answer), situation)
+        return self._answer(
+            replace(with_seats, answer=report.answer, findings=report.findings), situation
+        )
 
     def forecast(
         self,

@@ -23,7 +23,7 @@ from formateur.record.commitment_terms import Commitment
 from formateur.record.descriptions import confidence_mark, describe_conditions
 from formateur.record.situation import ActiveCommitment, RecordedBallot, Situation
 from formateur.report.document.messages import Name, format_day, join, phrase, say
-from formateur.report.document.sections import Sentence
+from formateur.report.document.sections import Sentence, Tag
 from formateur.report.parts.news import decisive_ballot, describe_ballot
 from formateur.report.parts.next_steps import describe_needs, next_steps_section
 from formateur.report.wording.naming import Names
@@ -269,7 +269,7 @@ class _Vote:
         """Yield what the law provides after a failure: another ballot, a fall, a last attempt."""
         if self.outcome != "passed":
             next_steps = next_steps_section(self.situation, self.step).sentences
-            attempts = [sentence for sentence in next_steps if sentence.key == "law-attempts"]
+            attempts = [sentence for sentence in next_steps if sentence.tag is Tag.ATTEMPTS]
             for sentence in (*self._after_failure(), *attempts):
                 yield Omission("next" if self.ballot else "failure", sentence)
 

@@ -80,8 +80,8 @@ class ReportInContext:
         formation = replace(self.situation.formation, sources=self.sources)
         about = {"formation": formation.id, "date": self.day.isoformat(), **self._about()}
         findings = tuple(self._sections())
-        used_keys = {item.key for item in walk(findings) if isinstance(item, Sentence)}
-        unused = tuple(sentence for sentence in self.brief.lead if sentence.key not in used_keys)
+        told = {item.tag for item in walk(findings) if isinstance(item, Sentence)} - {None}
+        unused = tuple(sentence for sentence in self.brief.lead if sentence.tag not in told)
         sections = (
             Lead(self.lead),
             *findings,

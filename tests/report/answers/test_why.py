@@ -8,7 +8,7 @@ import formateur as fm
 from formateur.report.document.messages import LOCALES
 from formateur.report.document.sections import Obstacles, Routes, SeatCount
 from formateur.report.parts.next_steps import next_steps_section
-from formateur.report.parts.route_list import routes_section
+from formateur.report.parts.route_list import brief_routes
 
 CAUSES = [
     ("iraq-2021", "2022-02-06", "boycott"),
@@ -116,7 +116,7 @@ def test_the_next_steps_give_the_vote_its_deadlines_and_what_failure_brings(
 
 def test_a_route_in_a_brief_has_two_sentences_at_most() -> None:
     for place, day in (("Israel", "2026-11-27"), ("Sweden", "2018-12-12"), ("Iraq", "2022-02-06")):
-        routes = routes_section(fm.analyze(on(place, day)), brief=True).routes
+        routes = brief_routes(fm.assess(on(place, day)).numbering).routes
         assert {len(route.sentences) for route in routes} in ({1}, {2}, {1, 2})
 
 

@@ -26,7 +26,7 @@ class Ruler(Finding):
     title: str
 
 
-class Tenure(Finding):
+class Incumbent(Finding):
     """Who heads a government whose seats are not on record, or are not what it rests on."""
 
     head: str | None
@@ -51,7 +51,7 @@ def find_government(situation: Situation, stability: Stability | None) -> Findin
     if ruler := _find_ruler(situation):
         return ruler
     if stability is None or government.cabinet.status:
-        return Tenure(
+        return Incumbent(
             government.head, government.cabinet.status, government.since, evidence=evidence
         )
     seated = [

@@ -369,6 +369,15 @@ class Question:
         return any(condition.needs_only_presence for condition in conditions)
 
 
+def parse_goal(situation: Situation, text: Goal | str) -> Goal:
+    """Read a goal; raise `UnknownNameError` for an office that the constitution does not have."""
+    goal = Goal.parse(text)
+    if goal.office and goal.office not in situation.procedure.offices:
+        known = ("sitting", "government", "successor", *DECISION_KINDS)
+        raise UnknownNameError("goal", goal.office, (*known, *situation.procedure.offices))
+    return goal
+
+
 def build_question(
     situation: Situation,
     goal: Goal | str = "government",
@@ -385,12 +394,9 @@ def build_question(
     UnknownNameError
         If the goal is no office of the constitution, or ``under`` is nobody on record.
     """
-    goal = Goal.parse(goal)
+    goal = parse_goal(situation, goal)
     if goal.decision:
         return next(iter(decision_questions(situation, goal.decision, level=level)), None)
-    if goal.office and goal.office not in situation.procedure.offices:
-        known = ("sitting", "government", "successor", *DECISION_KINDS)
-        raise UnknownNameError("goal", goal.office, (*known, *situation.procedure.offices))
     if isinstance(under, str) and under not in situation.formation.people:
         raise UnknownNameError("person", under, situation.formation.people)
     day, procedure, votes, leading = _pending_votes(situation, goal)

@@ -1,4 +1,4 @@
-"""What a route costs, and which moves are too far-fetched to show unasked.
+"""What a route costs.
 
 A cost is what the parties give up, and no probability: history often takes none of the routes.
 """
@@ -6,10 +6,9 @@ A cost is what the parties give up, and no probability: history often takes none
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, fields
 from functools import cached_property
-from itertools import combinations, pairwise
 from math import inf, log
 
-from formateur.analysis.counts.positions import MemberPosition, Position
+from formateur.analysis.counts.positions import MemberPosition
 from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate, party_of
 from formateur.analysis.goals.implied import CABINET, own_parties
 from formateur.analysis.goals.members import MemberRange
@@ -17,7 +16,6 @@ from formateur.analysis.integer_program import Expression, linear_sum
 from formateur.analysis.program.model import Constraints, FormationModel, Mover
 from formateur.analysis.program.solver import ready_parties
 from formateur.errors import ModelError
-from formateur.record.bargaining import recent_leavers
 from formateur.record.commitment_terms import Candidacy, Commitment, Firmness, Holding
 from formateur.record.commitments import Custom, NeverWith, StaysAway
 from formateur.record.situation import Situation
@@ -193,78 +191,29 @@ class Pricing:
             per_seat *= costs.individuals if members.is_individual else 1
             if not self._comes_anyway(members):
                 total.append(won_over * (max(round(per_seat * COST_UNIT), 1) + place))
-        if self._anchor is not None and self._anchor in self.chances:
-            leads = max(self.chances[self._anchor][self._anchor], LEAST_CHANCE)
+        if self.anchor is not None and self.anchor in self.chances:
+            leads = max(self.chances[self.anchor][self.anchor], LEAST_CHANCE)
             total.append(round(-log(leads) * LEADER_WEIGHT * COST_UNIT))
         return linear_sum(total)
 
-    def plausibility_constraints(self) -> Constraints:
-        """Return the constraints that exclude politically implausible routes."""
-        model = self.model
-        given: Constraints = [
-            binary <= 0
-            for key, binary in model.broken.items()
-            if (commitment := model.question.commitment(key))
-            and (self._drops_own_candidate(commitment) or self._is_joint_group(commitment))
-        ]
-        if self._needs_only_presence:  # enemies do sit in one room
-            present = (Action.FOR, Action.ABSTAINS, Action.ATTENDS)
-            free = (
-                position.members
-                for _, position in self.positions
-                if self._comes_anyway(position.members)
-            )
-            return given + [
-                model.supporters(members, 0, present) >= members.seats for members in free
-            ]
-        given += [  # an ally that has to walk out keeps no promise
-            model.actions[position.members, vote, Action.FOR] >= position.seats
-            for vote, position in self.positions
-            if position.kind is Position.FOR and model.question.votes[vote].leads
-        ]
-        moves = {
-            party: binary
-            for (party, is_individual), binary in model.moves.items()
-            if not is_individual
-        }
-        given += [binary <= 0 for party, binary in moves.items() if self._is_out_of_reach(party)]
-        given += [
-            binary <= 0
-            for party, binary in model.from_outside.items()
-            if self._is_shunned_rival(party, Firmness.PLEDGE)
-        ]
-        if model.question.replaces_government:
-            # Without a crisis, no red line is crossed and no independent is won over.
-            given += [
-                model.broken[commitment.id] <= 0
-                for commitment in model.question.commitments
-                if commitment.level is Firmness.RED_LINE and commitment.id in model.broken
-            ]
-            given += [
-                binary <= 0
-                for (party, is_individual), binary in model.moves.items()
-                if is_individual and party not in self.partners
-            ]
-        if model.question.chooses_cabinet:
-            given += [
-                moves[first] + moves[second] <= 1
-                for first, second in combinations(moves, 2)
-                if self._gap(first, second) >= self.costs.far_apart
-            ]
-        return given
+    def attendance_constraints(self) -> Constraints:
+        """Return that all come who have not refused to, if the vote needs only a quorum."""
+        present = (Action.FOR, Action.ABSTAINS, Action.ATTENDS)
+        free = filter(self._comes_anyway, (position.members for _, position in self.positions))
+        return [self.model.supporters(members, 0, present) >= members.seats for members in free]
 
     # --- the terms --------------------------------------------------------------------------------
 
     def _cost_of_breaking(self, key: str) -> float:
         costs, commitment = self.costs, self.model.question.commitment(key)
-        if commitment is None or isinstance(commitment, Custom) or self._is_joint_group(commitment):
+        if commitment is None or isinstance(commitment, Custom) or self.is_joint_group(commitment):
             return costs.rule + costs.distance * costs.unknown_distance
         if isinstance(commitment, StaysAway) or commitment.unless:
             cost = costs.open_door
         else:
             cost = costs.red_line if commitment.level is Firmness.RED_LINE else costs.pledge
         authors = self.situation.parties_of(commitment.by)
-        steps_aside = self._drops_own_candidate(commitment) or self._gives_way_to_smaller(authors)
+        steps_aside = self.drops_own_candidate(commitment) or self.gives_way_to_smaller(authors)
         return cost + costs.own_candidate * steps_aside + costs.distance * self._distance(authors)
 
     def _cost_of_moving(self, mover: Mover) -> float:
@@ -272,25 +221,25 @@ class Pricing:
         is_opposed = any(
             (members.party, members.is_individual) == mover for members in self._opposed
         )
-        if (is_opposed and not is_individual) or self._needs_only_presence:
+        if (is_opposed and not is_individual) or self.needs_only_presence:
             return 0  # an opponent pays for the distance with the commitment that it breaks
         costs = self.costs
         cost = costs.undeclared + self._reluctance(party)
-        if party not in self.partners and self._crosses_cordon(party):
+        if party not in self.partners and self.crosses_cordon(party):
             cost += costs.pledge
         return (
             cost / 2 if party in self.partners else cost
-        ) + costs.own_candidate * self._gives_way_to_smaller([party])
+        ) + costs.own_candidate * self.gives_way_to_smaller([party])
 
     def _reluctance(self, party: str) -> float:
         """Return what an undeclared party costs for being far from the anchor, or unlikely."""
         costs = self.costs
-        distance = costs.distance * self._distance([party]) * max(self._size(party), 1 / 2)
-        if self._anchor is None or self._anchor not in self.chances:
+        distance = costs.distance * self._distance([party]) * max(self.size(party), 1 / 2)
+        if self.anchor is None or self.anchor not in self.chances:
             return distance
-        chances = self.chances[self._anchor]
+        chances = self.chances[self.anchor]
         # A party too small for the model is taken to be as unlikely as any that it knows.
-        joins = chances.get(party, min(chances.values())) / chances[self._anchor]
+        joins = chances.get(party, min(chances.values())) / chances[self.anchor]
         return costs.kept_distance * distance - costs.surprise * log(max(joins, LEAST_CHANCE))
 
     def _cost_outside(self, party: str) -> float:
@@ -301,30 +250,26 @@ class Pricing:
             if isinstance(commitment, NeverWith)
             and party in self.situation.parties_of(commitment.never_with)
         }
-        return self.costs.outside * self._size(party) * max(min(len(shunning), CORDON), 1)
+        return self.costs.outside * self.size(party) * max(min(len(shunning), CORDON), 1)
 
-    def _crosses_cordon(self, party: str) -> bool:
+    def crosses_cordon(self, party: str) -> bool:
         """True if a party is radical right and the anchor not on the right, or the reverse."""
-        definitions = filter(None, map(self.situation.parties.get, (party, self._anchor or "")))
+        definitions = filter(None, map(self.situation.parties.get, (party, self.anchor or "")))
         families = {definition.family for definition in definitions}
         return "right" in families and not families <= {"right", "con", None}
 
-    @cached_property
-    def _leavers(self) -> frozenset[str]:
-        return recent_leavers(self.situation)
-
     def _comes_anyway(self, members: MemberRange) -> bool:
         """True for members who have not refused to attend a vote that only needs a quorum."""
-        return self._needs_only_presence and members not in self._opposed
+        return self.needs_only_presence and members not in self._opposed
 
-    def _is_joint_group(self, commitment: Commitment) -> bool:
+    def is_joint_group(self, commitment: Commitment) -> bool:
         """True for the unity of a bloc that was there before the formation, like the CDU/CSU."""
         return (
             commitment.kind == "together"
             and commitment.by[0] in self.situation.formation.file.blocs
         )
 
-    def _drops_own_candidate(self, commitment: Commitment) -> bool:
+    def drops_own_candidate(self, commitment: Commitment) -> bool:
         """True for a commitment to somebody of its author's own party."""
         situation, subject = self.situation, commitment.subject
         if commitment.id.startswith(CABINET) and situation.government.head:
@@ -338,76 +283,14 @@ class Pricing:
         parties = {*situation.parties_of(names), *(party_of(situation, name) for name in names)}
         return not parties.isdisjoint(situation.parties_of(commitment.authors))
 
-    def _gives_way_to_smaller(self, parties: Collection[str]) -> bool:
+    def gives_way_to_smaller(self, parties: Collection[str]) -> bool:
         """True if some parties are larger than the leader's, and could lead themselves."""
         question = self.model.question
-        if not question.chooses_cabinet or self._anchor is None or self._anchor in parties:
+        if not question.chooses_cabinet or self.anchor is None or self.anchor in parties:
             return False
         contenders = question.candidates.get(question.leading or "", ())
         has_own = any(party_of(self.situation, person) in parties for person in contenders)
-        return has_own and self._seats_of(parties) > self._seats_of(self._leading_parties)
-
-    def _is_out_of_reach(self, party: str) -> bool:
-        """True for a party that only a far-fetched route wins over."""
-        question, anchor = self.model.question, self._anchor
-        if anchor is None or party in self._leading_parties:
-            return False
-        is_far = self._gap(party, anchor) >= self.costs.far_from_leader
-        if is_far and not self._sit_side_by_side(party, anchor):
-            return True
-        if not question.chooses_cabinet:
-            return self._is_far_from_government(party, anchor)
-        if self._is_shunned_rival(party, Firmness.RED_LINE):
-            return True
-        if isinstance(self.leader, UnnamedCandidate) and self._gives_way_to_smaller([party]):
-            return True  # the same parties are listed under the larger one
-        situation = self.situation
-        is_largest = party in self._parties_by_size[:1]
-        if not situation.state.government_since:  # the strongest party does not unseat its own head
-            return is_largest and party == party_of(situation, situation.government.head)
-        if {party, anchor} & self._leavers and situation.side_of(
-            party if anchor in self._leavers else anchor
-        ):
-            return True  # they have just parted
-        if party in self.partners:
-            return False
-        # New partners in a working parliament: only sizeable neighbours, and never the main rival.
-        is_placed = None not in (self._left_right.get(party), self._left_right.get(anchor))
-        is_near = (
-            is_placed
-            and self._gap(party, anchor) <= self.costs.across_the_floor
-            and not self._crosses_cordon(party)
-        )
-        is_sizeable = self._size(party) >= self.costs.new_partner_size
-        return not (is_near and is_sizeable) or {party, anchor} == {*self._parties_by_size[:2]}
-
-    def _sit_side_by_side(self, first: str, second: str) -> bool:
-        """True for neighbours in the record's seating order, which knows more than one scale."""
-        seating = self.situation.parties_of(self.situation.formation.file.seating)
-        return any({*pair} == {first, second} for pair in pairwise(seating))
-
-    def _is_shunned_rival(self, party: str, level: Firmness) -> bool:
-        """True for the main rival of the leader's party, if that has ruled it out so firmly."""
-        return {party, self._anchor} == {*self._parties_by_size[:2]} and any(
-            self._anchor in self.situation.parties_of(commitment.by)
-            and party in self.situation.parties_of(commitment.never_with)
-            for commitment in self.model.question.commitments
-            if isinstance(commitment, NeverWith) and commitment.level >= level
-        )
-
-    def _is_far_from_government(self, party: str, anchor: str) -> bool:
-        """True for a party that a government would hardly ask to pass a budget or a bill.
-
-        That is one far away on the other side of the centre, or one of unknown position.
-        """
-        question, home = self.model.question, self._left_right.get(anchor)
-        if question.path is None or question.votes[0].government_side != "for" or home is None:
-            return False
-        if (place := self._left_right.get(party)) is None:
-            return party in self._seats
-        centre = LEFT_RIGHT_POINTS / 2
-        is_opposite = (place - centre) * (home - centre) < 0
-        return is_opposite and abs(place - home) > self.costs.across_the_floor
+        return has_own and self._seats_of(parties) > self._seats_of(self.leading_parties)
 
     # --- what the terms depend on -----------------------------------------------------------------
 
@@ -426,7 +309,7 @@ class Pricing:
     def _seats_of(self, parties: Iterable[str]) -> int:
         return sum(self._seats.get(party, 0) for party in parties)
 
-    def _size(self, party: str) -> float:
+    def size(self, party: str) -> float:
         """Return 1 for a party of full size, and its fraction of that for a smaller one."""
         shares = (
             composition.seats_of(party) / composition.whole.members
@@ -435,44 +318,47 @@ class Pricing:
         return min(max(shares) / self.costs.full_size, 1)
 
     @cached_property
-    def _anchor(self) -> str | None:
+    def anchor(self) -> str | None:
         """The party from which distances are measured: that of whoever wants the goal most."""
         question, situation = self.model.question, self.situation
         if not question.is_on_sitting_government:
             return party_of(situation, self.leader)
         wants_it = question.votes[0].government_side != "against"
         side = [
-            party for party in self._parties_by_size if bool(situation.side_of(party)) == wants_it
+            party for party in self.parties_by_size if bool(situation.side_of(party)) == wants_it
         ]
         return next(iter(side), None)
 
     @cached_property
-    def _leading_parties(self) -> frozenset[str]:
+    def leading_parties(self) -> frozenset[str]:
+        """The anchor, with the parties that act as one with it."""
         commitments = self.model.question.commitments
-        return own_parties(self.situation, UnnamedCandidate(self._anchor), commitments)
+        return own_parties(self.situation, UnnamedCandidate(self.anchor), commitments)
 
     @cached_property
-    def _parties_by_size(self) -> list[str]:
+    def parties_by_size(self) -> list[str]:
+        """The parties that vote, the largest first; no independents."""
         parties = (party for party in self._seats if not self.situation.parties[party].independents)
         return sorted(parties, key=lambda party: (-self._seats[party], party))
 
     @cached_property
     def _opposed(self) -> set[MemberRange]:
         """The members who must break a commitment to attend or vote as the goal needs."""
-        needed = Action.ATTENDS if self._needs_only_presence else Action.FOR
+        needed = Action.ATTENDS if self.needs_only_presence else Action.FOR
         return {
             position.members for _, position in self.positions if needed not in position.allowed
         }
 
     @cached_property
-    def _needs_only_presence(self) -> bool:
+    def needs_only_presence(self) -> bool:
+        """True if the vote elects somebody as soon as enough members come."""
         return self.model.question.is_decided_by_attendance(0)
 
     @cached_property
     def partners(self) -> set[str]:
         """The parties that are ready for this leader, or govern with their party now."""
         ready = set(ready_parties(self.model, self.leader))
-        if self.model.question.replaces_government and self.situation.side_of(self._anchor or ""):
+        if self.model.question.replaces_government and self.situation.side_of(self.anchor or ""):
             ready.update(filter(self.situation.side_of, self._seats))
         return ready
 
@@ -483,16 +369,16 @@ class Pricing:
     def _distance(self, parties: Iterable[str]) -> float:
         """Return the distance, 0 to 1, of some parties' centre of gravity from the anchor."""
         seats = {party: self._seats.get(party, 1) for party in parties if party in self._places}
-        if self._anchor not in self._places or not seats:
+        if self.anchor not in self._places or not seats:
             return self.costs.unknown_distance
         centre = sum(self._places[party] * size for party, size in seats.items()) / sum(
             seats.values()
         )
-        return abs(centre - self._places[self._anchor or ""])
+        return abs(centre - self._places[self.anchor or ""])
 
-    def _gap(self, first: str, second: str) -> float:
+    def gap(self, first: str, second: str) -> float:
         """Return the points between two parties from left to right; 0 if it is not known."""
-        left, right = (self._left_right.get(party) for party in (first, second))
+        left, right = (self.left_right.get(party) for party in (first, second))
         if left is not None and right is not None:
             return abs(left - right)
         # Where parties sit by community, as in Iraq, the seating order is no such scale.
@@ -505,5 +391,6 @@ class Pricing:
         return 0
 
     @cached_property
-    def _left_right(self) -> Mapping[str, float | None]:
+    def left_right(self) -> Mapping[str, float | None]:
+        """The position of each party that votes, from 0 to 10; None if it is not on record."""
         return {party: self.situation.parties[party].left_right for party in self._seats}

@@ -1,187 +1,179 @@
-"""Which routes are shown: the leaders that are tried, and the searches in their order."""
+"""One ranking of a question's routes, which is searched only as far as it is read.
 
-from collections import Counter
-from collections.abc import Collection
+A short search gives the first routes. Longer ones only add to the end, so that a route's place does
+not depend on how many are asked for.
+"""
+
+from collections.abc import Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import islice
+from typing import NamedTuple
 
-from formateur.analysis.counts.positions import MemberPosition, Position
-from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate, party_of
-from formateur.analysis.goals.implied import own_parties
-from formateur.analysis.goals.pending_votes import called_vote
-from formateur.analysis.goals.question import Question, build_question
+from formateur.analysis.goals.candidates import Candidate, party_of
 from formateur.analysis.program.model import Constraints
-from formateur.analysis.program.solver import Solver, Verdict
-from formateur.analysis.routing.credibility import credible_routes
-from formateur.analysis.routing.route_costs import Pricing, RouteCosts
-from formateur.analysis.routing.routes import SHOWN, Route, RouteList, search_routes
+from formateur.analysis.results import Verdict
+from formateur.analysis.routing.route_context import RouteContext
+from formateur.analysis.routing.route_costs import Pricing
+from formateur.analysis.routing.route_rules import (
+    GradedRoute,
+    RouteField,
+    Tier,
+    grade_leftover,
+    grade_routes,
+    plausibility_constraints,
+    plausible_leaders,
+)
+from formateur.analysis.routing.routes import SHOWN, Route, RouteList, every_route, search_routes
 from formateur.errors import UnknownNameError
-from formateur.record.bargaining import collapsed_talks, current_talks, recent_leavers
-from formateur.record.events import Act
-from formateur.record.situation import Situation
+from formateur.record.bargaining import current_talks
 from formateur.voting.tally import Action
 
-LEADING_PARTIES = 3  # where no candidate is named, so many of the largest parties may lead
+LISTED, ALL_ROUTES = 10, 50  # the lengths of the longer searches
+
+
+class RouteRanking(NamedTuple):
+    """Routes in their order. ``is_complete`` is False if there may be more."""
+
+    routes: tuple[GradedRoute, ...]
+    is_complete: bool
 
 
 @dataclass(frozen=True, eq=False)
 class RouteSearch:
-    """The search for a question's routes; ``nearest`` is the most promising of ``candidates``.
+    """The routes of a question, in which some parties must or must not take part."""
 
-    ``question`` is that of the day asked for; ``solver`` may be shared with an earlier one.
-    """
+    context: RouteContext
+    having: tuple[str, ...] = ()
+    without: tuple[str, ...] = ()
 
-    question: Question
-    solver: Solver
-    candidates: tuple[Candidate | None, ...]
-    nearest: Candidate | None
-    costs: RouteCosts
+    def ranking(self, lowest: Tier, limit: int) -> RouteRanking:
+        """Return the first routes, down to a tier."""
+        short = self._graded(SHOWN)
+        ranked, is_complete = [*short.routes], short.is_complete
+        for length in _lengths(lowest, limit):
+            if len(_down_to(Tier.REMOTE, ranked)) > limit or (is_complete and length > LISTED):
+                break
+            longer = self._with_any_leader._graded(length)  # noqa: SLF001 - of the same class
+            ranked += [item._replace(tier=max(item.tier, Tier.REMOTE)) for item in longer.routes]
+            is_complete = longer.is_complete
+        ranked = _down_to(lowest, ranked)
+        if lowest is Tier.FAR_FETCHED:
+            ranked += islice(self._leftovers(tuple(ranked)), max(limit + 1 - len(ranked), 0))
+            is_complete = True
+        return RouteRanking(tuple(ranked[:limit]), is_complete and len(ranked) <= limit)
 
-    @property
-    def situation(self) -> Situation:
-        """The situation that is analysed."""
-        return self.question.situation
+    def by_cost(self) -> Iterator[Route]:
+        """Yield every route, the cheapest first, whatever the rules say of it."""
+        return every_route(self._pricings(self.context.candidates), self._given)
 
-    def find(
-        self, limit: int, everything: bool, having: tuple[str, ...], without: tuple[str, ...]
-    ) -> RouteList:
-        """Return the routes; the arguments are those of `Analysis.find_routes`."""
-        leaders = self.candidates if everything else self._leaders(having)
-        if self.question.is_decided_by_attendance(0) and not self.question.contest:
-            leaders = (None,)
-        model = self.costs.chances if self.question.chooses_cabinet else None
-        chances = model(self.situation) if model else {}
-
-        def search() -> RouteList:
-            pricings = [
-                Pricing(
-                    self.solver.model,
-                    self.situation,
-                    leader,
-                    self._positions_under(leader),
-                    self.costs,
-                    chances,
-                )
-                for leader in leaders
-            ]
-            given = self._bounds(having, without)
-            if everything:
-                return search_routes(pricings, given, limit=limit, everything=True)
-            if having or not self._is_on_new_government:
-                return self._default_routes(pricings, given, limit, is_open=not having)
-            # Far-fetched routes are dropped after the search, so a short list needs a longer one.
-            route_list = self._default_routes(pricings, given, max(limit, SHOWN), is_open=True)
-            route_list = self._filter_credible(route_list, pricings, given, limit)
-            is_complete = route_list.is_complete and len(route_list.routes) <= limit
-            return RouteList(route_list.routes[:limit], is_complete)
-
-        talks = (current_talks(self.situation)[1], *collapsed_talks(self.situation))
-        politics = (self.costs, self.shunned_parties, recent_leavers(self.situation), *talks)
-        odds = tuple((party, *row.items()) for party, row in chances.items())
-        key = ("routes", leaders, politics, odds, limit, everything, having, without)
-        return self.solver.cached(key, search)
-
-    @property
-    def _is_on_new_government(self) -> bool:
-        return bool(self.question.leading) and not self.question.is_on_sitting_government
-
-    def _filter_credible(
-        self, route_list: RouteList, pricings: list[Pricing], given: Constraints, limit: int
-    ) -> RouteList:
-        """Leave out far-fetched routes, and put first that of the parties which are in talks."""
-        routes = credible_routes(route_list.routes, self.situation) or route_list.routes[:1]
-        _, talking = current_talks(self.situation)
-        theirs = [
-            pricing for pricing in pricings if party_of(self.situation, pricing.leader) in talking
-        ]
-        seated = {members.party for members in self.question.members}
-        if theirs and seated.issuperset(talking):
-            bounds = given + self._bounds(talking, ())
-            first = search_routes(theirs, bounds, limit=1, is_plausible=False).routes
-            if first and limit <= SHOWN:
-                routes = first
-            elif first:
-                others = (route for route in routes if not route.parties <= first[0].parties)
-                routes = (*first, *others)[:limit]
-        return replace(route_list, routes=routes)
-
-    def _default_routes(
-        self, pricings: list[Pricing], given: Constraints, limit: int, *, is_open: bool
-    ) -> RouteList:
-        """Return the routes that are shown by default. ``is_open``: no party was asked for."""
-        if is_open and self.question.replaces_government:
-            return search_routes(pricings, given, limit=limit, is_wanted=self._is_new)
-        shunned = self.shunned_parties if is_open else ()
-        for size in range(len(shunned), 0, -1):  # do without as many of them as is possible
-            route_list = self._cheapest_routes(
-                pricings, given + self._bounds((), shunned[:size]), limit
-            )
-            if route_list.routes:
-                return route_list
-        return self._cheapest_routes(pricings, given, limit)
-
-    def _cheapest_routes(
-        self, pricings: list[Pricing], given: Constraints, limit: int
-    ) -> RouteList:
-        """Return the plausible routes or, if there are none, the others."""
-        route_list = search_routes(pricings, given, limit=limit)
-        if not route_list.routes:
-            return search_routes(pricings, given, limit=limit, is_plausible=False)
-        is_blocked = self.solver.verdict(self.nearest) is Verdict.CANNOT
-        if is_blocked or not all(route.broken for route in route_list.routes):
-            return route_list
-        # An unlikely alliance that keeps every pledge is no more absurd than breaking them.
-        keeping = given + self.solver.model.keep_all_except()
-        clean = search_routes(pricings, keeping, limit=1, is_plausible=False).routes
-        cheaper = [route for route in clean if route.cost < route_list.routes[0].cost]
-        return replace(route_list, routes=(*cheaper, *route_list.routes)[:limit])
-
-    def _leaders(self, having: tuple[str, ...]) -> tuple[Candidate | None, ...]:
-        """Return the plausible leaders, and one of the parties asked for, however small."""
-        wanted = self.situation.parties_of(having)
-        theirs = (name for name in self.candidates if party_of(self.situation, name) in wanted)
-        return tuple(dict.fromkeys((*self._plausible_leaders(), *islice(theirs, 1))))
+    def admits(self, route: Route) -> bool:
+        """True if a route has the parties that are asked for, and none that are not wanted."""
+        wanted, unwanted = map(self.context.situation.parties_of, (self.having, self.without))
+        helping = {*route.supporters, *route.tolerating}
+        return {*wanted} <= route.supporters.keys() and helping.isdisjoint(unwanted)
 
     @cached_property
-    def shunned_parties(self) -> tuple[str, ...]:
-        """For a decision that the government wants, the parties that it will not rely on.
+    def _with_any_leader(self) -> "RouteSearch":
+        """The same search, also under those who do not hold the mandate."""
+        question = self.context.question
+        everybody = question.candidates.get(question.office or "", (None,))
+        return replace(self, context=replace(self.context, candidates=everybody))
 
-        Those that most of its parties have ruled out come first. Nobody can stop them from voting,
-        so they change no verdict; but routes through them are not shown while another exists.
-        """
-        question, situation = self.question, self.situation
-        is_wanted = question.path is not None and question.votes[0].government_side == "for"
-        if not is_wanted or (successor := build_question(situation, "successor")) is None:
-            return ()
-        shunned = Counter[str]()
-        for separation in Solver.of(successor).effects.separations:
-            sides = {situation.side_of(members.party) for members in separation.members}
-            if separation.in_force is True and "cabinet" in sides:
-                shunned.update({members.party for members in separation.others})
-        seated = dict.fromkeys(members.party for members in question.members)
-        outside = (party for party in seated if shunned[party] and not situation.side_of(party))
-        return tuple(sorted(outside, key=lambda party: -shunned[party]))
+    def _leftovers(self, ranked: Sequence[GradedRoute]) -> Iterator[GradedRoute]:
+        search, seen = self._with_any_leader, {item.route.identity for item in ranked}
+        listed = [item.route for item in _down_to(Tier.REMOTE, ranked)]
+        field = RouteField(search.context, listed, self._talks_route)
+        for route in search.by_cost():
+            if route.identity not in seen:
+                seen.add(route.identity)
+                yield grade_leftover(route, field)
 
-    def _positions_under(self, leader: Candidate | None) -> tuple[tuple[int, MemberPosition], ...]:
-        counts = self.solver.counts(leader or self.nearest)
-        return tuple((count.vote, position) for count in counts for position in count.positions)
+    # --- one search -------------------------------------------------------------------------------
 
-    def _is_new(self, route: Route) -> bool:
-        """True if a party from outside the government leads a route, or is won over in it."""
-        parties = {members.party for members in route.won_over if not members.is_individual}
-        parties.add(party_of(self.situation, route.leader) or "")
-        return not all(map(self.situation.side_of, parties))
+    def _graded(self, length: int) -> RouteRanking:
+        def search() -> RouteRanking:
+            found = self._search(length)
+            if self.having:  # whoever asks for a party wants its routes, likely or not
+                return RouteRanking(tuple(map(GradedRoute, found.routes)), found.is_complete)
+            graded = grade_routes(RouteField(self.context, found.routes, self._talks_route))
+            return RouteRanking(tuple(graded), found.is_complete)
+
+        key = ("routes", self.context.cache_key, length, self.having, self.without)
+        return self.context.solver.cached(key, search)
+
+    def _search(self, length: int) -> RouteList:
+        context = self.context
+        if self.having:
+            return self._cheapest(self._given, length)
+        if context.question.replaces_government:
+            return search_routes(
+                self._plausible,
+                self._given,
+                limit=length,
+                bans=plausibility_constraints,
+                is_wanted=context.brings_change,
+            )
+        shunned = context.shunned_parties
+        for size in range(len(shunned), 0, -1):  # do without as many of them as is possible
+            found = self._cheapest(self._given + self._bounds((), shunned[:size]), length)
+            if found.routes:
+                return found
+        return self._cheapest(self._given, length)
+
+    def _cheapest(self, given: Constraints, length: int) -> RouteList:
+        """Return the routes that no ban excludes or, if there are none, the others."""
+        solver = self.context.solver
+        found = search_routes(self._plausible, given, limit=length, bans=plausibility_constraints)
+        if not found.routes:
+            return search_routes(self._plausible, given, limit=length)
+        is_blocked = solver.verdict(self.context.nearest) is Verdict.CANNOT
+        if is_blocked or not all(route.broken for route in found.routes):
+            return found
+        # An unlikely alliance that keeps every pledge is no more absurd than breaking them.
+        clean = search_routes(self._plausible, given + solver.model.keep_all_except(), limit=1)
+        cheaper = [route for route in clean.routes if route.cost < found.routes[0].cost]
+        return replace(found, routes=(*cheaper, *found.routes)[:length])
+
+    @cached_property
+    def _talks_route(self) -> Route | None:
+        """The cheapest route with all the parties that are in talks, under one of them."""
+        situation = self.context.situation
+        _, talking = current_talks(situation)
+        seated = {members.party for members in self.context.question.members}
+        theirs = [item for item in self._plausible if party_of(situation, item.leader) in talking]
+        if not (theirs and self.context.is_on_new_government and seated.issuperset(talking)):
+            return None
+        found = search_routes(theirs, self._given + self._bounds(talking, ()), limit=1)
+        return next(iter(found.routes), None)
+
+    @cached_property
+    def _plausible(self) -> list[Pricing]:
+        """The costs under each plausible leader, and under one of the parties asked for."""
+        situation = self.context.situation
+        wanted = situation.parties_of(self.having)
+        theirs = [name for name in self.context.candidates if party_of(situation, name) in wanted]
+        return self._pricings(dict.fromkeys((*plausible_leaders(self.context), *theirs[:1])))
+
+    def _pricings(self, leaders: Iterable[Candidate | None]) -> list[Pricing]:
+        question = self.context.question
+        if question.is_decided_by_attendance(0) and not question.contest:
+            return [self.context.pricing(None)]
+        return [*map(self.context.pricing, leaders)]
+
+    @cached_property
+    def _given(self) -> Constraints:
+        return self._bounds(self.having, self.without)
 
     def _bounds(self, having: Collection[str], without: Collection[str]) -> Constraints:
-        model, situation = self.solver.model, self.situation
-        seated = {members.party for members in self.question.members}
+        model, situation = self.context.solver.model, self.context.situation
+        seated = {members.party for members in self.context.question.members}
         for actor in (*having, *without):
             if seated.isdisjoint(situation.members_of(actor)):
                 raise UnknownNameError("party or bloc with seats", actor, sorted(seated))
         wanted, unwanted = situation.parties_of(having), situation.parties_of(without)
         given: Constraints = []
-        for members in self.question.members:
+        for members in self.context.question.members:
             for vote in members.votes:
                 if members.party in wanted:
                     given.append(model.actions[members, vote, Action.FOR] >= members.seats)
@@ -189,67 +181,18 @@ class RouteSearch:
                     given.append(model.supporters(members, vote) <= 0)
         return given
 
-    def _plausible_leaders(self) -> tuple[Candidate | None, ...]:
-        """Leave out those who have failed or are disowned, and small parties if nobody is named."""
-        situation, commitments = self.situation, self.question.commitments
-        parties: set[str] = set()
-        unnamed: list[Candidate] = []
-        for candidate in self.candidates:
-            if isinstance(candidate, UnnamedCandidate) and candidate.party not in parties:
-                parties |= own_parties(situation, candidate, commitments)
-                unnamed.append(candidate)
-        unnamed = [candidate for candidate in unnamed if self._fits_custom(candidate)]
-        failed = _failed_candidates(situation)
-        failed = set() if failed.issuperset(self.candidates) else failed - {self._best_placed()}
-        people = (person for person in self.candidates if isinstance(person, str))
-        named = [
-            person for person in people if person not in failed and not self._is_disowned(person)
-        ]
-        return (*named, *unnamed[:LEADING_PARTIES]) or self.candidates
 
-    def _fits_custom(self, candidate: Candidate) -> bool:
-        """False if custom gives the post to another community than that of a candidate's party."""
-        party = self.situation.parties.get(party_of(self.situation, candidate) or "")
-        customs = (custom.custom for custom in self.situation.formation.file.customs)
-        wanted = {
-            holding.community for holding in customs if holding.office == self.question.leading
-        }
-        return not (party and party.community and wanted - {None}) or party.community in wanted
-
-    def _best_placed(self) -> Candidate | None:
-        """Return the candidate with most votes promised: a defeat has not ended their chances."""
-
-        def promised(candidate: Candidate | None) -> int:
-            return self.solver.counts(candidate)[-1].seats(Position.FOR)
-
-        return max(self.candidates, key=promised)
-
-    def _is_disowned(self, candidate: str) -> bool:
-        """True if a candidate's own party has said that it will not take part."""
-        party, votes = party_of(self.situation, candidate), self.question.votes
-        own = [
-            position
-            for vote, position in self._positions_under(candidate)
-            if position.party == party and votes[vote].leads and not position.members.is_individual
-        ]
-        stays_out = self.solver.effects.stays_out(party or "")
-        return stays_out or any(position.kind is Position.AGAINST for position in own)
+def _lengths(lowest: Tier, limit: int) -> tuple[int, ...]:
+    """Return the lengths of the longer searches that a list may need."""
+    if lowest < Tier.REMOTE:
+        return ()
+    return (LISTED,) if lowest is Tier.REMOTE and limit <= LISTED else (LISTED, ALL_ROUTES)
 
 
-def _failed_candidates(situation: Situation) -> set[str]:
-    """Return who was voted down or gave up a mandate in this formation, and is not named again."""
-    start = situation.state.formation_start or situation.formation.begins
-    failed = {
-        ballot.candidate
-        for ballot in situation.ballots
-        if ballot.candidate and ballot.day >= start and ballot.recorded == "failed"
-    }
-    mandated = None
-    for entry in situation.valid_entries:
-        if isinstance(entry.what, Act) and entry.day >= start:
-            mandated = entry.what.whom or mandated
-            if entry.what.ends_mandate(situation.procedure) and mandated:
-                failed.add(mandated)
-    called = called_vote(situation)
-    current = {track.nominee for track in situation.state.tracks} | {called and called.candidate}
-    return failed - current
+def _down_to(lowest: Tier, routes: Iterable[GradedRoute]) -> list[GradedRoute]:
+    """Sort routes by tier and cut them off; one that was found twice keeps its first grade."""
+    distinct: dict[Hashable, GradedRoute] = {}
+    for item in routes:
+        distinct.setdefault(item.route.identity, item)
+    kept = (item for item in distinct.values() if item.tier <= lowest)
+    return sorted(kept, key=lambda item: item.tier)

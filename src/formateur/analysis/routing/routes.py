@@ -6,10 +6,10 @@ ranked first, with one solve each. Who does what is worked out only when a route
 
 import heapq
 from collections import Counter
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from itertools import chain, islice
+from itertools import chain
 from itertools import count as count_from
 from math import inf
 from typing import Any, NamedTuple
@@ -84,6 +84,8 @@ class Route:
         The parties that would vote in favour even where abstaining is enough.
     swaps
         Costlier routes that differ from it in one party.
+    solution
+        The values of the program's variables at which it was found.
 
     Examples
     --------
@@ -101,6 +103,33 @@ class Route:
     bounds: tuple[Constraint | bool, ...] = field(default=(), repr=False)
     partners: frozenset[str] = field(default=frozenset(), repr=False)
     swaps: tuple[Swap, ...] = field(default=(), repr=False)
+    solution: Solution | None = field(default=None, repr=False)
+
+    @cached_property
+    def identity(self) -> Hashable:
+        """What makes it the same route in any search: leader, concessions and parties won over."""
+        is_quorum = self.leader is None and self.model.question.is_decided_by_attendance(0)
+        won_over = frozenset(members.party for members in self.won_over if not is_quorum)
+        return self.leader, self.broken, won_over
+
+    def can_satisfy(self, constraints: Constraints) -> bool:
+        """True if it can be taken under further constraints, with no further concession."""
+        if self.solution and all(map(self.solution.satisfies, constraints)):
+            return True
+        return self.model.solve(0, self._constraints + constraints) is not None
+
+    @property
+    def _constraints(self) -> Constraints:
+        model = self.model
+        return [
+            *model.keep_all_except(self.broken),
+            *(model.broken[key] >= 1 for key in self.broken),
+            *self.bounds,
+            *(
+                number <= self.won_over.get(members, 0)
+                for members, number in model.won_over.items()
+            ),
+        ]
 
     @cached_property
     def parties(self) -> frozenset[str]:
@@ -126,15 +155,7 @@ class Route:
         Those won over only attend or abstain if that is enough, and otherwise vote in favour as far
         as they may. Everybody else does all that they have promised.
         """
-        model = self.model
-        given = [
-            *model.keep_all_except(self.broken),
-            *(model.broken[key] >= 1 for key in self.broken),
-        ]
-        given += self.bounds
-        given += [
-            number <= self.won_over.get(members, 0) for members, number in model.won_over.items()
-        ]
+        model, given = self.model, self._constraints
         no_votes: Constraints = []
         for vote in self._main_votes:
             no_votes += [
@@ -439,31 +460,23 @@ def search_routes(
     given: Constraints,
     *,
     limit: int = SHOWN,
-    everything: bool = False,
-    is_plausible: bool = True,
+    bans: Callable[[Pricing], Constraints] = lambda _: [],
     is_wanted: Callable[[Route], bool] | None = None,
 ) -> RouteList:
     """Return the cheapest routes under some leaders, one `Pricing` for each.
 
     Each named leader's first route has a place, since another candidate is the usual solution.
-    By default other routes far above the cheapest are left out, as are absurd ones if
-    ``is_plausible``, and routes that only swap one party are merged. With ``everything``, every
-    route is listed by itself, unless it merely adds to a cheaper one.
+    Other routes far above the cheapest are left out, as are those that ``bans`` excludes or that
+    are not wanted. Routes that only swap one party are merged.
 
     Raises
     ------
     SolverLimitError
         If HiGHS reaches its time limit.
     """
-    streams = []
-    for pricing in pricings:
-        bounds = (
-            given + pricing.plausibility_constraints() if is_plausible and not everything else given
-        )
-        streams.append(_routes_under(pricing, bounds, everything=everything))
-    if everything:
-        routes = list(islice(heapq.merge(*streams, key=_cost), limit + 1))
-        return RouteList(tuple(routes[:limit]), is_complete=len(routes) <= limit)
+    streams = [
+        _routes_under(pricing, given + bans(pricing), everything=False) for pricing in pricings
+    ]
     firsts = {route: stream for stream in streams if (route := next(stream, None))}
     named = (route for route in firsts if isinstance(route.leader, str))
     reserved = sorted(named, key=_cost)[:limit]
@@ -487,6 +500,12 @@ def search_routes(
     return RouteList(tuple(sorted(routes[:limit], key=_cost)), is_complete)
 
 
+def every_route(pricings: Sequence[Pricing], given: Constraints) -> Iterator[Route]:
+    """Yield every route that does not merely add to a cheaper one, the cheapest first."""
+    streams = (_routes_under(pricing, given, everything=True) for pricing in pricings)
+    yield from heapq.merge(*streams, key=_cost)
+
+
 def _cost(route: Route) -> float:
     return route.cost
 
@@ -506,6 +525,7 @@ def _routes_under(pricing: Pricing, given: Constraints, *, everything: bool) -> 
             cost=solution[pricing.objective] / COST_UNIT,
             bounds=bounds,
             partners=frozenset(pricing.partners),
+            solution=solution,
         )
         cuts += _blocking_cuts(model, solution, everything=everything)
 

@@ -1,26 +1,29 @@
 """Taking sentences, commitments and routes as a scenario."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import date
 from typing import Any
 
+from formateur.analysis.assessment import assess
+from formateur.analysis.findings.finding import on_record
 from formateur.analysis.goals.question import Goal
-from formateur.analysis.queries import analyze
+from formateur.analysis.numbered_routes import NumberedRoute, RouteNumbering
 from formateur.analysis.results import Analysis
+from formateur.analysis.routing.route_search import LISTED
 from formateur.analysis.routing.routes import Route
 from formateur.errors import FormateurError, SentenceError
-from formateur.formatting import count
 from formateur.record.commitment_terms import Commitment
 from formateur.record.situation import Situation, require_situation
-from formateur.report.answers.why import analyze_as_brief
 from formateur.report.document.messages import phrase
 from formateur.report.parts.route_list import RouteText
 from formateur.scenarios import scenario as scenarios
 from formateur.scenarios.scenario import Scenario
 from formateur.syntax.vote_patterns import complete_votes
 
-NUMBERED_ROUTE = re.compile(r"(?i)\s*route (\d{1,3})\.?\s*")
+RoutesOf = Callable[[Situation], RouteNumbering | None]
+NUMBERED_ROUTE = re.compile(r"(?i)\s*route (-?\d{1,9})\.?\s*")
 
 
 @dataclass(frozen=True)
@@ -72,62 +75,107 @@ def assume(
     'will'
     """
     require_situation(situation)
+    return assume_among(
+        lambda day: assess(day, goal).numbering, situation, *assumptions, without=without, goal=goal
+    )
+
+
+def assume_among(
+    routes_of: RoutesOf,
+    situation: Situation,
+    *assumptions: Any,
+    without: Sequence[str] = (),
+    goal: Goal | str | None = None,
+) -> Scenario:
+    """Do as `assume` does, where ``routes_of`` a situation gives the routes that numbers mean."""
     if goal and (kind := Goal.parse(goal).decision):
         assumptions = tuple(
             complete_votes(item, kind) if isinstance(item, str) else item for item in assumptions
         )
-    given = [*_resolve_numbers(assumptions, situation, goal)]
-    if sum(isinstance(item, Route) for item in given) > 1:
+    places = [place for place, item in enumerate(assumptions) if is_route(item)]
+    if len(places) > 1:
         raise FormateurError("routes are alternatives to each other; take one at a time")
-    lifted, items = list(without), list[str | Commitment | Mapping[str, Any]]()
-    for item in given:
-        lifted += item.lifted if isinstance(item, Route) else ()
-        items += item.assumptions if isinstance(item, Route) else (item,)
-    route = given[0] if len(given) == 1 and not without else None
-    if not isinstance(route, Route):
-        try:
-            return scenarios.assume(situation, *items, without=lifted)
-        except SentenceError:
-            printed = _find_printed(route, situation, goal) if isinstance(route, str) else None
-            if printed is None:
-                raise
-        return assume(situation, printed)
+    if not places:
+        return _assume_sentences(routes_of, situation, assumptions, without)
+    earlier, (chosen, *later) = assumptions[: places[0]], assumptions[places[0] :]
+    if isinstance(chosen, Route):
+        analysis = Analysis.of(replace(chosen.model.question, situation=situation))
+        return _take(NumberedRoute.unlisted(chosen, analysis), earlier, later, without)
+    if not (earlier or without):
+        return _take(_find_numbered(chosen, routes_of(situation)), (), later)
+    # The number is one of those that the scenario so far has printed.
+    first = scenarios.assume(situation, *earlier, without=without)
+    then = _take(_find_numbered(chosen, routes_of(first.after), day=first.after.day), (), later)
+    return Scenario(
+        situation,
+        then.after,
+        first.assumptions + then.assumptions,
+        first.notes + then.notes,
+        first.broken + then.broken,
+    )
+
+
+def is_route(assumption: object) -> bool:
+    """True for a route, or for its number as in "route 2"."""
+    if isinstance(assumption, str):
+        return NUMBERED_ROUTE.fullmatch(assumption) is not None
+    return isinstance(assumption, Route)
+
+
+def _take(
+    listed: NumberedRoute,
+    earlier: Sequence[Any] = (),
+    later: Sequence[Any] = (),
+    without: Sequence[str] = (),
+) -> Scenario:
+    """Apply a route, between other assumptions, on the day whose route it is."""
+    route, situation = listed.route, listed.analysis.situation
+    items, lifted = (*earlier, *route.assumptions, *later), (*without, *route.lifted)
     if not (items or lifted):
-        return Scenario(situation, situation, (phrase("scenario-kept"),))
+        return RouteScenario(situation, situation, (RouteText(listed).coalition().text,))
     taken = scenarios.assume(situation, *items, without=lifted)
-    question = replace(route.model.question, situation=situation)
-    name = RouteText(route, Analysis.of(question)).coalition().text
-    broken = tuple(filter(None, map(situation.commitments.get, route.broken)))
+    if earlier or later or without:
+        return taken
+    name, broken = RouteText(listed).coalition().text, tuple(on_record(situation, route.broken))
     return RouteScenario(situation, taken.after, (name,), taken.notes, broken)
 
 
-def _find_printed(text: str, situation: Situation, goal: Goal | str | None) -> Route | None:
-    """Return the route of the day whose first sentence is exactly a text."""
-    for analysis in filter(None, (analyze_as_brief(situation, goal), analyze(situation, goal))):
-        for route in analysis.routes:
-            printed = RouteText(route, analysis)
-            if text.strip() in (
-                printed.coalition().text,
-                printed.coalition(names_leader=False).text,
-            ):
-                return route
+def _find_numbered(
+    text: str, numbering: RouteNumbering | None, day: date | None = None
+) -> NumberedRoute:
+    """Return the route that "route N" means; with a ``day``, not one of the evening before."""
+    if numbering is None or day not in (None, numbering.analysis.situation.day):
+        raise SentenceError(text, phrase("routes-unknown", number=0))
+    if route := numbering.get(int(text.split()[1].rstrip("."))):
+        return route
+    routes = numbering.first().routes
+    lines = [f"  {item.number}. {RouteText(item).coalition()}" for item in routes[:LISTED]]
+    if len(routes) > LISTED:
+        lines.append(phrase("routes-unknown-more"))
+    raise SentenceError(text, "\n".join([phrase("routes-unknown", number=len(routes)), *lines]))
+
+
+def _assume_sentences(
+    routes_of: RoutesOf, situation: Situation, assumptions: Sequence[Any], without: Sequence[str]
+) -> Scenario:
+    try:
+        return scenarios.assume(situation, *assumptions, without=without)
+    except SentenceError:
+        is_alone = len(assumptions) == 1 and not without
+        printed = _find_printed(str(assumptions[0]), routes_of(situation)) if is_alone else None
+        if printed is None:
+            raise
+    return _take(printed)
+
+
+def _find_printed(text: str, numbering: RouteNumbering | None) -> NumberedRoute | None:
+    """Return the route whose first sentence is exactly a text."""
+    if numbering is None:
+        return None
+    for route in numbering.shortlist:
+        wordings = (
+            RouteText(route).coalition(names_leader=is_named).text for is_named in (True, False)
+        )
+        if text.strip() in wordings:
+            return route
     return None
-
-
-def _resolve_numbers(
-    assumptions: Sequence[Any], situation: Situation, goal: Goal | str | None
-) -> Iterator[Any]:
-    """Replace each "route N" by that route."""
-    for assumption in assumptions:
-        numbered = isinstance(assumption, str) and NUMBERED_ROUTE.fullmatch(assumption)
-        if not numbered:
-            yield assumption
-            continue
-        is_plain = goal is not None and str(goal) != "sitting"  # as in ``why``
-        analysis = (analyze if is_plain else analyze_as_brief)(situation, goal)
-        is_open = analysis and not (analysis.is_secured or situation.state.is_dissolved)
-        routes = analysis.routes if analysis and is_open else ()
-        if not 0 < int(numbered[1]) <= len(routes):
-            listed = count(len(routes), "route") if routes else "no route"
-            raise SentenceError(assumption, f"'formateur why' lists {listed} for that day")
-        yield routes[int(numbered[1]) - 1]

@@ -1,10 +1,12 @@
 """The brief: the news of a day, the count, and the routes, on one screen."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 from datetime import date, timedelta
 
+from formateur.analysis.agenda import Phase
+from formateur.analysis.assessment import Assessment
 from formateur.analysis.findings.finding import RECENT_DAYS, STALE_DAYS
+from formateur.analysis.findings.government import Incumbent
 from formateur.constitution.step_text import step_label, verb_phrase
 from formateur.forecasting.track_record import track_record
 from formateur.formatting import capitalize, sentence
@@ -25,7 +27,7 @@ from formateur.report.document.sections import (
     Section,
     Sentence,
 )
-from formateur.report.lead.outlook import Outlook, Story
+from formateur.report.lead.outlook import Outlook
 from formateur.report.listings.wait_precedents import (
     last_presidential_wait,
     longest_wait,
@@ -34,13 +36,12 @@ from formateur.report.listings.wait_precedents import (
 from formateur.report.parts.constitution_report import describe_step
 from formateur.report.parts.news import recent_rulings
 from formateur.report.parts.next_steps import describe_needs
-from formateur.report.parts.route_list import routes_section
+from formateur.report.parts.route_list import brief_routes
 from formateur.report.parts.upcoming import upcoming_dates
 from formateur.report.wording.assemble import build_report, cite_rules, sources_of, warn_unchecked
 from formateur.report.wording.drafts import Draft, compose, draft
 from formateur.report.wording.naming import Names
 
-NAMES_NOBODY = ("vote-due", "vote-awaited")  # messages
 INCIDENT_DAYS = 60  # for which an incident is background to a government
 MANY_FAILURES = 3
 RECENT_EVENTS = 8
@@ -86,23 +87,30 @@ def brief(
     if vote is not None:
         return decision_brief(situation, vote)
     outlook = Outlook(situation)
-    sections: list[Section] = [Lead(outlook.lead), *outlook.counts]
-    if routes and not outlook.lead_covers_route and (analysis := outlook.open_analysis):
-        is_unnamed = outlook.story is Story.TALKS or outlook.summary.key in NAMES_NOBODY
-        listed = routes_section(analysis, brief=True, names_leader=is_unnamed)
-        otherwise = (note for note in listed.otherwise if note.key != "routes-otherwise")
-        is_needless = outlook.lead_mentions_new_election or not listed.routes
-        sections.append(replace(listed, otherwise=tuple(otherwise)) if is_needless else listed)
-    is_open = outlook.story in (Story.VOTE, Story.TALKS)
-    is_open = is_open and not (outlook.analysis and outlook.analysis.is_secured)
-    chances = outlook.compose_after_lead(_favorite(situation)) if routes and is_open else ()
+    assessment = outlook.assessment
+    sections: list[Section | None] = [Lead(outlook.lead), *outlook.counts]
+    if routes and not outlook.covers_first_route:
+        tells_exit = not any(item.brings_election for item in outlook.ahead)
+        sections.append(
+            brief_routes(
+                assessment.open_routes,
+                names_leader=not outlook.names_candidate,
+                tells_exit=tells_exit,
+            )
+        )
+    chances = outlook.compose_after_lead(_favorite(assessment)) if routes else ()
     sections.append(Passage("background", "", (*chances, *background_sentences(outlook))))
     if full:
         sections += _details(situation)
-    return build_report("brief", situation, sections, outlook.analysis, lists_sources=full)
+    return build_report(
+        "brief", situation, sections, assessment.pending, assessment=assessment, lists_sources=full
+    )
 
 
-def _favorite(situation: Situation) -> list[Draft]:
+def _favorite(assessment: Assessment) -> list[Draft]:
+    situation, pending = assessment.situation, assessment.pending
+    if not assessment.is_forming or (pending and pending.is_secured):
+        return []
     polity = situation.formation.polity
     if polity and polity.id not in track_record()["polities"]:
         return []
@@ -115,13 +123,13 @@ def _favorite(situation: Situation) -> list[Draft]:
 def background_sentences(outlook: Outlook) -> Iterator[Sentence]:
     """Yield what the lead has no room for: rulings, a precedent, or the latest incident."""
     situation = outlook.situation
-    if outlook.story is Story.VOTE:
-        drafts = [*recent_rulings(situation, outlook.analysis), *_failures(outlook)]
+    if outlook.assessment.phase is Phase.VOTE:
+        drafts = [*recent_rulings(situation, outlook.assessment.pending), *_failures(outlook)]
         yield from outlook.compose_after_lead(drafts)
-    elif outlook.story is Story.GOVERNMENT:
+    elif outlook.assessment.phase is Phase.GOVERNMENT:
         yield from outlook.compose_after_lead(_tenure(outlook))
     precedent = longest_wait(situation)
-    if outlook.story is Story.VOTE:
+    if outlook.assessment.phase is Phase.VOTE:
         precedent = precedent or last_presidential_wait(situation)
     yield from filter(None, [precedent])
     incidents = [
@@ -137,7 +145,12 @@ def _tenure(outlook: Outlook) -> Iterator[Draft]:
     """Say since when the head of government has held office, unless the lead does."""
     situation, state = outlook.situation, outlook.situation.state
     since, who = situation.government.since, Names(situation).head
-    if who and since and since < situation.day and outlook.summary.key != "government-tenure":
+    if (
+        who
+        and since
+        and since < situation.day
+        and not isinstance(outlook.assessment.standing, Incumbent)
+    ):
         is_recent = (situation.day - since).days <= STALE_DAYS
         when = format_day(since) if is_recent else format_month(since)
         is_first = state.formation_start is not None and state.formation_start == state.election_day
@@ -149,7 +162,7 @@ def _tenure(outlook: Outlook) -> Iterator[Draft]:
 def _failures(outlook: Outlook) -> Iterator[Draft]:
     """Say how often the vote that is pending has failed, if it has on three days or more."""
     situation, days = outlook.situation, list[date]()
-    step = outlook.analysis.question.votes[0].step if outlook.analysis else ""
+    step = outlook.assessment.pending.question.votes[0].step if outlook.assessment.pending else ""
     for ballot in situation.ballots:
         if ballot.step == step:
             days = [] if ballot.recorded == "passed" else [*days, ballot.day]

@@ -3,16 +3,18 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict, replace
 
-from formateur.analysis.power.game import ballot_question, government_question
-from formateur.analysis.queries import analyze
+from formateur.analysis.assessment import assess, assess_coalitions
+from formateur.analysis.findings.key_vote import KeyVote
+from formateur.analysis.numbered_routes import NumberedRoute, RouteNumbering
+from formateur.analysis.power.game import PROCEDURE, ballot_question, government_question
 from formateur.analysis.results import Analysis
-from formateur.analysis.routing.routes import Route
-from formateur.analysis.stability import assess_stability
+from formateur.analysis.routing.route_rules import Tier
+from formateur.analysis.routing.route_search import ALL_ROUTES, LISTED
 from formateur.constitution.decisions import DecisionKind
 from formateur.constitution.step_text import step_label
 from formateur.errors import FormateurError
 from formateur.record.situation import Situation
-from formateur.report.answers.decision_brief import decision_brief, explain_no_count
+from formateur.report.answers.decision_brief import decision_brief
 from formateur.report.answers.scenario_report import list_assumptions
 from formateur.report.document.messages import phrase, say
 from formateur.report.document.sections import (
@@ -21,10 +23,11 @@ from formateur.report.document.sections import (
     Report,
     RouteItem,
     Row,
+    Section,
     Sentence,
     Table,
 )
-from formateur.report.parts.route_list import ALL_ROUTES, LISTED, RouteText, routes_section
+from formateur.report.parts.route_list import RouteText, describe_other_goal, listed_routes
 from formateur.report.wording.assemble import build_report, dateline
 from formateur.report.wording.naming import Names
 from formateur.scenarios.scenario import Scenario
@@ -65,35 +68,70 @@ def routes_report(
     >>> [(route["leader"], route["votes_for"]) for route in report.table("routes").rows]
     [('eisenkot', 61)]
     """
-    if vote is None:
-        question = ballot_question(situation, ballot) if ballot else government_question(situation)
-        analysis = Analysis.of(question)
-    elif explain_no_count(situation, vote) or (best := analyze(situation, vote)) is None:
-        return decision_brief(situation, vote)
-    else:
-        analysis = best
+    numbering = coalition_routes(situation, vote, ballot)
+    if numbering is None:
+        return decision_brief(situation, vote or "")
+    analysis = numbering.analysis
     names, limit = Names(situation), limit or (ALL_ROUTES if everything else LISTED)
     wanted, unwanted = ([*map(situation.resolve_name, given)] for given in (having, without))
     if both := [party for party in wanted if party in unwanted]:
         raise FormateurError(f"no route is both with and without {names.parties(both)}; drop one")
-    listed = analysis.find_routes(limit, everything=everything, having=wanted, without=unwanted)
-    routes = routes_section(analysis, listed, names_leader=True)
-    if listed.routes:
-        first = _describe_first(listed.routes[0], analysis, is_ballot=bool(ballot))
-    elif having or without:
-        parties = names.parties(wanted) or None, names.parties(unwanted, "or") or None
-        first = say("coalitions-none", having=parties[0], without=parties[1])
-    else:
-        first = routes.otherwise[0]
-    remarks = [say("coalitions-ranking")] if listed.routes else []
-    remarks += [] if everything or listed.routes else [say("coalitions-more")]
-    sections = (
-        Lead((first, *_point_to_unbroken(listed.routes), *_describe_present(analysis))),
-        routes if listed.routes else None,
-        Table("", [*map(_row, routes.routes)], {}, topic="routes") if listed.routes else None,
-        Passage("note", "", tuple(remarks)),
+    listed = numbering.filtered(
+        limit, Tier.FAR_FETCHED if everything else Tier.REMOTE, wanted, unwanted
     )
-    return build_report("coalitions", situation, sections, analysis)
+    routes = listed_routes(numbering, listed, everything=everything)
+    sections: list[Section]
+    if listed.routes:
+        first = _describe_first(listed.routes[0], is_ballot=bool(ballot))
+        other_goal = () if vote else describe_other_goal(analysis)  # the headline names a vote
+        sections = [
+            Lead(
+                (
+                    first,
+                    *_point_to_unbroken(listed.routes),
+                    *_describe_present(analysis),
+                    *other_goal,
+                )
+            ),
+            routes,
+            Table("", [*map(_row, routes.routes)], {}, topic="routes"),
+            _note_on_list(listed.routes),
+        ]
+    else:
+        first = _describe_no_match(names, wanted, unwanted) or routes.otherwise[0]
+        sections = [
+            Lead((first, *_describe_present(analysis))),
+            Passage("note", "", () if everything else (say("coalitions-more"),)),
+        ]
+    return build_report(
+        "coalitions", situation, sections, analysis, assessment=assess_coalitions(situation, vote)
+    )
+
+
+def coalition_routes(
+    situation: Situation, vote: DecisionKind | None = None, ballot: str | None = None
+) -> RouteNumbering | None:
+    """Return the routes that `routes_report` lists; None if a ``vote`` cannot be counted."""
+    if ballot and ballot != PROCEDURE:
+        return RouteNumbering(KeyVote(Analysis.of(ballot_question(situation, ballot))))
+    numbering = assess_coalitions(situation, vote).numbering
+    if numbering or vote:
+        return numbering
+    return RouteNumbering(KeyVote(Analysis.of(government_question(situation))))
+
+
+def _describe_no_match(names: Names, wanted: list[str], unwanted: list[str]) -> Sentence | None:
+    if not (wanted or unwanted):
+        return None
+    having, without = names.parties(wanted), names.parties(unwanted, "or")
+    return say("coalitions-none", having=having or None, without=without or None)
+
+
+def _note_on_list(routes: Sequence[NumberedRoute]) -> Passage:
+    notes = [say("coalitions-ranking")]
+    if any(route.number != place for place, route in enumerate(routes, 1)):
+        notes.append(say("coalitions-numbers"))
+    return Passage("note", "", tuple(notes))
 
 
 def mark_as_scenario(report: Report, scenario: Scenario) -> Report:
@@ -121,8 +159,9 @@ def mark_own_rows(report: Report) -> Report:
     return replace(report, sections=tuple(sections))
 
 
-def _describe_first(route: Route, analysis: Analysis, *, is_ballot: bool) -> Sentence:
+def _describe_first(listed: NumberedRoute, *, is_ballot: bool) -> Sentence:
     """Word the headline of the list, on its first route."""
+    route, analysis = listed.route, listed.analysis
     question, names = analysis.question, Names(analysis.situation)
     decision = question.goal.decision and question.procedure.decision(question.goal.decision)
     goal, parties = "successor" if question.replaces_government else "government", route.parties
@@ -131,7 +170,7 @@ def _describe_first(route: Route, analysis: Analysis, *, is_ballot: bool) -> Sen
         goal = "vote"
     elif goal == "successor" and {*route.supporters} == {*cabinet}:
         return say("coalitions-same")
-    if RouteText(route, analysis).is_about_presence:
+    if RouteText(listed).is_about_presence:
         parties = frozenset(move.party for move in route.defections)
     return say(
         "coalitions-first",
@@ -142,11 +181,11 @@ def _describe_first(route: Route, analysis: Analysis, *, is_ballot: bool) -> Sen
     )
 
 
-def _point_to_unbroken(routes: Sequence[Route]) -> Iterator[Sentence]:
+def _point_to_unbroken(routes: Sequence[NumberedRoute]) -> Iterator[Sentence]:
     """Name the first route that breaks nothing, lest the headline suggest that there is none."""
-    number = next((number for number, route in enumerate(routes, 1) if not route.broken), 1)
-    if number > 1:
-        yield say("coalitions-unbroken", number=number)
+    unbroken = next((item for item in routes if not item.route.broken), routes[0])
+    if unbroken is not routes[0] and unbroken.number:
+        yield say("coalitions-unbroken", number=unbroken.number)
 
 
 def _describe_present(analysis: Analysis) -> Iterator[Sentence]:
@@ -154,7 +193,7 @@ def _describe_present(analysis: Analysis) -> Iterator[Sentence]:
     situation = analysis.situation
     if not analysis.question.replaces_government:
         return
-    if (stability := assess_stability(situation)) is None:
+    if (stability := assess(situation).stability) is None:
         yield say("coalitions-no-cabinet")
         return
     inside = (

@@ -28,9 +28,9 @@ from formateur.report.answers import forecast_tables as tables
 from formateur.report.answers.assumptions import assume
 from formateur.report.answers.coalition_report import mark_as_scenario, mark_own_rows
 from formateur.report.document.messages import Name, format_day, format_month, join, phrase, say
-from formateur.report.document.sections import Lead, Passage, Report, Section, Sentence, Table
+from formateur.report.document.sections import Lead, Passage, Report, Section, Sentence, Table, Tag
 from formateur.report.lead.outlook import Outlook
-from formateur.report.parts.route_list import routes_section
+from formateur.report.parts.route_list import explained_routes
 from formateur.report.wording.assemble import build_report, dateline, has_own_events
 from formateur.report.wording.chances import (
     EDGE,
@@ -270,8 +270,7 @@ def _without_numbers(reason: Unavailable, prediction: Prediction) -> Iterator[Se
     situation = prediction.situation
     outlook = Outlook(situation)
     yield Lead((*compose(situation, [_describe_unavailable(reason, prediction)]), outlook.summary))
-    if analysis := outlook.open_analysis:
-        yield routes_section(analysis, names_leader=True)
+    yield explained_routes(outlook.assessment.open_routes, names_leader=True)
 
 
 # --- a government that is being formed ------------------------------------------------------------
@@ -326,7 +325,8 @@ def _describe_cabinets(cabinets: CabinetForecast, when: str | None = None) -> li
     favorite = _describe_favorite(cabinets, when)
     if cabinets.cabinets.max() < CLEAR_FAVORITE:
         return [leading, favorite]
-    return [favorite] if favorite.arguments["is_alone"] else [favorite, leading]
+    is_alone = cabinets.opportunity.members[cabinets.likeliest(1)[0]].sum() == 1
+    return [favorite] if is_alone else [favorite, leading]
 
 
 def _describe_favorite(cabinets: CabinetForecast, when: str | None = None) -> Draft:
@@ -571,7 +571,9 @@ def _describe_polls(prediction: Prediction, polls: PollForecast) -> Iterator[Sen
     average, system = polls.average, electoral_system_of(prediction.situation)
     if prediction.poll:
         rest = round(100 - sum(average.shares.values()))
-        yield say("forecast-typed", rest=max(rest, 0), is_exact=polls.is_exact)
+        yield say("forecast-typed", rest=max(rest, 0), is_exact=polls.is_exact).tagged(
+            Tag.TYPED_POLL
+        )
     else:
         yield say(
             "forecast-polls",
@@ -582,7 +584,7 @@ def _describe_polls(prediction: Prediction, polls: PollForecast) -> Iterator[Sen
             is_assumed=average.is_own,
         )
         if average.credits:
-            yield say("forecast-credit", credits=join(average.credits))
+            yield say("forecast-credit", credits=join(average.credits)).tagged(Tag.CREDIT)
     yield _describe_pledges(polls.cabinets)
     if system and system.note:
         yield say("forecast-count", note=system.note)

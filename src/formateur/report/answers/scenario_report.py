@@ -4,11 +4,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from functools import cached_property
 
+from formateur.analysis.assessment import Assessment, assess
 from formateur.analysis.counts.positions import Position
+from formateur.analysis.findings.key_vote import KeyVote
+from formateur.analysis.findings.legislation import OtherPath
 from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate
 from formateur.analysis.goals.pending_votes import called_vote, default_goal
 from formateur.analysis.goals.question import Goal
-from formateur.analysis.queries import analyses_by_leader, analyze, violations
+from formateur.analysis.numbered_routes import RouteNumbering
+from formateur.analysis.queries import analyses_by_leader, analyze
 from formateur.analysis.results import Analysis
 from formateur.analysis.stability import assess_stability
 from formateur.analysis.vote_arithmetic import rule_kind, turns_on_quorum, votes_needed
@@ -20,14 +24,13 @@ from formateur.record.commitments import Abstains, Backs, Votes
 from formateur.record.event import EventBody
 from formateur.record.events import Agreement, CabinetChange, Election, Notice
 from formateur.record.party_sizes import largest_parties
-from formateur.record.situation import ActiveCommitment, Situation
+from formateur.record.situation import Situation
 from formateur.report.answers.assumptions import RouteScenario
-from formateur.report.answers.decision_brief import DecisionOutlook, explain_no_count
-from formateur.report.answers.why import (
-    analyze_as_brief,
-    describe_aim,
-    name_government,
-    resolve_successor,
+from formateur.report.answers.decision_brief import (
+    chamber_bar,
+    decision_report,
+    describe_decision,
+    explain_no_count,
 )
 from formateur.report.document.messages import Argument, join, phrase
 from formateur.report.document.sections import (
@@ -41,11 +44,13 @@ from formateur.report.document.sections import (
     SeatCount,
     Sentence,
 )
+from formateur.report.lead.lead_causes import describe_aim, name_government
 from formateur.report.parts.counts import chamber_count, government_count, vote_count
-from formateur.report.parts.route_list import routes_section
+from formateur.report.parts.route_list import brief_routes, explained_routes
 from formateur.report.wording.assemble import build_report
 from formateur.report.wording.naming import Names
 from formateur.report.wording.pledges import list_obstacles
+from formateur.scenarios.breaches import breaches_of
 from formateur.scenarios.scenario import Scenario
 from formateur.syntax.rule_patterns import assumed_deadline
 
@@ -84,12 +89,13 @@ def what_if(scenario: Scenario, goal: Goal | str | None = None) -> Report:
     """
     if goal and (decision := Goal.parse(goal).decision):
         return _decision_what_if(scenario, decision)
-    goal = resolve_successor(scenario.before, goal)
+    goal = assess(scenario.before, goal).asked
+    assessment = assess(scenario.after, goal)
     difference = Difference(scenario.before, scenario.after, goal)
     was, now = difference.analyses
-    routes = _new_routes(was, now, scenario.before)
+    routes = _new_routes(was, assessment, scenario.before)
     first, *others = difference.changes[:MAX_CHANGES]
-    if routes and first.key == "scenario-same":
+    if routes and difference.is_same:
         first = _change("scenario-other-routes")
     cause = difference.events[0] if len(difference.events) == 1 else None
     kind, parties = "route" if isinstance(scenario, RouteScenario) else None, None
@@ -115,12 +121,13 @@ def what_if(scenario: Scenario, goal: Goal | str | None = None) -> Report:
         difference.comparison(),
         routes,
     )
-    return build_report("scenario", scenario.after, sections, now)
+    return build_report("scenario", scenario.after, sections, now, assessment=assessment)
 
 
 def _decision_what_if(scenario: Scenario, kind: DecisionKind) -> Report:
     """Report how a scenario changes a vote between elections, such as the budget."""
-    before, after = (DecisionOutlook.of(day, kind) for day in (scenario.before, scenario.after))
+    assessment = assess(scenario.after, kind)
+    before, after = assess(scenario.before, kind).decision, assessment.decision
     assumptions = _describe_assumptions(scenario)
     if after is None:
         reasons = explain_no_count(scenario.after, kind)
@@ -130,11 +137,11 @@ def _decision_what_if(scenario: Scenario, kind: DecisionKind) -> Report:
             reasons = (replace(change, text=text), _change("scenario-no-vote"))
         lead = Lead(reasons)
         return build_report("scenario", scenario.after, [lead, *assumptions])
-    earlier = {vote.chamber: vote.bar for vote in before.votes} if before else {}
-    obstacle = (replace(sentence, is_assumed=True) for sentence in after.describe_obstacle())
-    lead = Lead((after.headline(is_assumed=True), *obstacle))
-    bars = (_compare(earlier.get(vote.chamber), vote.bar) for vote in after.votes)
-    return after.report("scenario", [lead, *assumptions, *bars])
+    earlier = {vote.chamber: chamber_bar(vote) for vote in before.votes} if before else {}
+    findings = [cause for cause in assessment.causes if not isinstance(cause, OtherPath)]
+    lead = Lead(tuple(describe_decision(after, findings, is_assumed=True)))
+    bars = (_compare(earlier.get(vote.chamber), chamber_bar(vote)) for vote in after.votes)
+    return decision_report("scenario", assessment, [lead, *assumptions, *bars])
 
 
 def list_assumptions(scenario: Scenario) -> Passage:
@@ -146,7 +153,7 @@ def list_assumptions(scenario: Scenario) -> Passage:
 
 def _describe_assumptions(scenario: Scenario) -> tuple[Passage, Obstacles]:
     """Return what is assumed, and what that breaks."""
-    stated = (active.commitment for active in broken_commitments(scenario))
+    stated = (active.commitment for active in breaches_of(scenario))
     broken = [commitment.id for commitment in stated if commitment.basis != "inferred"]
     broken += Difference(scenario.before, scenario.after).dropped_rules
     obstacles = list_obstacles(phrase("scenario-broken"), broken, scenario.before)
@@ -169,33 +176,6 @@ def describe_effect(before: Situation, after: Situation) -> str:
     return "\n".join(_capitalized(change).text for change in changes)
 
 
-def broken_commitments(scenario: Scenario) -> tuple[ActiveCommitment, ...]:
-    """Return the commitments on record that a scenario breaks, the firmest first.
-
-    These are those that its assumptions contradict, and those that rule out a new coalition.
-
-    Examples
-    --------
-    >>> import formateur as fm
-    >>> scenario = fm.assume(fm.load("Germany").on("2026-11-01"), "The AfD replaces the SPD")
-    >>> sorted({active.commitment.by[0] for active in broken_commitments(scenario)})
-    ['cdu', 'csu']
-    """
-    before, old, new = scenario.before, scenario.before.cabinet, scenario.after.cabinet
-    broken = list(scenario.broken)
-    agreements = Difference(before, scenario.after).agreements
-    coalitions = [(agreement.parties, agreement.support) for agreement in agreements]
-    if (new.parties, new.support) != (old.parties, old.support):
-        coalitions.append((new.parties, new.support))
-    known = {*before.parties, *before.blocs}  # a party that the scenario founds has no record
-    for cabinet, support in coalitions:
-        already = violations(before, old.parties, old.support)
-        violated = violations(before, known.intersection(cabinet), known.intersection(support))
-        broken += [active for active in violated if active not in already]
-    distinct = {active.commitment.id: active for active in broken}
-    return tuple(sorted(distinct.values(), key=lambda active: -active.commitment.level))
-
-
 def _change(key: str, /, **arguments: Argument) -> Sentence:
     """Return a change as the catalogue has it, in lower case, so that it can follow a condition."""
     return Sentence(phrase(key, **arguments), key, is_assumed=True)
@@ -205,20 +185,35 @@ def _capitalized(change: Sentence) -> Sentence:
     return replace(change, text=capitalize(change.text))
 
 
-def _new_routes(was: Analysis | None, now: Analysis | None, old: Situation) -> Routes | None:
+def _new_routes(was: Analysis | None, after: Assessment, old: Situation) -> Routes | None:
     """Return a scenario's routes if one is new or the first is gone; none that merely undo it."""
+    now = after.analysis
     if now is None or now.is_secured or now.situation.state.dissolution:
         return None
+    numbering = RouteNumbering(KeyVote(now))
+    if numbering.vote.later_win or (listed := brief_routes(numbering)) is None:
+        return None
     assumed = now.situation.commitments.keys() - old.commitments.keys()
-    earlier = routes_section(was).routes if was else ()
-    listed = routes_section(now, brief=True).routes
-    kept = [item for item in listed if assumed.isdisjoint(item.breaks)]
+    kept = [item for item in listed.routes if assumed.isdisjoint(item.breaks)]
     if now.question.is_on_sitting_government:  # that its opponents could relent is no way out
         kept = [item for item in kept if not item.breaks]
-    remaining, known = [*map(_identity, kept)], [*map(_identity, earlier)]
-    if not kept or ({*remaining} <= {*known} and known[0] in remaining):
+    if not kept or _are_known(kept, was):
         return None
-    return Routes(phrase("scenario-routes", number=len(kept)), tuple(kept))
+    return Routes(phrase("scenario-routes", number=len(kept)), tuple(kept), goal=listed.goal)
+
+
+def _are_known(routes: list[RouteItem], was: Analysis | None) -> bool:
+    """True if the record has all of some routes, and its first is among them."""
+    earlier = explained_routes(RouteNumbering(KeyVote(was))) if was else None
+    if earlier is None:
+        return False
+    remaining, known = {*map(_identity, routes)}, [*map(_identity, earlier.routes)]
+    return remaining <= {*known} and known[0] in remaining
+
+
+def _followed(assessment: Assessment) -> Analysis | None:
+    """Return the analysis of the goal that was asked for, or else of any vote that is pending."""
+    return assessment.analysis if assessment.asked else assessment.pending or assessment.analysis
 
 
 def _identity(item: RouteItem) -> tuple[object, ...]:
@@ -324,8 +319,8 @@ class Difference:
         """The goal on the record and after the change; the first is None if it is another vote."""
         if self._is_election:
             return None, analyze(self.new, "successor")
-        now = analyze_as_brief(self.new, self.goal)
-        was = analyze_as_brief(self.old, now.question.goal if now else self.goal)
+        now = _followed(assess(self.new, self.goal))
+        was = _followed(assess(self.old, now.question.goal if now else self.goal))
         if was and now and was.question.votes[0].step != now.question.votes[0].step:
             return None, now
         return was, now
@@ -333,6 +328,15 @@ class Difference:
     @cached_property
     def changes(self) -> list[Sentence]:
         """The sentences on what differs, most important first; else one that nothing does."""
+        return self._changes or [_change("scenario-same")]
+
+    @property
+    def is_same(self) -> bool:
+        """True if nothing differs, and for no particular reason."""
+        return not self._changes
+
+    @cached_property
+    def _changes(self) -> list[Sentence]:
         changes = [*self._chamber_changes()]
         if not self._is_election:
             changes += [
@@ -342,10 +346,10 @@ class Difference:
                 *self._rule_changes(),
                 *self._progress_changes(),
                 *self._candidate_changes(),
-                *self._vote_changes(),
+                *(self._later_ballot_changes() or self._vote_changes()),
             ]
             changes += [*self._survival_changes(is_first=not changes)]
-        return list(dict.fromkeys(changes)) or [self._explain_no_change()]
+        return list(dict.fromkeys(changes)) or [*filter(None, [self._explain_no_change()])]
 
     def comparison(self) -> Comparison | SeatCount | None:
         """Return the bars before and after, or one bar if only the scenario has it."""
@@ -368,8 +372,8 @@ class Difference:
             return None
         return _compare(before, after) if after else None
 
-    def _explain_no_change(self) -> Sentence:
-        """Say that nothing changes, with the reason if there is a particular one."""
+    def _explain_no_change(self) -> Sentence | None:
+        """Say why nothing changes, if there is a particular reason."""
         for event in self.events:
             if isinstance(event, Notice):
                 return _change("scenario-notice")
@@ -377,7 +381,7 @@ class Difference:
                 parties = self.new.parties_of(event.parties)
                 if not any(map(self.new.lower_seats_of, parties)):
                     return _change("scenario-no-seats", parties=self.names.parties(event.parties))
-        return _change("scenario-same")
+        return None
 
     # --- parliament and government ----------------------------------------------------------------
 
@@ -534,6 +538,21 @@ class Difference:
                     )
                 if entered := [person(who) for who in now if who not in was]:
                     yield _change("scenario-in", who=join(entered))
+
+    def _later_ballot_changes(self) -> list[Sentence]:
+        """Say that a later ballot would be won, if that is new or is the route that was taken."""
+        was, now = (KeyVote(item).later_win if item else None for item in self.analyses)
+        if now is None or (was and self.new is not self.old):
+            return []
+        return [
+            _change(
+                "scenario-later-win",
+                who=self.names.person(now.candidate),
+                ordinal=now.ordinal,
+                votes=now.votes_for,
+                against=now.votes_against,
+            )
+        ]
 
     def _vote_changes(self) -> Iterator[Sentence]:
         """Say how the next vote would stand; failing that, a government under each candidate."""

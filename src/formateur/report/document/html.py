@@ -26,6 +26,7 @@ from formateur.report.document.sections import (
     Passage,
     RecordNote,
     Report,
+    RouteItem,
     Routes,
     SeatCount,
     Section,
@@ -86,11 +87,8 @@ def _body(section: Section, typesetter: Typesetter) -> Iterator[str]:
         case SeatCount():
             yield _seats(section, typesetter, section.members)
         case Routes():
-            routes = [
-                _inline(paragraph(route.sentences)) + (_bar(route.bar) if route.bar else "")
-                for route in section.routes
-            ]
-            yield _list("ol", routes) + _paragraph(paragraph(section.otherwise))
+            routes = [_route(route, typesetter) for route in section.routes]
+            yield (_tag("ol", routes) if routes else "") + _paragraph(paragraph(section.otherwise))
         case Obstacles():
             yield _list("ul", [_inline(paragraph([item.sentence])) for item in section.obstacles])
         case Chronology() if section.lines:
@@ -205,3 +203,9 @@ def _segment(segment: Segment) -> str:
         for color, seats in groupby(segment.colors)
     )
     return _tag("div", parties, f"display:flex;flex:{len(segment.colors)} 1 0;min-width:4px")
+
+
+def _route(route: RouteItem, typesetter: Typesetter) -> str:
+    text = _inline(typesetter.paragraph(route.sentences)) + (_bar(route.bar) if route.bar else "")
+    marker = f'value="{route.number}"' if route.number else 'style="list-style:disc"'
+    return f"<li {marker}>{text}</li>"

@@ -83,9 +83,7 @@ def _body(section: Section, typesetter: Typesetter) -> Iterator[str]:
         case SeatCount():
             yield from _seats(section, typesetter)
         case Routes():
-            for number, route in enumerate(section.routes, 1):
-                yield f"{number}. {_inline(paragraph(route.sentences))}"
-                yield _bar(route.bar, typesetter, len(f"{number}. ")) if route.bar else ""
+            yield from _routes(section, typesetter)
             yield _inline(paragraph(section.otherwise))
         case Obstacles():
             yield _bullets(paragraph([item.sentence]) for item in section.obstacles)
@@ -137,3 +135,12 @@ def _bar(count: SeatCount, typesetter: Typesetter, indent: int = 0) -> str:
 def _table(heads: Iterable[str], rows: Sequence[list[str]], is_numeric: list[bool]) -> str:
     rule = ["---:" if is_number else "---" for is_number in is_numeric]
     return "\n".join(f"| {' | '.join(row)} |" for row in (map(escape_markdown, heads), rule, *rows))
+
+
+def _routes(section: Routes, typesetter: Typesetter) -> Iterator[str]:
+    for place, route in enumerate(section.routes, 1):
+        text, marker = _inline(typesetter.paragraph(route.sentences)), route.marker
+        if route.number not in (None, place):  # Markdown would renumber it
+            text, marker = f"({route.number}) {text}", "- "
+        yield marker + text
+        yield _bar(route.bar, typesetter, len(marker)) if route.bar else ""

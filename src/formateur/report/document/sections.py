@@ -6,7 +6,8 @@ Sections hold finished sentences and the numbers behind them. Nothing here knows
 import datetime as dt
 import json
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, fields, is_dataclass
+from dataclasses import dataclass, field, fields, is_dataclass, replace
+from enum import StrEnum
 from importlib import import_module
 from typing import Any, Literal, TypeVar
 
@@ -21,6 +22,21 @@ Side = Literal[
 ]
 
 
+UNPUBLISHED = ("display_rows", "tag")  # fields that JSON leaves out
+
+
+class Tag(StrEnum):
+    """What a sentence tells, where another part of a page may tell it instead."""
+
+    BALLOT = "ballot"  # how one ended
+    DATE = "date"
+    STEP = "step"  # towards a government
+    THRESHOLD = "threshold"  # for removing one
+    ATTEMPTS = "attempts"  # that are left
+    TYPED_POLL = "typed poll"
+    CREDIT = "credit"
+
+
 @dataclass(frozen=True, slots=True)
 class Sentence:
     """A finished sentence, with its key in the message catalogue and the ids of its sources.
@@ -32,9 +48,14 @@ class Sentence:
     key: str = ""
     sources: tuple[str, ...] = ()
     is_assumed: bool = False
+    tag: Tag | None = field(default=None, compare=False, repr=False)
 
     def __str__(self) -> str:
         return self.text
+
+    def tagged(self, tag: Tag | None) -> "Sentence":
+        """Return it with a `Tag`."""
+        return replace(self, tag=tag)
 
 
 @dataclass(frozen=True, slots=True)
@@ -154,6 +175,14 @@ class RouteItem:
     patrons: tuple[str, ...] = ()
     lifts: tuple[str, ...] = ()
     assumes: tuple[str, ...] = ()
+    number: int | None = None
+    demoted_by: str | None = None
+    later_ballot: int | None = None
+
+    @property
+    def marker(self) -> str:
+        """What stands before it in a list: its number, or a dash if it has none."""
+        return f"{self.number}. " if self.number else "- "
 
 
 @dataclass(frozen=True, slots=True)
@@ -163,6 +192,7 @@ class Routes:
     title: str
     routes: tuple[RouteItem, ...]
     otherwise: tuple[Sentence, ...] = ()
+    goal: str | None = None
     type: Literal["routes"] = "routes"
 
 
@@ -327,6 +357,28 @@ class Citation:
 
 
 @dataclass(frozen=True, slots=True)
+class EvidenceItem:
+    """An event of the record that a finding rests on."""
+
+    date: dt.date
+    kind: str
+    id: str | None
+    sources: tuple[Citation, ...]
+    confidence: str
+    is_unchecked: bool
+    is_assumed: bool
+
+
+@dataclass(frozen=True, slots=True)
+class FindingItem:
+    """One thing that is so on the day, such as a boycott, with its evidence."""
+
+    kind: str
+    facts: Mapping[str, Any]
+    evidence: tuple[EvidenceItem, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class Answer:
     """The answer for programs: who governs, and the verdict on the goal that the report is about.
 
@@ -351,6 +403,8 @@ class Answer:
     undeclared: int | None = None
     shortfall: int | None = None
     obstacles: tuple[str, ...] = ()
+    phase: str | None = None
+    cabinet_type: str | None = None
 
 
 @dataclass(frozen=True)
@@ -378,6 +432,8 @@ class Report:
         The sources that its sentences cite, in the order of their first use.
     lists_sources
         Whether text lists the sources with their addresses, or only names their publishers.
+    findings
+        The findings of `assess` as plain data; empty unless it answers a question on one day.
 
     Examples
     --------
@@ -395,6 +451,7 @@ class Report:
     answer: Answer | None = field(default=None, repr=False)
     sources: tuple[Citation, ...] = field(default=(), repr=False)
     lists_sources: bool = field(default=True, repr=False)
+    findings: tuple[FindingItem, ...] = field(default=(), repr=False)
 
     def find(self, kind: type[SectionT]) -> list[SectionT]:
         """Return the sections of one type, in reading order; an empty list if there is none.
@@ -538,7 +595,7 @@ def _to_data(value: Any) -> Any:
         return {key: _to_data(item) for key, item in value.items()}
     if is_dataclass(value):
         names = sorted((part.name for part in fields(value)), key=lambda name: name != "type")
-        return {name: _to_data(getattr(value, name)) for name in names if name != "display_rows"}
+        return {name: _to_data(getattr(value, name)) for name in names if name not in UNPUBLISHED}
     return value.isoformat() if isinstance(value, dt.date) else value
 
 

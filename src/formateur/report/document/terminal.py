@@ -213,12 +213,12 @@ class TextLayout:
         yield from self._key(after)
 
     def _routes(self, section: Routes) -> Iterator[Line]:
-        indent, labelled = len(f"{len(section.routes)}. "), None
+        indent, labelled = max((len(route.marker) for route in section.routes), default=0), None
         key: list[str] = []
         narrower = TextLayout(self.typesetter, self.width - indent, self.table_width)
-        for number, route in enumerate(section.routes, 1):
+        for route in section.routes:
             yield from self.wrap(
-                self.typesetter.paragraph(route.sentences), f"{number}. ".rjust(indent)
+                self.typesetter.paragraph(route.sentences), route.marker.rjust(indent)
             )
             if route.bar:
                 bar = narrower.bar(route.bar, has_label=route.bar.threshold != labelled)

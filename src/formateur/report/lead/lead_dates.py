@@ -3,29 +3,83 @@
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
+from typing import Literal, NamedTuple
 
+from formateur.analysis.agenda import is_vote_called
+from formateur.analysis.assessment import Assessment
+from formateur.analysis.findings.stakes import DissolutionAtStake, FurtherBallot, RetryPeriod
 from formateur.analysis.goals.pending_votes import called_vote, filling_step
 from formateur.constitution.deadlines import StartedDeadline
 from formateur.constitution.occasions import dissolution_at, is_formality
 from formateur.constitution.procedure import Procedure
-from formateur.constitution.steps import Motion
+from formateur.constitution.step_text import step_label
+from formateur.constitution.steps import NO_CONSEQUENCE
 from formateur.record import events
 from formateur.record.situation import Situation
+from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.parts.news import describe_visit, vote_arguments
 from formateur.report.parts.upcoming import (
     describe_deadline,
     format_period,
     implied_dates,
+    is_mandate,
     scheduled_dates,
 )
 from formateur.report.wording.drafts import Draft, draft
 from formateur.report.wording.naming import Names
-from formateur.voting.evaluation import quotas_of
 
 PRESSURE_DAYS = 7
 OVERDUE_DAYS = 60  # after which a deadline that was missed without penalty is no news
 NEAR_DAYS = 45
-FEW_TRIES = 3
+
+
+class Ahead(NamedTuple):
+    """A sentence on what is to come: a ``vote``, its ``stakes``, a ``mandate`` or a ``date``."""
+
+    draft: Draft
+    kind: Literal["vote", "stakes", "mandate", "date"] = "date"
+    brings_election: bool = False
+
+
+def select_ahead(assessment: Assessment) -> list[Ahead]:
+    """Select what is due next and what failure brings. A dissolution is never left out."""
+    situation, stakes = assessment.situation, assessment.stakes
+    if missed := missed_outcome(situation):
+        return [Ahead(missed)]
+    next_vote = [*_next_vote(situation)]
+    if isinstance(stakes, DissolutionAtStake):
+        return [
+            *next_vote,
+            Ahead(_word_dissolution(stakes, assessment), "stakes", brings_election=True),
+        ]
+    is_safe = bool(assessment.vote and assessment.vote.is_safe)
+    if is_safe and called_vote(situation):
+        return next_vote
+    if not assessment.is_forming:
+        return [*_implied(situation), *next_vote, *_scheduled(situation)][:1]
+    if stakes and not next_vote:
+        return [Ahead(word_finding(stakes, Words(situation)), "stakes")]
+    return [*next_vote, *_deadlines(situation, is_safe=is_safe), *_implied(situation)][:1]
+
+
+def _word_dissolution(stakes: DissolutionAtStake, assessment: Assessment) -> Draft:
+    """Say that failure forces an election; of which vote, unless the lead has given its day."""
+    if assessment.vote and assessment.vote.day:
+        return draft("next-tries", tries=stakes.defeats)
+    vote = step_label(assessment.situation.procedure, stakes.step)
+    return draft("next-tries-at", tries=stakes.defeats, vote=vote)
+
+
+@word_finding.register
+def _further_ballot(ballot: FurtherBallot, words: Words) -> Draft:
+    return draft("next-further-ballot", needed=ballot.needed, is_next=ballot.is_next)
+
+
+@word_finding.register
+def _retry(retry: RetryPeriod, words: Words) -> Draft:
+    deadline = words.situation.procedure.steps[retry.step].deadline
+    return draft("next-retry", period=format_period(deadline.lasts) if deadline else None)
 
 
 def missed_outcome(situation: Situation) -> Draft | None:
@@ -46,19 +100,6 @@ def missed_outcome(situation: Situation) -> Draft | None:
     return None
 
 
-def next_date(situation: Situation, *, is_forming: bool, is_safe: bool = False) -> Draft | None:
-    """Say what is due next, and what failure brings, unless the next vote ``is_safe``."""
-    if is_safe and called_vote(situation):
-        return next(_next_vote(situation), None)
-    readers = [_vote_stakes, _deadlines] if is_forming else []
-    drafts = (message for read in (*readers, _implied, _next_vote) for message in read(situation))
-    if is_safe:  # a deadline without a penalty is then no news
-        drafts = (message for message in drafts if message.arguments.get("consequence") != "none")
-    today = situation.requested_day or situation.day
-    scheduled = () if is_forming or situation.state.dissolution else scheduled_dates(situation)
-    return next(drafts, None) or next((due.draft for due in scheduled if due.day >= today), None)
-
-
 def other_election(situation: Situation) -> Draft | None:
     """Name a date that is near, and no part of the formation: a presidential election, say."""
     today = situation.requested_day or situation.day
@@ -70,62 +111,62 @@ def other_election(situation: Situation) -> Draft | None:
     return next((due.draft for due in separate if due.kind != "election"), None)
 
 
-def _next_vote(situation: Situation) -> Iterator[Draft]:
+def _next_vote(situation: Situation) -> Iterator[Ahead]:
     """Name the next vote after a day of voting, when the headline is about the last."""
     called = called_vote(situation)
     if called and situation.ballots_today and called.day > situation.day:
-        arguments = vote_arguments(situation, called.step)
-        yield draft("next-vote", called.entry, date=Names(situation).day(called.day), **arguments)
+        arguments, day = vote_arguments(situation, called.step), Names(situation).day(called.day)
+        yield Ahead(draft("next-vote", called.entry, date=day, **arguments), "vote")
 
 
-def _vote_stakes(situation: Situation) -> Iterator[Draft]:
-    """Say what follows if the vote that is called fails."""
-    called, procedure = called_vote(situation), situation.procedure
-    if situation.ballots_today:
-        yield from _next_vote(situation)
-    element = procedure.elements.get(called.step) if called else None
-    if called is None or element is None:
-        return
-    if isinstance(element, Motion) or is_formality(procedure, called.step):
-        return
-    track, state = situation.state.track_at(called.step), situation.state
-    current, *later = element.ballots[min(track.ballot if track else 0, len(element.ballots) - 1) :]
-    postponed = [ballot for ballot in later if ballot.gap]
-    retry = procedure.steps.get(str(element.failed))
-    if postponed:
-        composition = situation.composition(called.step)
-        rules = (procedure.rule(called.step, ballot.id) for ballot in (current, later[-1]))
-        first, last = (quotas_of(rule, composition) for rule in rules)
-        if first != last:
-            needed = None if last.at_full_attendance else last.in_favour
-            yield draft("next-further-ballot", needed=needed, is_next=len(postponed) == 1)
-    elif dissolution_at(procedure, element.failed):
-        yield draft("next-tries", tries=1)
-    elif element.tries and element.tries.at_most and dissolution_at(procedure, element.tries.then):
-        left = element.tries.at_most - len(state.counted_attempts(element, called.step))
-        if 0 < left <= FEW_TRIES:
-            yield draft("next-tries", tries=left)
-    elif retry and retry is not element and retry.ballots and retry.deadline:
-        yield draft("next-retry", period=format_period(retry.deadline.lasts))
+def _scheduled(situation: Situation) -> list[Ahead]:
+    if situation.state.dissolution:
+        return []
+    today = situation.requested_day or situation.day
+    return [Ahead(due.draft) for due in scheduled_dates(situation) if due.day >= today]
 
 
-def _deadlines(situation: Situation) -> Iterator[Draft]:
+def _implied(situation: Situation) -> Iterator[Ahead]:
+    """Yield the first sitting, unless a vote is called; an early election, unless it is set."""
+    is_set = any(due.kind == "election" and due.is_fixed for due in scheduled_dates(situation))
+    for due in implied_dates(situation):
+        is_sitting = due.kind == "first sitting" and not called_vote(situation)
+        is_election = due.kind == "election" and not is_set
+        if (is_sitting and due.day > situation.day) or (is_election and due.day >= situation.day):
+            yield Ahead(due.draft)
+
+
+def _deadlines(situation: Situation, *, is_safe: bool) -> Iterator[Ahead]:
+    """Word the deadlines; if the vote ``is_safe``, one without a penalty is no news."""
+    for due in _deadlines_by_weight(situation):
+        message = describe_deadline(due, situation).amend(cite=None)
+        if is_mandate(due, situation):
+            yield Ahead(message, "mandate")
+        elif not (is_safe and due.late == NO_CONSEQUENCE):
+            yield Ahead(
+                message, brings_election=bool(dissolution_at(situation.procedure, due.late))
+            )
+
+
+def _deadlines_by_weight(situation: Situation) -> Iterator[StartedDeadline]:
     """Yield the deadlines that matter: a mandate's, then those with a penalty, then the others."""
-    procedure, called = situation.procedure, called_vote(situation)
-    is_voting = called and not is_formality(procedure, called.step)
     running = [due for due in situation.deadlines if due.is_running_on(situation.day)]
     ahead = [due for due in running if due.due >= situation.day]
-    mandates = [due for due in ahead if due.id.endswith(".mandate")]
-    ahead = [due for due in ahead if due not in mandates]
-    office = procedure.head_of_state_office
-    head_of_state_vote = filling_step(situation, procedure, office) if office else None
+    others = [due for due in ahead if not due.id.endswith(".mandate")]
     missed = [due for due in running if 0 < due.days_overdue(situation.day) <= OVERDUE_DAYS]
-    chosen = mandates if situation.government.acting and not is_voting else []
-    chosen += [due for due in ahead if dissolution_at(procedure, due.late)]
-    for due in (*ahead, *missed):
-        is_open = due.is_binding if due.id == head_of_state_vote else not is_voting
-        chosen += [due] if is_open and not _is_formality(due, procedure) else []
-    return (describe_deadline(due, situation).amend(cite=None) for due in chosen)
+    if situation.government.acting and not is_vote_called(situation):
+        yield from (due for due in ahead if due not in others)
+    yield from (due for due in others if dissolution_at(situation.procedure, due.late))
+    yield from filter(partial(_is_worth_telling, situation), (*others, *missed))
+
+
+def _is_worth_telling(situation: Situation, deadline: StartedDeadline) -> bool:
+    procedure, office = situation.procedure, situation.procedure.head_of_state_office
+    if _is_formality(deadline, procedure):
+        return False
+    if office and deadline.id == filling_step(situation, procedure, office):
+        return deadline.is_binding
+    return not is_vote_called(situation)
 
 
 def _is_formality(deadline: StartedDeadline, procedure: Procedure) -> bool:
@@ -136,16 +177,6 @@ def _is_formality(deadline: StartedDeadline, procedure: Procedure) -> bool:
         return False
     is_principal = step.ballots and not is_formality(procedure, name)
     return not (step.chooses_person or step.by == "nominee" or is_principal)
-
-
-def _implied(situation: Situation) -> Iterator[Draft]:
-    """Yield the first sitting, unless a vote is called; an early election, unless it is set."""
-    is_set = any(due.kind == "election" and due.is_fixed for due in scheduled_dates(situation))
-    for due in implied_dates(situation):
-        is_sitting = due.kind == "first sitting" and not called_vote(situation)
-        is_election = due.kind == "election" and not is_set
-        if (is_sitting and due.day > situation.day) or (is_election and due.day >= situation.day):
-            yield due.draft
 
 
 def outside_pressure(situation: Situation) -> Draft | None:

@@ -7,13 +7,13 @@ from formateur.analysis.findings.government import (
     CabinetSupport,
     ConstructiveCensure,
     Exposure,
+    Incumbent,
     NeededPartners,
     OpposedMajority,
     Restraint,
     Ruler,
     SecondChamber,
     SurplusMajority,
-    Tenure,
     Toleration,
 )
 from formateur.analysis.stability import CabinetType
@@ -49,7 +49,7 @@ def _ruler(ruler: Ruler, words: Words) -> Draft:
 
 
 @word_finding.register
-def _tenure(tenure: Tenure, words: Words) -> Draft:
+def _tenure(tenure: Incumbent, words: Words) -> Draft:
     if not (words.head or tenure.status):
         return draft("government-unknown")
     since = _format_start(tenure.since, words.situation)
@@ -81,7 +81,7 @@ def _has_changed_title(situation: Situation) -> bool:
 @word_finding.register
 def _support(support: CabinetSupport, words: Words) -> Draft:
     return draft(
-        _support_message(support, words.situation),
+        _special_message(words.situation) or CABINET_MESSAGES[support.cabinet_type],
         *support.evidence,
         who=words.head,
         office=words.office(),
@@ -95,14 +95,17 @@ def _support(support: CabinetSupport, words: Words) -> Draft:
     )
 
 
-def _support_message(support: CabinetSupport, situation: Situation) -> str:
+def is_told_by_type(situation: Situation) -> bool:
+    """True if a government is introduced as a majority or minority government."""
+    return _special_message(situation) is None
+
+
+def _special_message(situation: Situation) -> str | None:
     if is_chamber_pending(situation):
         return "government-outgoing"
     if situation.is_presidential:
         return "government-president"
-    if not situation.cabinet.parties:
-        return "government-backed"
-    return CABINET_MESSAGES[support.cabinet_type]
+    return None if situation.cabinet.parties else "government-backed"
 
 
 @word_finding.register

@@ -1,16 +1,57 @@
 """From a finding to its sentence. The modules beside this one register a wording for each kind."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
-from functools import singledispatch
+from functools import cached_property, singledispatch
 
-from formateur.analysis.findings.finding import Finding
-from formateur.report.wording.drafts import Draft
+from formateur.analysis.counts.positions import Position, seats_in
+from formateur.analysis.findings.finding import MAX_NAMED, Finding
+from formateur.analysis.findings.key_vote import KeyVote
+from formateur.analysis.vote_arithmetic import votes_needed
+from formateur.report.document.messages import Argument, Name
+from formateur.report.parts.news import vote_arguments
+from formateur.report.wording.drafts import Draft, draft
 from formateur.report.wording.naming import Names
 
 
 @dataclass(frozen=True)
 class Words(Names):
-    """The names of a day."""
+    """The names of a day and, for findings on a vote, that vote."""
+
+    vote: KeyVote | None = None
+
+    def few(self, parties: Iterable[str]) -> Name:
+        """Name the largest of some parties, and count the others."""
+        return self.parties(parties, limit=MAX_NAMED)
+
+    def on_vote(self, key: str, finding: Finding, /, **arguments: Argument) -> Draft:
+        """Return a message with a finding's evidence, and the arguments that ``vote.ftl`` lists."""
+        return draft(key, *finding.evidence, **self._vote_arguments | arguments)
+
+    @cached_property
+    def _vote_arguments(self) -> dict[str, Argument]:
+        vote = self.vote
+        assert vote  # noqa: S101 - only findings on a vote ask for them
+        count, chamber = vote.count, vote.count.composition
+        is_small = chamber.whole.members < self.situation.composition().whole.members
+        return vote_arguments(self.situation, vote.step) | {
+            "who": self.known_person(vote.person),
+            "date": self.day(vote.day) if vote.day else None,
+            "rule": vote.rule,
+            "needed": votes_needed(count),
+            "members": chamber.whole.members,
+            "backing": seats_in(vote.backers),
+            "conditional": count.conditional_seats(Position.FOR),
+            "against": seats_in(vote.opponents),
+            "against_conditional": count.conditional_seats(Position.AGAINST),
+            "shortfall": count.shortfall,
+            # Abstentions lower what is missing; that number would not add up to the bar's.
+            "is_exact": votes_needed(count) - seats_in(vote.backers) == count.shortfall,
+            "small_body": self.chamber(chamber.chamber) if is_small else None,
+            "is_inferred": any(position.is_inferred for position in vote.backers),
+            "is_likely": bool(vote.presumed_allies),
+            "is_leading": vote.analysis.vote.leads,
+        }
 
 
 @singledispatch

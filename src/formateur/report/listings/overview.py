@@ -6,7 +6,8 @@ from datetime import date, timedelta
 from functools import cache
 from typing import Literal, get_args
 
-from formateur.analysis.stability import assess_stability
+from formateur.analysis.assessment import assess
+from formateur.analysis.stability import CabinetType
 from formateur.errors import FormateurError
 from formateur.formatting import fold_text
 from formateur.record.cache import cached, files_in, program_files
@@ -24,6 +25,12 @@ from formateur.storage.files import load_polity
 from formateur.storage.polities import library_polity
 
 State = Literal["forming", "caretaker", "election", "minority", "majority", "uncounted"]
+STATE_OF_CABINET: Mapping[CabinetType | None, State] = {
+    CabinetType.MAJORITY: "majority",
+    CabinetType.SUPPORTED: "majority",
+    CabinetType.MINORITY: "minority",
+    None: "uncounted",
+}
 SOON = timedelta(days=183)
 MAX_NAMED = 8
 COLUMNS = ("name", "region", "state", "leader", "seats", "next_date", "as_of")
@@ -47,10 +54,7 @@ def state_of(situation: Situation) -> State:
     elections = (due for due in upcoming_dates(situation) if due.kind == "election")
     if any(due.is_fixed and due.day <= horizon for due in elections):
         return "election"
-    stability = assess_stability(situation)
-    if stability is None or situation.is_led_by_head_of_state:
-        return "uncounted"
-    return "majority" if stability.supported >= stability.majority else "minority"
+    return STATE_OF_CABINET[assess(situation).cabinet_type]
 
 
 def name_leader(situation: Situation) -> str | None:
@@ -75,9 +79,9 @@ def _row(polity: Polity, *, has_own_events: bool = False) -> Row:
     """Return a polity's row for its last day on record: state, leader, seats and next date."""
     situation = polity.on(polity.ends)
     region, subregion = _regions().get(sovereign_of(polity.file.code), ("", ""))
-    state = state_of(situation)
+    state, assessment = state_of(situation), assess(situation)
     is_counted = situation.state.government_since and state != "uncounted"
-    stability = assess_stability(situation) if is_counted else None
+    stability = assessment.stability if is_counted else None
     due = next(iter(upcoming_dates(situation)), None)
     return {
         "polity": polity.id,
@@ -97,6 +101,7 @@ def _row(polity: Polity, *, has_own_events: bool = False) -> Row:
         "as_of": str(polity.ends),
         "is_day_by_day": situation.formation.is_day_by_day,
         "is_assumed": has_own_events,
+        "cabinet_type": str(assessment.cabinet_type or "") or None,
     }
 
 
@@ -164,7 +169,11 @@ def _display(row: Row, today: date) -> Row:
     """Format a row for readers."""
     cells = {
         "name": row["name"] + ASSUMED * row["is_assumed"],
-        "state": phrase("list-state", state=row["state"]),
+        "state": phrase(
+            "list-state",
+            state=row["state"],
+            is_supported=row["cabinet_type"] == CabinetType.SUPPORTED,
+        ),
         "leader": row["leader"] and phrase("list-leader", who=row["leader"], state=row["state"]),
         "seats": row["members"] and f"{row['seats']}/{row['members']}",
         "as_of": format_short_day(date.fromisoformat(row["as_of"]), today),

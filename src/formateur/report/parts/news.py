@@ -3,14 +3,14 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
-from enum import IntEnum
+from enum import Enum, IntEnum, auto
 from functools import cached_property
 from itertools import chain, takewhile
 
 from formateur.analysis.findings.finding import RECENT_DAYS
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.results import Analysis
-from formateur.constitution.occasions import is_formality, occasion_of
+from formateur.constitution.occasions import Occasion, is_formality, occasion_of
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import acting_body, is_deputy_step, step_label, verb_phrase
 from formateur.formatting import past_tense, title_in_sentence
@@ -23,7 +23,7 @@ from formateur.record.party_sizes import sort_by_size
 from formateur.record.schema import split_of
 from formateur.record.situation import RecordedBallot, Situation
 from formateur.report.document.messages import Argument, Name, join, phrase
-from formateur.report.document.sections import Sentence
+from formateur.report.document.sections import Sentence, Tag
 from formateur.report.wording.drafts import Draft, compose, draft
 from formateur.report.wording.naming import Names
 from formateur.voting.evaluation import quotas_of
@@ -53,13 +53,33 @@ class Weight(IntEnum):
     FORMATION = 12
 
 
+class Change(Enum):
+    """What a news item says has happened, where its event alone does not tell."""
+
+    ACTED = auto()
+    DISSOLVED = auto()
+    ELECTED = auto()
+    RESIGNED = auto()
+    TOOK_OFFICE = auto()
+
+
 @dataclass(frozen=True)
 class News:
-    """A news sentence with its importance; ``ballot`` is the vote that it reports, if any."""
+    """A news sentence with its importance, and what it reports.
+
+    That is a ``ballot`` or another ``event``, and perhaps a ``change`` that concerns a ``person``.
+    """
 
     weight: Weight
     draft: Draft
     ballot: RecordedBallot | None = None
+    event: EventBody | None = None
+    change: Change | None = None
+    person: str | None = None
+
+    def reporting(self, change: Change, person: str | None = None) -> "News":
+        """Return it as the news of a change."""
+        return replace(self, change=change, person=person)
 
 
 def select_news(situation: Situation) -> list[News]:
@@ -68,8 +88,8 @@ def select_news(situation: Situation) -> list[News]:
     Examples
     --------
     >>> import formateur as fm
-    >>> select_news(fm.load("Iraq").on("2022-02-07"))[0].draft.key
-    'news-no-quorum'
+    >>> select_news(fm.load("Iraq").on("2022-02-07"))[0].weight.name
+    'VOTE'
     """
     reader = EventReader(situation)
     entries = [entry for entry in situation.valid_entries if entry.day == situation.day]
@@ -164,7 +184,12 @@ def ballot_news(ballot: RecordedBallot, situation: Situation) -> News:
     weight = Weight.GOVERNMENT if fills in (None, procedure.leading_office) else Weight.VOTE
     if is_formality(procedure, ballot.step) and ballot.recorded == "passed":
         weight = Weight.FORMALITY
-    return News(weight, _sitting_draft(ballot, situation), ballot)
+    news = News(weight, _sitting_draft(ballot, situation), ballot)
+    is_sitting = getattr(procedure.elements.get(ballot.step), "form", "sitting") == "sitting"
+    is_on_government = occasion_of(procedure, ballot.step) in ("censure", "confidence")
+    if ballot.recorded == "passed" and is_sitting and not is_on_government:
+        return news.reporting(Change.ELECTED, ballot.elected or ballot.candidate)
+    return news
 
 
 def _sitting_draft(ballot: RecordedBallot, situation: Situation) -> Draft:
@@ -210,19 +235,20 @@ def _ballot_draft(ballot: RecordedBallot, situation: Situation) -> Draft:
         "is_retry": False,
         "blocking": None if quotas.against_at_most is None else quotas.against_at_most + 1,
     }
-    key = _ballot_key(ballot, arguments["occasion"], is_contest=len(ranked) > 1 or who is None)
+    occasion = occasion_of(situation.procedure, ballot.step)
+    key = _ballot_key(ballot, occasion, is_contest=len(ranked) > 1 or who is None)
     form = getattr(situation.procedure.elements.get(ballot.step), "form", "sitting")
     if ballot.recorded in ("no_quorum", "void"):
         arguments["who"] = None
     elif form != "sitting":  # parliament has not voted
         key = "news-consulted"
         arguments |= {"form": form, "is_passed": ballot.recorded == "passed"}
-    if key != "news-passed":  # nobody else is named
+    if ballot.recorded != "passed" or form != "sitting":  # nobody else is named
         arguments["rival"] = None
-    return draft(key, ballot.entry, **arguments)
+    return Draft(key, arguments, (ballot.entry,), Tag.BALLOT)
 
 
-def _ballot_key(ballot: RecordedBallot, occasion: Argument, *, is_contest: bool) -> str:
+def _ballot_key(ballot: RecordedBallot, occasion: Occasion, *, is_contest: bool) -> str:
     """Choose the message for a ballot by its outcome and by what it was about."""
     is_passed = ballot.recorded == "passed"
     if ballot.recorded in ("no_quorum", "void"):
@@ -332,7 +358,7 @@ class EventReader:
         for read in (self._offices, self._candidates, self._cabinet, self._parties):
             for item in read(event):
                 dated = item.draft.amend(date=self.names.day(entry.day), note=note)
-                yield News(item.weight, replace(dated, entries=(entry,)))
+                yield replace(item, draft=replace(dated, entries=(entry,)), event=event)
 
     def _day(self, day: date | None) -> str | None:
         return self.names.day(day) if day else None
@@ -350,7 +376,9 @@ class EventReader:
             case events.HeadOfStateChange() if self.eve.head_of_state != event.who:
                 office = self.situation.formation.file.head_of_state
                 title = title_in_sentence(office.title) if office else phrase("news-head-of-state")
-                yield _news(Weight.OFFICE, "took-office", who=names.person(event.who), office=title)
+                yield _news(
+                    Weight.OFFICE, "took-office", who=names.person(event.who), office=title
+                ).reporting(Change.TOOK_OFFICE)
             case events.Notice() if event.who in (None, self.eve.government.head):
                 yield _news(Weight.GOVERNMENT, "notice", who=Names(self.eve).head)
             case events.Notice() if who := names.known_person(event.who):
@@ -362,7 +390,9 @@ class EventReader:
         dissolution = self.situation.state.dissolution
         end = self.procedure.ends.get(dissolution.end) if dissolution else None
         sits_on, day = bool(end and end.chamber_sits_on), self._day(election)
-        return _news(Weight.GOVERNMENT, "dissolved", sits_on=sits_on, election=day)
+        return _news(Weight.GOVERNMENT, "dissolved", sits_on=sits_on, election=day).reporting(
+            Change.DISSOLVED
+        )
 
     def _change_of_office(self, change: events.OfficeChange) -> Iterator[News]:
         names, eve, procedure = self.names, self.eve, self.procedure
@@ -383,11 +413,13 @@ class EventReader:
             if holder == "vacant" and (who := names.known_person(before)):
                 is_resignation = weight is Weight.GOVERNMENT or isinstance(change, Resignation)
                 key = "resigned" if is_resignation else "left-office"
-                yield _news(weight, key, who=who, office=title)
+                yield _news(weight, key, who=who, office=title).reporting(Change.RESIGNED, before)
             elif holder in ("vacant", "expires"):
                 yield _news(Weight.PROCEDURE, "post-open", office=title, change=holder)
             elif holder != before and (who := names.known_person(holder)):
-                yield _news(weight, "took-office", who=who, office=title)
+                yield _news(weight, "took-office", who=who, office=title).reporting(
+                    Change.TOOK_OFFICE
+                )
 
     def _elected_before(self, change: events.OfficeChange, office: str) -> str | None:
         """Return who was elected to an office earlier on the day of a change to it."""
@@ -419,7 +451,9 @@ class EventReader:
             until = self._day(act.until)
             yield _news(weight, f"mandate-{act.outcome or 'returned'}", who=holder, until=until)
         elif act.choice == "resigns":
-            yield _news(Weight.GOVERNMENT, "resigned", who=Names(eve).head, office=names.office())
+            yield _news(
+                Weight.GOVERNMENT, "resigned", who=Names(eve).head, office=names.office()
+            ).reporting(Change.RESIGNED, eve.government.head)
         elif step.by and (who or (is_leading and (act.choice or act.cabinet))):
             task = verb_phrase(procedure, act.step, who)
             yield _news(
@@ -429,7 +463,7 @@ class EventReader:
                 deed=past_tense(act.choice if act.choice and (is_own or not who) else task),
                 who=who,
                 **self._members(act.cabinet, act.support),
-            )
+            ).reporting(Change.ACTED)
 
     def _ruling(self, ruling: events.Ruling) -> Iterator[News]:
         names, court = self.names, court_name(ruling.by)

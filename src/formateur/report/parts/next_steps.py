@@ -22,7 +22,7 @@ from formateur.constitution.step_text import (
 from formateur.constitution.steps import NO_CONSEQUENCE, Motion, Step, motion_key
 from formateur.record.situation import Situation
 from formateur.report.document.messages import join, phrase, say
-from formateur.report.document.sections import Passage, Sentence
+from formateur.report.document.sections import Passage, Sentence, Tag
 from formateur.report.parts.upcoming import describe_deadline, format_period, implied_dates
 from formateur.report.wording.assemble import warn_unchecked
 from formateur.report.wording.drafts import compose_line
@@ -66,7 +66,11 @@ def next_steps_section(
     basis = [*filter(None, [step, situation.stage])]
     if situation.state.dissolution:
         dates = (due for due in implied_dates(situation) if due.day >= situation.day)
-        sentences = [compose_line(situation, due.draft) for due in dates if due.kind == "election"]
+        sentences = [
+            compose_line(situation, due.draft).tagged(Tag.DATE)
+            for due in dates
+            if due.kind == "election"
+        ]
         sentences += _describe_succession(situation, "election")
     elif step in procedure.steps or (situation.track and not situation.state.government_since):
         sentences = [*_describe_formation(situation, step, is_safe=is_safe)]
@@ -150,7 +154,8 @@ def _describe_formation(
     binding = [deadline for deadline in running if deadline.late != NO_CONSEQUENCE]
     own = [deadline for deadline in running if deadline.id.partition(".")[0] == step]
     deadlines = binding[:MAX_DEADLINES] or own[:1]  # without penalty: only that of the vote itself
-    yield from (compose_line(situation, describe_deadline(due, situation)) for due in deadlines)
+    for due in deadlines:
+        yield compose_line(situation, describe_deadline(due, situation)).tagged(Tag.DATE)
     if step in situation.procedure.steps:
         yield _describe_vote(situation, step or "")
     elif votes := votes_to_government(situation, situation.procedure):
@@ -184,12 +189,14 @@ def _describe_vote(situation: Situation, step: str) -> Sentence:
         )
         needs = phrase("law-then", first=needs, second=stage) if place else stage
     rule, composition = procedure.rule(step, to_come[0]), situation.composition(step)
-    quotas, key = quotas_of(rule, composition), "law-vote"
+    quotas = quotas_of(rule, composition)
     quorum, most_against = quotas.present or 0, quotas.against_at_most
     if definition.votes_on == "rejection":
-        key = "law-rejection"
+        key, tag = "law-rejection", None
     elif most_against is not None and quotas.in_favour is None and not distinct[1:]:
-        key = "law-vote-negative"
+        key, tag = "law-vote-negative", None
+    else:
+        key, tag = "law-vote", Tag.STEP
     return say(
         key,
         votes=(most_against or 0) + 1,
@@ -198,7 +205,7 @@ def _describe_vote(situation: Situation, step: str) -> Sentence:
         needs=needs,
         quorum=quorum if quorum > composition.majority else 0,  # an ordinary one is a formality
         cite=rule.cite,
-    )
+    ).tagged(tag)
 
 
 def _describe_failure(situation: Situation, step: str) -> Iterator[Sentence]:
@@ -213,7 +220,9 @@ def _describe_failure(situation: Situation, step: str) -> Iterator[Sentence]:
         is_final = dissolution_at(procedure, tries.then) is not None
         if left > 0 and (is_final or left < tries.at_most):
             cite = tries.cite or definition.cite
-            yield say("law-attempts", left=left, is_dissolved=is_final, cite=cite)
+            yield say("law-attempts", left=left, is_dissolved=is_final, cite=cite).tagged(
+                Tag.ATTEMPTS
+            )
             if is_final:
                 return
     is_near = called_vote(situation) or (situation.track and situation.track.nominee)
@@ -261,7 +270,9 @@ def _describe_removal(situation: Situation) -> Iterator[Sentence]:
     for key in procedure.motions_of_kind("censure")[:1]:
         motion, votes = procedure.elements[key], describe_needs(situation, key)
         is_constructive = isinstance(motion, Motion) and motion.constructive
-        yield say("law-censure", needs=votes, is_constructive=is_constructive, cite=motion.cite)
+        yield say(
+            "law-censure", needs=votes, is_constructive=is_constructive, cite=motion.cite
+        ).tagged(Tag.THRESHOLD)
         if end := dissolution_at(procedure, motion.passed):
             yield say("law-fall-dissolves", cite=end.cite)
         elif not is_constructive:
@@ -278,7 +289,7 @@ def _describe_removal(situation: Situation) -> Iterator[Sentence]:
     if decision and decision.paths:
         path = decision.paths[0]
         needs = (_needs_where(situation, key) for key in map(motion_key, path.passes))
-        yield say("law-impeachment", needs=join(needs), cite=path.cite)
+        yield say("law-impeachment", needs=join(needs), cite=path.cite).tagged(Tag.THRESHOLD)
 
 
 def _describe_succession(situation: Situation, milestone: str) -> Iterator[Sentence]:
@@ -298,7 +309,11 @@ def _describe_succession(situation: Situation, milestone: str) -> Iterator[Sente
     occasion = "election" if milestone == "election" else "fall"
     if vote and (act is None or order.index(vote) < order.index(act)):
         label, cite = step_label(procedure, vote), steps[vote].cite
-        yield say("law-succession-vote", occasion=occasion, step=label, needs=needs, cite=cite)
+        yield say(
+            "law-succession-vote", occasion=occasion, step=label, needs=needs, cite=cite
+        ).tagged(Tag.STEP)
     elif act:
         who, action = acting_body(procedure, act), verb_phrase(procedure, act)
-        yield say("law-succession", occasion=occasion, who=who, action=action, needs=needs)
+        yield say("law-succession", occasion=occasion, who=who, action=action, needs=needs).tagged(
+            Tag.STEP
+        )

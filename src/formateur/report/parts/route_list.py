@@ -6,15 +6,17 @@ from functools import cached_property
 from itertools import chain, islice
 from typing import Literal
 
+from formateur.analysis.assessment import assess
 from formateur.analysis.goals.candidates import Candidate, is_for_own_candidate, party_of
 from formateur.analysis.goals.winning_conditions import Requirement
+from formateur.analysis.numbered_routes import NumberedRoute, RouteListing, RouteNumbering
 from formateur.analysis.results import Analysis
 from formateur.analysis.routing.patrons import patrons_of
-from formateur.analysis.routing.routes import Route, RouteList
+from formateur.analysis.routing.route_rules import ON_PAPER, Tier
+from formateur.analysis.routing.routes import Route
 from formateur.analysis.vote_arithmetic import rule_kind
 from formateur.constitution.step_text import step_label
 from formateur.formatting import sentence
-from formateur.record.bargaining import collapsed_talks, current_talks, recent_leavers
 from formateur.record.commitment_terms import Commitment
 from formateur.record.commitments import Custom, StaysAway, Together
 from formateur.record.descriptions import describe_authors, describe_terms
@@ -35,126 +37,187 @@ from formateur.report.wording.naming import Names
 from formateur.report.wording.pledges import describe_rule, describe_subject, name_authors
 from formateur.voting.tally import Action
 
-LISTED, ALL_ROUTES = 10, 50  # by ``coalitions``, and with ``--all``
 MAX_SWAPS, MAX_OTHERS = 1, 3
 IN_BRIEF = 2
-FAR_ABOVE = 4.0  # in cost: a further route that is so much dearer than the first is left out
-ON_PAPER = 6.0  # in cost: editors took most routes that are dearer for mere arithmetic
-SHOWN_ONCE = ("routes-patron", "routes-quorum-first")  # however many routes they hold for
 
 
-def routes_section(
-    analysis: Analysis,
-    listed: RouteList | None = None,
-    *,
-    brief: bool = False,
-    names_leader: bool = False,
-    quoted: Collection[str] = (),
-) -> Routes:
-    """List routes, by default the first three, and how it may end otherwise.
+def brief_routes(
+    numbering: RouteNumbering | None, *, names_leader: bool = False, tells_exit: bool = True
+) -> Routes | None:
+    """List at most two plausible routes, of two sentences each and without a bar.
 
-    Parameters
-    ----------
-    listed
-        Routes that were searched with other options. If that search stopped early, it is said.
-    brief
-        At most two routes of two sentences: no swaps, patrons or numbers of defectors, and no bar.
-    names_leader
-        Name the leader even if all routes are those of the analysis's own candidate.
-    quoted
-        Ids of commitments that the report has already quoted, and that a route need not repeat.
+    The options are those of `explained_routes`.
 
     Examples
     --------
     >>> import formateur as fm
-    >>> routes = routes_section(fm.analyze(fm.load("Israel").on("2026-11-27")), brief=True)
+    >>> routes = brief_routes(fm.assess(fm.load("Iraq").on("2022-02-06")).numbering)
     >>> print(*routes.routes[0].sentences)
-    With UTJ and Shas: 61 votes. Shas would have to abandon Netanyahu.
+    If Siyada ends its boycott: up to 226 present.
     """
-    question = analysis.question
-    if not (listed or analysis.is_blocked) and question.is_decided_by_attendance(0):
-        return Routes(phrase("routes-title", number=0), ())  # they only have to come
-    search = listed or analysis.find_routes()
-    is_contested = {route.leader for route in search.routes} != {analysis.candidate}
-    is_introduced = question.goal.kind != "successor" and rule_kind(analysis.count) != "quorum"
-    is_introduced = is_introduced and not names_leader
-    names_leader = is_contested or not is_introduced
-    items, repeated = [], set[Sentence]()
-    routes = search.routes if listed else _within_reach(search.routes, analysis)
-    if brief:
-        own = analysis.candidate if is_introduced else None
-        routes = [route for route in routes if _is_news(route, analysis, own)][:IN_BRIEF]
-    quoted = {*quoted} & analysis.situation.commitments.keys()
+    if numbering is None or numbering.needs_only_attendance:
+        return None
+    introduced = None if names_leader else _introduced(numbering.analysis)
+    routes, items = numbering.plausible(introduced)[:IN_BRIEF], []
     for route in routes:
-        text = RouteText(route, analysis)
-        details = [] if brief else [detail for detail in text.details() if detail not in repeated]
-        repeated.update(detail for detail in details if detail.key in SHOWN_ONCE)
-        is_mentioned = bool(route.broken) and {*route.broken} <= quoted
-        opening = text.coalition(names_leader=names_leader, is_mentioned=is_mentioned)
-        concessions = [] if is_mentioned else text.concessions(brief=brief)
-        items.append(text.item((opening, *concessions, *details), brief=brief))
-    otherwise = [*_describe_exits(analysis)]
-    if not search.routes:
-        reason = "impossible" if search.is_complete else "unfinished"
-        reason = "successor" if question.replaces_government else reason
-        otherwise.insert(0, say("routes-none", reason=reason))
-    elif listed and not listed.is_complete:
-        otherwise.insert(0, say("routes-limit", number=len(items)))
-    is_on_paper = bool(routes) and not listed and all(route.cost > ON_PAPER for route in routes)
-    is_on_paper = is_on_paper and not current_talks(analysis.situation)[1]
+        text = RouteText(route)
+        opening = text.coalition(names_leader=_has_other_leader(numbering.shortlist, introduced))
+        items.append(
+            text.item(
+                (opening, *text.concessions(brief=True), *_doubts(route, numbering)), brief=True
+            )
+        )
+    notes = (*_describe_no_route(numbering), *_describe_exit(numbering, tells_exit and bool(items)))
+    return _section(numbering, items, notes, is_on_paper=numbering.is_on_paper and bool(items))
+
+
+def explained_routes(
+    numbering: RouteNumbering | None,
+    *,
+    everything: bool = False,
+    names_leader: bool = False,
+    tells_exit: bool = True,
+    quoted: Collection[str] = (),
+) -> Routes | None:
+    """List the first three routes in full, or with ``everything`` up to fifty.
+
+    Parameters
+    ----------
+    names_leader
+        Name the leader even if all routes are those of the analysis's own candidate.
+    tells_exit
+        Say that a blocked formation may end in a new election.
+    quoted
+        Ids of commitments that the report has already quoted, and that a route need not repeat.
+    """
+    if numbering and everything:
+        return listed_routes(numbering, numbering.first(), everything=True, tells_exit=tells_exit)
+    if numbering is None or numbering.needs_only_attendance:
+        return None
+    introduced = None if names_leader else _introduced(numbering.analysis)
+    quoted = numbering.analysis.situation.commitments.keys() & quoted
+    items = _full_items(numbering, numbering.shortlist, introduced, quoted)
+    notes = (*_describe_no_route(numbering), *_describe_exit(numbering, tells_exit))
+    return _section(numbering, items, notes, is_on_paper=numbering.is_on_paper)
+
+
+def listed_routes(
+    numbering: RouteNumbering, listing: RouteListing, *, everything: bool, tells_exit: bool = True
+) -> Routes:
+    """List some routes in full, and say if there may be more; with ``everything``, all reasons."""
+    items = _full_items(numbering, listing.routes, None, everything=everything)
+    notes = [] if items else [*_describe_no_route(numbering)]
+    if items and not listing.is_complete:
+        notes.append(say("routes-limit", number=len(items)))
+    return _section(numbering, items, (*notes, *_describe_exit(numbering, tells_exit)))
+
+
+def _section(
+    numbering: RouteNumbering,
+    items: Sequence[RouteItem],
+    notes: tuple[Sentence, ...],
+    *,
+    is_on_paper: bool = False,
+) -> Routes:
     title = phrase("routes-title-on-paper" if is_on_paper else "routes-title", number=len(items))
-    return Routes(title, tuple(items), tuple(otherwise))
+    return Routes(title, tuple(items), notes, str(numbering.analysis.question.goal))
 
 
-def _describe_exits(analysis: Analysis) -> Iterator[Sentence]:
-    """Say that a blocked formation may end in a new election, if it may."""
-    question = analysis.question
-    is_open = question.office and not question.is_on_sitting_government
-    if not is_open or question.goal.kind == "successor" or question.is_decided_by_attendance(0):
+def _introduced(analysis: Analysis) -> Candidate | None:
+    """Return the candidate whom a lead on an analysis names, if it names one."""
+    is_nameless = (
+        analysis.question.goal.kind == "successor" or rule_kind(analysis.count) == "quorum"
+    )
+    return None if is_nameless else analysis.candidate
+
+
+def _has_other_leader(routes: Iterable[NumberedRoute], introduced: Candidate | None) -> bool:
+    return any(item.route.leader != introduced for item in routes)
+
+
+def _full_items(
+    numbering: RouteNumbering,
+    routes: Sequence[NumberedRoute],
+    introduced: Candidate | None,
+    quoted: Collection[str] = (),
+    *,
+    everything: bool = False,
+) -> list[RouteItem]:
+    items, told, dearest = [], set[Sentence](), 0.0
+    names_leader = _has_other_leader(routes, introduced)
+    for listed in routes:
+        route, text = listed.route, RouteText(listed)
+        is_mentioned = bool(route.broken) and {*route.broken} <= {*quoted}
+        sentences = [text.coalition(names_leader=names_leader, is_mentioned=is_mentioned)]
+        if not is_mentioned:
+            sentences += text.concessions()
+        background = [sentence for sentence in text.background() if sentence not in told]
+        sentences += [*text.details(), *background, *_doubts(listed, numbering)]
+        if everything or route.cost < dearest:  # or its place would belie the title
+            sentences += _describe_demotion(listed)
+        told.update(background)
+        dearest = max(dearest, route.cost)
+        items.append(text.item(tuple(sentences)))
+    return items
+
+
+def _describe_demotion(route: NumberedRoute) -> Iterator[Sentence]:
+    if route.reason:
+        yield say("routes-demoted", rule=route.reason)
+    elif route.tier is Tier.FAR_FETCHED:
+        yield say("routes-variant")
+
+
+def _doubts(route: NumberedRoute, numbering: RouteNumbering) -> Iterator[Sentence]:
+    if route.later_ballot and (win := numbering.vote.later_win) and win.is_doubtful:
+        yield say("routes-doubtful")
+
+
+def _describe_no_route(numbering: RouteNumbering) -> Iterator[Sentence]:
+    listing = numbering.first(1, Tier.UNLIKELY)
+    if listing.routes:
         return
-    if question.leading and analysis.is_blocked and analysis.exits.dissolution:
+    if numbering.analysis.question.replaces_government:
+        yield say("routes-none", reason="successor")
+    else:
+        yield say("routes-none", reason="impossible" if listing.is_complete else "unfinished")
+
+
+def _describe_exit(numbering: RouteNumbering, is_wanted: bool) -> Iterator[Sentence]:
+    if is_wanted and numbering.may_end_in_election:
         yield say("routes-otherwise")
 
 
-def _is_news(route: Route, analysis: Analysis, candidate: Candidate | None) -> bool:
-    """False for a route that is only arithmetic, or restores what has just broken up.
+def describe_other_goal(analysis: Analysis) -> Iterator[Sentence]:
+    """Say that some routes lead to another goal than the brief's, and so have other numbers."""
+    day = assess(analysis.situation).numbering
+    if day and day.analysis.question.cache_key != analysis.question.cache_key:
+        goal, usual = _name_goal(analysis), _name_goal(day.analysis)
+        yield say("routes-other-goal", goal=goal, usual=usual, is_alike=goal == usual)
 
-    Anybody could win by broken pledges, so that is news only of the ``candidate`` at hand.
-    """
+
+def _name_goal(analysis: Analysis) -> str:
     question = analysis.question
-    if question.is_on_sitting_government:
-        return not route.broken or all(other.broken for other in analysis.routes)
-    if question.path or question.is_decided_by_attendance(0):
-        return True
-    if route.cost > ON_PAPER and {*route.broken}.isdisjoint(analysis.vetoes):
-        return False
-    is_tie = route.votes_for == route.votes_against
-    is_return = not route.parties.isdisjoint(recent_leavers(analysis.situation))
-    coalition = {*route.supporters, *route.parties}
-    is_return = is_return or any(
-        talks <= coalition for talks in collapsed_talks(analysis.situation)
-    )
-    is_own = candidate is not None and route.leader == candidate
-    is_mentioned = not (is_tie or is_return) and (is_own or not route.broken)
-    return is_mentioned or not question.chooses_cabinet
-
-
-def _within_reach(routes: Sequence[Route], analysis: Analysis) -> list[Route]:
-    """Drop routes that cost far more than the first, but keep any that ends a veto."""
-    wanted = [
-        place
-        for place, route in enumerate(routes, 1)
-        if route.cost <= routes[0].cost + FAR_ABOVE or {*route.broken} & {*analysis.vetoes}
-    ]
-    return list(routes[: max(wanted, default=0)])
+    if question.goal.kind in ("government", "successor"):
+        return phrase("routes-goal", kind=question.goal.kind)
+    return step_label(question.procedure, analysis.vote.step)
 
 
 @dataclass(frozen=True)
 class RouteText:
     """The sentences, the bar and the data of one route of an analysis."""
 
-    route: Route
-    analysis: Analysis
+    listed: NumberedRoute
+
+    @property
+    def route(self) -> Route:
+        """The route."""
+        return self.listed.route
+
+    @property
+    def analysis(self) -> Analysis:
+        """The analysis of the votes that it wins."""
+        return self.listed.analysis
 
     @cached_property
     def names(self) -> Names:
@@ -185,6 +248,9 @@ class RouteText:
             patrons=tuple(patrons_of(route, situation)),
             lifts=route.lifted,
             assumes=tuple(map(self._as_assumption, route.assumptions)),
+            number=self.listed.number,
+            demoted_by=self.listed.reason,
+            later_ballot=self.listed.later_ballot,
         )
 
     def _as_assumption(self, commitment: Commitment) -> str:
@@ -199,7 +265,7 @@ class RouteText:
 
         If what it breaks ``is_mentioned`` elsewhere, it adds only who would have to give way.
         """
-        route, names, count = self.route, self.names, self._count()
+        route, names, count = self.route, self.names, self._count_at_ballot()
         if self.is_about_presence:
             if not (boycotts := self._ended_boycotts):
                 quorum = self._threshold.seats if self._threshold else None
@@ -280,6 +346,11 @@ class RouteText:
         question = self.analysis.question
         votes = {seats.chamber: vote for vote, seats in enumerate(question.compositions)}
         return votes if question.path and len(votes) > 1 else {}
+
+    def _count_at_ballot(self) -> str:
+        if self.listed.later_ballot is None:
+            return self._count()
+        return phrase("routes-at-ballot", count=self._count(), ordinal=self.listed.later_ballot)
 
     def _count(self) -> str:
         """Give the count in the terms of the rule."""
@@ -477,18 +548,22 @@ class RouteText:
     # --- what only the full form has --------------------------------------------------------------
 
     def details(self) -> Iterator[Sentence]:
-        """Yield the route's finer points: defectors needed, substitute parties, and patrons."""
-        route, names, situation = self.route, self.names, self.analysis.situation
+        """Yield the route's finer points: defectors needed, and substitute parties."""
+        route, names = self.route, self.names
         if shunned := [party for party in self.analysis.shunned_parties if party in route.parties]:
             yield say("routes-shunned", parties=names.parties(shunned, "or"))
+        yield from self._describe_defectors()
+        if route.cost <= ON_PAPER:
+            yield from islice(self._describe_swaps(), MAX_SWAPS)
+
+    def background(self) -> Iterator[Sentence]:
+        """Yield what may hold for several routes: an earlier quorum, and patrons."""
+        route, names, situation = self.route, self.names, self.analysis.situation
         question = self.analysis.question
         attended = {move.vote for move in route.moves if move.action is Action.ATTENDS}
         for index, vote in enumerate(question.votes[: route.vote]):
             if index in attended:
                 yield say("routes-quorum-first", vote=step_label(question.procedure, vote.step))
-        yield from self._describe_defectors()
-        if route.cost <= ON_PAPER:
-            yield from islice(self._describe_swaps(), MAX_SWAPS)
         for patron, claims in patrons_of(route, situation).items():
             for kind in dict.fromkeys(claim.kind for claim in claims):
                 alike = [claim for claim in claims if claim.kind == kind]
@@ -522,7 +597,7 @@ class RouteText:
         for swap in (swap for swap in self.route.swaps if swap.replaced in named):
             more = tuple(key for key in swap.route.broken if key not in self.route.broken)
             broken = replace(swap.route, broken=more).broken_commitments
-            pairs = RouteText(swap.route, self.analysis).pair_concessions(broken)
+            pairs = RouteText(self.listed._replace(route=swap.route)).pair_concessions(broken)
             if swap.route.cost > self.route.cost + 1:
                 continue
             if not more:

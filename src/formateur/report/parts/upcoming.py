@@ -121,10 +121,15 @@ def _deadlines(situation: Situation) -> Iterator[UpcomingDate]:
     """Yield the legal deadlines and mandates that are still running."""
     for deadline in (deadline for deadline in situation.deadlines if not deadline.stopped):
         message = describe_deadline(deadline, situation)
-        kind = "mandate" if message.key == "next-mandate" else "deadline"
+        kind = "mandate" if is_mandate(deadline, situation) else "deadline"
         yield UpcomingDate(
             deadline.due, kind, f"{deadline.id} {deadline.start}", message, situation
         )
+
+
+def is_mandate(deadline: StartedDeadline, situation: Situation) -> bool:
+    """True if a deadline is the end of the mandate that somebody holds."""
+    return deadline.id.endswith(".mandate") and situation.state.mandate is not None
 
 
 def describe_deadline(deadline: StartedDeadline, situation: Situation) -> Draft:
@@ -133,7 +138,7 @@ def describe_deadline(deadline: StartedDeadline, situation: Situation) -> Draft:
     late = deadline.late
     arguments: dict[str, Argument] = {"date": names.day(deadline.due), "cite": deadline.cite}
     arguments["has_passed"] = deadline.due < (situation.requested_day or situation.day)
-    if deadline.id.endswith(".mandate") and mandate:
+    if mandate and is_mandate(deadline, situation):
         mandate_rule = procedure.steps[mandate.step].mandates[mandate.entry]
         is_extended = (
             mandate_rule.lasts is not None

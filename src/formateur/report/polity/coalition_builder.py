@@ -10,6 +10,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Literal
 
+from formateur.analysis.assessment import assess
 from formateur.analysis.counts.choices import IN_FAVOR, Assignment, Choice, ChoiceModel, truth_under
 from formateur.analysis.counts.formulas import DecidedAt
 from formateur.analysis.counts.grounding import ground
@@ -20,7 +21,6 @@ from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.pending_votes import MAJORITY, MOTION, Vote
 from formateur.analysis.goals.question import Question, build_question
 from formateur.analysis.goals.winning_conditions import Requirement, WinningCondition
-from formateur.analysis.queries import analyze
 from formateur.analysis.results import Analysis
 from formateur.analysis.stability import assess_stability
 from formateur.analysis.vote_arithmetic import rule_kind
@@ -29,7 +29,7 @@ from formateur.record.commitment_terms import Firmness
 from formateur.record.situation import Situation
 from formateur.report.document.messages import phrase, say
 from formateur.report.document.sections import PartySeats, RouteItem, SeatCount, SeatRow, Sentence
-from formateur.report.lead.outlook import Outlook, Story
+from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.counts import government_rows, party_seats, vote_rows
 from formateur.report.parts.next_steps import describe_threshold
 from formateur.report.wording.naming import Names
@@ -245,11 +245,11 @@ def create_builder(outlook: Outlook) -> CoalitionBuilder | None:
     situation, count = outlook.situation, next(iter(outlook.counts), None)
     if count is None or outlook.lost_ballot or len(situation.composition().parties) < 2:
         return None
-    if count.topic == "vote" and outlook.analysis:
-        return _vote_builder(outlook.analysis, count)
+    if count.topic == "vote" and outlook.assessment.pending:
+        return _vote_builder(outlook.assessment.pending, count)
     if situation.is_led_by_head_of_state:
         return None
-    if count.topic == "chamber" and outlook.story in (Story.VOTE, Story.TALKS):
+    if count.topic == "chamber" and outlook.assessment.is_forming:
         return _talks_builder(situation, count) or majority_builder(situation, count)
     return majority_builder(situation, count)
 
@@ -292,7 +292,7 @@ def _with_cabinet(group: Group, model: ChoiceModel, leader: Candidate) -> Group:
 
 def _talks_builder(situation: Situation, count: SeatCount) -> CoalitionBuilder | None:
     """Return the builder for the first chamber's vote on a government that has no candidate."""
-    analysis = analyze(situation, "government")
+    analysis = assess(situation, "government").analysis
     if analysis is None or not analysis.question.chooses_cabinet:
         return None
     question = analysis.question

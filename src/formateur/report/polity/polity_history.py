@@ -1,6 +1,6 @@
 """A polity's history up to a day: the latest events, the votes, the governments and the waits."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from datetime import date
 from itertools import islice, zip_longest
 
@@ -16,6 +16,7 @@ from formateur.record.situation import RecordedBallot, Situation
 from formateur.report.document.messages import as_heading, format_day, format_month, phrase
 from formateur.report.document.sections import Chronology, DatedLine, Row, Section, Sentence, Table
 from formateur.report.parts.counts import ballot_count
+from formateur.report.timeline.event_lines import EventLine
 from formateur.report.timeline.follow import Evening, evenings_of
 from formateur.report.wording.assemble import has_own_events, sources_of
 from formateur.report.wording.naming import Names, color_of
@@ -25,13 +26,18 @@ MAX_EVENTS, MAX_VISITS = 20, 6
 END_OF_WAR = date(1945, 9, 2)
 
 
-def history_sections(situation: Situation, above: Sequence[Sentence] = ()) -> Iterator[Section]:
+def history_sections(
+    situation: Situation, is_told: Callable[[EventLine], bool]
+) -> Iterator[Section]:
     """Yield the past as it was known on a day, the latest first.
 
     The topics are ``events``, ``visits``, ``ballots``, ``seat_changes`` and ``governments``. The
-    news of the day and its eve are left out if the sentences ``above`` give them.
+    news of the day and its eve is left out if it ``is_told`` further up the page.
     """
-    lines = {"events": islice(_events(situation, above), MAX_EVENTS), "visits": _visits(situation)}
+    lines = {
+        "events": islice(_events(situation, is_told), MAX_EVENTS),
+        "visits": _visits(situation),
+    }
     for topic, dated in lines.items():
         yield Chronology(topic, phrase("page-title", topic=topic), tuple(dated))
     ballots = [_ballot(ballot, situation) for ballot in reversed(situation.ballots)]
@@ -65,18 +71,14 @@ def _evenings(formation: Formation) -> tuple[Evening, ...]:
     return evenings
 
 
-def _events(situation: Situation, above: Sequence[Sentence]) -> Iterator[DatedLine]:
+def _events(situation: Situation, is_told: Callable[[EventLine], bool]) -> Iterator[DatedLine]:
     """Yield the lines of ``timeline``, the latest first."""
     past = [evening for evening in _evenings(situation.formation) if evening.day <= situation.day]
     for evening in reversed(past):
         is_fresh = (situation.day - evening.day).days <= 1
         for line in reversed(evening.lines):
-            if not (is_fresh and any(_is_same_news(line.sentences[0], other) for other in above)):
+            if not (is_fresh and is_told(line)):
                 yield DatedLine(evening.day, format_day(evening.day), line.sentences)
-
-
-def _is_same_news(news: Sentence, other: Sentence) -> bool:
-    return {*news.sources} <= {*other.sources} if news.sources else news.key == other.key
 
 
 def _visits(situation: Situation) -> Iterator[DatedLine]:

@@ -2,11 +2,14 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import partial
 
+from formateur.analysis.agenda import Phase
+from formateur.analysis.decision_votes import DecisionOutlook
 from formateur.record.event import Subject
 from formateur.record.situation import Situation
 from formateur.report.answers.brief import background_sentences
-from formateur.report.answers.decision_brief import DecisionOutlook
+from formateur.report.answers.decision_brief import chamber_bar
 from formateur.report.answers.why import why
 from formateur.report.document.messages import phrase, say
 from formateur.report.document.sections import (
@@ -19,23 +22,21 @@ from formateur.report.document.sections import (
     SeatCount,
     Section,
     Sentence,
-    Table,
+    Tag,
     walk,
 )
-from formateur.report.lead.outlook import Outlook, Story
+from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.counts import government_count, vote_count
-from formateur.report.parts.route_list import routes_section
+from formateur.report.parts.route_list import explained_routes
 from formateur.report.parts.upcoming import upcoming_dates
 from formateur.report.polity.polity_history import history_sections
 from formateur.report.polity.procedure_tables import step_table, threshold_table
+from formateur.report.timeline.event_lines import EventLine
 from formateur.report.wording.assemble import build_report, sources_of
 from formateur.report.wording.naming import Names
 
 MAX_DATES = 4
-RULES_IN_TABLES = {  # sentences on the law, by key, that a table on the same page says as well
-    "steps": ("law-vote", "law-succession", "law-succession-vote"),
-    "thresholds": ("law-censure", "law-impeachment"),
-}
+TAGS_OF_TABLES = {"steps": Tag.STEP, "thresholds": Tag.THRESHOLD}  # what each tells of the law
 
 
 def polity_report(outlook: Outlook) -> Report:
@@ -58,7 +59,9 @@ def polity_report(outlook: Outlook) -> Report:
     316 of 630 votes in the Bundestag, for a successor
     """
     situation = outlook.situation
-    explanation = why(situation, "successor" if outlook.story is Story.GOVERNMENT else None)
+    explanation = why(
+        situation, "successor" if outlook.assessment.phase is Phase.GOVERNMENT else None
+    )
     sections = [
         Lead(outlook.lead),
         *outlook.counts,
@@ -68,13 +71,22 @@ def polity_report(outlook: Outlook) -> Report:
         *_procedure(outlook, explanation),
     ]
     above = [part for part in walk(tuple(sections)) if isinstance(part, Sentence)]
-    sections += history_sections(situation, above)
-    return build_report("page", situation, sections, outlook.analysis)
+    sections += history_sections(situation, partial(_is_told, outlook, above))
+    return build_report(
+        "page", situation, sections, outlook.assessment.pending, assessment=outlook.assessment
+    )
+
+
+def _is_told(outlook: Outlook, above: list[Sentence], line: EventLine) -> bool:
+    """True if a sentence above cites all sources of a line or, without any, tells its event."""
+    if sources := {*line.sentences[0].sources}:
+        return any(sources <= {*sentence.sources} for sentence in above)
+    return any(entry.event == line.entry.event for entry in outlook.told_events)
 
 
 def _other_chambers(outlook: Outlook) -> Iterator[SeatCount]:
     """Yield each further chamber that votes on the government, or on its bills."""
-    situation, analysis = outlook.situation, outlook.analysis
+    situation, analysis = outlook.situation, outlook.assessment.pending
     shown = {count.chamber for count in outlook.counts}
     chambers = situation.procedure.chambers
     missing = [
@@ -83,12 +95,14 @@ def _other_chambers(outlook: Outlook) -> Iterator[SeatCount]:
         if name not in shown and not chamber.joins and situation.chamber(name).parties
     ]
     counts: list[SeatCount | None] = []
-    if missing and outlook.story is Story.GOVERNMENT:
+    if missing and outlook.assessment.phase is Phase.GOVERNMENT:
         counts += [government_count(situation, name) for name in missing]
         if not all(counts) and (bill := DecisionOutlook.of(situation, "bill")):
-            bars = (vote.bar for vote in bill.votes)  # delegations are in no cabinet
+            bars = map(chamber_bar, bill.votes)  # delegations are in no cabinet
             counts += [replace(bar, title=phrase("page-on-bill", title=bar.title)) for bar in bars]
-    elif missing and analysis and outlook.story is Story.VOTE and not outlook.lost_ballot:
+    elif (
+        missing and analysis and outlook.assessment.phase is Phase.VOTE and not outlook.lost_ballot
+    ):
         counts += [vote_count(analysis, count) for count in analysis.counts]
     for name in missing:
         yield from [count for count in counts if count and count.chamber == name][:1]
@@ -117,8 +131,8 @@ def _head_of_state(situation: Situation) -> Iterator[Sentence]:
 def _routes(outlook: Outlook, explanation: Report) -> Iterator[Section]:
     """Yield the routes and obstacles of `why`, whose lead would only repeat the brief's."""
     routes = explanation.find(Routes)
-    if not routes and (analysis := outlook.open_analysis):
-        routes = [replace(routes_section(analysis), otherwise=())]
+    if not routes and (listed := explained_routes(outlook.assessment.open_routes)):
+        routes = [replace(listed, otherwise=())]
     yield from routes
     yield from explanation.find(Obstacles)
 
@@ -131,18 +145,14 @@ def _procedure(outlook: Outlook, explanation: Report) -> Iterator[Section]:
     thresholds = threshold_table(situation) if is_relevant else None
     tables = [table for table in (step_table(situation), thresholds) if table]
     # The lead gives the day of a vote that is called, and the next date besides.
-    is_dated = outlook.next_date is not None and outlook.next_date.key != "next-vote"
+    is_dated = any(item.kind != "vote" for item in outlook.ahead)
     upcoming = upcoming_dates(situation)
     others = [due for due in upcoming if due.kind != "vote"][1 if is_dated else 0 :]
     votes = [due for due in upcoming if due.kind == "vote"][1:]
     dates = [due.to_line(situation.day) for due in sorted((*others, *votes))]
     rules = next((part.sentences for part in explanation.find(Passage) if part.topic == "law"), ())
-    remaining = [sentence for sentence in rules if not _is_shown_elsewhere(sentence, tables)]
+    told = {Tag.DATE, *(TAGS_OF_TABLES[table.topic] for table in tables)}
+    remaining = [sentence for sentence in rules if sentence.tag not in told]
     yield from tables
     yield Passage("law", phrase("law-title"), tuple(remaining), is_list=True)
     yield Chronology("dates", phrase("page-title", topic="dates"), tuple(dates[:MAX_DATES]))
-
-
-def _is_shown_elsewhere(sentence: Sentence, tables: list[Table]) -> bool:
-    in_tables = (key for table in tables for key in RULES_IN_TABLES[table.topic])
-    return sentence.key.startswith("next-") or sentence.key in in_tables

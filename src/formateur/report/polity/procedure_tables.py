@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from typing import Literal
 
+from formateur.analysis.decision_votes import ChamberVote, why_not_counted
 from formateur.analysis.goals.question import decision_questions
 from formateur.analysis.goals.required_votes import formation_path, steps_to_government
 from formateur.analysis.results import Analysis
@@ -13,7 +14,6 @@ from formateur.constitution.steps import Motion
 from formateur.formatting import capitalize
 from formateur.record.library import LIBRARY, library_constitutions
 from formateur.record.situation import Situation, decides_on
-from formateur.report.answers.decision_brief import ChamberVote, explain_no_count
 from formateur.report.document.messages import format_day, phrase
 from formateur.report.document.sections import Row, Table
 from formateur.report.parts.constitution_report import (
@@ -22,6 +22,7 @@ from formateur.report.parts.constitution_report import (
     step_title,
 )
 from formateur.report.parts.next_steps import describe_needs
+from formateur.report.wording.naming import Names
 from formateur.storage.polities import PolityFolder
 
 State = Literal["done", "here", "ahead", "rule"]
@@ -159,7 +160,7 @@ def _thresholds(situation: Situation, kind: DecisionKind) -> list[Row]:
     if not questions:
         return []
     analysis, path = Analysis.of(questions[0]), questions[0].path
-    is_counted = situation.state.government_since and not explain_no_count(situation, kind)
+    is_counted = situation.state.government_since and not why_not_counted(situation, kind)
     votes = sorted((ChamberVote(analysis, count) for count in analysis.counts), key=_hardness)
     rows: dict[str, Row] = {}
     for vote in votes:
@@ -170,7 +171,7 @@ def _thresholds(situation: Situation, kind: DecisionKind) -> list[Row]:
                 "needs": phrase(
                     "page-needs",
                     needs=needs,
-                    chamber=vote.chamber,
+                    chamber=Names(situation).chamber(vote.chamber),
                     is_constructive=motion.constructive,
                 ),
                 **_seats_of_side(vote if is_counted else None),

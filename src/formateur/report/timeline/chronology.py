@@ -92,7 +92,7 @@ def timeline_report(
         "timeline",
         situation,
         [Lead((last.outlook.summary,)), *sections, table if with_answers else None],
-        last.outlook.analysis,
+        last.outlook.assessment.pending,
     )
 
 
@@ -238,7 +238,7 @@ class NewsDigest:
         if not is_single:
             return report
         latest = first.latest
-        answer = build_report(kind, latest.situation, (), latest.outlook.analysis).answer
+        answer = build_report(kind, latest.situation, (), latest.outlook.assessment.pending).answer
         return replace(report, place=first.id, answer=answer)
 
 

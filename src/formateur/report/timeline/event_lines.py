@@ -13,14 +13,22 @@ from formateur.record import events
 from formateur.record.commitment_terms import Commitment, Firmness
 from formateur.record.descriptions import describe_conditions
 from formateur.record.event import Entry
+from formateur.record.events.cabinet import ConfidenceVote
 from formateur.record.party_sizes import merge_blocs
 from formateur.record.situation import RecordedBallot, Situation
 from formateur.report.document.messages import join, phrase, say
 from formateur.report.document.sections import SeatCount, Sentence, Threshold
 from formateur.report.lead.lead_talks import election_result
 from formateur.report.parts.counts import government_count, vote_count
-from formateur.report.parts.news import EventReader, News, Weight, ballot_news, describe_visit
-from formateur.report.parts.upcoming import scheduled_dates
+from formateur.report.parts.news import (
+    Change,
+    EventReader,
+    News,
+    Weight,
+    ballot_news,
+    describe_visit,
+)
+from formateur.report.parts.upcoming import format_due, scheduled_dates
 from formateur.report.wording.drafts import Draft, compose_line, draft
 from formateur.report.wording.pledges import describe_subject, name_authors
 
@@ -107,7 +115,7 @@ class EventLineWriter(EventReader):
                 news = [News(Weight.BACKGROUND, draft("news-recorded", text=text))]
             for item in news:
                 provenance = entry.overlay, entry.event.unchecked, entry.day
-                key = item.draft.key, tuple(item.draft.arguments.items()), provenance
+                key = replace(item.draft, entries=()), provenance
                 groups.setdefault(key, (item, []))[1].append(entry)
         lines = [self._line(item, entries) for item, entries in groups.values()]
         lines = list({line.sentences[0].text: line for line in lines}.values())
@@ -126,9 +134,10 @@ class EventLineWriter(EventReader):
         elif isinstance(event, COMMITMENTS) and (pledge := self._commitment_draft(entry)):
             yield News(Weight.PLEDGE, pledge)
         elif isinstance(event, events.Scheduled) and self._is_new_date(entry, event):
-            dates = (due.draft for due in scheduled_dates(situation) if entry in due.draft.entries)
+            dates = (due for due in scheduled_dates(situation) if entry in due.draft.entries)
             for due in dates:
-                message = replace(due, key="next-set").amend(day=due.arguments["date"])
+                day = format_due(due.day, due.precision, situation.day)
+                message = replace(due.draft, key="next-set").amend(day=day)
                 yield News(Weight.PROCEDURE, message)
         elif visit := describe_visit(entry, situation):
             yield News(Weight.PLEDGE, visit)
@@ -193,15 +202,15 @@ class EventLineWriter(EventReader):
         situation, before, event = self.situation, self.before, entry.what
         head = situation.government.head
         is_new_head = head and before and before.government.head != head
-        if news.draft.key == "news-government":
-            is_interim = news.draft.arguments["status"] == "caretaker" and not is_new_head
+        if isinstance(news.event, events.GovernmentChange):
+            is_interim = news.event.status == "caretaker" and self.names.head and not is_new_head
             return Weight.MANDATE if is_interim else Weight.FORMATION
         holders = event.offices.values() if isinstance(event, events.OfficeChange) else ()
         named = (getattr(event, "whom", None), getattr(event, "elected", None), *holders)
-        if is_new_head and head in named and news.draft.key != "news-dissolved":
+        if is_new_head and head in named and news.change is not Change.DISSOLVED:
             return Weight.FORMATION
         is_cause = isinstance(event, events.OfficeChange | events.HeldBallot)
-        is_lost = news.draft.key == "news-confidence-lost" and not news.ballot
+        is_lost = isinstance(news.event, ConfidenceVote) and news.event.outcome == "lost"
         return Weight.FALL if (self._has_fallen and is_cause) or is_lost else news.weight
 
     # --- what parties say -------------------------------------------------------------------------

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Literal
 
+from formateur.analysis.assessment import Assessment, assess
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.results import Analysis
 from formateur.analysis.stability import governing_parties
@@ -17,6 +18,8 @@ from formateur.report.document.sections import (
     Answer,
     Chronology,
     Citation,
+    EvidenceItem,
+    FindingItem,
     Lead,
     Obstacles,
     PartySeats,
@@ -41,13 +44,14 @@ def build_report(
     sections: Iterable[Section | None],
     analysis: Analysis | None = None,
     *,
+    assessment: Assessment | None = None,
     lists_sources: bool = True,
     is_counted: bool = False,
 ) -> Report:
     """Assemble a report: its non-empty sections, dateline, answer, sources and note on the record.
 
     ``analysis`` is that of the goal which the report is about. ``is_counted`` says that its
-    sentences give numbers of seats, even if it has no bar.
+    sentences give numbers of seats, even if it has no bar. The findings are the ``assessment``'s.
     """
     kept = [section for section in sections if section and not _is_empty(section)]
     if kept and isinstance(lead := kept[0], Lead):
@@ -66,9 +70,32 @@ def build_report(
         tuple(kept),
         formation.polity.id if formation.polity else formation.id,
         situation.day,
-        _answer(situation, analysis),
+        _answer(assessment or assess(situation), analysis),
         cite(situation, kept),
         lists_sources,
+        _list_findings(assessment) if assessment else (),
+    )
+
+
+def _list_findings(assessment: Assessment) -> tuple[FindingItem, ...]:
+    items = []
+    for finding in assessment.findings:
+        entries = {entry.key: entry for entry in finding.evidence}.values()
+        evidence = tuple(_evidence(assessment.situation, entry) for entry in entries)
+        items.append(FindingItem(finding.kind, finding.facts, evidence))
+    return tuple(items)
+
+
+def _evidence(situation: Situation, entry: Entry) -> EvidenceItem:
+    event, sources = entry.event, _citations(situation, sources_of(situation, entry))
+    return EvidenceItem(
+        entry.day,
+        event.kind,
+        entry.id or None,
+        sources,
+        event.confidence,
+        event.unchecked,
+        bool(entry.overlay),
     )
 
 
@@ -124,7 +151,10 @@ def provenance_of(situation: Situation) -> Literal["record", "file", "own", "sce
 def cite(situation: Situation, sections: Iterable[Section]) -> tuple[Citation, ...]:
     """Return the sources that some sections cite, in the order of their first use."""
     citing = [item for item in walk(tuple(sections)) if isinstance(item, Sentence | PartySeats)]
-    cited = (name for item in citing for name in item.sources)
+    return _citations(situation, (name for item in citing for name in item.sources))
+
+
+def _citations(situation: Situation, cited: Iterable[str]) -> tuple[Citation, ...]:
     polity = situation.formation.polity
     history = polity.sources if polity else {}
     sources = {**history, **situation.formation.sources, **_rule_sources(situation)}
@@ -170,22 +200,24 @@ def sources_of(situation: Situation, *entries: Entry) -> tuple[str, ...]:
     return tuple(dict.fromkeys(cited))
 
 
-def _answer(situation: Situation, analysis: Analysis | None) -> Answer:
+def _answer(assessment: Assessment, analysis: Analysis | None) -> Answer:
     """Return the machine-readable answer: who governs, and the verdict with its numbers."""
-    government = situation.government
-    state = (
+    situation, government = assessment.situation, assessment.situation.government
+    answer = Answer(
         str(status_of(situation, analysis)),
         government.head,
         government.acting,
         situation.parties_of(government.cabinet.parties),
         situation.parties_of(government.cabinet.support),
+        phase=str(assessment.phase),
+        cabinet_type=str(assessment.cabinet_type or "") or None,
     )
     if analysis is None:
-        return Answer(*state)
-    step, called = analysis.question.votes[analysis.count.vote].step, called_vote(situation)
+        return answer
+    step, called = analysis.vote.step, called_vote(situation)
     threshold = analysis.threshold if analysis.threshold and analysis.threshold.counts else None
-    return Answer(
-        *state,
+    return replace(
+        answer,
         goal=str(analysis.question.goal),
         verdict=str(analysis.verdict),
         candidate=analysis.candidate if isinstance(analysis.candidate, str) else None,

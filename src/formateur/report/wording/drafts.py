@@ -10,7 +10,7 @@ from typing import TypeGuard
 from formateur.record.event import Entry
 from formateur.record.situation import Situation
 from formateur.report.document.messages import Argument, Name, phrase, say
-from formateur.report.document.sections import Sentence
+from formateur.report.document.sections import Sentence, Tag
 from formateur.report.wording.assemble import sources_of
 from formateur.report.wording.naming import Names
 
@@ -22,6 +22,10 @@ class Draft:
     key: str
     arguments: Mapping[str, Argument] = field(default_factory=dict)
     entries: tuple[Entry, ...] = ()
+    tag: Tag | None = None
+
+    def __hash__(self) -> int:
+        return hash(self.key)
 
     def amend(self, **arguments: Argument) -> "Draft":
         """Return it with other values for some arguments."""
@@ -60,7 +64,8 @@ def compose(situation: Situation, drafts: Iterable[Draft | None]) -> tuple[Sente
         mentioned, previous = mentioned | people, people
         sources = sources_of(situation, *message.entries)
         is_assumed = any(entry.overlay for entry in message.entries)
-        sentences.append(say(message.key, sources=sources, is_assumed=is_assumed, **arguments))
+        sentence = say(message.key, sources=sources, is_assumed=is_assumed, **arguments)
+        sentences.append(sentence.tagged(message.tag))
     return tuple(sentences)
 
 

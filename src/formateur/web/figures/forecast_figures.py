@@ -14,7 +14,7 @@ from markupsafe import Markup
 from formateur.report.answers.forecast import Forecast
 from formateur.report.document.layout import ASSUMED
 from formateur.report.document.messages import format_day, join, phrase
-from formateur.report.document.sections import Passage, Row, Sentence, Table
+from formateur.report.document.sections import Passage, Row, Sentence, Table, Tag
 from formateur.report.wording.chances import EDGE
 from formateur.web.figures.colors import ThemeColor, assign_colors
 from formateur.web.figures.trend_chart import TrendChart
@@ -199,19 +199,19 @@ class ForecastSection:
         return phrase("forecast-figure-premise", when="exact" if self.is_exact else when)
 
     @cached_property
-    def _notes(self) -> dict[str, Sentence]:
-        return {sentence.key: sentence for sentence in self.passages["track_record"].sentences}
+    def _notes(self) -> tuple[Sentence, ...]:
+        return self.passages["track_record"].sentences
 
     @cached_property
     def _basis(self) -> str:
         """What the numbers rest on besides the record."""
-        if "forecast-typed" in self._notes:
+        if any(note.tag is Tag.TYPED_POLL for note in self._notes):
             return "typed"
         if "assumptions" in self.passages:
             return "scenario"
         if any(table.rows[0].get("is_assumed") for table in self.tables.values()):
             return "own_events"
-        is_own = any(sentence.is_assumed for sentence in self._notes.values())
+        is_own = any(sentence.is_assumed for sentence in self._notes)
         return "own_polls" if is_own else "record"
 
     @cached_property
@@ -226,7 +226,7 @@ class ForecastSection:
     @property
     def credit(self) -> str:
         """Whose the polls are, and under which licence; empty without any."""
-        return str(self._notes.get("forecast-credit", ""))
+        return "".join(note.text for note in self._notes if note.tag is Tag.CREDIT)
 
     @cached_property
     def source(self) -> Markup:
@@ -240,7 +240,7 @@ class ForecastSection:
     @property
     def small_print(self) -> list[Sentence]:
         """The track record and the caveats, less the credit that the figures have."""
-        notes = [note for key, note in self._notes.items() if key != "forecast-credit"]
+        notes = [note for note in self._notes if note.tag is not Tag.CREDIT]
         if self.assumption or any(sentence.is_assumed for sentence in self.report.lead):
             notes.append(Sentence(phrase("layout-assumed", mark=ASSUMED)))
         return notes

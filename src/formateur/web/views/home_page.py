@@ -29,9 +29,9 @@ STATES = {
         "The government and its supporters have half the seats or fewer.",
     ),
     "majority": (
-        "Majority",
+        "Majority support",
         (
-            "The government and its supporters have a majority. "
+            "A majority government, or a minority whose supporters give it a majority. "
             "That does not say it was freely elected."
         ),
     ),

@@ -244,10 +244,12 @@ class PolityPage:
         return next(iter(self.report.find(Routes)), None)
 
     @cached_property
-    def route_bars(self) -> list[tuple[SeatBar, str | None]]:
-        """Each route as a bar, with the address that sets the builder to it, if there is one."""
+    def route_bars(self) -> list[tuple[int | None, SeatBar, str | None]]:
+        """Each route's number and bar, and the address that sets the builder to it, if any."""
         routes = self.routes.routes if self.routes else ()
-        return [(route_bar(route, self._colors), self._preset(route)) for route in routes]
+        return [
+            (route.number, route_bar(route, self._colors), self._preset(route)) for route in routes
+        ]
 
     def _preset(self, route: RouteItem) -> str | None:
         settings = self.builder.preset(route) if self.builder else None

@@ -45,7 +45,10 @@ government-president = { $who ->
 } a majority in { government-chamber }, where the governing side holds { $seats } of { $members } seats.
 government-second-chamber = In { government-chamber }, the government { $has_majority ->
     [yes] has a majority, with { $seats } of { $members } seats.
-   *[no] has { $seats } of { $members } seats, short of a majority.
+   *[no] has { $seats } of { $members } seats, short of a majority{ $can_overrule ->
+        [yes] , but it has the votes to overrule that house on a bill.
+       *[no] .
+    }
 }
 government-ruler-unknown = The record does not say who was { POSSESSIVE($country) } { $title } on this day.
 government-ruler = { $ruler } leads { $country }{ $title ->

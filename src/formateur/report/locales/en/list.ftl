@@ -23,13 +23,17 @@ list-headline = { $state ->
     [caretaker] { list-subject } { list-has } an acting or caretaker government, at the last count.
     [election] { list-subject } { list-is } heading for an election, at the last count.
     [minority] { list-subject } { list-has } a government without a majority, at the last count.
-    [majority] { list-subject } { list-has } a government with a majority, at the last count.
+    [majority] { list-subject } { list-has } a government with a majority, counting outside support, at the last count.
    *[uncounted] { list-subject } { list-is } led by a head of state or { list-has } no count of seats on record.
 }
 list-named = { AGREE($number, one: "It is", other: "They are") } { $places }.
 list-state = { $state ->
     [election] election called
     [uncounted] no count
+    [majority] { $is_supported ->
+        [yes] supported minority
+       *[no] majority
+    }
    *[other] { $state }
 }
 list-leader = { $state ->

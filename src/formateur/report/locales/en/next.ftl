@@ -77,6 +77,10 @@ next-tries = { $tries ->
     [1] Failure would force a new election.
    *[other] { SPELL($tries) } more defeats, counting this vote, would force a new election.
 }
+next-tries-at = { $tries ->
+    [1] If { $vote } fails, a new election follows.
+   *[other] If { $vote } fails { SPELL($tries) } more times, a new election follows.
+}
 next-retry = If the vote fails, parliament has { $period } to try again.
 next-mandate = { $who ->
     [none] The

@@ -48,6 +48,7 @@ routes-against = at most { $against } against, short of the { $required } needed
    *[no] block
 }
 routes-if = { $count }, but only if { $who } { AGREE($who, one: "changes", other: "change") } course
+routes-at-ballot = { $count } at { obstacle-ballot }
 routes-present = up to { $present } present
 
 ## What it takes. A $concession is a pledge-concession.
@@ -78,6 +79,56 @@ routes-patron = { $patron } is reported to { $kind ->
    *[brokers] act as a broker for { $parties }
 }.
 
+routes-doubtful = That rests on reports of low confidence.
+
+## Why a route is ranked lower; $rule is a name from route_rules.py.
+
+routes-demoted = Marked down: { $rule ->
+    [failed_candidate] its leader has already tried and failed
+    [disowned_candidate] its leader's own party will not take part
+    [against_custom] custom gives the post to another community
+    [minor_party_leads] it is not led by one of the largest parties
+    [drops_own_candidate] a party would desert its own candidate
+    [splits_joint_group] it would split a joint group
+    [ally_walks_out] an ally would have to withhold its votes
+    [far_from_leader] it needs a party that is politically far from the leader's
+    [far_from_government] it needs a party that is not known to be near the government
+    [shunned_rival] the leading party has ruled out its main rival
+    [junior_partner_leads] a larger party would serve under a smaller one
+    [unseats_own_head] the largest party would replace its own head of government
+    [just_parted] it joins parties that have just parted
+    [unlikely_newcomer] it needs a new partner in mid-term that is small, not known to be near, or the main rival
+    [no_crisis] it takes a broken red line or independents' votes while a government is in office
+    [opposite_ends] it joins parties from opposite ends of the chamber
+    [same_government] it brings in no party from outside the present government
+    [shunned_party] the government has a way without a party that it shuns
+    [same_partners] an earlier route has the same partners
+    [talks_collapsed] talks between these parties have collapsed
+    [spans_chamber] a third of the chamber or more sits between its parties
+    [skips_neighbours] it passes over parties that sit between its partners
+    [main_rival] it needs the leader's main rival to go back on a pledge
+    [needless_breach] it breaks a pledge, and a route that is about as easy breaks none
+    [outside_talks] another coalition is being negotiated
+    [far_costlier] it asks far more of the parties than the first route
+    [opponent_relents] it breaks a pledge, and another route breaks none
+    [on_paper] it asks so much of the parties that it is only arithmetic
+    [tied_vote] the vote would be tied
+    [leaver_returns] it needs a party that left the government's side in the last year
+   *[other] { $rule }
+}.
+routes-variant = It only varies an earlier route, or asks more of the parties.
+
+## Routes to another goal than the brief's
+
+routes-goal = { $kind ->
+    [successor] another government
+   *[government] forming a government
+}
+routes-other-goal = { $is_alike ->
+    [yes] These routes are for other ballots than the brief is about, and are numbered separately.
+   *[no] These routes are for { $goal }; the brief is about { $usual }, whose routes are numbered separately.
+}
+
 ## If no route is taken
 
 routes-none = { $reason ->
@@ -85,6 +136,12 @@ routes-none = { $reason ->
     [unfinished] The search stopped before it found a route; there may be one.
    *[impossible] No route exists, whatever the parties give up.
 }
+routes-unknown = { $number ->
+    [0] there is no route on that day
+    [one] there is no such route; the only one is:
+   *[other] there is no such route; they are numbered 1 to { $number }:
+}
+routes-unknown-more = The option --all of why and coalitions lists the others.
 routes-limit = The search stopped after { SPELL($number) } { AGREE($number, one: "route", other: "routes") }; there may be more.
 routes-otherwise = If no government can be formed, the last resort is a new election.
 

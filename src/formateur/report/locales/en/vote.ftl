@@ -86,3 +86,10 @@ vote-quorum-blocked = A boycott { $date ->
 } { $parliament } from meeting to { $task }{ vote-on-date }: at most { $at_most } lawmakers would attend, and the quorum is { $needed }.
 vote-quorum-open = A boycott could stop { $parliament } from meeting to { $task }{ vote-on-date }: { $away } lawmakers plan to stay away, and { $denying } absences would deny a quorum.
 vote-quorum-secured = { $parliament } has the numbers to meet and { $task }{ vote-on-date }, with { $promised } lawmakers expected and a quorum of { $needed }.
+vote-quorum-winner = { $who } { $is_likely ->
+    [yes] probably
+   *[no] {""}
+} has the numbers to be elected { $office } by { $parliament }{ vote-on-date }{ $is_later ->
+    [yes] , though not on the first ballot
+   *[no] {""}
+}, with { $backing } votes { vote-pledged } and enough lawmakers for the quorum of { $needed }.

@@ -50,13 +50,8 @@ why-attendance = No party has announced a boycott that would stop { $vote }.
 why-boycott-short = The boycott by { $parties } falls { SPELL($missing) } { AGREE($missing, one: "member", other: "members") } short of denying the quorum of { $required }, so the vote depends on who else stays away.
 why-no-leader = No candidate to lead a government has been formally named.
 why-talks = The outcome depends on coalition talks between { $parties }.
-why-later-win = { $who } is short of votes for now, but needs no other party at the { $ordinal ->
-    [2] second
-    [3] third
-    [4] fourth
-    [5] fifth
-   *[other] last
-} ballot, when the threshold falls.
+why-later-win = { $who } is short of votes for now, but needs no other party at { obstacle-ballot }, when the threshold falls.
+why-later-count = { $who } is short of votes for now, but { obstacle-later-result }
 why-depends = Unless others go back on their pledges, { $who } can { $aim } only with { $parties }{ $position ->
     [undeclared] , { AGREE($parties, one: "which has", other: "who have") } not ruled out { AGREE($parties, one: "giving its votes", other: "giving their votes") }.
     [against] , whose opposition is conditional.
@@ -82,7 +77,10 @@ why-secured = { $who } { $is_likely ->
 why-secured-alone = { $who } { AGREE($who, one: "has", other: "have") } the votes to { $aim } without any other party.
 why-secured-by-rule = { $who } can { $aim } because too few members are free to vote against.
 why-doubt = { $is_last ->
-    [yes] defeat { him }
+    [yes] { $is_chamber ->
+        [yes] make the vote fail
+       *[no] defeat { him }
+    }
    *[no] force a further ballot
 }
 why-defectors = { SPELL($defections) } { AGREE($defections, one: "lawmaker", other: "lawmakers") }{ $is_secret ->

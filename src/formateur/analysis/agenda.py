@@ -1,0 +1,134 @@
+"""What a day is about: its phase, the vote that is pending, and for which candidate."""
+
+from dataclasses import replace
+from enum import StrEnum
+from typing import NamedTuple
+
+from formateur.analysis.counts.positions import parties_in
+from formateur.analysis.findings.defeats import find_fall
+from formateur.analysis.findings.key_vote import KeyVote
+from formateur.analysis.goals.pending_votes import called_vote, default_goal, next_vote
+from formateur.analysis.queries import analyze, next_election
+from formateur.analysis.results import Analysis
+from formateur.analysis.vote_arithmetic import turns_on_quorum
+from formateur.constitution.occasions import is_formality
+from formateur.record.commitment_terms import Firmness
+from formateur.record.situation import Situation
+
+
+class Phase(StrEnum):
+    """What a day is about."""
+
+    GOVERNMENT = "government"  # one in office
+    VOTE = "vote"  # the next one, or a candidate
+    TALKS = "talks"  # nobody is a serious candidate yet
+    DISSOLUTION = "dissolution"
+
+
+class Agenda(NamedTuple):
+    """The phase of a day, and the analysis of the next vote or the government being formed."""
+
+    phase: Phase
+    pending: Analysis | None
+
+
+def agenda_of(situation: Situation, level: Firmness) -> Agenda:
+    """Decide what a day is about, by the commitments of at least a ``level`` of firmness."""
+    if situation.state.is_dissolved and not is_vote_called(situation):
+        return Agenda(Phase.DISSOLUTION, None)
+    pending = _analyze_pending(situation, level)
+    pending = _follow_candidate(pending, level) if pending else None
+    if pending and _is_main_business(KeyVote(pending)):
+        return Agenda(Phase.VOTE, pending)
+    if situation.state.government_since:
+        return Agenda(Phase.GOVERNMENT, pending)
+    return Agenda(Phase.TALKS, analyze(situation, "government", level=level) or pending)
+
+
+def is_vote_called(situation: Situation) -> bool:
+    """True if a day is set for a vote that is more than a formality."""
+    called = called_vote(situation)
+    return called is not None and not is_formality(situation.procedure, called.step)
+
+
+def _analyze_pending(situation: Situation, level: Firmness) -> Analysis | None:
+    is_over = situation.day > situation.formation.ends and situation.state.government_since
+    if is_over and not is_vote_called(situation):
+        return None
+    step, goal = next_vote(situation), default_goal(situation)
+    if step is None or not is_formality(situation.procedure, step):
+        return None if goal == "successor" else analyze(situation, goal, level=level)
+    # The election of a speaker matters only once it has become a deadlock.
+    sitting = analyze(situation, "sitting", level=level)
+    if _has_failed_at(situation, step) or (sitting and sitting.is_blocked):
+        return sitting
+    return analyze(situation, "government", level=level)
+
+
+def _has_failed_at(situation: Situation, step: str) -> bool:
+    outcomes = [ballot.recorded for ballot in situation.ballots if ballot.step == step]
+    return bool(outcomes) and outcomes[-1] != "passed"
+
+
+def _follow_candidate(analysis: Analysis, level: Firmness) -> Analysis | None:
+    """Narrow an analysis to the mandate's holder or, in an open race, the front runner."""
+    situation = analysis.situation
+    nominee = _nominee(situation)
+    if nominee and nominee in analysis.candidates:
+        own = KeyVote(replace(analysis, candidates=(nominee,)))
+        # A formateur may be building a government for somebody else to lead.
+        if own.is_disowned or _is_toppled(own):
+            return analyze(situation, "government", level=level)
+        return own.analysis
+    election = next_election(situation, level=level) if analysis.question.is_sitting else None
+    if election is None or election.winner or turns_on_quorum(analysis):
+        return analysis
+    # Of a candidate's ballots the last is taken, at which the fewest votes win.
+    return max(election.ballots[-1], key=lambda prospect: prospect.min_votes).analysis
+
+
+def _nominee(situation: Situation) -> str | None:
+    return situation.track.nominee if situation.track else None
+
+
+def _is_toppled(vote: KeyVote) -> bool:
+    fall = find_fall(vote.situation)
+    return fall is not None and fall.head == vote.candidate and vote.day is None
+
+
+def _is_main_business(vote: KeyVote) -> bool:
+    """True if a pending vote matters more than the government in office, or than the talks."""
+    situation = vote.situation
+    if situation.state.government_since and not (
+        is_vote_called(situation) or _elects_head_of_state(vote)
+    ):
+        return False
+    if _is_toppled(vote):
+        return False
+    return (
+        _is_real_vote(vote) if vote.analysis.question.is_sitting else _has_serious_candidate(vote)
+    )
+
+
+def _elects_head_of_state(vote: KeyVote) -> bool:
+    office = vote.situation.procedure.head_of_state_office
+    return (
+        vote.analysis.question.is_sitting
+        and office is not None
+        and vote.analysis.vote.fills == office
+    )
+
+
+def _is_real_vote(vote: KeyVote) -> bool:
+    """False for a vote on a government that has neither a candidate nor a sitting."""
+    step = vote.situation.procedure.steps.get(vote.step)
+    if vote.person or step is None or not vote.analysis.vote.leads:
+        return True
+    return step.form == "sitting" and vote.day is not None
+
+
+def _has_serious_candidate(vote: KeyVote) -> bool:
+    if vote.person is None or vote.is_stale or not vote.analysis.vote.leads:
+        return False
+    has_allies = len(parties_in(vote.backers)) > 1
+    return has_allies or vote.person == _nominee(vote.situation) or vote.analysis.is_secured

@@ -1,0 +1,342 @@
+"""The one assessment of a day, which every command, page and tool reads."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import cached_property, lru_cache
+
+from formateur.analysis.agenda import Agenda, Phase, agenda_of
+from formateur.analysis.decision_votes import DecisionOutlook, why_not_counted
+from formateur.analysis.findings.causes import NothingToCount, find_causes, find_threat
+from formateur.analysis.findings.defeats import (
+    FailedVote,
+    find_declarations,
+    find_defeat,
+    find_failed_vote,
+    find_fall,
+)
+from formateur.analysis.findings.finding import Finding
+from formateur.analysis.findings.government import find_dependency, find_government
+from formateur.analysis.findings.key_vote import KeyVote
+from formateur.analysis.findings.legislation import find_decision_causes, find_upper_house_minority
+from formateur.analysis.findings.negotiations import (
+    find_election_ahead,
+    find_provisional_count,
+    find_talks_obstacle,
+    find_turn,
+    find_wait,
+)
+from formateur.analysis.findings.obstacles import find_obstacle
+from formateur.analysis.findings.stakes import DissolutionAtStake, find_stakes
+from formateur.analysis.findings.standings import find_standing
+from formateur.analysis.goals.candidates import UnnamedCandidate
+from formateur.analysis.goals.pending_votes import default_goal, votes_to_government
+from formateur.analysis.goals.question import Goal, parse_goal
+from formateur.analysis.numbered_routes import NumberedRoute, RouteNumbering
+from formateur.analysis.queries import analyze, best_path
+from formateur.analysis.results import Analysis
+from formateur.analysis.stability import CabinetType, Stability, assess_stability
+from formateur.constitution.decisions import DecisionKind
+from formateur.record.commitment_terms import Firmness
+from formateur.record.party_sizes import has_majority, largest_parties
+from formateur.record.situation import Situation, require_situation
+
+LEADING_SHARE = 0.4  # of the largest party's seats: a party with fewer is no likely leader
+
+# Findings that need only the situation. A brief tells each, in this order, after its obstacle.
+CIRCUMSTANCE_FINDERS: tuple[Callable[[Situation], Finding | None], ...] = (
+    find_fall,
+    find_upper_house_minority,
+    find_provisional_count,
+)
+
+
+def assess(
+    situation: Situation, goal: Goal | str | None = None, *, level: Firmness | str = "pledge"
+) -> "Assessment":
+    """Decide what a day is about: its phase, goal and candidate, its findings and its routes.
+
+    Parameters
+    ----------
+    situation
+        A day, from `Polity.on`, or the ``after`` of a `Scenario`.
+    goal
+        As for `analyze`, to assess another goal than that of the day.
+    level
+        Commitments less firm than this do not count; as for `analyze`.
+
+    Returns
+    -------
+    Assessment
+        What `brief`, `why` and `assume` go by.
+
+    Raises
+    ------
+    UnknownNameError
+        If the goal or the level is not known.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> day = fm.assess(fm.load("Iraq").on("2022-02-06"))
+    >>> str(day.phase), day.goal, [finding.kind for finding in day.findings]
+    ('vote', 'sitting', ['attendance', 'boycott'])
+    >>> [(item.number, item.route.broken) for item in day.routes[:2]]
+    [(1, ('siyada-boycott',)), (2, ('sadrist-boycott',))]
+    """
+    require_situation(situation)
+    return _assess(situation, parse_goal(situation, goal) if goal else None, Firmness.parse(level))
+
+
+@lru_cache(maxsize=8)  # the parts of one report or page share it
+def _assess(situation: Situation, goal: Goal | None, level: Firmness) -> "Assessment":
+    has_nominee = situation.track and situation.track.nominee
+    if goal == Goal("successor") and has_nominee and not situation.state.government_since:
+        return Assessment(situation, Goal("government"), level)  # the successor is being formed
+    return Assessment(situation, goal, level)
+
+
+@dataclass(frozen=True, eq=False)
+class Assessment:
+    """What is so on a day, as `assess` returns it.
+
+    Parties and people are given by their ids, and numbers in seats. Each result is computed when
+    it is first read, and may then raise `SolverLimitError`. Attributes that are not listed here
+    serve the reports, and may change.
+
+    Attributes
+    ----------
+    situation
+        The day.
+    phase
+        ``government`` (one is in office), ``vote`` (a vote or a candidate is the news), ``talks``
+        (nobody is a serious candidate yet) or ``dissolution``.
+    goal
+        What the routes lead to, such as ``sitting``, ``government`` or ``successor``.
+    candidate
+        The person for whom the goal is counted; None if nobody is named.
+    cabinet_type
+        ``majority``, ``supported minority`` or ``minority``; None if no cabinet is in office, it
+        serves a ruler, or its seats are not on record.
+    findings
+        Each `Finding`: where things stand, the obstacle, other circumstances, and the reasons.
+    routes
+        Up to three, each with its ``number`` in every command, its `Route` as ``route``, and as
+        ``reason`` the name of the rule that demoted it, if one did.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> day = fm.assess(fm.load("Portugal").on("2015-11-20"))
+    >>> day.goal, day.candidate
+    ('government', 'costa')
+    """
+
+    situation: Situation
+    asked: Goal | None = None
+    level: Firmness = Firmness.PLEDGE
+
+    # --- the day ----------------------------------------------------------------------------------
+
+    @cached_property
+    def _agenda(self) -> Agenda:
+        return agenda_of(self.situation, self.level)
+
+    @property
+    def phase(self) -> Phase:
+        """What the day is about."""
+        return self._agenda.phase
+
+    @property
+    def pending(self) -> Analysis | None:
+        """The analysis of the next vote, or of the government being formed."""
+        return self._agenda.pending
+
+    @property
+    def is_forming(self) -> bool:
+        """True while a vote or talks are what the day is about."""
+        return self.phase in (Phase.VOTE, Phase.TALKS)
+
+    @cached_property
+    def vote(self) -> KeyVote | None:
+        """The vote that the day is about; None in any other phase."""
+        return KeyVote(self.pending) if self.pending and self.phase is Phase.VOTE else None
+
+    @cached_property
+    def stability(self) -> Stability | None:
+        """The seats of the government, if they are on record."""
+        return assess_stability(self.situation)
+
+    @property
+    def cabinet_type(self) -> CabinetType | None:
+        """Whether the cabinet has a majority by itself, with outside support, or not at all."""
+        if not self.situation.state.government_since or self.situation.is_led_by_head_of_state:
+            return None
+        return self.stability.cabinet_type if self.stability else None
+
+    @cached_property
+    def failed_vote(self) -> FailedVote | None:
+        """The vote that failed today, unless a goal was asked for."""
+        return None if self.asked else find_failed_vote(self.situation, self.level)
+
+    # --- the goal ---------------------------------------------------------------------------------
+
+    @cached_property
+    def goal_of_day(self) -> Goal:
+        """The goal that the brief is about."""
+        if self.phase is Phase.GOVERNMENT:
+            return Goal("successor")
+        return (
+            self.pending.question.goal if self.pending else Goal.parse(default_goal(self.situation))
+        )
+
+    @property
+    def _goal(self) -> Goal:
+        return self.asked or self.goal_of_day
+
+    @property
+    def goal(self) -> str:
+        """What the routes lead to."""
+        return str(self._goal)
+
+    @cached_property
+    def decision(self) -> DecisionOutlook | None:
+        """How the goal stands in each chamber, if it is a decision that can be counted."""
+        kind = self._goal.decision
+        return DecisionOutlook.of(self.situation, kind, self.level) if kind else None
+
+    @cached_property
+    def analysis(self) -> Analysis | None:
+        """The analysis of the goal; for that of the day, with the candidate of the day."""
+        if self._goal.decision:
+            return best_path(self.decision.paths) if self.decision else None
+        if self.pending and self.pending.question.goal == self._goal:
+            return self.pending
+        return analyze(self.situation, self._goal, level=self.level)
+
+    @cached_property
+    def goal_vote(self) -> KeyVote | None:
+        """The hardest vote to the goal; None if the question is who could topple a government."""
+        situation, state = self.situation, self.situation.state
+        only_acts_remain = situation.track and self.asked is None
+        is_decided = state.government_since or state.dissolution or only_acts_remain
+        if (self.goal == "successor" and is_decided) or not largest_parties(situation):
+            return None
+        return KeyVote(self.analysis) if self.analysis else None
+
+    @property
+    def candidate(self) -> str | None:
+        """The person for whom the goal is counted."""
+        candidate = self.goal_vote.analysis.candidate if self.goal_vote else None
+        return candidate if isinstance(candidate, str) else None
+
+    # --- findings ---------------------------------------------------------------------------------
+
+    @cached_property
+    def standing(self) -> Finding:
+        """Who governs or is trying to, and by how much."""
+        if self.vote:
+            return find_standing(self.vote)
+        if self.phase is Phase.GOVERNMENT:
+            return find_government(self.situation, self.stability)
+        if self.phase is Phase.DISSOLUTION:
+            return find_election_ahead(self.situation)
+        return find_wait(self.situation)
+
+    @cached_property
+    def obstacle(self) -> Finding | None:
+        """The one obstacle or dependency of the day."""
+        if self.vote:
+            return find_obstacle(self.vote)
+        if self.phase is Phase.TALKS:
+            return find_talks_obstacle(self.situation)
+        if self.phase is Phase.GOVERNMENT and self.stability:
+            return find_dependency(self.stability)
+        return None
+
+    @cached_property
+    def circumstances(self) -> tuple[Finding, ...]:
+        """What else bears on the day."""
+        return tuple(filter(None, (find(self.situation) for find in CIRCUMSTANCE_FINDERS)))
+
+    @cached_property
+    def stakes(self) -> Finding | None:
+        """What follows if the next vote fails, unless that is as good as won."""
+        if self.vote and self.vote.is_safe:
+            return None
+        stakes = find_stakes(self.situation)
+        return stakes if self.is_forming or isinstance(stakes, DissolutionAtStake) else None
+
+    @cached_property
+    def turn(self) -> Finding | None:
+        """Who leads the talks, or must name a candidate."""
+        has_nominee = self.situation.track and self.situation.track.nominee
+        if self.phase is Phase.TALKS or (self.phase is Phase.GOVERNMENT and has_nominee):
+            return find_turn(self.situation)
+        return None
+
+    @cached_property
+    def causes(self) -> tuple[Finding, ...]:
+        """Why the goal is blocked, open or secured; or why today's vote failed."""
+        if self.decision:
+            return find_decision_causes(self.decision)
+        if self._goal.decision:
+            return (NothingToCount(why_not_counted(self.situation, self._goal.decision) or ""),)
+        if self.failed_vote:
+            return (find_defeat(self.failed_vote),)
+        if self.goal_vote:
+            return find_causes(self.goal_vote)
+        return (find_threat(self.situation, self._goal, self.stability),)
+
+    @cached_property
+    def findings(self) -> tuple[Finding, ...]:
+        """All findings, each once."""
+        declared = find_declarations(self.failed_vote) if self.failed_vote else None
+        of_day = (self.standing, self.obstacle, *self.circumstances, self.stakes, self.turn)
+        return tuple(dict.fromkeys(filter(None, (*of_day, *self.causes, declared))))
+
+    # --- routes -----------------------------------------------------------------------------------
+
+    @cached_property
+    def numbering(self) -> RouteNumbering | None:
+        """The routes to the goal. If a vote has just failed and none is open, those of its eve."""
+        today = RouteNumbering(self.goal_vote or KeyVote(self.analysis)) if self.analysis else None
+        if self.failed_vote is None or (today and self.needs_routes and today.shortlist):
+            return today
+        return RouteNumbering(self.failed_vote.eve)
+
+    @property
+    def routes(self) -> tuple[NumberedRoute, ...]:
+        """The first routes to the goal."""
+        return self.numbering.shortlist if self.numbering else ()
+
+    @cached_property
+    def needs_routes(self) -> bool:
+        """True if the day's goal is still to be reached, and it can be said by whom."""
+        if vote := self.vote:
+            return not vote.is_settled and (vote.person is not None or vote.rule == "quorum")
+        if self.phase is not Phase.TALKS or self.pending is None:
+            return False
+        if has_majority(self.situation) or not largest_parties(self.situation):
+            return False
+        return self.pending.question.chooses_cabinet and _has_likely_leader(self.pending)
+
+    @property
+    def open_routes(self) -> RouteNumbering | None:
+        """The routes that a brief may offer: those of today, if it `needs_routes`."""
+        numbering = self.numbering if self.needs_routes else None
+        return numbering if numbering and numbering.analysis is self.pending else None
+
+
+def _has_likely_leader(analysis: Analysis) -> bool:
+    """False if nobody is named, and the first route is led by a party far behind the largest."""
+    leader = analysis.routes[0].leader if analysis.routes else None
+    seats = analysis.situation.composition().parties
+    if not (isinstance(leader, UnnamedCandidate) and leader.party):
+        return True
+    return seats.get(leader.party, 0) >= LEADING_SHARE * max(seats.values())
+
+
+def assess_coalitions(situation: Situation, vote: DecisionKind | None = None) -> Assessment:
+    """Assess the goal of ``coalitions``: a vote, the government being formed, or a successor."""
+    is_forming = votes_to_government(situation, situation.procedure)
+    return assess(situation, vote or ("government" if is_forming else "successor"))

@@ -1,0 +1,307 @@
+"""The wording of findings as the reasons that `why` opens with."""
+
+from collections.abc import Iterable
+from functools import singledispatch
+
+from formateur.analysis.findings.causes import (
+    BlockingCoalition,
+    Gridlock,
+    NeededVotes,
+    NothingToCount,
+    NotOnRecord,
+    OfficeNotAtStake,
+    OpenRace,
+    ThinMargin,
+    Threat,
+    Turnout,
+    WinningCoalition,
+)
+from formateur.analysis.findings.defeats import Defeat
+from formateur.analysis.findings.finding import MAX_NAMED, Finding
+from formateur.analysis.findings.key_vote import LaterBallot
+from formateur.analysis.findings.negotiations import CoalitionTalks
+from formateur.analysis.findings.obstacles import Boycott, GroupVeto, UndeclaredParties, Veto
+from formateur.analysis.goals.candidates import named_person, party_of
+from formateur.analysis.results import Analysis
+from formateur.analysis.vote_arithmetic import is_open_race, turns_on_quorum
+from formateur.constitution.step_text import acting_body, group_label, step_label, verb_phrase
+from formateur.formatting import title_in_sentence
+from formateur.report.document.messages import Argument, Name, phrase, say
+from formateur.report.document.sections import Sentence
+from formateur.report.lead.lead_words import Words, word_finding
+from formateur.report.wording.assemble import sources_of
+from formateur.report.wording.drafts import compose
+from formateur.report.wording.naming import Names
+
+SILENCE_MESSAGES = {
+    "talks": "why-no-talks",
+    "positions": "why-silent",
+    "boycott": "why-attendance",
+    "candidate": "why-no-leader",
+}
+THREAT_MESSAGES = {  # by its source, and whether it names parties
+    ("opposition", True): "why-exposed-needs",
+    ("opposition", False): "why-exposed",
+    ("tolerating", True): "why-safe-tolerated",
+    ("tolerating", False): "why-safe-rule",
+    ("partner", True): "why-safe-partners",
+    ("group", True): "why-safe-pair",
+    ("rebels", False): "why-safe-own",
+}
+
+
+def name_government(names: Names) -> Name:
+    """Name the government by its head, if that is on record."""
+    is_new = names.situation.is_formed_today
+    return Name(phrase("why-new-government" if is_new else "why-government", who=names.head))
+
+
+def describe_aim(analysis: Analysis, winner: str | None = None) -> dict[str, str]:
+    """Return the message arguments ``who`` (wants the goal) and ``aim`` (a verb phrase).
+
+    A vote that turns on attendance is the chamber's aim, unless its ``winner`` is given.
+    """
+    question, names, procedure = (
+        analysis.question,
+        Names(analysis.situation),
+        analysis.question.procedure,
+    )
+    if question.goal.decision not in (None, "censure"):
+        decision = procedure.decision(question.goal.decision)
+        is_wanted = analysis.vote.government_side == "for"
+        who = name_government(names) if is_wanted else acting_body(procedure, "")
+        return {"who": who, "aim": decision.verb if decision else ""}
+    if question.is_on_sitting_government and analysis.vote.leads:
+        kind = "survival" if analysis.vote.must_fail else "confidence"
+        return {"who": name_government(names), "aim": phrase("why-aim", kind=kind)}
+    if winner is None and is_aim_of_chamber(analysis):
+        step = question.votes[0].step
+        return {"who": acting_body(procedure, step), "aim": verb_phrase(procedure, step)}
+    party = party_of(analysis.situation, analysis.candidate)
+    who = names.known_person(analysis.candidate) or (names.party(party) if party else names.country)
+    office = names.office(question.office)
+    return {
+        "who": who,
+        "aim": phrase("why-aim", kind=_aim_of_candidate(analysis), who=who, office=office),
+    }
+
+
+def is_aim_of_chamber(analysis: Analysis) -> bool:
+    """True if a sentence on the goal has the chamber for its subject, and no candidate."""
+    if is_open_race(analysis) or (analysis.question.is_sitting and turns_on_quorum(analysis)):
+        return True
+    return not (
+        analysis.question.chooses_cabinet or named_person(analysis.situation, analysis.candidate)
+    )
+
+
+def _aim_of_candidate(analysis: Analysis) -> str:
+    question, government = analysis.question, analysis.situation.government
+    person = named_person(analysis.situation, analysis.candidate)
+    if person and question.is_sitting and question.has_several_candidates(analysis.vote):
+        return "office"
+    if person and person == government.head and not government.acting:
+        return "stay"  # appointed first, and voted on afterwards
+    return "government" if question.chooses_cabinet else "office"
+
+
+class CauseWords(Words):
+    """The names of a day, and the vote whose verdict is explained."""
+
+    def several(self, parties: Iterable[str]) -> Name:
+        """Name the largest of some parties, one more than a brief does."""
+        return self.parties(parties, limit=MAX_NAMED + 1)
+
+    def on_goal(self, key: str, /, **arguments: Argument) -> Sentence:
+        """Return a message with the arguments that describe the goal."""
+        assert self.vote  # noqa: S101 - only findings on a vote ask for them
+        analysis, question = self.vote.analysis, self.vote.analysis.question
+        aim = describe_aim(analysis, self.vote.winner)
+        return say(
+            key,
+            sources=(),
+            is_assumed=False,
+            is_person=aim["who"] == self.known_person(analysis.candidate),
+            is_chamber=self.vote.winner is None and is_aim_of_chamber(analysis),
+            is_vote=question.is_sitting and not question.chooses_cabinet,
+            vote=step_label(question.procedure, question.votes[0].step),
+            **aim | arguments,
+        )
+
+
+@singledispatch
+def word_cause(finding: Finding, words: CauseWords) -> Sentence:
+    """Return the sentence that gives a finding as a reason; by default that of the brief."""
+    return compose(words.situation, [word_finding(finding, words)])[0]
+
+
+# --- it is blocked --------------------------------------------------------------------------------
+
+
+@word_cause.register
+def _later_ballot(ballot: LaterBallot, words: CauseWords) -> Sentence:
+    return say(
+        "why-later-count" if ballot.tolerating or ballot.is_doubtful else "why-later-win",
+        who=words.person(ballot.candidate),
+        ordinal=ballot.ordinal,
+        votes=ballot.votes_for,
+        against=ballot.votes_against,
+        parties=words.several(ballot.tolerating) or None,
+        is_doubtful=ballot.is_doubtful,
+    )
+
+
+@word_cause.register
+def _boycott(boycott: Boycott, words: CauseWords) -> Sentence:
+    is_enough = boycott.shortfall > 0
+    return words.on_goal(
+        "why-boycott" if is_enough else "why-boycott-short",
+        parties=words.several(boycott.authors),
+        missing=boycott.shortfall if is_enough else 1 - boycott.shortfall,
+        required=boycott.quorum,
+    )
+
+
+@word_cause.register
+def _group_veto(veto: GroupVeto, words: CauseWords) -> Sentence:
+    group, parties = group_label(words.situation.procedure, veto.group), words.several(veto.parties)
+    return words.on_goal("why-group", group=group, parties=parties, required=veto.required)
+
+
+@word_cause.register
+def _blocking(blocking: BlockingCoalition, words: CauseWords) -> Sentence:
+    situation, later = words.situation, blocking.last_chance
+    is_elsewhere = blocking.chamber != situation.composition().chamber
+    return words.on_goal(
+        "why-opposed",
+        parties=words.several(blocking.parties),
+        is_inferred=blocking.is_inferred,
+        later=step_label(situation.procedure, later) if later else None,
+        seats=blocking.seats,
+        members=blocking.members,
+        chamber=words.chamber(blocking.chamber) if is_elsewhere else None,
+    )
+
+
+@word_cause.register
+def _veto(veto: Veto, words: CauseWords) -> Sentence:
+    allies, others = words.several(veto.allies), words.parties(veto.parties)
+    return words.on_goal("why-vetoed", parties=allies, others=others)
+
+
+@word_cause.register
+def _gridlock(gridlock: Gridlock, words: CauseWords) -> Sentence:
+    return words.on_goal("why-excluded" if gridlock.is_by_commitments else "why-rules")
+
+
+# --- it is open, or secured -----------------------------------------------------------------------
+
+
+@word_cause.register
+def _open_race(race: OpenRace, words: CauseWords) -> Sentence:
+    return words.on_goal("why-winner-open")
+
+
+@word_cause.register
+def _silence(silence: NotOnRecord, words: CauseWords) -> Sentence:
+    return words.on_goal(SILENCE_MESSAGES[silence.subject])
+
+
+@word_cause.register
+def _talks(talks: CoalitionTalks, words: CauseWords) -> Sentence:
+    return say("why-talks", parties=words.parties(talks.parties))
+
+
+@word_cause.register
+def _turnout(turnout: Turnout, words: CauseWords) -> Sentence:
+    return words.on_goal("why-needs-no-votes", is_quorum=turnout.is_quorum)
+
+
+@word_cause.register
+def _undeclared(undeclared: UndeclaredParties, words: CauseWords) -> Sentence:
+    return words.on_goal("why-open", parties=words.parties(undeclared.parties))
+
+
+@word_cause.register
+def _needed(needed: NeededVotes, words: CauseWords) -> Sentence:
+    return words.on_goal(
+        "why-depends" if needed.needs_each else "why-needs-some",
+        parties=words.several(needed.parties),
+        position=str(needed.position or "") or None,
+    )
+
+
+@word_cause.register
+def _winning(winning: WinningCoalition, words: CauseWords) -> Sentence:
+    if not winning.parties:
+        return words.on_goal("why-secured-by-rule")
+    return words.on_goal(
+        "why-secured-alone" if winning.is_alone else "why-secured",
+        is_likely=winning.is_presumed,
+        parties=words.several(winning.parties),
+        tolerating=words.several(winning.tolerating) or None,
+    )
+
+
+@word_cause.register
+def _thin_margin(margin: ThinMargin, words: CauseWords) -> Sentence:
+    names_parties = 0 < len(margin.parties) <= MAX_NAMED and margin.defections > 1
+    return words.on_goal(
+        "why-upset-by" if names_parties else "why-upset",
+        parties=words.parties(margin.parties, "or", MAX_NAMED),
+        defections=margin.defections,
+        is_secret=margin.is_secret,
+        is_last=margin.is_last_ballot,
+    )
+
+
+# --- a vote that failed, and a government in office -----------------------------------------------
+
+
+@word_cause.register
+def _defeat(defeat: Defeat, words: CauseWords) -> Sentence:
+    vote = step_label(words.situation.procedure, defeat.step)
+    if person := words.known_person(defeat.candidate):
+        vote = phrase("why-vote-on", who=person)
+    return say(
+        f"why-failed-{defeat.cause}",
+        vote=vote,
+        parties=CauseWords(words.situation.eve).several(defeat.parties),
+        missing=defeat.shortfall,
+        required=defeat.required,
+        is_secret=defeat.is_secret,
+    )
+
+
+@word_cause.register
+def _office(office: OfficeNotAtStake, words: CauseWords) -> Sentence:
+    key = "why-office-filled" if office.is_filled else "why-office-unelected"
+    return say(key, office=words.office(office.office), holder=words.known_person(office.holder))
+
+
+@word_cause.register
+def _nothing(nothing: NothingToCount, words: CauseWords) -> Sentence:
+    situation, ruler = words.situation, words.situation.formation.file.head_of_state
+    return say(
+        f"why-{nothing.reason}",
+        government=name_government(words),
+        who=words.head,
+        country=words.country,
+        title=title_in_sentence(ruler.title) if ruler else None,
+        step=step_label(situation.procedure, situation.stage) if situation.stage else None,
+    )
+
+
+@word_cause.register
+def _threat(threat: Threat, words: CauseWords) -> Sentence:
+    parties = words.parties(threat.parties)
+    if threat.source == "partner":
+        parties = words.parties(threat.parties, "or", MAX_NAMED + 1)
+    return say(
+        THREAT_MESSAGES[threat.source, bool(parties)],
+        government=name_government(words),
+        parties=parties,
+        number=len(threat.parties),
+        defections=threat.defections,
+        sources=sources_of(words.situation, *threat.evidence),
+    )
