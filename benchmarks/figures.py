@@ -17,7 +17,8 @@ The reports are other people's, and are not in this repository. FOLDER has one Y
     faults:                       # planted one at a time
       - {old: backed by 179 lawmakers, new: backed by 197 lawmakers}
 
-``meaning`` is ``date``, or a kind of ``formateur.news.facts.Fact``. ``of`` says whose figure it is.
+``meaning`` is ``date``, or a kind of ``formateur.news.facts.RecordedFigure``. ``of`` says whose
+figure it is.
 
 - A figure has its **right meaning** if it is shown with the same value and the marked kind, and
   with the ballot's date and an owner that ``of`` names, where both sides give one. It has a
@@ -43,8 +44,8 @@ import yaml
 import formateur as fm
 from formateur.errors import NoFormationError
 from formateur.news.article import Article
-from formateur.news.facts import Fact
-from formateur.news.figures import Comparison, Status
+from formateur.news.facts import RecordedFigure
+from formateur.news.figures import FigureComparison, FigureStatus
 from formateur.news.names import index_formation
 from formateur.news.reading import read_article
 
@@ -69,15 +70,15 @@ def cut_before_ballot(formation: fm.Formation, day: date) -> fm.Formation:
     )
 
 
-def compare(text: str, formation: fm.Formation, day: date) -> list[Comparison]:
+def compare(text: str, formation: fm.Formation, day: date) -> list[FigureComparison]:
     return read_article(Article(text), formation=formation, day=day).figures
 
 
-def find_row(rows: list[Comparison], start: int, end: int) -> Comparison | None:
+def find_row(rows: list[FigureComparison], start: int, end: int) -> FigureComparison | None:
     return next((r for r in rows if r.quantity.start < end and start < r.quantity.end), None)
 
 
-def has_meaning(fact: Fact, gold: Annotated, formation: fm.Formation) -> bool:
+def has_meaning(fact: RecordedFigure, gold: Annotated, formation: fm.Formation) -> bool:
     owner = str(gold.get("of", ""))
     named = set().union(*(m.ids for m in index_formation(formation).find_mentions(owner)))
     if gold["meaning"] == "date":
@@ -103,14 +104,16 @@ def score_figures(report: Annotated, formation: fm.Formation, log: list[str]) ->
         row = find_row(rows, start, start + len(quote))
         outcome = "no meaning"
         if row and row.fact:
-            is_right = row.status is Status.SAME_VALUE and has_meaning(row.fact, gold, formation)
+            is_right = row.status is FigureStatus.SAME_VALUE and has_meaning(
+                row.fact, gold, formation
+            )
             outcome = "right" if is_right else "wrong"
         counts.update(["figures", outcome])
         if outcome != "right":
             log.append(
                 f"{outcome}: {gold['context']} [{gold['meaning']}] {row and row.description}"
             )
-    for row in (row for row in rows if row.status is Status.DIFFERS):
+    for row in (row for row in rows if row.status is FigureStatus.DIFFERS):
         counts["needless"] += 1
         log.append(f"needless: {''.join(row.snippet)} {row.description}")
     for fault in report["faults"]:
@@ -120,8 +123,8 @@ def score_figures(report: Annotated, formation: fm.Formation, log: list[str]) ->
         )
         original = find_row(rows, start, start + 1)
         altered = find_row(compare(text.replace(old, new, 1), formation, day), start, start + 1)
-        is_flagged = altered is not None and altered.status is Status.DIFFERS
-        is_flagged &= original is None or original.status is not Status.DIFFERS
+        is_flagged = altered is not None and altered.status is FigureStatus.DIFFERS
+        is_flagged &= original is None or original.status is not FigureStatus.DIFFERS
         counts.update(faults=1, flagged=is_flagged)
         if not is_flagged:
             log.append(f"missed: {new} {altered and altered.description}")

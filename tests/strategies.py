@@ -6,7 +6,15 @@ from hypothesis import strategies as st
 
 from formateur.analysis.counts.outcome import VotingUnit
 from formateur.voting.chamber import Composition, Size
-from formateur.voting.rules import AllOf, AnyOf, Base, Bound, Comparison, Rule, Threshold
+from formateur.voting.rules import (
+    AllOf,
+    AnyOf,
+    Base,
+    Bound,
+    ComparisonOperator,
+    Rule,
+    VoteThreshold,
+)
 from formateur.voting.tally import Cell, Figure, Tally
 
 COUNTED = ("in_favour", "against", "abstaining", "cast", "voting", "present", "absent")
@@ -16,7 +24,7 @@ MAX_SEATS = 6
 @st.composite
 def bounds(draw: st.DrawFn, most: int = MAX_SEATS) -> Bound:
     """Any bound: a number, or a share of a base."""
-    comparison = draw(st.sampled_from(list(Comparison)))
+    comparison = draw(st.sampled_from(list(ComparisonOperator)))
     if draw(st.booleans()):
         return Bound(comparison, Fraction(draw(st.integers(0, most))))
     denominator = draw(st.integers(2, 5))
@@ -25,13 +33,13 @@ def bounds(draw: st.DrawFn, most: int = MAX_SEATS) -> Bound:
 
 
 @st.composite
-def thresholds(draw: st.DrawFn, groups: tuple[str, ...] = ()) -> Threshold:
+def thresholds(draw: st.DrawFn, groups: tuple[str, ...] = ()) -> VoteThreshold:
     """One threshold, on the whole chamber or on a group."""
     group = draw(st.sampled_from([None, *groups]))
-    return Threshold(**{draw(st.sampled_from(COUNTED)): draw(bounds()), "group": group})
+    return VoteThreshold(**{draw(st.sampled_from(COUNTED)): draw(bounds()), "group": group})
 
 
-def conditions(groups: tuple[str, ...] = ()) -> st.SearchStrategy[Threshold | AllOf | AnyOf]:
+def conditions(groups: tuple[str, ...] = ()) -> st.SearchStrategy[VoteThreshold | AllOf | AnyOf]:
     """Thresholds joined by all_of and any_of, two deep."""
     return st.recursive(
         thresholds(groups),
@@ -46,7 +54,7 @@ def conditions(groups: tuple[str, ...] = ()) -> st.SearchStrategy[Threshold | Al
 @st.composite
 def rules(draw: st.DrawFn, groups: tuple[str, ...] = ()) -> Rule:
     """A rule of a vote for or against, with or without a quorum."""
-    quorum = draw(st.one_of(st.none(), bounds().map(lambda bound: Threshold(present=bound))))
+    quorum = draw(st.one_of(st.none(), bounds().map(lambda bound: VoteThreshold(present=bound))))
     return Rule(needs=draw(conditions(groups)), quorum=quorum)
 
 

@@ -47,7 +47,7 @@ EXACTLY_ONE: Mapping[str, tuple[str, ...]] = {
     "DeadlineSet": ("id", "step"),
     "Ruling": VERBS,
     "Step": ("ballots", "act", "nominations", "allocates"),
-    "Threshold": (*CELLS_BY_COUNT, "seats"),
+    "VoteThreshold": (*CELLS_BY_COUNT, "seats"),
 }
 MAX_REMARK_LENGTH = 90  # characters; what is longer in a docstring is for programmers
 KINDS: Mapping[str, tuple[type[FrozenModel], str, str]] = {

@@ -31,7 +31,7 @@ from formateur.voting.rules import (
     Base,
     Condition,
     Rule,
-    Threshold,
+    VoteThreshold,
     expand_named_conditions,
 )
 
@@ -108,7 +108,7 @@ def changed_conditions(
             for change, other in changed_conditions(part, composition):
                 whole = (*parts[:index], other, *parts[index + 1 :])
                 yield f"{part}: {change}", condition.model_copy(update={key: whole})
-    elif isinstance(condition, Threshold):
+    elif isinstance(condition, VoteThreshold):
         bound = condition.bound
         floating = bound.base in (Base.PRESENT, Base.VOTING, Base.CAST)
         seat = (

@@ -34,7 +34,7 @@ from formateur.storage.files import load_formation
 from formateur.storage.lookup import find_constitution, find_polity, formation_headers
 from formateur.syntax.parser import ASSUMPTION, parse_sentence
 from formateur.syntax.rule_patterns import EVERYWHERE, RUN_OFF, assumed_deadline
-from formateur.voting.evaluation import Outcome
+from formateur.voting.evaluation import BallotOutcome
 from formateur.voting.rules import thresholds_of
 
 BORROWED = "borrowed"
@@ -415,7 +415,11 @@ def _compare_outcomes(
             else "no quorum is needed"
         )
         return {"would": "open", "why": why}
-    outcomes = {Outcome.PASSED: "pass", Outcome.FAILED: "fail", Outcome.NO_QUORUM: "not open"}
+    outcomes = {
+        BallotOutcome.PASSED: "pass",
+        BallotOutcome.FAILED: "fail",
+        BallotOutcome.NO_QUORUM: "not open",
+    }
     would = outcomes.get(reevaluated.computed)
     if (
         would

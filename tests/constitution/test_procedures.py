@@ -18,7 +18,7 @@ from formateur.constitution.state import Context, State
 from formateur.errors import ProcedureError
 from formateur.record.builder import StateBuilder
 from formateur.voting.chamber import Composition, Size
-from formateur.voting.evaluation import Outcome
+from formateur.voting.evaluation import BallotOutcome
 from small import constitution_from_data, formation_from_events
 
 START = date(2020, 1, 1)
@@ -217,17 +217,23 @@ class Formation(RuleBasedStateMachine):
     @precondition(lambda self: self.step == "vote")
     @rule(
         outcome=st.sampled_from(
-            [Outcome.PASSED, Outcome.FAILED, Outcome.FAILED, Outcome.NO_QUORUM, Outcome.VOID]
+            [
+                BallotOutcome.PASSED,
+                BallotOutcome.FAILED,
+                BallotOutcome.FAILED,
+                BallotOutcome.NO_QUORUM,
+                BallotOutcome.VOID,
+            ]
         )
     )
-    def a_vote_is_held(self, outcome: Outcome) -> None:
+    def a_vote_is_held(self, outcome: BallotOutcome) -> None:
         self.state = ballots.apply_ballot(
             self.state, self.context, ballots.DecidedBallot("vote", outcome)
         )
-        if outcome is Outcome.PASSED:
+        if outcome is BallotOutcome.PASSED:
             self.government_formed()
         elif self.step != "vote":
-            assert outcome is not Outcome.VOID
+            assert outcome is not BallotOutcome.VOID
             assert self.step in ("mandate", "caretaker")
             self.vote_left, self.runs_until = True, None
 
@@ -269,7 +275,9 @@ class Formation(RuleBasedStateMachine):
     @precondition(lambda self: self.state.government_since and not self.state.dissolution)
     @rule()
     def the_government_falls(self) -> None:
-        self.state = ballots.apply_motion(self.state, self.context, "censure", Outcome.PASSED, None)
+        self.state = ballots.apply_motion(
+            self.state, self.context, "censure", BallotOutcome.PASSED, None
+        )
         self.count_afresh(elected=None)
         assert self.step == "mandate"
 
@@ -289,8 +297,8 @@ class Formation(RuleBasedStateMachine):
 
     # --- what it does not
 
-    @rule(outcome=st.sampled_from(list(Outcome)))
-    def a_ballot_that_is_not_due_is_refused(self, outcome: Outcome) -> None:
+    @rule(outcome=st.sampled_from(list(BallotOutcome)))
+    def a_ballot_that_is_not_due_is_refused(self, outcome: BallotOutcome) -> None:
         open_now = self.step == "vote"
         held = ballots.DecidedBallot("vote", outcome, "b9" if open_now else None)
         with pytest.raises(ProcedureError) as raised:

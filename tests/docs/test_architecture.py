@@ -56,3 +56,9 @@ def test_the_packages_are_listed_in_the_order_of_the_import_contract() -> None:
 def test_no_two_files_have_the_same_name() -> None:
     names = Counter(path.name for path in PACKAGE.rglob("*.py"))
     assert [name for name, times in names.items() if times > 1] == ["__init__.py"]
+
+
+def test_no_two_classes_have_the_same_name() -> None:
+    code = "\n".join(path.read_text(encoding="utf-8") for path in PACKAGE.rglob("*.py"))
+    names = Counter(re.findall(r"^ *class (\w+)[(:\[]", code, re.MULTILINE))
+    assert [name for name, times in names.items() if times > 1] == []

@@ -7,7 +7,7 @@ import pytest
 
 from formateur.editing.add import propose_event
 from formateur.editing.undo import UserEvent, delete_events, user_events
-from formateur.editing.writing import Draft
+from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
 from formateur.record.library import LIBRARY
 
@@ -33,8 +33,8 @@ def add(path: Path, sentence: str, url: str = "https://example.org/b", day: date
     propose_event(polity, day, sentence, {"url": url}, today=day, overlay=path).write()
 
 
-def open_events(path: Path, polity: str = "germany") -> tuple[Draft, list[UserEvent]]:
-    draft = Draft.open(polity, path)
+def open_events(path: Path, polity: str = "germany") -> tuple[FileDraft, list[UserEvent]]:
+    draft = FileDraft.open(polity, path)
     return draft, user_events(draft, draft.load())
 
 
@@ -100,4 +100,4 @@ def test_nothing_is_deleted_from_a_file_that_has_changed_or_from_the_library(pat
     with pytest.raises(FormateurError, match="has changed"):
         delete_events(draft, [0])
     with pytest.raises(FormateurError, match="never changed"):
-        Draft.open("germany", LIBRARY / "germany" / "2025.yaml")
+        FileDraft.open("germany", LIBRARY / "germany" / "2025.yaml")

@@ -10,7 +10,7 @@ import formateur as fm
 from formateur.analysis.queries import violations
 from formateur.forecasting.cabinets import CabinetForecast, cabinet_index, forecast_cabinets
 from formateur.forecasting.features import cabinet_features
-from formateur.forecasting.logit import Choice, fit_logit, softmax
+from formateur.forecasting.logit import ObservedChoice, fit_logit, softmax
 from formateur.forecasting.opportunity import Opportunity
 from formateur.forecasting.prediction import Prediction
 from formateur.forecasting.record_features import PRIOR, Statements, formateur
@@ -28,7 +28,9 @@ def chance_of(forecast: CabinetForecast, *parties: str) -> float:
 def test_newtons_method_recovers_the_weights_that_made_the_choices() -> None:
     generator, weights = np.random.default_rng(1), np.array([1.5, -0.5, 0.0])
     tables = generator.normal(size=(3000, 6, 3))
-    choices = [Choice(table, generator.choice(6, p=softmax(table @ weights))) for table in tables]
+    choices = [
+        ObservedChoice(table, generator.choice(6, p=softmax(table @ weights))) for table in tables
+    ]
     assert fit_logit(choices, np.zeros(3)) == pytest.approx(weights, abs=0.08)
 
 

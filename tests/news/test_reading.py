@@ -10,7 +10,7 @@ import pytest
 
 import formateur as fm
 from formateur.news.article import Article
-from formateur.news.figures import Status
+from formateur.news.figures import FigureStatus
 from formateur.news.reading import Reading, read_article, read_report
 from formateur.web.views.report_page import report_page
 
@@ -72,9 +72,9 @@ def test_a_ballot_that_is_not_on_record_is_said_first_and_nothing_differs() -> N
     reading = read(TEXT.replace("352", "325"), replace(GERMANY, entries=entries, file=file))
     assert reading.headline.startswith("Nothing is on record yet for 6 May 2025")
     assert [row.status for row in reading.figures] == [
-        Status.NOT_ON_RECORD,
-        Status.SAME_VALUE,
-        Status.NOT_ON_RECORD,
+        FigureStatus.NOT_ON_RECORD,
+        FigureStatus.SAME_VALUE,
+        FigureStatus.NOT_ON_RECORD,
     ]
 
 

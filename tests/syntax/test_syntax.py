@@ -23,7 +23,7 @@ from formateur.record.descriptions import describe_event
 from formateur.record.library import library_path
 from formateur.syntax import parser
 from formateur.syntax.commitment_patterns import commitment_pattern
-from formateur.syntax.grammar import SENTENCE_PATTERNS, Sentence, SentencePattern
+from formateur.syntax.grammar import SENTENCE_PATTERNS, SentencePattern, TokenizedSentence
 from formateur.syntax.normalization import extract_date
 from formateur.syntax.parser import complete_sentence, parse_free_text, parse_sentence
 from small import load_text
@@ -210,7 +210,9 @@ def test_library_files_store_commitments_in_their_canonical_wording(name: str) -
 
 @pytest.mark.parametrize("pattern", SENTENCE_PATTERNS, ids=lambda pattern: pattern.example)
 def test_each_pattern_matches_its_own_example(pattern: SentencePattern) -> None:
-    sentence = Sentence(pattern.example, situation_on("germany-2025", "2025-05-06"), new_people={})
+    sentence = TokenizedSentence(
+        pattern.example, situation_on("germany-2025", "2025-05-06"), new_people={}
+    )
     ends = sentence.match_ends(pattern.patterns, 0)
     assert len(sentence.tokens) in {sentence.skip_fillers(end) for end in ends}
     assert not any(map({*sentence.stems}.isdisjoint, pattern.required_stems))

@@ -4,14 +4,14 @@ import pytest
 
 from formateur.voting.chamber import Composition, RecordedTally, Size
 from formateur.voting.evaluation import Truth, evaluate_condition
-from formateur.voting.rules import AllOf, AnyOf, Bound, NamedCondition, Rule, Threshold
+from formateur.voting.rules import AllOf, AnyOf, Bound, NamedCondition, Rule, VoteThreshold
 from formateur.voting.tally import Tally
 
 SIX, THREE = (
-    Threshold(in_favour=Bound.parse("at least 6")),
-    Threshold(in_favour=Bound.parse("at least 3")),
+    VoteThreshold(in_favour=Bound.parse("at least 6")),
+    VoteThreshold(in_favour=Bound.parse("at least 3")),
 )
-FEW_AGAINST = Threshold(against=Bound.parse("at most 4"))
+FEW_AGAINST = VoteThreshold(against=Bound.parse("at most 4"))
 
 
 def truth_and_arithmetic(

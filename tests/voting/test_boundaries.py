@@ -17,7 +17,7 @@ from formateur.voting.references import (
     Sources,
     find_references,
 )
-from formateur.voting.rules import Bound, Condition, MostVotes, Rule, Threshold
+from formateur.voting.rules import Bound, Condition, MostVotes, Rule, VoteThreshold
 from formateur.voting.scalars import Duration, FrozenModel, parse_bool, parse_date
 from formateur.voting.tally import Cell, Figure, Tally
 
@@ -67,12 +67,14 @@ def test_only_the_words_most_votes_are_a_plurality() -> None:
 @pytest.mark.parametrize(("comparison", "sign"), [("at least", 1), ("at most", -1)])
 def test_each_member_counts_once_in_an_inequality(comparison: str, sign: int) -> None:
     weights = dict.fromkeys(Cell, 0) | {Cell.AGAINST: sign}
-    assert inequality(Threshold(against=f"{comparison} 5"), TEN) == Inequality(weights, sign * 5, 5)
+    assert inequality(VoteThreshold(against=f"{comparison} 5"), TEN) == Inequality(
+        weights, sign * 5, 5
+    )
 
 
 @pytest.mark.parametrize(("quota", "minimum"), [(4, 0), (5, 0), (6, 1)])
 def test_no_vote_changes_a_threshold_on_a_partys_seats(quota: int, minimum: int) -> None:
-    threshold = Threshold(party="red", seats=f"at least {quota}")
+    threshold = VoteThreshold(party="red", seats=f"at least {quota}")
     assert inequality(threshold, TEN) == Inequality(dict.fromkeys(Cell, 0), minimum, quota)
 
 
@@ -88,7 +90,7 @@ def test_quotas_are_the_strictest_threshold_on_each_count() -> None:
         {"against": "at most 2"},
         {"group": "north", "in_favour": "at least 1/2 of members"},
     ]
-    rule = Rule(condition({"all_of": needs}), Threshold(present="at least 2/3 of members"))
+    rule = Rule(condition({"all_of": needs}), VoteThreshold(present="at least 2/3 of members"))
     assert quotas_of(rule, DIVIDED) == Quotas(
         present=7,
         in_favour=6,
@@ -204,7 +206,7 @@ def test_one_alternative_is_described_alone_and_two_with_either() -> None:
 def test_a_compound_rule_is_joined_by_its_conjunction(key: str, conjunction: str) -> None:
     rule = Rule(
         condition({key: ["majority", {"against": "at most 2"}]}),
-        conditions={"majority": Threshold(in_favour="at least 6")},
+        conditions={"majority": VoteThreshold(in_favour="at least 6")},
     )
     assert rule.needs_text == f"(at least 6 in favour {conjunction} at most 2 against)"
 
@@ -214,7 +216,7 @@ def test_another_sources_figure_conflicts_only_across_the_threshold(
     other: int, conflicts: tuple[tuple[str, str], ...]
 ) -> None:
     against = {"used": 3, "others": [{"value": other, "sources": ["gazette"]}]}
-    rule = Rule(Threshold(against="at most 4"))
+    rule = Rule(VoteThreshold(against="at most 4"))
     assert evaluate_ballot(rule, recorded(against=against).tally, TEN).conflicts == conflicts
 
 

@@ -4,7 +4,7 @@ from fractions import Fraction
 
 import pytest
 
-from formateur.voting.rules import Base, Bound, Comparison
+from formateur.voting.rules import Base, Bound, ComparisonOperator
 
 
 @pytest.mark.parametrize(
@@ -40,7 +40,7 @@ def test_the_whole_of_a_base_is_a_share_too() -> None:
 
 def test_a_phrase_is_read_with_any_blanks_between_its_words() -> None:
     assert Bound.parse("  at  least 2/3   of members ") == Bound(
-        Comparison.AT_LEAST, Fraction(2, 3), Base.MEMBERS
+        ComparisonOperator.AT_LEAST, Fraction(2, 3), Base.MEMBERS
     )
 
 

@@ -4,8 +4,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from formateur.voting.chamber import Composition, Size
-from formateur.voting.evaluation import Outcome, evaluate_ballot
-from formateur.voting.rules import AllOf, AnyOf, Bound, Condition, MostVotes, Rule, Threshold
+from formateur.voting.evaluation import BallotOutcome, evaluate_ballot
+from formateur.voting.rules import AllOf, AnyOf, Bound, Condition, MostVotes, Rule, VoteThreshold
 from formateur.voting.tally import Cell, CellCounts, Figure, Tally
 from strategies import bounds, conditions
 
@@ -28,7 +28,7 @@ BASE_OF = {
 }
 
 
-def meets(threshold: Threshold, papers: Papers, who: str, members: int) -> bool:
+def meets(threshold: VoteThreshold, papers: Papers, who: str, members: int) -> bool:
     bound, number = threshold.bound, BASE_OF[threshold.count](papers, who)
     size = {"members": members, "seated": len(papers)}.get(bound.base or "")
     if size is None and bound.base:
@@ -78,16 +78,16 @@ def test_the_evaluation_of_an_election_agrees_with_the_papers(
     sample: tuple[Composition, Papers, Tally], bound: Bound
 ) -> None:
     composition, papers, record = sample
-    needs = Threshold(in_favour=bound)
+    needs = VoteThreshold(in_favour=bound)
     evaluation = evaluate_ballot(Rule(needs=needs, votes_on="candidates"), record, composition)
     meeting = [
         who
         for who in (*CANDIDATES, UNNAMED)
         if meets(needs, papers, who, composition.whole.members)
     ]
-    if evaluation.outcome is Outcome.PASSED:
+    if evaluation.outcome is BallotOutcome.PASSED:
         assert meeting
-    if evaluation.outcome is Outcome.FAILED:
+    if evaluation.outcome is BallotOutcome.FAILED:
         assert [who for who in meeting if who != UNNAMED] == []
     if evaluation.elected:
         assert evaluation.elected in meeting
@@ -107,8 +107,8 @@ def test_the_evaluation_of_a_plurality_agrees_with_the_papers(
         Rule(needs=MostVotes(), votes_on="candidates"), record, composition
     )
     ann, bea = (papers.count(name) for name in CANDIDATES)
-    truth = Outcome.TIE if ann == bea else Outcome.PASSED
-    assert evaluation.outcome in (truth, Outcome.UNDETERMINED)
+    truth = BallotOutcome.TIE if ann == bea else BallotOutcome.PASSED
+    assert evaluation.outcome in (truth, BallotOutcome.UNDETERMINED)
     if evaluation.elected:
         assert evaluation.elected == ("ann" if ann > bea else "bea")
 
@@ -149,7 +149,7 @@ def group_votes_with_gaps(
     )
 
 
-def meets_in_group(threshold: Threshold, heads: tuple[tuple[str, Cell], ...]) -> bool:
+def meets_in_group(threshold: VoteThreshold, heads: tuple[tuple[str, Cell], ...]) -> bool:
     inside = tuple(
         cell if cell in OTHERS else cell.value
         for group, cell in heads
@@ -174,8 +174,8 @@ def test_the_evaluation_with_groups_agrees_with_the_true_votes(
     sample: tuple[Composition, tuple[tuple[str, Cell], ...], Tally], needs: Condition
 ) -> None:
     composition, heads, record = sample
-    truth = Outcome.PASSED if holds(needs, heads) else Outcome.FAILED
+    truth = BallotOutcome.PASSED if holds(needs, heads) else BallotOutcome.FAILED
     assert evaluate_ballot(Rule(needs=needs), record, composition).outcome in (
         truth,
-        Outcome.UNDETERMINED,
+        BallotOutcome.UNDETERMINED,
     )

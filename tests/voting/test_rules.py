@@ -13,13 +13,21 @@ from formateur.analysis.power.game import rule_game
 from formateur.analysis.power.players import Player
 from formateur.voting.chamber import Composition
 from formateur.voting.evaluation import (
-    Outcome,
+    BallotOutcome,
     Truth,
     all_true,
     evaluate_ballot,
     evaluate_condition,
 )
-from formateur.voting.rules import AllOf, AnyOf, Bound, Comparison, Condition, Rule, Threshold
+from formateur.voting.rules import (
+    AllOf,
+    AnyOf,
+    Bound,
+    ComparisonOperator,
+    Condition,
+    Rule,
+    VoteThreshold,
+)
 from formateur.voting.tally import Cell, Tally
 from strategies import bounds, chambers_with_units, recorded_ballots, rules
 from votegames import Choice
@@ -39,7 +47,7 @@ COUNTS = {
 Heads = list[tuple[str | None, str]]  # one (group, cell) per seated member
 
 
-def compare(comparison: Comparison, left: Fraction, right: Fraction) -> bool:
+def compare(comparison: ComparisonOperator, left: Fraction, right: Fraction) -> bool:
     return {
         "at least": left >= right,
         "more than": left > right,
@@ -53,7 +61,7 @@ def holds(condition: Condition, heads: Heads, composition: Composition) -> bool:
         return all(holds(part, heads, composition) for part in condition.all_of)
     if isinstance(condition, AnyOf):
         return any(holds(part, heads, composition) for part in condition.any_of)
-    assert isinstance(condition, Threshold)
+    assert isinstance(condition, VoteThreshold)
     inside = [cell for group, cell in heads if condition.group in (None, group)]
     size = composition.whole if condition.group is None else composition.groups[condition.group]
     bound, number = condition.bound, sum(cell in COUNTS[condition.count] for cell in inside)
@@ -107,7 +115,7 @@ def test_a_verdict_on_a_single_threshold_is_exact(
     sample: tuple[Composition, tuple[VotingUnit, ...]], data: st.DataObject
 ) -> None:
     composition, units = sample
-    threshold = Threshold(in_favour=data.draw(bounds()))
+    threshold = VoteThreshold(in_favour=data.draw(bounds()))
     outcomes = {holds(threshold, heads, composition) for heads in behaviours(units)}
     exact = (
         Truth.UNKNOWN if len(outcomes) > 1 else Truth.TRUE if outcomes == {True} else Truth.FALSE
@@ -146,15 +154,15 @@ def test_a_decided_partial_tally_agrees_with_every_completion(
     composition, _, tally = sample
     outcome = evaluate_ballot(rule, tally, composition, held=False).outcome
     results = {
-        Outcome.NO_QUORUM
+        BallotOutcome.NO_QUORUM
         if rule.quorum is not None and not holds(rule.quorum, heads, composition)
-        else Outcome.PASSED
+        else BallotOutcome.PASSED
         if holds(rule.needs, heads, composition)
-        else Outcome.FAILED
+        else BallotOutcome.FAILED
         for heads in completions(tally, composition)
     }
     assert results
-    if outcome is not Outcome.UNDETERMINED:
+    if outcome is not BallotOutcome.UNDETERMINED:
         assert results == {outcome}
 
 
@@ -163,14 +171,14 @@ def test_the_evaluation_of_a_single_threshold_is_exact(
     sample: tuple[Composition, dict[Cell, int], Tally], bound: Bound
 ) -> None:
     composition, _, tally = sample
-    threshold = Threshold(in_favour=bound)
+    threshold = VoteThreshold(in_favour=bound)
     results = {holds(threshold, heads, composition) for heads in completions(tally, composition)}
     exact = (
-        Outcome.UNDETERMINED
+        BallotOutcome.UNDETERMINED
         if len(results) > 1
-        else Outcome.PASSED
+        else BallotOutcome.PASSED
         if results == {True}
-        else Outcome.FAILED
+        else BallotOutcome.FAILED
     )
     assert evaluate_ballot(Rule(needs=threshold), tally, composition).outcome is exact
 
@@ -183,7 +191,7 @@ def test_a_full_record_is_always_decided(
     full = Tally(
         **{cell.value: {"used": number} for cell, number in truth.items()}, blank={"used": 0}
     )
-    assert evaluate_ballot(rule, full, composition).outcome is not Outcome.UNDETERMINED
+    assert evaluate_ballot(rule, full, composition).outcome is not BallotOutcome.UNDETERMINED
 
 
 @given(bounds(most=400), st.integers(0, 400))

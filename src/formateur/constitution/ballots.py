@@ -7,7 +7,7 @@ from datetime import date
 from formateur.constitution.state import Attempt, Context, State, Track, cited_error, enter
 from formateur.constitution.steps import WITHOUT_LIMIT, Ballot, Gap, Step, Successor, motion_key
 from formateur.errors import ProcedureError, suggest
-from formateur.voting.evaluation import Outcome, Truth
+from formateur.voting.evaluation import BallotOutcome, Truth
 from formateur.voting.rules import Condition
 
 
@@ -32,7 +32,7 @@ class DecidedBallot:
     """
 
     step: str
-    outcome: Outcome
+    outcome: BallotOutcome
     ballot: str | None = None
     candidates: tuple[str, ...] = ()
     elected: str | None = None
@@ -106,9 +106,9 @@ def apply_ballot(state: State, context: Context, decided: DecidedBallot) -> Stat
     """
     ballot = due_ballot(state, context, decided.step, decided.ballot)
     track, step = state.require_track(context, decided.step), context.procedure.steps[decided.step]
-    if decided.outcome is Outcome.VOID:
+    if decided.outcome is BallotOutcome.VOID:
         return state  # a ballot declared void counts as not held
-    if decided.outcome is Outcome.NO_QUORUM:
+    if decided.outcome is BallotOutcome.NO_QUORUM:
         return apply_inquorate_sitting(state, context, decided.step)
     person = _person_voted_on(track.nominee, decided.candidates)
     _check_candidate_attempts(state, step, person, decided.step)
@@ -121,9 +121,9 @@ def apply_ballot(state: State, context: Context, decided: DecidedBallot) -> Stat
         candidates=decided.candidates or track.candidates,
     )
     state = state.replace_track(track).mark_milestone(f"{decided.step}.{ballot.id}", context.day)
-    if decided.outcome is Outcome.PASSED:
+    if decided.outcome is BallotOutcome.PASSED:
         return _apply_passed_ballot(state, context, track, decided)
-    if decided.outcome is Outcome.TIE and ballot.tie != "failed":
+    if decided.outcome is BallotOutcome.TIE and ballot.tie != "failed":
         return state  # the ballot is repeated, or the record gives the tie-break as 'elected'
     return _apply_failed_ballot(state, context, track, decided.candidates, decided.evaluate)
 
@@ -334,7 +334,7 @@ def is_motion_open(state: State, open_condition: str) -> bool:
 
 
 def apply_motion(
-    state: State, context: Context, motion_id: str, outcome: Outcome, elected: str | None
+    state: State, context: Context, motion_id: str, outcome: BallotOutcome, elected: str | None
 ) -> State:
     """Return the state after the vote on a motion.
 
@@ -348,12 +348,12 @@ def apply_motion(
     """
     check_motion_open(state, context, motion_id)
     procedure, motion = context.procedure, context.procedure.motions[motion_id]
-    trigger = {Outcome.PASSED: "passed", Outcome.FAILED: "failed"}.get(outcome)
+    trigger = {BallotOutcome.PASSED: "passed", BallotOutcome.FAILED: "failed"}.get(outcome)
     target = next(
         (transition.target for transition in motion.transitions() if transition.trigger == trigger),
         None,
     )
-    if outcome is not Outcome.PASSED:
+    if outcome is not BallotOutcome.PASSED:
         if target is None:
             return state
         return enter(state.mark_failed(motion_id, context.day), context, target)

@@ -34,7 +34,7 @@ class PathError(ModelError):
 
 
 @dataclass(frozen=True, slots=True)
-class Finding:
+class Diagnostic:
     """An error or warning from validating a constitution.
 
     Attributes

@@ -9,7 +9,7 @@ from typing import Any
 
 from formateur.editing.writing import (
     Addition,
-    Draft,
+    FileDraft,
     cite_source,
     describe_conflicts,
     describe_entry,
@@ -49,15 +49,15 @@ class Proposal:
         later fact on record that the event would contradict.
     """
 
-    draft: Draft
-    repeat_on: Callable[[Draft], "Proposal"]
+    draft: FileDraft
+    repeat_on: Callable[[FileDraft], "Proposal"]
     situation_before: Situation
     situation_after: Situation
     hints: tuple[str, ...] = ()
     objections: tuple[str, ...] = ()
 
     def write(self) -> None:
-        """Add the event to the file as it is now; see `Draft.write`.
+        """Add the event to the file as it is now; see `FileDraft.write`.
 
         Raises
         ------
@@ -65,7 +65,7 @@ class Proposal:
             If it no longer fits the record, or somebody else has added it meanwhile.
         """
 
-        def add_event(draft: Draft) -> Draft:
+        def add_event(draft: FileDraft) -> FileDraft:
             if draft.old_text == self.draft.old_text:
                 return self.draft
             proposal = self.repeat_on(draft)
@@ -104,7 +104,7 @@ def propose_event(
     today
         The last day on which the event can have happened.
     overlay
-        The overlay to write to, which is created if need be. For the default, see `Draft.open`.
+        The overlay to write to, which is created if need be. For the default, see `FileDraft.open`.
     previous
         An unwritten proposal for the same file to build on, so that several events are written at
         once.
@@ -121,10 +121,10 @@ def propose_event(
         raise FormateurError(f"{day} is still to come; correct the date, or assume it with --if")
     given_keys = {key: value for key, value in (extra_keys or {}).items() if value is not None}
 
-    def repeat_on(draft: Draft) -> Proposal:
+    def repeat_on(draft: FileDraft) -> Proposal:
         return propose_on(previous.repeat_on(draft).draft if previous else draft)
 
-    def propose_on(draft: Draft) -> Proposal:
+    def propose_on(draft: FileDraft) -> Proposal:
         before = draft.on(day)
         wording, parsed = _interpret(sentence, before)
         source_id, new_source = _resolve_source(before.formation, day, source)
@@ -138,7 +138,7 @@ def propose_event(
         objections = (*_duplicates(before, after), *describe_conflicts(before, after))
         return Proposal(draft, repeat_on, before, after, hints, objections)
 
-    return propose_on(previous.draft if previous else Draft.open(name, overlay))
+    return propose_on(previous.draft if previous else FileDraft.open(name, overlay))
 
 
 def _new_warnings(before: Situation, after: Situation) -> list[str]:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
-from formateur.editing.writing import Draft
+from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, RecordError
 from formateur.formatting import sentence
 from formateur.record.descriptions import describe_event
@@ -36,8 +36,8 @@ class UserEvent:
     sources: tuple[Source, ...]
 
 
-def user_events(draft: Draft, record: Polity | Formation) -> list[UserEvent]:
-    """Return the events of a valid file in its order; ``record`` is what `Draft.load` returns."""
+def user_events(draft: FileDraft, record: Polity | Formation) -> list[UserEvent]:
+    """Return the events of a valid file in its order; ``record`` comes from `FileDraft.load`."""
     document = parse_yaml(draft.text, str(draft.path))
     rows = dict(sorted(_entries_by_index(document, record)))
     events: list[UserEvent] = []
@@ -80,10 +80,10 @@ def _supersedes(entry: Entry, previous: Entry) -> bool:
     return is_same_report and (previous.event.kind, entry.event.kind) == ("lifts", "commits")
 
 
-def delete_events(draft: Draft, indices: Sequence[int]) -> None:
+def delete_events(draft: FileDraft, indices: Sequence[int]) -> None:
     """Delete events from a user's file, with the sources that nothing else in it cites.
 
-    Everything else stays byte for byte. The write is that of `Draft.write`.
+    Everything else stays byte for byte. The write is that of `FileDraft.write`.
 
     Parameters
     ----------
@@ -99,7 +99,7 @@ def delete_events(draft: Draft, indices: Sequence[int]) -> None:
         file is then unchanged.
     """
 
-    def delete(current: Draft) -> Draft:
+    def delete(current: FileDraft) -> FileDraft:
         if current.text != draft.text:
             raise FormateurError("the file has changed meanwhile; look at its events again")
         return replace(current, text=_without_events(current, indices))
@@ -114,7 +114,7 @@ def delete_events(draft: Draft, indices: Sequence[int]) -> None:
         ) from None
 
 
-def _without_events(draft: Draft, indices: Sequence[int]) -> str:
+def _without_events(draft: FileDraft, indices: Sequence[int]) -> str:
     text, name = draft.text, str(draft.path)
     events = parse_yaml(text, name).data.get("events") or []
     if not indices or not {*indices} <= {*range(len(events))}:

@@ -10,7 +10,7 @@ from formateur.editing.table_rows import Row
 from formateur.editing.writing import (
     Addition,
     Data,
-    Draft,
+    FileDraft,
     cite_source,
     describe_conflicts,
     describe_record,
@@ -58,7 +58,7 @@ class Update:
 
     rows: Sequence[Row]
     today: date
-    draft: Draft
+    draft: FileDraft
     changes: list[str] = field(default_factory=list)
     problems: list[Problem] = field(default_factory=list)
     objections: list[str] = field(default_factory=list)
@@ -67,10 +67,10 @@ class Update:
 
     def situations(self) -> tuple[Situation, Situation]:
         """Return today's situation without and with the new events."""
-        return Draft.open(self.draft.name).on(self.today), self.draft.on(self.today)
+        return FileDraft.open(self.draft.name).on(self.today), self.draft.on(self.today)
 
     def write(self) -> None:
-        """Add the events to the file as it is now; see `Draft.write`.
+        """Add the events to the file as it is now; see `FileDraft.write`.
 
         Raises
         ------
@@ -78,7 +78,7 @@ class Update:
             If a row no longer fits the record.
         """
 
-        def add_events(draft: Draft) -> Draft:
+        def add_events(draft: FileDraft) -> FileDraft:
             update = compare_rows(self.rows, self.today, draft)
             if len(update.problems) > len(self.problems):
                 raise RecordError(update.problems)
@@ -91,16 +91,16 @@ def find_updates(rows: Sequence[Row], today: date) -> Iterator[Update]:
     """Yield the comparison of each polity's rows with its record and the user's own events."""
     for polity_id in dict.fromkeys(row.polity for row in rows):
         own_rows = [row for row in rows if row.polity == polity_id]
-        yield compare_rows(own_rows, today, Draft.open(polity_id))
+        yield compare_rows(own_rows, today, FileDraft.open(polity_id))
 
 
-def compare_rows(rows: Sequence[Row], today: date, draft: Draft) -> Update:
+def compare_rows(rows: Sequence[Row], today: date, draft: FileDraft) -> Update:
     """Return the update that the rows of one polity make to a draft, validated event by event."""
     update = Update(rows, today, draft)
     current = draft.on(today)
     for group, make_event in _comparisons(rows, today):
         try:
-            comparison = Comparison(group, update.draft, current)
+            comparison = RowComparison(group, update.draft, current)
             if event := make_event(comparison):
                 extended = update.draft.add(comparison.addition(event))
                 before, after = update.draft.on(event["date"]), extended.on(event["date"])
@@ -125,7 +125,7 @@ def compare_rows(rows: Sequence[Row], today: date, draft: Draft) -> Update:
 
 def _comparisons(
     rows: Sequence[Row], today: date
-) -> Iterator[tuple[list[Row], Callable[["Comparison"], Data | None]]]:
+) -> Iterator[tuple[list[Row], Callable[["RowComparison"], Data | None]]]:
     """Yield the rows that may give one event, with the method that makes it; oldest first."""
     counts: dict[tuple[date, str], list[Row]] = {}
     for row in sorted(rows, key=lambda row: row.day("since") or today):
@@ -135,19 +135,19 @@ def _comparisons(
             ).append(row)
             continue
         if row["head"] or row["cabinet"] or row["support"] or row["state"]:
-            yield [row], Comparison.government
+            yield [row], RowComparison.government
         if row["president"]:
-            yield [row], Comparison.head_of_state
+            yield [row], RowComparison.head_of_state
         if row["next_election"]:
-            yield [row], Comparison.next_election
-        yield [row], Comparison.find_omissions
+            yield [row], RowComparison.next_election
+        yield [row], RowComparison.find_omissions
     for key in sorted(counts):
-        yield counts[key], Comparison.count
-        yield from (([row], Comparison.find_omissions) for row in counts[key])
+        yield counts[key], RowComparison.count
+        yield from (([row], RowComparison.find_omissions) for row in counts[key])
 
 
 @dataclass
-class Comparison:
+class RowComparison:
     """Builds one event from rows that differ from the ``current`` situation.
 
     Each method for a kind of event returns None if nothing differs, describes it in
@@ -155,7 +155,7 @@ class Comparison:
     """
 
     rows: Sequence[Row]
-    draft: Draft
+    draft: FileDraft
     current: Situation
     change: str = ""
     people: Data = field(default_factory=dict)

@@ -12,7 +12,7 @@ from typing import Any
 
 from formateur.editing.importers.spreadsheet import SpreadsheetImporter
 from formateur.editing.updates import find_parties, find_updates
-from formateur.editing.writing import Addition, Draft
+from formateur.editing.writing import Addition, FileDraft
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.record.events import GovernmentChange
 from formateur.record.library import (
@@ -301,13 +301,13 @@ def _import_file(path: Path) -> Iterator[str]:
         path.unlink()
         yield f"is moved to {target}"
         return
-    draft = Draft.open(load_polity(read_overlay(path).polity, overlays=[path]).id)
+    draft = FileDraft.open(load_polity(read_overlay(path).polity, overlays=[path]).id)
     draft.write(partial(_merge_overlay, data))
     yield f"its events are now in {draft.path}"
     yield _retire(path)
 
 
-def _merge_overlay(data: Any, draft: Draft) -> Draft:
+def _merge_overlay(data: Any, draft: FileDraft) -> FileDraft:
     """Return a draft with all of an overlay that it lacks, so that a second try adds nothing."""
     own = parse_yaml(draft.text).data
     events = [entry for entry in data.get("events") or () if entry not in (own.get("events") or ())]

@@ -50,7 +50,7 @@ class Addition:
 
 
 @dataclass(frozen=True)
-class Draft:
+class FileDraft:
     """A user's file with what has been added to it so far, in memory.
 
     Attributes
@@ -69,7 +69,7 @@ class Draft:
     text: str
 
     @classmethod
-    def open(cls, name: str, overlay: Path | None = None) -> "Draft":
+    def open(cls, name: str, overlay: Path | None = None) -> "FileDraft":
         """Read the file to which new events of a polity or formation are written.
 
         That is ``overlay`` if given, else the formation file that is named, else the overlay in the
@@ -116,10 +116,10 @@ class Draft:
         """Return the situation at the end of a day; raises like `load`."""
         return self.formation_on(day).on(day, known=date.max)
 
-    def add(self, addition: Addition) -> "Draft":
+    def add(self, addition: Addition) -> "FileDraft":
         """Return the draft with an addition; it is validated when a day is asked for."""
         text = addition.append_to(self.text, str(self.path))
-        return Draft(self.name, self.path, self.old_text, text)
+        return FileDraft(self.name, self.path, self.old_text, text)
 
     @property
     def diff(self) -> str:
@@ -131,7 +131,7 @@ class Draft:
         )
         return "".join(line.rstrip("\r\n") + "\n" for line in lines)
 
-    def write(self, change: Callable[["Draft"], "Draft"]) -> None:
+    def write(self, change: Callable[["FileDraft"], "FileDraft"]) -> None:
         """Lock the file, read it anew, change it, validate the result, and replace it atomically.
 
         ``change`` makes the additions again, so that they build on what others wrote meanwhile.
@@ -143,7 +143,7 @@ class Draft:
         """
 
         def changed_text() -> str:
-            draft = change(Draft.open(self.name, self.path))
+            draft = change(FileDraft.open(self.name, self.path))
             draft.formation_on(date.max)
             return draft.text
 

@@ -15,7 +15,7 @@ from formateur.record.events import (
     GovernmentChange,
     HeadOfStateChange,
     Scheduled,
-    SeatCount,
+    SeatsHeld,
 )
 from formateur.record.library import LIBRARY
 from formateur.record.polity import Polity
@@ -23,7 +23,7 @@ from formateur.report.document.sections import Row, Table
 from formateur.report.document.tables import build_table
 from formateur.storage.polities import PolityFolder
 from formateur.storage.summary import (
-    Cabinet,
+    CabinetSpell,
     cabinets,
     distinct_cabinets,
     first_chamber_of,
@@ -49,7 +49,7 @@ def _provenance(polity: Polity, event: Event) -> Row:
     return {"sources": sources, "unchecked": int(event.unchecked)}
 
 
-def _dated_cabinets(polity: Polity) -> Iterator[tuple[Cabinet, Cabinet | None]]:
+def _dated_cabinets(polity: Polity) -> Iterator[tuple[CabinetSpell, CabinetSpell | None]]:
     """Yield each cabinet whose first day is on record, with its successor."""
     ordered = distinct_cabinets(polity)
     for cabinet, successor in zip_longest(ordered, ordered[1:]):
@@ -92,7 +92,7 @@ def _formations(polity: Polity) -> Iterator[Row]:
         }
 
 
-def _cabinet_type(polity: Polity, cabinet: Cabinet) -> str | None:
+def _cabinet_type(polity: Polity, cabinet: CabinetSpell) -> str | None:
     """Return a cabinet's type; None if its majority depends on unlisted seats or independents."""
     government, chamber = cabinet.government, cabinet.chamber
     parties = [party for party in government.cabinet if not polity.file.parties[party].independents]
@@ -112,7 +112,7 @@ def _cabinet_type(polity: Polity, cabinet: Cabinet) -> str | None:
     return "surplus coalition" if sum(seats) - min(seats) > half else "minimal winning coalition"
 
 
-def _end(cabinet: Cabinet, successor: Cabinet) -> str | None:
+def _end(cabinet: CabinetSpell, successor: CabinetSpell) -> str | None:
     """Return the first thing that sets a cabinet's successor apart from it."""
     old, new = cabinet.government, successor.government
     if cabinet.election != successor.election:
@@ -165,7 +165,7 @@ def _chambers(polity: Polity) -> Iterator[Row]:
 def _seats(polity: Polity) -> Iterator[Row]:
     """Yield a row for each party in each election or seat count."""
     for event in (entry.event for entry in polity.history):
-        if isinstance(event.what, Election | SeatCount):
+        if isinstance(event.what, Election | SeatsHeld):
             chamber = first_chamber_of(polity, event.what)
             for party, seats in chamber.seats.items():
                 yield {

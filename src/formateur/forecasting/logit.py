@@ -12,7 +12,7 @@ TOLERANCE = 1e-3  # weights are kept with two decimals
 
 
 @dataclass(frozen=True, slots=True)
-class Choice:
+class ObservedChoice:
     """One observed choice among alternatives.
 
     Attributes
@@ -38,7 +38,7 @@ def softmax(utilities: Floats) -> Floats:
     return odds
 
 
-def fit_logit(choices: Sequence[Choice], prior: Floats, ridge: float = 1.0) -> Floats:
+def fit_logit(choices: Sequence[ObservedChoice], prior: Floats, ridge: float = 1.0) -> Floats:
     """Return the weights that maximise the likelihood, less ``ridge / 2 * |weights - prior|²``.
 
     The objective is strictly concave, so the result is unique; without choices it is ``prior``.
@@ -47,7 +47,7 @@ def fit_logit(choices: Sequence[Choice], prior: Floats, ridge: float = 1.0) -> F
     --------
     The second of two alternatives is taken three times in four, so its odds are 3 to 1:
 
-    >>> choices = [Choice(np.array([[0.0], [1.0]]), chosen) for chosen in (1, 1, 1, 0)]
+    >>> choices = [ObservedChoice(np.array([[0.0], [1.0]]), chosen) for chosen in (1, 1, 1, 0)]
     >>> round(float(np.exp(fit_logit(choices, np.zeros(1), ridge=1e-9)[0])), 2)
     3.0
     """

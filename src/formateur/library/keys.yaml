@@ -266,7 +266,7 @@ AllOf:
   all_of: Conditions that must all hold.
 AnyOf:
   any_of: Conditions of which one must hold.
-Threshold:
+VoteThreshold:
   group: The group of the chamber in which it is counted.
   party: largest, or the party whose seats are counted.
   seats: The seats of that party.

@@ -120,7 +120,7 @@ class ElectionResult(_Input):
         return ", ".join(f"{party} {figure:g}{unit}" for party, figure in self.results.items())
 
 
-class Resignation(_Input):
+class ResignationInput(_Input):
     """An officeholder resigns."""
 
     kind: Literal["resigns"]
@@ -172,7 +172,7 @@ Assumption = Annotated[
     | PartyPosition
     | SeatTransfer
     | ElectionResult
-    | Resignation
+    | ResignationInput
     | DroppedCommitment
     | ChosenRoute
     | RecordEvent

@@ -41,7 +41,7 @@ class CitedEvent:
 
 
 @dataclass(frozen=True, slots=True)
-class Finding:
+class AuditedClaim:
     """A statement of the report with the author's verdict, or an omission (no verdict)."""
 
     statement: str
@@ -61,10 +61,10 @@ class Finding:
 class Audit(ReportInContext):
     """A report with the findings of whoever checked it by hand."""
 
-    findings: tuple[Finding, ...]
+    findings: tuple[AuditedClaim, ...]
 
     @property
-    def groups(self) -> list[tuple[Verdict | None, str, list[Finding]]]:
+    def groups(self) -> list[tuple[Verdict | None, str, list[AuditedClaim]]]:
         """Each verdict that was given, with its heading and its findings."""
         groups = []
         for verdict in VERDICTS:
@@ -106,7 +106,7 @@ class Audit(ReportInContext):
             rows = [self._row(item) for item in self.findings if bool(item.verdict) == is_claim]
             yield Table("", rows, {}, topic=topic)
 
-    def _row(self, finding: Finding) -> dict[str, Any]:
+    def _row(self, finding: AuditedClaim) -> dict[str, Any]:
         return {
             "says": finding.statement,
             "verdict": finding.verdict,
@@ -146,7 +146,7 @@ def load_audit(name: str | Path) -> Audit:
     return Audit(file.report, situation, findings)
 
 
-def _build_finding(claim: Claim, formation: Formation, known_by: date) -> Finding:
+def _build_finding(claim: Claim, formation: Formation, known_by: date) -> AuditedClaim:
     events, sources = [], [*claim.sources]
     for entry in claimed_events(claim, formation):
         is_later = entry.known > known_by
@@ -157,7 +157,7 @@ def _build_finding(claim: Claim, formation: Formation, known_by: date) -> Findin
         sources += entry.event.sources
     figures = [line for figure in claim.shows for line in _compute_figure(figure, formation)]
     statement, reason = claim.says or claim.omits or "", capitalize(claim.why)
-    return Finding(statement, claim.verdict, reason, (*events,), (*figures,), (*sources,))
+    return AuditedClaim(statement, claim.verdict, reason, (*events,), (*figures,), (*sources,))
 
 
 def _compute_figure(figure: ComputedFigure, formation: Formation) -> Iterator[Sentence]:

@@ -18,7 +18,7 @@ from typing import Literal
 from formateur.dates import DateMention, find_dates
 from formateur.news.language import normalize
 from formateur.news.quantities import find_quantities
-from formateur.news.text import Sentence, parse_text
+from formateur.news.text import ArticleSentence, parse_text
 from formateur.record.descriptions import describe_event
 from formateur.record.events import Call, HeldBallot, LostSitting
 from formateur.record.formation import Formation
@@ -239,7 +239,7 @@ class DayScorer:
         return weight / sqrt(len(in_events) + 4)
 
 
-def _is_future(mention: DateMention, sentence: Sentence) -> bool:
+def _is_future(mention: DateMention, sentence: ArticleSentence) -> bool:
     """Return whether a day may be still to come: a date, "Monday's vote", "will vote on Monday"."""
     is_announced = re.search(r"\b(?:will|would|to|votes|meets) ", sentence.text[: mention.start])
     return bool(mention.day or mention.is_attributive or is_announced)

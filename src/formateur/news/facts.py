@@ -48,7 +48,7 @@ class Relevance(IntEnum):
 
 
 @dataclass(frozen=True, slots=True, eq=False)
-class Fact:
+class RecordedFigure:
     """One figure on record.
 
     Attributes
@@ -92,7 +92,7 @@ class Fact:
         return phrase("reading-meaning", label=self.label, context=self.context, cite=self.article)
 
 
-def list_facts(situation: Situation, day: date) -> list[Fact]:
+def list_facts(situation: Situation, day: date) -> list[RecordedFigure]:
     """Return the figures on record for a report of ``day``, those of the latest ballot first.
 
     >>> import formateur as fm
@@ -101,7 +101,7 @@ def list_facts(situation: Situation, day: date) -> list[Fact]:
     >>> fact.value, fact.meaning
     (58, 'members present in the first ballot of the election of a president, 7 February 2022')
     """
-    facts: list[Fact] = []
+    facts: list[RecordedFigure] = []
     current_steps = {situation.stage, next_vote(situation)}
     for ballot in reversed(situation.ballots):
         relevance = Relevance.BACKGROUND
@@ -147,7 +147,7 @@ def _name_ballot(situation: Situation, step: str, ballot_id: str | None) -> str:
     return name
 
 
-def ballot_facts(ballot: RecordedBallot, situation: Situation) -> Iterator[Fact]:
+def ballot_facts(ballot: RecordedBallot, situation: Situation) -> Iterator[RecordedFigure]:
     """Yield every count of a ballot or lost sitting, then what it took to pass."""
     context = name_held_ballot(ballot, situation)
     candidate = frozenset(filter(None, [ballot.candidate or ballot.elected]))
@@ -160,7 +160,7 @@ def ballot_facts(ballot: RecordedBallot, situation: Situation) -> Iterator[Fact]
         yield replace(fact, context=context, ballot=ballot)
 
 
-def _tally_facts(ballot: RecordedBallot, situation: Situation) -> Iterator[Fact]:
+def _tally_facts(ballot: RecordedBallot, situation: Situation) -> Iterator[RecordedFigure]:
     tally, label = ballot.tally, partial(phrase, "reading-cell", group=None)
     for person, figure in tally.votes.items():
         votes_for = label(kind="in_favour", subject="candidate", who=situation.name(person))
@@ -178,15 +178,17 @@ def _tally_facts(ballot: RecordedBallot, situation: Situation) -> Iterator[Fact]
             yield from _figure_facts(kind, getattr(cells, kind), text)
 
 
-def _figure_facts(kind: str, figure: Figure | None, label: str) -> Iterator[Fact]:
+def _figure_facts(kind: str, figure: Figure | None, label: str) -> Iterator[RecordedFigure]:
     if figure is None:
         return
     if figure.used is not None:
-        yield Fact(kind, figure.used, label)
+        yield RecordedFigure(kind, figure.used, label)
     for other in figure.others:
         if other.value is not None:
             disputed = _label("disputed", label=label)
-            yield Fact(kind, other.value, disputed, sources=other.sources, is_primary=False)
+            yield RecordedFigure(
+                kind, other.value, disputed, sources=other.sources, is_primary=False
+            )
 
 
 def _used(figure: Figure | None) -> int:
@@ -224,11 +226,13 @@ def _needed_in_favour(ballot: RecordedBallot) -> int | None:
     return thresholds[0].bound.quota(base)
 
 
-def _derived_facts(ballot: RecordedBallot, counts: list[Fact]) -> Iterator[Fact]:
-    derive = partial(Fact, is_primary=False)
+def _derived_facts(
+    ballot: RecordedBallot, counts: list[RecordedFigure]
+) -> Iterator[RecordedFigure]:
+    derive = partial(RecordedFigure, is_primary=False)
     cast, present = _votes_cast(ballot), _used(ballot.tally.present)
     if cast:
-        yield Fact("votes_cast", cast, _label("cast"))
+        yield RecordedFigure("votes_cast", cast, _label("cast"))
     if (present or cast) and not any(fact.kind == "absent" for fact in counts):
         label = _label("absent", is_counted=bool(present))
         yield derive("absent", ballot.composition.whole.seated - (present or cast), label)
@@ -237,7 +241,7 @@ def _derived_facts(ballot: RecordedBallot, counts: list[Fact]) -> Iterator[Fact]
     first, *rest = _leading_votes(ballot)
     if first and needed and first != needed:
         label = _label("short" if first < needed else "spare")
-        yield Fact("margin", abs(first - needed), label, is_primary=first < needed)
+        yield RecordedFigure("margin", abs(first - needed), label, is_primary=first < needed)
     if rest and rest[0] and first != rest[0]:
         yield derive("margin", abs(first - rest[0]), _label("lead"))
     if present and quota.present and present < quota.present:
@@ -249,10 +253,10 @@ def step_purpose(situation: Situation, step: str) -> str:
     return getattr(situation.procedure.elements.get(step), "fills", None) or step
 
 
-def _ballot_position(ballot: RecordedBallot, situation: Situation) -> Iterator[Fact]:
+def _ballot_position(ballot: RecordedBallot, situation: Situation) -> Iterator[RecordedFigure]:
     """Yield the date of a ballot, and its number in each way that reports count."""
     name = step_label(situation.procedure, ballot.step)
-    fact = partial(Fact, ballot=ballot, sources=ballot.entry.event.sources)
+    fact = partial(RecordedFigure, ballot=ballot, sources=ballot.entry.event.sources)
     yield fact("sitting", ballot.day, _label("sitting", vote=name))
     so_far = [
         other
@@ -267,9 +271,11 @@ def _ballot_position(ballot: RecordedBallot, situation: Situation) -> Iterator[F
     yield fact("round", len(so_far), label, is_primary=sittings == len(so_far))
 
 
-def _rule_facts(rule: Rule, chamber: Composition, needed: int | None = None) -> Iterator[Fact]:
+def _rule_facts(
+    rule: Rule, chamber: Composition, needed: int | None = None
+) -> Iterator[RecordedFigure]:
     """Yield the quotas of a rule; ``needed`` replaces one that assumes full attendance."""
-    fact = partial(Fact, article=rule.cite)
+    fact = partial(RecordedFigure, article=rule.cite)
     quota = quotas_of(rule, chamber)
     if needed:
         yield fact("needed", needed, _label("needed-at-turnout"))
@@ -279,7 +285,7 @@ def _rule_facts(rule: Rule, chamber: Composition, needed: int | None = None) -> 
     if quota.against_at_most is not None:
         yield fact("needed", quota.against_at_most + 1, _label("needed-against"))
     if quota.present:
-        yield Fact("quorum", quota.present, _label("quorum"))
+        yield RecordedFigure("quorum", quota.present, _label("quorum"))
     for condition, key in ((rule.needs, "share"), (rule.quorum, "quorum-share")):
         if condition is None:
             continue
@@ -288,7 +294,9 @@ def _rule_facts(rule: Rule, chamber: Composition, needed: int | None = None) -> 
                 yield fact("share", threshold.bound.amount, _label(key))
 
 
-def _procedure_facts(situation: Situation, current_steps: set[str | None]) -> Iterator[Fact]:
+def _procedure_facts(
+    situation: Situation, current_steps: set[str | None]
+) -> Iterator[RecordedFigure]:
     """Yield what each vote of the constitution takes, whether or not it has been held."""
     for step, element in situation.procedure.formation_elements.items():
         relevance = Relevance.CURRENT if step in current_steps else Relevance.BACKGROUND
@@ -302,7 +310,7 @@ def _procedure_facts(situation: Situation, current_steps: set[str | None]) -> It
                 yield replace(fact, relevance=relevance, context=context)
             if len(ballot_ids) > 1:
                 label = _label("round", vote=step_label(situation.procedure, step))
-                yield Fact("round", number, label, relevance, is_primary=False)
+                yield RecordedFigure("round", number, label, relevance, is_primary=False)
 
 
 def _name_group(situation: Situation, group: str) -> str:
@@ -310,8 +318,8 @@ def _name_group(situation: Situation, group: str) -> str:
     return chamber.name if chamber else group.replace("_", " ")
 
 
-def _chamber_facts(situation: Situation) -> Iterator[Fact]:
-    fact = partial(Fact, relevance=Relevance.CURRENT)
+def _chamber_facts(situation: Situation) -> Iterator[RecordedFigure]:
+    fact = partial(RecordedFigure, relevance=Relevance.CURRENT)
     for chamber_id in situation.procedure.chambers:
         composition = build_composition(
             situation.procedure, chamber_id, situation.parties, situation.seats, situation.vacant
@@ -321,10 +329,10 @@ def _chamber_facts(situation: Situation) -> Iterator[Fact]:
         if size.seated != size.members:
             yield fact("chamber_size", size.seated, _label("seated", chamber=name))
         label = _label("majority", chamber=name)
-        yield Fact("needed", size.members // 2 + 1, label, Relevance.IN_FORCE)
+        yield RecordedFigure("needed", size.members // 2 + 1, label, Relevance.IN_FORCE)
 
 
-def seats_together(situation: Situation, actors: Iterable[str], label: str = "") -> Fact:
+def seats_together(situation: Situation, actors: Iterable[str], label: str = "") -> RecordedFigure:
     """Return the seats that some parties and blocs hold together, each seat counted once."""
     actors = [*actors]
     seats: dict[str, int] = {}
@@ -333,10 +341,10 @@ def seats_together(situation: Situation, actors: Iterable[str], label: str = "")
             held = situation.lower_seats_of(party)
             seats[party] = min(held, seats.get(party, 0) + (held if part is None else part))
     label = label or _label("seats", parties=join(map(situation.name_with_article, actors)))
-    return Fact("seats", sum(seats.values()), label, owners=frozenset({*actors, *seats}))
+    return RecordedFigure("seats", sum(seats.values()), label, owners=frozenset({*actors, *seats}))
 
 
-def _seat_facts(situation: Situation) -> Iterator[Fact]:
+def _seat_facts(situation: Situation) -> Iterator[RecordedFigure]:
     file = situation.formation.file
     cite = partial(replace, sources=file.based_on)
     for actor in (*situation.parties, *situation.blocs):
@@ -357,7 +365,7 @@ def _seat_facts(situation: Situation) -> Iterator[Fact]:
     yield from (cite(fact, relevance=Relevance.IN_FORCE) for fact in _cabinet_facts(situation))
 
 
-def _cabinet_facts(situation: Situation) -> Iterator[Fact]:
+def _cabinet_facts(situation: Situation) -> Iterator[RecordedFigure]:
     for cabinet, is_planned in ((situation.cabinet, False), (situation.incoming, True)):
         for support in ((), cabinet.support):
             actors = situation.parties.keys() | situation.blocs
@@ -367,20 +375,22 @@ def _cabinet_facts(situation: Situation) -> Iterator[Fact]:
                 yield seats_together(situation, known, label)
 
 
-def _calendar_facts(situation: Situation, day: date) -> Iterator[Fact]:
-    fact = partial(Fact, relevance=Relevance.CURRENT)
+def _calendar_facts(situation: Situation, day: date) -> Iterator[RecordedFigure]:
+    fact = partial(RecordedFigure, relevance=Relevance.CURRENT)
     election = situation.state.election_day
     if election:
         yield fact("election", election, _label("election"))
         yield fact("days", (day - election).days, _label("days"))
     if (first := situation.formation.file.election) and first != election:
-        yield Fact("election", first, _label("previous-election"))
-    yield Fact("report", day, _label("report"), is_primary=False)
+        yield RecordedFigure("election", first, _label("previous-election"))
+    yield RecordedFigure("report", day, _label("report"), is_primary=False)
     for entry in sorted(situation.valid_entries, key=lambda entry: isinstance(entry.what, Commit)):
         sources = entry.event.sources
         actors = frozenset(reference.name for reference in find_references(entry.what))
         label = _label("event", event=describe_event(entry, situation))
-        yield Fact("event", entry.day, label, owners=actors, sources=sources, is_primary=False)
+        yield RecordedFigure(
+            "event", entry.day, label, owners=actors, sources=sources, is_primary=False
+        )
         if isinstance(entry.what, EarlyElection) and entry.what.election:
             label = _label("next-election")
             yield fact("election", entry.what.election, label, sources=sources)
@@ -389,7 +399,7 @@ def _calendar_facts(situation: Situation, day: date) -> Iterator[Fact]:
         yield fact("sitting", sitting.day, label, sources=sitting.entry.event.sources)
     for deadline in situation.deadlines:
         relevance = Relevance.CURRENT if deadline.is_running_on(day) else Relevance.IN_FORCE
-        limit = partial(Fact, relevance=relevance, article=deadline.cite)
+        limit = partial(RecordedFigure, relevance=relevance, article=deadline.cite)
         subject = deadline_arguments(deadline, situation)
         yield limit("deadline", deadline.due, _label("last-day", **subject))
         yield limit("days", (deadline.due - deadline.start).days, _label("days-allowed", **subject))

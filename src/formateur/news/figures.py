@@ -14,10 +14,17 @@ from datetime import date, timedelta
 from enum import StrEnum
 
 from formateur.formatting import capitalize
-from formateur.news.facts import CELLS, RECENT, Fact, Relevance, list_facts, seats_together
+from formateur.news.facts import (
+    CELLS,
+    RECENT,
+    RecordedFigure,
+    Relevance,
+    list_facts,
+    seats_together,
+)
 from formateur.news.language import normalize
 from formateur.news.quantities import YEAR, Quantity, Unit
-from formateur.news.text import ParsedText, Sentence
+from formateur.news.text import ArticleSentence, ParsedText
 from formateur.record.situation import Situation
 from formateur.report.document.messages import format_day, phrase
 
@@ -35,7 +42,7 @@ BALLOT_WORD = re.compile(
 SNIPPET_CHARACTERS = 30  # on either side of a figure
 
 
-class Status(StrEnum):
+class FigureStatus(StrEnum):
     """How a figure relates to the record. None of these says that the report is right or wrong."""
 
     SAME_VALUE = "same value"
@@ -44,13 +51,13 @@ class Status(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Comparison:
+class FigureComparison:
     """A figure of a text, and the fact with the same or a near value, if there is one."""
 
     quantity: Quantity
-    sentence: Sentence
-    status: Status = Status.NOT_ON_RECORD
-    fact: Fact | None = None
+    sentence: ArticleSentence
+    status: FigureStatus = FigureStatus.NOT_ON_RECORD
+    fact: RecordedFigure | None = None
 
     @property
     def snippet(self) -> tuple[str, str, str]:
@@ -72,14 +79,14 @@ class Comparison:
         value, meaning = self.fact.value, self.fact.meaning
         shown = format_day(value) if isinstance(value, date) else str(value)
         status = "same" if _is_explicit(self.quantity) else "weekday"
-        if self.status is Status.DIFFERS:
+        if self.status is FigureStatus.DIFFERS:
             status = "differs"
         return capitalize(phrase("reading-comparison", status=status, value=shown, meaning=meaning))
 
 
 def compare_figures(
     text: ParsedText, situation: Situation, day: date, *, suggest_near: bool = True
-) -> list[Comparison]:
+) -> list[FigureComparison]:
     """Set every number and date of a text beside the record, in the order of the text.
 
     Parameters
@@ -100,7 +107,7 @@ def compare_figures(
     [('differs', 58), ('same value', 329)]
     """
     matcher = _Matcher(text, situation, day)
-    comparisons: list[Comparison] = []
+    comparisons: list[FigureComparison] = []
     for sentence in text.sentences:
         comparisons += (matcher.find_equal(quantity, sentence) for quantity in sentence.quantities)
     if not suggest_near:
@@ -118,27 +125,27 @@ def _is_small(quantity: Quantity) -> bool:
     return quantity.unit is Unit.COUNT and quantity.number <= SMALL_COUNT
 
 
-def _is_beside(quantity: Quantity, fact: Fact, sentence: Sentence) -> bool:
+def _is_beside(quantity: Quantity, fact: RecordedFigure, sentence: ArticleSentence) -> bool:
     """Return whether the last name before a figure is that of the fact's only owner, and close."""
     before = [mention for mention in sentence.mentions if mention.end <= quantity.start]
     is_close = before and quantity.start - before[-1].end <= SNIPPET_CHARACTERS
     return bool(is_close) and fact.owners <= before[-1].ids
 
 
-def _is_age(quantity: Quantity, sentence: Sentence) -> bool:
+def _is_age(quantity: Quantity, sentence: ArticleSentence) -> bool:
     """Return whether a figure is set off behind a person's name: "Rashid, 78, won"."""
     ends = {mention.end for mention in sentence.mentions if mention.is_person}
     around = sentence.text[quantity.start - sentence.start - 2 : quantity.end - sentence.start + 1]
     return quantity.start - 2 in ends and bool(re.fullmatch(r", \d\d,", around))
 
 
-def _is_transposed(quantity: Quantity, fact: Fact) -> bool:
+def _is_transposed(quantity: Quantity, fact: RecordedFigure) -> bool:
     if not isinstance(fact.value, int) or not fact.value / 2 <= quantity.number <= fact.value * 2:
         return False
     return sorted(str(quantity.number)) == sorted(str(fact.value))
 
 
-def _closeness(quantity: Quantity, fact: Fact) -> float:
+def _closeness(quantity: Quantity, fact: RecordedFigure) -> float:
     """Return how easily a figure could be a slip for a fact: from 0 (not at all) to 1."""
     if isinstance(fact.value, date):
         written = quantity.date_mention.resolve(fact.value) if quantity.date_mention else None
@@ -164,7 +171,7 @@ class _Matcher:
             if fact.ballot and fact.kind in CELLS and isinstance(fact.value, int):
                 self.counts_by_ballot.setdefault(fact.ballot.entry.key, set()).add(fact.value)
 
-    def find_equal(self, quantity: Quantity, sentence: Sentence) -> Comparison:
+    def find_equal(self, quantity: Quantity, sentence: ArticleSentence) -> FigureComparison:
         """Return the best supported fact that has the value of a figure."""
         min_support = EQUAL_SUPPORT_IF_SMALL if _is_small(quantity) else EQUAL_SUPPORT
         if quantity.unit is Unit.DATE:
@@ -173,7 +180,7 @@ class _Matcher:
             following = self.text.text[quantity.end : sentence.end].split()[:3]
             preceding = self.text.text[sentence.start : quantity.start].split()[-1:]
             if not BALLOT_WORD.search(normalize(" ".join(preceding + following))):
-                return Comparison(quantity, sentence)
+                return FigureComparison(quantity, sentence)
         equal = [f for f in self._candidates(quantity, sentence) if self._is_equal(quantity, f)]
         # Something happened on most days. So an event is the last resort, and must be that of
         # somebody whom the sentence names.
@@ -184,10 +191,10 @@ class _Matcher:
         scores = {fact: self._support(fact, quantity, sentence) for fact in others}
         best = max(scores, key=scores.__getitem__, default=None)
         if best is None or scores[best] < min_support:
-            return Comparison(quantity, sentence)
-        return Comparison(quantity, sentence, Status.SAME_VALUE, best)
+            return FigureComparison(quantity, sentence)
+        return FigureComparison(quantity, sentence, FigureStatus.SAME_VALUE, best)
 
-    def find_near(self, comparison: Comparison, cited: Container[object]) -> Comparison:
+    def find_near(self, comparison: FigureComparison, cited: Container[object]) -> FigureComparison:
         """Return the fact that a figure may be a slip for, unless it has a good equal one.
 
         A value that the text has ``cited`` correctly elsewhere is only offered for a transposition.
@@ -212,9 +219,11 @@ class _Matcher:
             if closeness and (support := self._support(fact, quantity, sentence)) >= min_support:
                 scores[fact] = support + 3 * closeness
         best = max(scores, key=scores.__getitem__, default=None)
-        return Comparison(quantity, sentence, Status.DIFFERS, best) if best else comparison
+        return (
+            FigureComparison(quantity, sentence, FigureStatus.DIFFERS, best) if best else comparison
+        )
 
-    def _may_be_slip(self, quantity: Quantity, sentence: Sentence) -> bool:
+    def _may_be_slip(self, quantity: Quantity, sentence: ArticleSentence) -> bool:
         if quantity.date_mention:
             return _is_explicit(quantity)
         if quantity.unit is Unit.DAYS and quantity.number % 7 == 0:
@@ -226,7 +235,7 @@ class _Matcher:
         years = map(int, re.findall(YEAR, sentence.text))
         return all(year >= self.situation.formation.begins.year for year in years)
 
-    def _is_equal(self, quantity: Quantity, fact: Fact) -> bool:
+    def _is_equal(self, quantity: Quantity, fact: RecordedFigure) -> bool:
         mention = quantity.date_mention
         if mention is None or not isinstance(fact.value, date):
             return quantity.number == fact.value
@@ -235,12 +244,14 @@ class _Matcher:
         is_this_week = -RECENT <= fact.value - self.day < timedelta(days=7)
         return is_this_week and mention.weekday == fact.value.weekday()
 
-    def _candidates(self, quantity: Quantity, sentence: Sentence) -> Iterator[Fact]:
+    def _candidates(
+        self, quantity: Quantity, sentence: ArticleSentence
+    ) -> Iterator[RecordedFigure]:
         yield from (fact for fact in self.facts if fact.unit is quantity.unit)
         if quantity.unit is Unit.COUNT:
             yield from self._sums(sentence)
 
-    def _sums(self, sentence: Sentence) -> Iterator[Fact]:
+    def _sums(self, sentence: ArticleSentence) -> Iterator[RecordedFigure]:
         """Yield the joint seats of the parties that a sentence names, or the one before it."""
         actors = {*self.situation.parties, *self.situation.blocs}
         for sentences in ([sentence], self._previous(sentence)):
@@ -250,10 +261,12 @@ class _Matcher:
                 is_own = sentences == [sentence]
                 yield replace(fact, relevance=Relevance(not is_own), owners=frozenset(named))
 
-    def _previous(self, sentence: Sentence) -> Sequence[Sentence]:
+    def _previous(self, sentence: ArticleSentence) -> Sequence[ArticleSentence]:
         return [other for other in self.text.sentences if other.end <= sentence.start][-1:]
 
-    def _support(self, fact: Fact, quantity: Quantity, sentence: Sentence) -> float:
+    def _support(
+        self, fact: RecordedFigure, quantity: Quantity, sentence: ArticleSentence
+    ) -> float:
         support: float = fact.relevance
         nearby = self._previous(sentence)
         if fact.kind == "seats" and not fact.relevance:

@@ -21,7 +21,7 @@ from formateur.errors import FormateurError, RecordError
 from formateur.extras import requires_extra
 from formateur.formatting import format_date, join_list
 from formateur.news.article import remove_controls
-from formateur.news.text import ParsedText, Sentence
+from formateur.news.text import ArticleSentence, ParsedText
 from formateur.record.event import KINDS, EventBody
 from formateur.record.events import Commit, HeldBallot, LostSitting
 from formateur.record.formation import Formation
@@ -212,7 +212,7 @@ def _validate(
     return ProposedEvent(day, fields, description, quote, change), extended
 
 
-def _find_quotation(quote: str, text: ParsedText) -> list[Sentence]:
+def _find_quotation(quote: str, text: ParsedText) -> list[ArticleSentence]:
     """Return the sentences in which a quotation stands, whatever its spacing and punctuation."""
     words = re.findall(r"\w+", quote)
     if len("".join(words)) < MIN_QUOTE_CHARACTERS:

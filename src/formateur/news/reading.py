@@ -17,11 +17,11 @@ from formateur.news.article import Article, open_article, remove_controls
 from formateur.news.audit_report import Audit, is_audit, load_audit
 from formateur.news.background import NEWS_AGE, Omission, find_omissions
 from formateur.news.context import ReportInContext
-from formateur.news.facts import Fact, ballot_facts, name_held_ballot, step_purpose
-from formateur.news.figures import Comparison, Status, compare_figures
+from formateur.news.facts import RecordedFigure, ballot_facts, name_held_ballot, step_purpose
+from formateur.news.figures import FigureComparison, FigureStatus, compare_figures
 from formateur.news.language import detect_language
 from formateur.news.proposals import Proposal, ProposedEvent, RejectedEvent, propose_events
-from formateur.news.subject import Subject, find_subject
+from formateur.news.subject import ArticleSubject, find_subject
 from formateur.news.text import ParsedText, parse_text
 from formateur.record.countries import country_in_sentence, country_of
 from formateur.record.formation import Formation
@@ -118,14 +118,14 @@ class BallotSummary:
 
     title: str
     outcome: Sentence
-    counts: tuple[Fact, ...]
+    counts: tuple[RecordedFigure, ...]
 
 
 @dataclass(frozen=True, eq=False)
 class Reading(ReportInContext):
     """A report beside the record. ``proposals`` is None unless a language model was asked."""
 
-    subject: Subject
+    subject: ArticleSubject
     text: ParsedText
     language: str
     proposals: tuple[Proposal, ...] | None = None
@@ -182,12 +182,12 @@ class Reading(ReportInContext):
                 and (fact.is_primary or fact.kind not in ("absent", "needed"))
             ]
             members = ballot.composition.whole.members
-            counts.append(Fact("chamber_size", members, phrase("reading-fact-size")))
+            counts.append(RecordedFigure("chamber_size", members, phrase("reading-fact-size")))
             summaries.append(BallotSummary(title, outcome, tuple(counts)))
         return summaries
 
     @cached_property
-    def figures(self) -> list[Comparison]:
+    def figures(self) -> list[FigureComparison]:
         """Every number and date of the report, beside the record."""
         is_complete = not (self.is_record_behind or self.has_only_outcomes)
         return compare_figures(self.text, self.situation, self.day, suggest_near=is_complete)
@@ -221,7 +221,7 @@ class Reading(ReportInContext):
             days = (self.day - formation.ends).days
             yield say("reading-record-behind", date=format_day(self.day))
             yield say("reading-record-ends", date=format_day(formation.ends), days=days)
-        elif number := sum(row.status is Status.DIFFERS for row in self.figures):
+        elif number := sum(row.status is FigureStatus.DIFFERS for row in self.figures):
             yield say("reading-differing", number=number)
         else:
             yield say("reading-figures", number=len(self.figures))
@@ -258,7 +258,7 @@ class Reading(ReportInContext):
         columns = {name: phrase("reading-column", column=name) for name in FIGURE_COLUMNS}
         return Table(_title("figures"), rows, columns, shown, "figures")
 
-    def _figure_row(self, row: Comparison) -> dict[str, Any]:
+    def _figure_row(self, row: FigureComparison) -> dict[str, Any]:
         fact = row.fact
         return {
             "text": row.snippet[1],

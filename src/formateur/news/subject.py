@@ -43,7 +43,7 @@ WEEK = timedelta(days=7)
 
 
 @dataclass(frozen=True, slots=True)
-class Subject:
+class ArticleSubject:
     """The formation and the day of a report, and how certain that day is."""
 
     formation: Formation
@@ -58,7 +58,7 @@ def find_subject(
     day: date | None = None,
     formation: Formation | None = None,
     today: date | None = None,
-) -> Subject:
+) -> ArticleSubject:
     """Return the formation that a report is about and the day on which it was written.
 
     Parameters
@@ -106,7 +106,7 @@ class _SubjectFinder:
 
     def search_formations(
         self, weights: Mapping[Formation, float], *, is_given: bool = False
-    ) -> Subject:
+    ) -> ArticleSubject:
         """Return the best day in any of some formations."""
         latest = date.max
         if self.today and not self.day and not find_year(self.text):
@@ -126,9 +126,9 @@ class _SubjectFinder:
         if certainty == "unsure" and scorer.scores[day] < MIN_DAY_SCORE and not is_given:
             reason = "it has no date of a formation, and nothing that it says is on record"
             raise NoFormationError(reason, scorer.formation.id)
-        return Subject(scorer.formation, day, certainty)
+        return ArticleSubject(scorer.formation, day, certainty)
 
-    def search_country(self, country: str) -> Subject | None:
+    def search_country(self, country: str) -> ArticleSubject | None:
         """Return whichever record covers a country on the day of the report, or else today."""
         day, is_certain = self.day or self.today, bool(self.day)
         if not self.day and (dateline := find_dateline(self.text, self.language)):
@@ -142,9 +142,9 @@ class _SubjectFinder:
         polity = load_polity(countries()[country].slug)
         if day < polity.begins:
             return None
-        return Subject(polity.formation_on(day), day, "certain" if is_certain else "unsure")
+        return ArticleSubject(polity.formation_on(day), day, "certain" if is_certain else "unsure")
 
-    def prefer_present(self, guess: Subject) -> Subject | None:
+    def prefer_present(self, guess: ArticleSubject) -> ArticleSubject | None:
         """Return the present instead of a guessed day, if the report fits it as well."""
         if not self.today or self.day or find_year(self.text):
             return None

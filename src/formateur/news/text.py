@@ -15,7 +15,7 @@ ABBREVIATION = re.compile(r"\b(?:[A-Z]|Gen|Mrs?|Ms|Dr|St|No|Prof|Sen|Lt|Col)$")
 
 
 @dataclass(frozen=True, slots=True)
-class Sentence:
+class ArticleSentence:
     """A sentence that begins at offset ``start`` of a text; paragraphs are counted from 0."""
 
     text: str
@@ -45,7 +45,7 @@ class ParsedText:
     """A whole text, and what all its sentences together contain."""
 
     text: str
-    sentences: tuple[Sentence, ...]
+    sentences: tuple[ArticleSentence, ...]
     ids: frozenset[str]
     counts: frozenset[int]
 
@@ -73,7 +73,7 @@ def parse_text(text: str, language: str, formation: Formation) -> ParsedText:
         own_mentions = tuple(mention for mention in mentions if start <= mention.start < end)
         own_quantities = tuple(q for q in quantities if start <= q.start < end)
         wording = text[start:end].rstrip()
-        sentences.append(Sentence(wording, start, paragraph, own_mentions, own_quantities))
+        sentences.append(ArticleSentence(wording, start, paragraph, own_mentions, own_quantities))
         paragraph += "\n" in text[start:end]
     ids = frozenset[str]().union(*(sentence.ids for sentence in sentences))
     counts = frozenset[int]().union(*(sentence.counts for sentence in sentences))

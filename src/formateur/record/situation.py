@@ -24,7 +24,7 @@ from formateur.record.schema import CabinetStatus, Membership, Party
 from formateur.voting.chamber import Composition, RecordedTally
 from formateur.voting.evaluation import (
     BallotEvaluation,
-    Outcome,
+    BallotOutcome,
     evaluate_ballot,
     evaluate_condition,
     quotas_of,
@@ -113,15 +113,15 @@ class RecordedBallot:
         # Of a sitting without a ballot only the quorum is evaluated.
         if rule.quorum is None or tally.present is None:
             unknown = "members present not recorded"
-            return BallotEvaluation(Outcome.UNDETERMINED, None, unknown, ("present",))
+            return BallotEvaluation(BallotOutcome.UNDETERMINED, None, unknown, ("present",))
         evaluation = evaluate_ballot(rule, tally, composition, held=False)
-        if evaluation.outcome in (Outcome.NO_QUORUM, Outcome.UNDETERMINED):
+        if evaluation.outcome in (BallotOutcome.NO_QUORUM, BallotOutcome.UNDETERMINED):
             return evaluation
         met = evaluate_condition(
             rule.quorum, composition, RecordedTally(composition, tally), rule.conditions
         ).describe()
         unexplained = f"{met}; the record does not say why no ballot was held"
-        return BallotEvaluation(Outcome.UNDETERMINED, None, unexplained)
+        return BallotEvaluation(BallotOutcome.UNDETERMINED, None, unexplained)
 
     @property
     def quorum(self) -> int | None:
@@ -157,9 +157,9 @@ class RecordedBallot:
         return self.tally.present
 
     @property
-    def computed(self) -> Outcome:
+    def computed(self) -> BallotOutcome:
         """The outcome of its ``evaluation``; undetermined for a void ballot."""
-        return self.evaluation.outcome if self.evaluation else Outcome.UNDETERMINED
+        return self.evaluation.outcome if self.evaluation else BallotOutcome.UNDETERMINED
 
     @property
     def has_source_conflict(self) -> bool:
@@ -173,12 +173,12 @@ class RecordedBallot:
         """True unless the rule contradicts the recorded outcome on every source's figures."""
         return (
             self._matches_record(self.computed)
-            or self.computed is Outcome.UNDETERMINED
+            or self.computed is BallotOutcome.UNDETERMINED
             or self.has_source_conflict
         )
 
-    def _matches_record(self, outcome: Outcome) -> bool:
-        if outcome is Outcome.TIE and self.rule.tie not in (None, "again"):
+    def _matches_record(self, outcome: BallotOutcome) -> bool:
+        if outcome is BallotOutcome.TIE and self.rule.tie not in (None, "again"):
             # nobody is elected, or it is decided by lot, by age, or by whoever the law lets choose
             return self.recorded in ("tie", "failed" if self.rule.tie == "failed" else "passed")
         return self.recorded in (outcome.value, "void")

@@ -13,7 +13,7 @@ from itertools import pairwise
 
 from formateur.record.cache import cached, files_in
 from formateur.record.event import Event
-from formateur.record.events import CabinetChange, Election, GovernmentChange, SeatCount
+from formateur.record.events import CabinetChange, Election, GovernmentChange, SeatsHeld
 from formateur.record.library import LIBRARY, constitution_files, library_polities
 from formateur.record.polity import Polity
 from formateur.record.schema import split_of
@@ -33,7 +33,7 @@ class ChamberSeats:
 
 
 @dataclass(frozen=True, slots=True)
-class Cabinet:
+class CabinetSpell:
     """A government's head and parties, starting at the ``event`` that installed or changed it.
 
     ``election`` and ``chamber`` are the last on record by then, if there is one. ``is_first`` is
@@ -85,7 +85,7 @@ def polities() -> Iterator[Polity]:
     return map(library_polity, library_polities())
 
 
-def first_chamber_of(polity: Polity, result: Election | SeatCount) -> ChamberSeats:
+def first_chamber_of(polity: Polity, result: Election | SeatsHeld) -> ChamberSeats:
     """Return the seats that an election or a count lists, without those of a second chamber."""
     other_chambers = _other_chambers(polity.id) if result.members is None else ()
     parties = polity.file.parties
@@ -106,7 +106,7 @@ def _other_chambers(polity_id: str) -> tuple[str, ...]:
     return tuple(name for name, chamber in chambers.items() if not chamber.joins)[1:]
 
 
-def cabinets(polity: Polity) -> Iterator[Cabinet]:
+def cabinets(polity: Polity) -> Iterator[CabinetSpell]:
     """Yield a polity's cabinets in order: one for each government, and each change of its parties.
 
     Examples
@@ -124,23 +124,23 @@ def cabinets(polity: Polity) -> Iterator[Cabinet]:
         match what := event.what:
             case Election():
                 election, elected, is_new_chamber = event.day, what, True
-            case SeatCount(chamber="lower"):
+            case SeatsHeld(chamber="lower"):
                 chamber = first_chamber_of(polity, what)
             case GovernmentChange():
                 government, is_first = what, is_new_chamber and not what.status
-                yield Cabinet(event, government, election, chamber, is_first)
+                yield CabinetSpell(event, government, election, chamber, is_first)
                 is_new_chamber = is_new_chamber and not is_first
             case CabinetChange() if government:
                 government = _change_parties(government, what)
-                yield Cabinet(event, government, election, chamber)
+                yield CabinetSpell(event, government, election, chamber)
 
 
-def distinct_cabinets(polity: Polity) -> list[Cabinet]:
+def distinct_cabinets(polity: Polity) -> list[CabinetSpell]:
     """Return `cabinets` without those that only restate one or change its outside support.
 
     Of several on one day, the last counts.
     """
-    by_day: dict[date, Cabinet] = {}
+    by_day: dict[date, CabinetSpell] = {}
     previous = None
     for cabinet in cabinets(polity):
         government = cabinet.government

@@ -5,7 +5,7 @@ from formateur.formatting import format_date
 from formateur.record.descriptions import describe_office
 from formateur.record.event import Subject
 from formateur.syntax.commitment_patterns import infer_office, interpret_commitment
-from formateur.syntax.grammar import Data, Interpretations, Sentence, sentence_pattern
+from formateur.syntax.grammar import Data, Interpretations, TokenizedSentence, sentence_pattern
 from formateur.syntax.name_slots import person_name
 from formateur.syntax.step_slots import (
     confidence_votes,
@@ -39,7 +39,7 @@ from formateur.syntax.vocabulary import PORTFOLIOS, name_words, stem
     "[all] ministers of {parties:actors} resign",
     note="Its members keep their seats. What it had promised to this government ends.",
 )
-def _interpret_cabinet_exit(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_cabinet_exit(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for parties leaving the cabinet."""
     if sentence.words[sentence.skip_fillers(0)] == "minister":  # a single minister is not the party
         return
@@ -60,7 +60,7 @@ def _interpret_cabinet_exit(sentence: Sentence, slots: Data) -> Interpretations:
     "{parties:actors} form cabinet {do=form}",
     note="Refusals to sit together end with that. For all of it: 'A and B form the cabinet'.",
 )
-def _interpret_cabinet_entry(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_cabinet_entry(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for parties joining or forming the cabinet."""
     situation = sentence.situation
     named = {
@@ -81,7 +81,7 @@ def _interpret_cabinet_entry(sentence: Sentence, slots: Data) -> Interpretations
         yield {"cabinet": slots}
 
 
-def _excludes_head(sentence: Sentence, slots: Data) -> bool:
+def _excludes_head(sentence: TokenizedSentence, slots: Data) -> bool:
     """Return whether the head of government's party is known, and not among the parties named."""
     situation = sentence.situation
     head = situation.formation.people.get(situation.government.head or "")
@@ -93,7 +93,7 @@ def _excludes_head(sentence: Sentence, slots: Data) -> bool:
     "{parties:speakers} <will> (join | side with | (go over | switch | defect) to) {who:person}",
     note="They enter the cabinet of a head of government in office, and vote for anybody else.",
 )
-def _interpret_change_of_sides(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_change_of_sides(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the events for parties that go over to a head of government or to a candidate."""
     situation, person = sentence.situation, slots["who"]
     if person not in situation.formation.people:
@@ -114,7 +114,7 @@ def _interpret_change_of_sides(sentence: Sentence, slots: Data) -> Interpretatio
     "{joining:actors} <will> (join | enter) [<cabinet>] (in place | instead) of {leaving:actors}",
     note="One leaves and the other joins. Who replaces a supporter becomes a supporter.",
 )
-def _interpret_replacement(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_replacement(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the events for parties that take the place of others in or behind the cabinet."""
     situation = sentence.situation
     cabinet = situation.cabinet_for(slots["leaving"])
@@ -141,7 +141,7 @@ def _interpret_replacement(sentence: Sentence, slots: Data) -> Interpretations:
     ),
     note="It gives up its ministers, and its seats still count for the government.",
 )
-def _interpret_exit_with_support(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_exit_with_support(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the events for parties that leave the cabinet and support it from outside."""
     yield [{"cabinet": {**slots, "do": action}} for action in ("leave", "support")]
 
@@ -151,7 +151,7 @@ def _interpret_exit_with_support(sentence: Sentence, slots: Data) -> Interpretat
     "{parties:actors} <will> (support | back | tolerate | prop up) <cabinet> [from outside]",
     note="Its seats count for the government, without ministers.",
 )
-def _interpret_outside_support(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_outside_support(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for parties supporting the government without joining the cabinet."""
     situation = sentence.situation
     if "outside" not in sentence.words:
@@ -173,7 +173,7 @@ def _interpret_outside_support(sentence: Sentence, slots: Data) -> Interpretatio
     fallback=True,
     note="If it is in the cabinet, it leaves that too.",
 )
-def _interpret_support_withdrawal(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_support_withdrawal(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for parties withdrawing their support from the government."""
     yield {"cabinet": {**slots, "do": "withdraw"}}
 
@@ -196,7 +196,7 @@ def _interpret_support_withdrawal(sentence: Sentence, slots: Data) -> Interpreta
     "{who:person} (leave | quit | resign from) (cabinet | government) {untitled=yes}",
     note="Or 'is dismissed'. No seat moves.",
 )
-def _interpret_minister_exit(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_minister_exit(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the events for ministers who resign or are dismissed, if they hold no other office."""
     if slots.pop("untitled", None) and slots["who"] not in sentence.situation.formation.people:
         return  # an unknown name may as well be a party
@@ -226,7 +226,7 @@ def _has_portfolio(title: str) -> bool:
     fallback=True,
     note="Or 'the government resigns'. The office is vacant, and the procedure to fill it begins.",
 )
-def _interpret_resignation(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_resignation(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for the resignation of an office holder or of the whole government."""
     situation = sentence.situation
     holders = situation.state.holders
@@ -252,7 +252,7 @@ def _interpret_resignation(sentence: Sentence, slots: Data) -> Interpretations:
             yield {"office": {office: "vacant"}}
 
 
-def _describe_missing_holder(sentence: Sentence, slots: Data) -> str:
+def _describe_missing_holder(sentence: TokenizedSentence, slots: Data) -> str:
     """Return the error message for a resignation from an office that the person does not hold."""
     situation = sentence.situation
     office = slots.get("office", situation.procedure.leading_office) or ""
@@ -284,7 +284,7 @@ def _describe_missing_holder(sentence: Sentence, slots: Data) -> str:
     fallback=True,
     note="Or 'the government falls'. The same follows as from a resignation.",
 )
-def _interpret_dismissal(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_dismissal(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the vacancy that follows when the head of government is dismissed, falls or dies."""
     if "coalition" in sentence.words and sentence.stems[-2] in map(stem, ("fall", "collapse")):
         raise ModelError("a coalition can end and its head stay; say who leaves, or who resigns")
@@ -305,7 +305,7 @@ def _interpret_dismissal(sentence: Sentence, slots: Data) -> Interpretations:
     ),
     note="Or 'will resign'. That is news; the office is not vacant until it is done.",
 )
-def _interpret_resignation_notice(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_resignation_notice(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a resignation that is offered or announced but not yet effective."""
     yield {"notice": slots}
 
@@ -331,7 +331,7 @@ def _interpret_resignation_notice(sentence: Sentence, slots: Data) -> Interpreta
         "'until', 'if'."
     ),
 )
-def _interpret_coalition_agreement(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_coalition_agreement(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for parties signing an agreement to govern together."""
     parties = [*slots["parties"], *slots.pop("others", ())]
     governs_alone = slots.pop("forms", False) and sentence.is_assumption
@@ -366,7 +366,7 @@ def _interpret_coalition_agreement(sentence: Sentence, slots: Data) -> Interpret
     fallback=True,
     note="Or 'wins' it; 'survives' or 'loses a vote of no confidence'. The rules say what follows.",
 )
-def _interpret_confidence_result(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_confidence_result(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the ballot for a government winning or losing a vote of confidence or no confidence."""
     procedure = sentence.situation.procedure
     steps = no_confidence_motions(procedure) if "against" in slots else confidence_votes(sentence)
@@ -398,7 +398,9 @@ def _interpret_confidence_result(sentence: Sentence, slots: Data) -> Interpretat
     fallback=True,
     note="Where the rules on record have no such vote, it is news and no more.",
 )
-def _interpret_informal_confidence_vote(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_informal_confidence_vote(
+    sentence: TokenizedSentence, slots: Data
+) -> Interpretations:
     """Yield the announcement of a confidence vote for which the constitution has no rule."""
     if not confidence_votes(sentence):
         yield {"confidence_vote": slots}
@@ -409,7 +411,7 @@ def _interpret_informal_confidence_vote(sentence: Sentence, slots: Data) -> Inte
     "{:parliament} replace <government> with {elected:person} [{counts:counts}]",
     note="A constructive vote of no confidence.",
 )
-def _interpret_constructive_vote(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_constructive_vote(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the ballot for a constructive vote of no confidence that elects a successor."""
     procedure = sentence.situation.procedure
     for step in no_confidence_motions(procedure):
@@ -439,7 +441,7 @@ def _interpret_constructive_vote(sentence: Sentence, slots: Data) -> Interpretat
         "checked."
     ),
 )
-def _interpret_dissolution(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_dissolution(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the dissolution of parliament, as a step of the procedure if one is due."""
     situation = sentence.situation
     dissolution_ends = {

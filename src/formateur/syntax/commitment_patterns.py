@@ -22,8 +22,8 @@ from formateur.syntax.grammar import (
     Data,
     Interpretations,
     Match,
-    Sentence,
     SentencePattern,
+    TokenizedSentence,
     escape_pattern,
     slot,
 )
@@ -63,7 +63,7 @@ EXAMPLES = {
 
 
 @slot("voters")
-def match_voters(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_voters(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match who makes a commitment: "the SPD", "90 Labour MPs", "4 Republican senators".
 
     The value holds the commitment's ``by`` and, if they are given, ``members`` and ``chamber``.
@@ -80,7 +80,7 @@ def match_voters(sentence: Sentence, position: int) -> Iterator[Match]:
             yield end, terms
 
 
-def _is_faction(sentence: Sentence, start: int, end: int) -> bool:
+def _is_faction(sentence: TokenizedSentence, start: int, end: int) -> bool:
     """Return whether words may mean only part of a party: "SPD rebels", "centrist Democrats"."""
     words = sentence.words[start:end]
     is_described = words[0] in PARTY_DESCRIPTORS and not any(
@@ -94,7 +94,7 @@ def _is_faction(sentence: Sentence, start: int, end: int) -> bool:
 
 
 @slot("chamber")
-def match_named_chamber(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_named_chamber(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match one chamber of a parliament that has several; the value is its id."""
     chambers = sentence.situation.procedure.chambers
     separate = [name for name, chamber in chambers.items() if not chamber.joins]
@@ -109,7 +109,7 @@ def match_named_chamber(sentence: Sentence, position: int) -> Iterator[Match]:
 
 
 @slot("senators")
-def match_senators(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_senators(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match "senators" if the constitution has a senate; the value is that chamber's id."""
     for name, chamber in sentence.situation.procedure.chambers.items():
         if "senat" in f"{name} {chamber.name} {chamber.plain}".lower() and not chamber.joins:
@@ -117,7 +117,7 @@ def match_senators(sentence: Sentence, position: int) -> Iterator[Match]:
 
 
 @slot("candidacy")
-def match_candidacy(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_candidacy(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a candidate, any candidate of a party, or "anybody", with an optional office.
 
     The value holds the fields of a ``Candidacy``.
@@ -131,7 +131,7 @@ def match_candidacy(sentence: Sentence, position: int) -> Iterator[Match]:
             yield end, slots | infer_office(slots.get("candidate", ()), sentence.situation)
 
 
-def _has_bare_new_name(people: Iterable[str], sentence: Sentence) -> bool:
+def _has_bare_new_name(people: Iterable[str], sentence: TokenizedSentence) -> bool:
     """Return whether one of these people is not on record, and is named without a party."""
     new_people = sentence.new_people or {}
     return any(person in new_people and not new_people[person].party for person in people)
@@ -150,7 +150,7 @@ def infer_office(people: Iterable[str], situation: Situation) -> Data:
 
 
 @slot("holding")
-def match_office_holders(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_office_holders(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match "A or B as OFFICE"; the value holds the fields of a ``Holding``."""
     for end, holders in match_list(sentence, position, "holder"):
         for office_end, slots in sentence.match("as {office:office}", end):
@@ -158,14 +158,14 @@ def match_office_holders(sentence: Sentence, position: int) -> Iterator[Match]:
 
 
 @slot("holder")
-def match_holder(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_holder(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a person or "somebody of PARTY"; the value is the id of the person or party."""
     for end, slots in sentence.match("{who:person} | somebody of {who:actor}", position):
         yield end, slots["who"]
 
 
 @slot("condition")
-def match_condition(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_condition(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match the condition of a commitment, after "if" or "unless".
 
     The value is a dictionary if the model can evaluate the condition (who is in the cabinet, who
@@ -183,7 +183,7 @@ def match_condition(sentence: Sentence, position: int) -> Iterator[Match]:
     yield from structured or free_text[-1:]
 
 
-def _match_cabinet_condition(sentence: Sentence, position: int) -> Iterator[Match]:
+def _match_cabinet_condition(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match "A and B join the cabinet" or "A or B joins the cabinet"."""
     pattern = "[either] {cabinet:actors} (join | be in) <cabinet>"
     for end, slots in sentence.match(pattern, position):
@@ -199,7 +199,7 @@ def _match_cabinet_condition(sentence: Sentence, position: int) -> Iterator[Matc
 
 
 @slot("ballot")
-def match_ballot(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_ballot(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match the id of a ballot of any step, such as "first"; the value is that id."""
     names = [
         ballot.id for step in sentence.situation.procedure.steps.values() for ballot in step.ballots
@@ -210,13 +210,13 @@ def match_ballot(sentence: Sentence, position: int) -> Iterator[Match]:
 
 
 @slot("ballots")
-def match_ballots(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_ballots(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a list of ballots, such as "first and second"; the value is the list of their ids."""
     return match_list(sentence, position, "ballot")
 
 
 @slot("ballots_from")
-def match_ballots_from(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_ballots_from(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a ballot; the value lists its id and the ids of the ballots that follow it."""
     for end, first in sentence.match_slot("ballot", position):
         ballots: list[str] = []
@@ -226,7 +226,7 @@ def match_ballots_from(sentence: Sentence, position: int) -> Iterator[Match]:
         yield end, [*dict.fromkeys(ballots)]
 
 
-def interpret_commitment(kind: str, sentence: Sentence, slots: Data) -> Interpretations:
+def interpret_commitment(kind: str, sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the events for a sentence that makes, changes or lifts a commitment of a given kind.
 
     ``slots`` holds the commitment's fields, the value of a ``voters`` slot, and ``how``, which is
@@ -295,7 +295,7 @@ def _group_authors(kind: str, slots: Data) -> list[list[str]]:
     return [[actor] for actor in slots["by"]]
 
 
-def _commitments_of_kind(kind: str, slots: Data, sentence: Sentence) -> list[str]:
+def _commitments_of_kind(kind: str, slots: Data, sentence: TokenizedSentence) -> list[str]:
     """Return the ids of the voters' commitments of a kind, or the id given in the file's entry."""
     actors = slots["by"]
     if "id" in sentence.extra_keys:
@@ -317,7 +317,7 @@ def _has_same_scope(commitment: Commitment, slots: Data) -> bool:
     return all(getattr(commitment, key, None) == slots.get(key) for key in keys)
 
 
-def _has_subject(commitment_id: str, subject: Any, sentence: Sentence) -> bool:
+def _has_subject(commitment_id: str, subject: Any, sentence: TokenizedSentence) -> bool:
     """Return whether a commitment is about this subject, which may be partly specified or None."""
     if subject is None or commitment_id not in sentence.situation.commitments:
         return True
@@ -332,7 +332,7 @@ def _has_subject(commitment_id: str, subject: Any, sentence: Sentence) -> bool:
     return {*subject} == {*recorded} if isinstance(subject, list) else bool(subject == recorded)
 
 
-def _narrowed_commitments(kind: str, slots: Data, sentence: Sentence) -> list[Data]:
+def _narrowed_commitments(kind: str, slots: Data, sentence: TokenizedSentence) -> list[Data]:
     """Return the events that strike some parties, but not all, from those that a refusal names."""
     events: list[Data] = []
     if kind not in ("never_with", "not_relying_on") or "id" in sentence.extra_keys:
@@ -347,7 +347,7 @@ def _narrowed_commitments(kind: str, slots: Data, sentence: Sentence) -> list[Da
     return events
 
 
-def _commitments_to_lift(kind: str, slots: Data, sentence: Sentence) -> list[str]:
+def _commitments_to_lift(kind: str, slots: Data, sentence: TokenizedSentence) -> list[str]:
     """Return the ids of the commitments that a sentence lifts; raise ``ModelError`` if none."""
     situation = sentence.situation
     existing = _commitments_of_kind(kind, slots, sentence)

@@ -97,7 +97,7 @@ def escape_pattern(text: str) -> str:
 
 
 @dataclass
-class Sentence:
+class TokenizedSentence:
     """A tokenised sentence, the context in which it is parsed, and the state of the matcher.
 
     A *position* is an index into ``tokens``.
@@ -191,7 +191,7 @@ class Sentence:
         return [(end, {**slots, key: value} if key else slots) for end, value in matches]
 
 
-SlotMatcher = Callable[[Sentence, int], Iterable[Match]]
+SlotMatcher = Callable[[TokenizedSentence, int], Iterable[Match]]
 SLOTS: dict[str, SlotMatcher] = {}
 
 
@@ -209,7 +209,7 @@ def slot(name: str) -> Callable[[SlotMatcher], SlotMatcher]:
     return register
 
 
-Interpreter = Callable[[Sentence, Data], Interpretations]
+Interpreter = Callable[[TokenizedSentence, Data], Interpretations]
 
 
 @dataclass(frozen=True)

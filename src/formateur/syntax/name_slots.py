@@ -15,7 +15,7 @@ from formateur.record.countries import code_of
 from formateur.record.descriptions import describe_office
 from formateur.record.schema import Person
 from formateur.record.situation import Situation
-from formateur.syntax.grammar import Match, Sentence, escape_pattern, slot
+from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
 from formateur.syntax.vocabulary import (
     CHAMBER_PATTERN,
     FILLERS,
@@ -139,7 +139,7 @@ def make_id(name: str) -> str:
     return slug if slug[0].isalpha() else f"x_{slug}"
 
 
-def _match_known_name(sentence: Sentence, position: int, kind: str) -> list[Match]:
+def _match_known_name(sentence: TokenizedSentence, position: int, kind: str) -> list[Match]:
     """Match the longest name on record at a position; an exact id beats others of that name."""
     index = name_index(sentence.situation, kind)
     for end in range(min(position + MAX_NAME_WORDS, len(sentence.tokens)), position, -1):
@@ -152,13 +152,13 @@ def _match_known_name(sentence: Sentence, position: int, kind: str) -> list[Matc
 
 
 @slot("known_actor")
-def match_known_actor(sentence: Sentence, position: int) -> Iterable[Match]:
+def match_known_actor(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
     """Match the bare name of a party or bloc on record; the value is its id."""
     return _match_known_name(sentence, position, "actors")
 
 
 @slot("known_person")
-def match_known_person(sentence: Sentence, position: int) -> Iterable[Match]:
+def match_known_person(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
     """Match the bare name of a person on record; the value is their id."""
     return _match_known_name(sentence, position, "people")
 
@@ -179,7 +179,7 @@ def is_country_word(word: str, situation: Situation) -> bool:
 
 
 @slot("adjectives")
-def match_adjectives(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_adjectives(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match zero or more adjectives that do not change the meaning of the noun after them."""
     yield position, None
     start = sentence.skip_fillers(position)
@@ -189,7 +189,7 @@ def match_adjectives(sentence: Sentence, position: int) -> Iterator[Match]:
         yield current + 1, None
 
 
-def _is_ignorable(sentence: Sentence, position: int) -> bool:
+def _is_ignorable(sentence: TokenizedSentence, position: int) -> bool:
     """Return whether the word at a position can be skipped: it is no name, verb or guard word."""
     word = sentence.words[position]
     if word in ("new", "next", "ruling", "governing"):
@@ -214,7 +214,7 @@ def _is_ignorable(sentence: Sentence, position: int) -> bool:
 
 
 @slot("described")
-def match_description(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_description(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match any words that describe the name after them, such as "Germany's SPD leader"."""
     while word := sentence.words[position]:
         yield position, None
@@ -254,7 +254,7 @@ def match_description(sentence: Sentence, position: int) -> Iterator[Match]:
             return
 
 
-def _is_title_connector(sentence: Sentence, position: int) -> bool:
+def _is_title_connector(sentence: TokenizedSentence, position: int) -> bool:
     """Return whether an "of" or "and" is part of a title, as in "president of Iraq"."""
     if sentence.words[position] == "of":
         return bool(sentence.match_slot("country", position + 1))
@@ -266,7 +266,7 @@ def _is_title_connector(sentence: Sentence, position: int) -> bool:
     return False
 
 
-def _find_leader_title(sentence: Sentence, position: int) -> int | None:
+def _find_leader_title(sentence: TokenizedSentence, position: int) -> int | None:
     """Return the position of a title such as "leader" after capitalised words, or None."""
     end = position
     while (
@@ -280,7 +280,7 @@ def _find_leader_title(sentence: Sentence, position: int) -> int | None:
     return None
 
 
-def _is_possessive(sentence: Sentence, end: int) -> bool:
+def _is_possessive(sentence: TokenizedSentence, end: int) -> bool:
     """Return whether an apostrophe directly follows the token before position ``end``."""
     return sentence.text[sentence.tokens[end - 1].end :].startswith(("'", "’"))
 
@@ -297,7 +297,7 @@ def _first_match_per_end(groups: Iterable[list[Match]]) -> Iterator[Match]:
 
 
 @slot("actor")
-def match_actor(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_actor(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a party or bloc, described or not, or "NAME's party"; the value is its id."""
     starts = [start for start, _ in sentence.match_slot("described", position)]
     name_starts = [
@@ -320,7 +320,7 @@ def match_actor(sentence: Sentence, position: int) -> Iterator[Match]:
             yield noun + 1, party
 
 
-def _is_inside_longer_name(sentence: Sentence, position: int) -> bool:
+def _is_inside_longer_name(sentence: TokenizedSentence, position: int) -> bool:
     """Return whether a name here is only the end of a longer one, as "Left" is in "New Left"."""
     previous = sentence.tokens[position - 1]
     both_capitalized = (
@@ -331,7 +331,7 @@ def _is_inside_longer_name(sentence: Sentence, position: int) -> bool:
     return both_capitalized and previous.folded in PARTY_NAME_PREFIXES
 
 
-def match_list(sentence: Sentence, position: int, slot_name: str) -> Iterator[Match]:
+def match_list(sentence: TokenizedSentence, position: int, slot_name: str) -> Iterator[Match]:
     """Match one or more distinct values of a slot, as in "A, B and C"; the value is their list."""
     for end, first in sentence.match_slot(slot_name, position):
         yield end, [first]
@@ -345,13 +345,13 @@ def match_list(sentence: Sentence, position: int, slot_name: str) -> Iterator[Ma
 
 
 @slot("actors")
-def match_actors(sentence: Sentence, position: int) -> Iterable[Match]:
+def match_actors(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
     """Match a list of parties or blocs; the value is the list of their ids."""
     return match_list(sentence, position, "actor")
 
 
 @slot("speakers")
-def match_speakers(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_speakers(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match parties or blocs, or a leader who speaks for one; the value is a list of actor ids."""
     yield from sentence.match_slot("actors", position)
     actor_ends = {end for end, _ in sentence.match_slot("actors", position)}
@@ -370,7 +370,7 @@ def match_speakers(sentence: Sentence, position: int) -> Iterator[Match]:
 
 
 @slot("signers")
-def match_signers(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_signers(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match the parties to an agreement, or two leaders; the value is a list of actor ids."""
     yield from sentence.match_slot("actors", position)
     for end, slots in sentence.match("{first:speakers} and {second:speakers}", position):
@@ -378,7 +378,7 @@ def match_signers(sentence: Sentence, position: int) -> Iterator[Match]:
             yield end, [*slots["first"], *slots["second"]]
 
 
-def person_name(person_id: str, sentence: Sentence) -> str:
+def person_name(person_id: str, sentence: TokenizedSentence) -> str:
     """Return the name of a person who is on record or was newly introduced by the sentence."""
     return {**sentence.situation.formation.people, **(sentence.new_people or {})}[person_id].name
 
@@ -395,7 +395,7 @@ def _find_party_led_by(name: str, situation: Situation) -> str | None:
 
 
 @slot("person")
-def match_person(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_person(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a person, with optional titles before and party after the name; the value is their id.
 
     If the sentence allows new people, an unknown name is added to ``sentence.new_people``.
@@ -423,7 +423,7 @@ def match_person(sentence: Sentence, position: int) -> Iterator[Match]:
             yield party_end, person_id
 
 
-def _match_new_person(sentence: Sentence, position: int) -> Iterator[Match]:
+def _match_new_person(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match and register a capitalised name that is neither on record nor a typo of one that is."""
     if sentence.new_people is None:
         return
@@ -455,7 +455,7 @@ def _match_new_person(sentence: Sentence, position: int) -> Iterator[Match]:
         yield end, make_id(name)
 
 
-def is_name_part(sentence: Sentence, position: int) -> bool:
+def is_name_part(sentence: TokenizedSentence, position: int) -> bool:
     """Return whether a token can be part of a person's name, as in "Li-wun" or "van der Bellen"."""
     token = sentence.tokens[position]
     follows_hyphen = sentence.text[: token.start].endswith("-") and token.folded != "led"
@@ -474,13 +474,13 @@ def _find_variant_spelling(name: tuple[str, ...], situation: Situation) -> str |
 
 
 @slot("people")
-def match_people(sentence: Sentence, position: int) -> Iterable[Match]:
+def match_people(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
     """Match a list of people; the value is the list of their ids."""
     return match_list(sentence, position, "person")
 
 
 @slot("anybody")
-def match_actor_or_person(sentence: Sentence, position: int) -> Iterable[Match]:
+def match_actor_or_person(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
     """Match a party, a bloc or, failing those, a person; the value is the id."""
     return _first_match_per_end(
         [sentence.match_slot("actor", position), sentence.match_slot("person", position)]
@@ -488,13 +488,13 @@ def match_actor_or_person(sentence: Sentence, position: int) -> Iterable[Match]:
 
 
 @slot("anybodies")
-def match_actors_or_people(sentence: Sentence, position: int) -> Iterable[Match]:
+def match_actors_or_people(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
     """Match a list of parties, blocs or people; the value is the list of their ids."""
     return match_list(sentence, position, "anybody")
 
 
 @slot("country")
-def match_country(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_country(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match the name or adjective of the situation's country; there is no value."""
     position = sentence.skip_fillers(position)
     while word := sentence.words[position]:
@@ -506,14 +506,14 @@ def match_country(sentence: Sentence, position: int) -> Iterator[Match]:
         yield position, None
 
 
-def skip_country(sentence: Sentence, position: int) -> int:
+def skip_country(sentence: TokenizedSentence, position: int) -> int:
     """Return the first position after any filler words and any mention of the country."""
     ends = [end for end, _ in sentence.match_slot("country", position)]
     return sentence.skip_fillers(max(ends, default=position))
 
 
 @slot("office")
-def match_office(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_office(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match an office of the constitution by any of its names; the value is its id."""
     procedure = sentence.situation.procedure
     for start, _ in sentence.match(OFFICE_PREFIX, position):
@@ -533,7 +533,7 @@ def match_office(sentence: Sentence, position: int) -> Iterator[Match]:
 
 
 @slot("head")
-def match_head_of_government(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_head_of_government(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match the sitting or designated head of government, by name or title; the value is an id."""
     situation = sentence.situation
     nominees = [track.nominee for track in situation.state.tracks]
@@ -547,7 +547,7 @@ def match_head_of_government(sentence: Sentence, position: int) -> Iterator[Matc
 
 
 @slot("whose")
-def match_government_qualifier(sentence: Sentence, position: int) -> Iterable[Match]:
+def match_government_qualifier(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
     """Match the words that say whose government is meant, such as "Dutch" or "SPD-led"."""
     situation = sentence.situation
     cabinet_parties = (
@@ -564,7 +564,7 @@ def match_government_qualifier(sentence: Sentence, position: int) -> Iterable[Ma
 
 
 @slot("minister")
-def match_minister_title(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_minister_title(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a minister's title; the value is the title in lower case.
 
     The speaker's title also matches if the constitution on record has no such office.
@@ -591,7 +591,7 @@ def match_minister_title(sentence: Sentence, position: int) -> Iterator[Match]:
 
 
 @slot("one_minister")
-def match_minister(sentence: Sentence, position: int) -> Iterable[Match]:
+def match_minister(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
     """Match a minister's title and optional name; the value has keys ``title`` and ``who``."""
     title = "{title:minister} [of {:country}]"
     yield from sentence.match(f"{title} [{{who:person}}]", position)
@@ -600,14 +600,16 @@ def match_minister(sentence: Sentence, position: int) -> Iterable[Match]:
 
 
 @slot("ministers")
-def match_ministers(sentence: Sentence, position: int) -> Iterable[Match]:
+def match_ministers(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
     """Match one minister, or a list of ministers who are all named; the value is a list."""
     for end, ministers in match_list(sentence, position, "one_minister"):
         if len(ministers) == 1 or all("who" in minister for minister in ministers):
             yield end, ministers
 
 
-def _portfolio_end(sentence: Sentence, position: int, stop_words: tuple[str, ...] = ()) -> int:
+def _portfolio_end(
+    sentence: TokenizedSentence, position: int, stop_words: tuple[str, ...] = ()
+) -> int:
     """Return the position after the name of a portfolio, such as "foreign affairs"."""
     end = position
     while sentence.words[end] not in ("", *stop_words):
@@ -624,13 +626,13 @@ def _portfolio_end(sentence: Sentence, position: int, stop_words: tuple[str, ...
     return end
 
 
-def _is_portfolio_list(sentence: Sentence, position: int) -> bool:
+def _is_portfolio_list(sentence: TokenizedSentence, position: int) -> bool:
     """Return whether a comma or "and" continues a portfolio: "Education, Culture and Science"."""
     rest = sentence.text[sentence.tokens[position].start :]
     return bool(re.match(r"(?:, \w+(?: [A-Z]\w+)?)*,? ?\band (?!the |[a-z]+s )\w", rest))
 
 
-def _is_head_of_government_title(sentence: Sentence, start: int, noun: int) -> bool:
+def _is_head_of_government_title(sentence: TokenizedSentence, start: int, noun: int) -> bool:
     """Return whether a title is "prime minister" (not deputy) and that office leads the cabinet."""
     procedure = sentence.situation.procedure
     leading_title = describe_office(procedure.leading_office or "", sentence.situation)
@@ -640,7 +642,7 @@ def _is_head_of_government_title(sentence: Sentence, start: int, noun: int) -> b
     return sentence.words[noun - 1] == "prime" and not is_deputy
 
 
-def _title_suffix_ends(sentence: Sentence, position: int) -> set[int]:
+def _title_suffix_ends(sentence: TokenizedSentence, position: int) -> set[int]:
     """Return the possible end positions of what follows "minister" in a title: "of justice"."""
     if sentence.words[position : position + 2] == ("of", "state"):
         position += 2
@@ -669,7 +671,7 @@ def _title_suffix_ends(sentence: Sentence, position: int) -> set[int]:
 
 
 @slot("new_name")
-def match_new_party_name(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_new_party_name(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match capitalised words that name no party on record; the value is the name as written."""
     position = end = sentence.skip_fillers(position)
     if not sentence.words[position] or not sentence.tokens[position].text[0].isupper():

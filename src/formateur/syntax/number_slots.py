@@ -5,7 +5,7 @@ from contextlib import suppress
 
 from formateur.dates import find_dates
 from formateur.formatting import NUMBER_WORDS
-from formateur.syntax.grammar import Data, Match, Sentence, slot
+from formateur.syntax.grammar import Data, Match, TokenizedSentence, slot
 from formateur.voting.scalars import parse_date
 
 VOTE_COUNT = (
@@ -25,7 +25,7 @@ MAX_DIGITS, MAX_DATE_LENGTH = 6, 40  # characters
 
 
 @slot("number")
-def match_number(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_number(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a whole number in digits, or a small one in words; the value is an ``int``."""
     position = sentence.skip_fillers(position)
     word = sentence.words[position]
@@ -36,7 +36,7 @@ def match_number(sentence: Sentence, position: int) -> Iterator[Match]:
 
 
 @slot("day")
-def match_date(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_date(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a date such as "30 June", "Friday" or "tomorrow"; the value is a ``date``."""
     position, today = sentence.skip_fillers(position), sentence.situation.day
     if not sentence.words[position]:
@@ -52,7 +52,7 @@ def match_date(sentence: Sentence, position: int) -> Iterator[Match]:
 
 
 @slot("text")
-def match_text(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_text(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match any run of words with balanced brackets; the value is the text as written."""
     position += sentence.words[position] in (":", ",", "(")
     for end in range(position + 1, len(sentence.tokens) + 1):
@@ -62,7 +62,7 @@ def match_text(sentence: Sentence, position: int) -> Iterator[Match]:
 
 
 @slot("counts")
-def match_vote_counts(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_vote_counts(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a tally: "310 in favour, 307 against" or "Ishiba 221, Noda 160".
 
     The value maps ``in_favour``, ``against`` and so on to counts, and ``votes`` to the counts by
@@ -82,7 +82,7 @@ def match_vote_counts(sentence: Sentence, position: int) -> Iterator[Match]:
 
 
 @slot("bracket")
-def match_parenthesis(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_parenthesis(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match text in round brackets; the value is the text inside."""
     for end, text in sentence.match_slot("text", position):
         if sentence.words[position] == "(" and sentence.words[end] == ")":
@@ -90,6 +90,6 @@ def match_parenthesis(sentence: Sentence, position: int) -> Iterator[Match]:
 
 
 @slot("clause")
-def match_clause(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_clause(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match any text that contains no semicolon; the value is the text as written."""
     yield from (match for match in sentence.match_slot("text", position) if ";" not in match[1])

@@ -20,7 +20,7 @@ from formateur.record.descriptions import describe_office
 from formateur.record.event import Event
 from formateur.record.schema import Person
 from formateur.record.situation import Situation
-from formateur.syntax.grammar import SENTENCE_PATTERNS, Data, Sentence, SentencePattern
+from formateur.syntax.grammar import SENTENCE_PATTERNS, Data, SentencePattern, TokenizedSentence
 from formateur.syntax.normalization import (
     DOUBT,
     HEDGE,
@@ -180,7 +180,7 @@ def parse_assumption(text: str, situation: Situation) -> ParsedSentence | None:
     for form in dict.fromkeys(equivalent_forms(text, situation)):
         try:
             if parsed := _single_interpretation(
-                Sentence(form, situation, lenient=True, is_assumption=True)
+                TokenizedSentence(form, situation, lenient=True, is_assumption=True)
             ):
                 return parsed
         except SentenceError as error:
@@ -230,7 +230,7 @@ def complete_clause(clause: str, previous: str, situation: Situation) -> list[st
 
 def _find_subject(text: str, situation: Situation) -> str:
     """Return the words at the start of a sentence that name parties, members or a person, or ""."""
-    sentence = Sentence(text, situation, lenient=True, is_assumption=True)
+    sentence = TokenizedSentence(text, situation, lenient=True, is_assumption=True)
     end = max(sentence.match_ends("{:voters} | {:person}", 0), default=0)
     return sentence.text_between(0, end) if end else ""
 
@@ -238,10 +238,10 @@ def _find_subject(text: str, situation: Situation) -> str:
 def _parse_unambiguous(
     text: str, situation: Situation, extra_keys: Mapping[str, Any], *, lenient: bool = False
 ) -> ParsedSentence | None:
-    return _single_interpretation(Sentence(text, situation, extra_keys, lenient=lenient))
+    return _single_interpretation(TokenizedSentence(text, situation, extra_keys, lenient=lenient))
 
 
-def _single_interpretation(sentence: Sentence) -> ParsedSentence | None:
+def _single_interpretation(sentence: TokenizedSentence) -> ParsedSentence | None:
     """Return a sentence's only meaning, or None; raise if it is ambiguous or impossible."""
     text, situation = sentence.text, sentence.situation
     try:
@@ -260,7 +260,7 @@ def _single_interpretation(sentence: Sentence) -> ParsedSentence | None:
     return interpretations[0] if interpretations else None
 
 
-def _find_interpretations(original: Sentence) -> list[ParsedSentence]:
+def _find_interpretations(original: TokenizedSentence) -> list[ParsedSentence]:
     """Return all distinct meanings of a sentence, allowing new people only as a last resort."""
     if len(original.tokens) > MAX_TOKENS:
         raise ModelError("that is too long; say one thing at a time")
@@ -288,7 +288,7 @@ def _find_interpretations(original: Sentence) -> list[ParsedSentence]:
 
 
 def _interpret_with(
-    pattern: SentencePattern, sentence: Sentence, rejections: list[ModelError]
+    pattern: SentencePattern, sentence: TokenizedSentence, rejections: list[ModelError]
 ) -> Iterator[ParsedSentence]:
     """Yield a sentence's meanings under one pattern, appending its errors to ``rejections``."""
     for end, slots in sentence.match(pattern.patterns, 0):
@@ -329,9 +329,9 @@ def _flatten(value: Any) -> Iterator[Any]:
 # --- errors and completion ------------------------------------------------------------------------
 
 
-def _parse_prefix(text: str, situation: Situation) -> tuple[Sentence, list[str]]:
+def _parse_prefix(text: str, situation: Situation) -> tuple[TokenizedSentence, list[str]]:
     """Match as far as any pattern can; return the sentence and the words that could come next."""
-    sentence = Sentence(text, situation)
+    sentence = TokenizedSentence(text, situation)
     has_number = any(word.isdecimal() for word in sentence.words)
     for pattern in SENTENCE_PATTERNS:
         if pattern.required_stems or has_number:  # a list of results accepts any name

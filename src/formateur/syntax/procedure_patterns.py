@@ -9,7 +9,7 @@ from formateur.errors import ModelError
 from formateur.formatting import format_date
 from formateur.record.descriptions import describe_office
 from formateur.record.events import Act
-from formateur.syntax.grammar import Data, Interpretations, Sentence, sentence_pattern
+from formateur.syntax.grammar import Data, Interpretations, TokenizedSentence, sentence_pattern
 from formateur.syntax.name_slots import person_name
 from formateur.syntax.step_slots import (
     describe_procedure_state,
@@ -32,7 +32,7 @@ from formateur.voting.evaluation import quotas_of
     "{candidate:person} (stand | run) for {office:office}",
     note="Somebody stands.",
 )
-def _interpret_nomination(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_nomination(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a candidate being nominated or standing for an office."""
     procedure = sentence.situation.procedure
     if office := slots.pop("office", None):
@@ -56,7 +56,7 @@ def _interpret_nomination(sentence: Sentence, slots: Data) -> Interpretations:
     "{candidate:person} (no longer stand | withdraw [candidacy | from race] | drop out)",
     note="A candidate withdraws.",
 )
-def _interpret_candidate_withdrawal(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_candidate_withdrawal(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a candidate withdrawing."""
     candidate = slots["candidate"]
     if candidate not in sentence.situation.formation.people:
@@ -77,7 +77,7 @@ def _interpret_candidate_withdrawal(sentence: Sentence, slots: Data) -> Interpre
     "({:authority} | {subject:person}) {action:verb_phrase} <with cabinet>",
     note="Any step, in the answer's words: 'waits for the president to nominate a chancellor'.",
 )
-def _interpret_step_action(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_step_action(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a pending step without a ballot, worded as in the constitution."""
     situation, procedure = sentence.situation, sentence.situation.procedure
     steps, whom, choice = slots.pop("action")
@@ -92,7 +92,7 @@ def _interpret_step_action(sentence: Sentence, slots: Data) -> Interpretations:
         yield {"act": {"step": step, "whom": whom, "choice": choice, **slots}}
 
 
-def _nomination_steps(sentence: Sentence) -> list[str]:
+def _nomination_steps(sentence: TokenizedSentence) -> list[str]:
     """Return the steps at which somebody is named to form or lead a government."""
     procedure = sentence.situation.procedure
     acts = {
@@ -105,7 +105,7 @@ def _nomination_steps(sentence: Sentence) -> list[str]:
     ]
 
 
-def _is_direct_succession(sentence: Sentence) -> bool:
+def _is_direct_succession(sentence: TokenizedSentence) -> bool:
     """Return whether a new head of government takes office at once, as the record has no steps."""
     situation = sentence.situation
     is_sparse = (
@@ -116,7 +116,9 @@ def _is_direct_succession(sentence: Sentence) -> bool:
     return is_sparse and not situation.state.tracks
 
 
-def _nomination_events(steps: list[str], sentence: Sentence, slots: Data) -> Interpretations:
+def _nomination_events(
+    steps: list[str], sentence: TokenizedSentence, slots: Data
+) -> Interpretations:
     """Yield an event that names a person for each of the given steps that is pending."""
     procedure = sentence.situation.procedure
     for step in require_pending(steps, sentence):
@@ -150,7 +152,7 @@ def _nomination_events(steps: list[str], sentence: Sentence, slots: Data) -> Int
     fallback=True,
     note="A mandate to form a government is given.",
 )
-def _interpret_mandate_grant(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_mandate_grant(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a person or party being asked to form a government."""
     procedure = sentence.situation.procedure
     if slots.pop("office", procedure.leading_office) != procedure.leading_office:
@@ -194,7 +196,7 @@ def _interpret_mandate_grant(sentence: Sentence, slots: Data) -> Interpretations
     fallback=True,
     note="Or 'is sworn in as', 'becomes'. It may end in 'cabinet of A and B, supported by C'.",
 )
-def _interpret_appointment(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_appointment(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the events for a person being appointed or sworn in, and for their cabinet if named."""
     situation, whom = sentence.situation, slots["whom"]
     sworn = slots.pop("oath", None)
@@ -250,7 +252,7 @@ def _interpret_appointment(sentence: Sentence, slots: Data) -> Interpretations:
     ),
     note="That is news, and changes no answer.",
 )
-def _interpret_minister_appointment(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_minister_appointment(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield a minister's appointment as an incident, which is recorded but changes no answer."""
     yield {"incident": f"{person_name(slots['who'], sentence)} is appointed {slots['title']}"}
 
@@ -274,7 +276,7 @@ def _interpret_minister_appointment(sentence: Sentence, slots: Data) -> Interpre
     fallback=True,
     note="Or 'the mandate runs out', or 'is extended until' a day.",
 )
-def _interpret_mandate_outcome(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_mandate_outcome(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a mandate to form a government being returned, expiring or extended."""
     situation = sentence.situation
     running = situation.state.mandate
@@ -300,7 +302,7 @@ def _interpret_mandate_outcome(sentence: Sentence, slots: Data) -> Interpretatio
     "{step:step} be passed over",
     note="Where the constitution lets a mandate or a vote be left out.",
 )
-def _interpret_skipped_step(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_skipped_step(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for an optional step of the procedure being skipped."""
     yield {"act": {**slots, "outcome": "skipped"}}
 
@@ -319,7 +321,7 @@ def _interpret_skipped_step(sentence: Sentence, slots: Data) -> Interpretations:
     ),
     note="Any vote; or 'the vote on 30 June is called off'.",
 )
-def _interpret_scheduled_vote(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_scheduled_vote(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a vote being scheduled for a date, or cancelled."""
     yield {"calls": slots}
 
@@ -335,7 +337,7 @@ def _interpret_scheduled_vote(sentence: Sentence, slots: Data) -> Interpretation
     fallback=True,
     note="That is news; votes are counted once it has a day.",
 )
-def _interpret_announced_vote(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_announced_vote(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a motion or confidence vote being announced without a date."""
     if slots["step"] not in sentence.situation.procedure.steps or "confidence" in sentence.words:
         yield {"announces": slots}
@@ -361,7 +363,7 @@ def _interpret_announced_vote(sentence: Sentence, slots: Data) -> Interpretation
     "{:parliament} (fail to reach | lack) ~ quorum [to {action:verb_phrase} | for {step:step}]",
     note="Too few came, and no ballot was held.",
 )
-def _interpret_failed_quorum(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_failed_quorum(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a sitting at which no ballot was held for lack of a quorum."""
     situation = sentence.situation
     members = slots.pop("members", None)
@@ -395,7 +397,7 @@ def _interpret_failed_quorum(sentence: Sentence, slots: Data) -> Interpretations
         "'(Ishiba 221, Noda 160)'."
     ),
 )
-def _interpret_ballot(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_ballot(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a vote in parliament, worded as in the constitution."""
     procedure = sentence.situation.procedure
     steps, candidate, _ = slots["action"]
@@ -434,7 +436,7 @@ def _interpret_ballot(sentence: Sentence, slots: Data) -> Interpretations:
     fallback=True,
     note="Or 'parliament rejects Merz'.",
 )
-def _interpret_election_to_office(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_election_to_office(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a person being elected to an office, confirmed or rejected."""
     procedure = sentence.situation.procedure
     office = slots.get("office") or (None if "who" in slots else procedure.leading_office)
@@ -457,7 +459,7 @@ def _interpret_election_to_office(sentence: Sentence, slots: Data) -> Interpreta
 
 
 def _ballot_events(
-    steps: list[str], candidate: str | None, sentence: Sentence, slots: Data
+    steps: list[str], candidate: str | None, sentence: TokenizedSentence, slots: Data
 ) -> Iterator[Data]:
     """Yield a ballot event, with outcome and counts, for each given step that is pending."""
     outcome = slots.get("outcome", "passed")
@@ -487,7 +489,7 @@ def _ballot_events(
     ),
     note="Or 'goes to' somebody, or 'comes to the end of its term'.",
 )
-def _interpret_office_change(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_office_change(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for an office falling vacant, ending its term or changing hands."""
     yield {"office": {slots["office"]: slots["who"]}}
 
@@ -505,7 +507,7 @@ def _interpret_office_change(sentence: Sentence, slots: Data) -> Interpretations
     ),
     note="Or 'suspends', or 'restores'; 'as president' if it is about one office.",
 )
-def _interpret_court_ruling(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_court_ruling(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a court barring, suspending or reinstating a person."""
     yield {"ruling": slots}
 
@@ -515,6 +517,6 @@ def _interpret_court_ruling(sentence: Sentence, slots: Data) -> Interpretations:
     "note {text:text}",
     note="Anything else, in your own words. It changes no answer.",
 )
-def _interpret_note(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_note(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the free text after "Note:" as an incident, which is recorded but changes no answer."""
     yield {"incident": sentence.text[sentence.tokens[0].end :].lstrip(": ").removesuffix(".")}

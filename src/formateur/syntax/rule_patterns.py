@@ -19,7 +19,7 @@ from formateur.syntax.grammar import (
     Data,
     Interpretations,
     Match,
-    Sentence,
+    TokenizedSentence,
     sentence_pattern,
     slot,
 )
@@ -52,7 +52,7 @@ SHARE = (
 
 
 @slot("share")
-def match_threshold(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_threshold(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a threshold such as "165", "a majority" or "two thirds of those present".
 
     The value is its wording in constitution files, such as ``at least 2/3 of present``.
@@ -64,7 +64,7 @@ def match_threshold(sentence: Sentence, position: int) -> Iterator[Match]:
         yield end, f"at least {slots['n']}"
 
 
-def _affected_votes(sentence: Sentence, slots: Data) -> list[str]:
+def _affected_votes(sentence: TokenizedSentence, slots: Data) -> list[str]:
     """Return the votes that a rule change affects: as named, else the next, else no confidence."""
     procedure = sentence.situation.procedure
     everywhere = EVERYWHERE in sentence.extra_keys
@@ -92,7 +92,7 @@ def _affected_votes(sentence: Sentence, slots: Data) -> list[str]:
     return steps
 
 
-def _vote_alternatives(sentence: Sentence, slots: Data) -> list[list[str]]:
+def _vote_alternatives(sentence: TokenizedSentence, slots: Data) -> list[list[str]]:
     """Return, for each possible reading of a rule change, the list of votes that it changes."""
     steps = _affected_votes(sentence, slots)
     return [steps] if EVERYWHERE in sentence.extra_keys else [[name] for name in steps]
@@ -117,7 +117,7 @@ def _parse_bound(text: str) -> Bound:
     "[there be] no quorum [be needed] [for {step:step}]",
     note="At the next vote, or 'for the election of a president'; or 'no quorum is needed'.",
 )
-def _interpret_quorum_change(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_quorum_change(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the assumption that a vote has a different quorum, or none."""
     procedure = sentence.situation.procedure
     share = slots.get("share", "at least 1")
@@ -146,7 +146,7 @@ def _interpret_quorum_change(sentence: Sentence, slots: Data) -> Interpretations
     "{office:office} be elected (by | with) {share:share}",
     note="Or 'the vote of no confidence needs two thirds of those present': at every ballot.",
 )
-def _interpret_quota_change(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_quota_change(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the assumption that a vote needs a different number of votes in favour."""
     procedure = sentence.situation.procedure
     for steps in _vote_alternatives(sentence, slots):
@@ -182,7 +182,7 @@ def _quorums_without_rulings(steps: list[str], situation: Situation) -> Iterator
     "({office:office} be elected (in | by) | {step:step} end in) (run off | runoff)",
     note="If the first ballot elects nobody, the first two meet again, and most votes win.",
 )
-def _interpret_run_off(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_run_off(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the assumption that a failed first ballot is followed by a run-off of the top two."""
     procedure = sentence.situation.procedure
     run_off = {"id": RUN_OFF, "candidates": "top 2", "needs": "most votes", "tie": "again"}
@@ -207,7 +207,7 @@ def _interpret_run_off(sentence: Sentence, slots: Data) -> Interpretations:
     "{step:step} be constructive",
     note="A government falls only if more than half of the members elect a successor.",
 )
-def _interpret_constructive_rule(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_constructive_rule(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the assumption that a motion of no confidence must elect a successor."""
     procedure, name = sentence.situation.procedure, slots["step"]
     if not procedure.is_censure_motion(name):
@@ -228,7 +228,7 @@ def _interpret_constructive_rule(sentence: Sentence, slots: Data) -> Interpretat
     "government must be formed within {days:number} days",
     note="Counted from the election.",
 )
-def _interpret_formation_deadline(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_formation_deadline(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the assumption that parliament is dissolved if no government forms within some days."""
     days = slots["days"]
     if not 0 < days <= MAX_DEADLINE_DAYS:
@@ -265,7 +265,7 @@ def assumed_deadline(situation: Situation) -> date | None:
     ),
     note="Or 'the ruling of 3 February', a 'practice', or 'the custom of a Kurd as president'.",
 )
-def _interpret_rule_removal(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_rule_removal(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the assumption that a court ruling, practice or custom no longer applies."""
     descriptions = describe_revocable_rules(sentence.situation)
     kinds = {"ruling", "practice", "custom"} & {*sentence.words}

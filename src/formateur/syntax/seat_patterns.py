@@ -11,7 +11,7 @@ from formateur.syntax.grammar import (
     Data,
     Interpretations,
     Match,
-    Sentence,
+    TokenizedSentence,
     sentence_pattern,
     slot,
 )
@@ -42,7 +42,7 @@ def _add_new_party_id(slots: Data) -> Data:
     "{members:number} <members> of {party:actor} defect",
     note="Or 'to join' another party; if neither is said, they sit as independents.",
 )
-def _interpret_split(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_split(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for members leaving a party for another, a new one, or to be independents."""
     if "into" in slots or "name" in slots:
         yield {"split": _add_new_party_id(slots)}
@@ -67,7 +67,7 @@ def _interpret_split(sentence: Sentence, slots: Data) -> Interpretations:
     "{parties:actors} merge with {into:actor}",
     note="Into a new party, or into one that is there.",
 )
-def _interpret_merger(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_merger(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for parties merging into a new or an existing party."""
     parties = sentence.situation.parties_of([*slots["parties"], *slots.pop("others", ())])
     if absorbed := [party for party in parties if party != slots.get("into")]:
@@ -90,7 +90,7 @@ def _interpret_merger(sentence: Sentence, slots: Data) -> Interpretations:
     "{who:person} win {party:actor} leadership [election | race | contest]",
     note="What the party has promised stands.",
 )
-def _interpret_leader_change(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_leader_change(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a person becoming the leader of a party."""
     yield {"leader": slots}
 
@@ -100,7 +100,7 @@ def _interpret_leader_change(sentence: Sentence, slots: Data) -> Interpretations
     "{n:number} seats (go from {giver:actor} to {taker:actor} | of {giver:actor} fall vacant)",
     note="Or '3 seats of the SPD fall vacant'.",
 )
-def _interpret_seat_transfer(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_seat_transfer(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for seats passing from one party to another, or falling vacant."""
     yield {"seats": {slots["giver"]: -slots["n"], slots.get("taker", "vacant"): slots["n"]}}
 
@@ -117,7 +117,7 @@ def _interpret_seat_transfer(sentence: Sentence, slots: Data) -> Interpretations
     ),
     note="All its seats are vacant.",
 )
-def _interpret_mass_resignation(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_mass_resignation(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for all members of a party or bloc giving up their seats."""
     if {"member", "lawmaker", "deputy", "legislator", "mp"} & {*sentence.words}:
         return  # a single member is not the party
@@ -134,7 +134,7 @@ def _interpret_mass_resignation(sentence: Sentence, slots: Data) -> Interpretati
 
 
 @slot("results")
-def match_results(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_results(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a list of parties with seats or vote shares, such as "SPD 110, Greens 80".
 
     The value is a list of (contestant, figure). A contestant has one key: ``parties`` (ids),
@@ -149,7 +149,7 @@ def match_results(sentence: Sentence, position: int) -> Iterator[Match]:
         yield position, results
 
 
-def _locate_figure(sentence: Sentence, position: int) -> Iterator[Match]:
+def _locate_figure(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Read a contestant; yield the index of the number after it and who it is, best first."""
     party, rest = "{parties:actors}", "(others | other parties | rest) {others=yes}"
     # A record may have a group called "others", which can hold seats but wins none in a poll.
@@ -174,7 +174,7 @@ def _require_seat_counts(results: list[tuple[Data, Fraction]]) -> None:
         raise ModelError("seats are whole numbers; for a poll write % behind the figures")
 
 
-def _is_poll(sentence: Sentence) -> bool:
+def _is_poll(sentence: TokenizedSentence) -> bool:
     return not {"%", "cent", "percent", "poll"}.isdisjoint(sentence.words)
 
 
@@ -186,7 +186,7 @@ def _is_poll(sentence: Sentence) -> bool:
         "SPD 14%, …'."
     ),
 )
-def _interpret_election(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_election(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield an election event for a full result, or an assumption for a poll or partial result."""
     situation, results = sentence.situation, slots["results"]
     if not any("parties" in contestant for contestant, _ in results):
@@ -220,7 +220,7 @@ def _interpret_election(sentence: Sentence, slots: Data) -> Interpretations:
     "[in] {chamber:chamber} {results:results}",
     note="The seats of one chamber of two. For the upper house, give them all.",
 )
-def _interpret_chamber_seats(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_chamber_seats(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield a count of the upper house, or else what the same figures mean for the first."""
     situation, results = sentence.situation, slots["results"]
     if slots["chamber"] == situation.composition().chamber:

@@ -11,7 +11,7 @@ from formateur.constitution.steps import GOVERNMENT_VOTES
 from formateur.errors import ModelError
 from formateur.formatting import format_date, join_list
 from formateur.record.situation import Situation
-from formateur.syntax.grammar import Match, Sentence, escape_pattern, slot
+from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
 from formateur.syntax.name_slots import is_name_part, skip_country
 from formateur.syntax.vocabulary import CHAMBER_PATTERN, name_words
 
@@ -22,7 +22,7 @@ HEAD_OF_STATE = (
 )
 
 
-def earliest_steps(steps: Iterable[str], sentence: Sentence) -> list[str]:
+def earliest_steps(steps: Iterable[str], sentence: TokenizedSentence) -> list[str]:
     """Return those of the given steps that the procedure can reach in the fewest moves from now.
 
     This tells apart steps with the same wording, such as a first and a second attempt. A ``step``
@@ -45,7 +45,7 @@ def earliest_steps(steps: Iterable[str], sentence: Sentence) -> list[str]:
     return [name for name in candidates if distances[name] == min(distances.values())]
 
 
-def require_pending(steps: Iterable[str], sentence: Sentence) -> list[str]:
+def require_pending(steps: Iterable[str], sentence: TokenizedSentence) -> list[str]:
     """Return the earliest of the given steps that can be taken now; motions always can.
 
     Raises
@@ -86,7 +86,7 @@ def voting_steps(procedure: Procedure) -> list[str]:
     return [name for name, step in procedure.steps.items() if step.ballots]
 
 
-def next_voting_steps(sentence: Sentence) -> list[str]:
+def next_voting_steps(sentence: TokenizedSentence) -> list[str]:
     """Return the steps of the next scheduled sitting, else the nearest vote of the procedure."""
     situation = sentence.situation
     if situation.sittings:
@@ -120,7 +120,7 @@ def no_confidence_motions(procedure: Procedure) -> list[str]:
     return procedure.motions_of_kind("censure")[:1]
 
 
-def confidence_votes(sentence: Sentence) -> list[str]:
+def confidence_votes(sentence: TokenizedSentence) -> list[str]:
     """Return the steps or motions that "vote of confidence" can mean on the sentence's day.
 
     That is the investiture vote while no government is in office, and otherwise the confidence
@@ -135,7 +135,7 @@ def confidence_votes(sentence: Sentence) -> list[str]:
 
 
 @slot("step")
-def match_step(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_step(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a step or motion, such as "the election of a president"; the value is its id."""
     procedure = sentence.situation.procedure
     steps_by_end: dict[int, list[str]] = {}
@@ -152,7 +152,7 @@ def match_step(sentence: Sentence, position: int) -> Iterator[Match]:
             yield end, name
 
 
-def _match_step_synonyms(sentence: Sentence, position: int) -> Iterator[Match]:
+def _match_step_synonyms(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a step by a generic wording or by its id; the value is a list of the steps meant."""
     procedure = sentence.situation.procedure
     if not sentence.words[sentence.skip_fillers(position)]:
@@ -179,7 +179,7 @@ def _match_step_synonyms(sentence: Sentence, position: int) -> Iterator[Match]:
 
 
 @slot("step_or_next")
-def match_step_or_next_vote(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_step_or_next_vote(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a step, or match nothing and default to the next vote; the value is the step's id."""
     yield from sentence.match_slot("step", position)
     if not sentence.match_slot("step", position):
@@ -187,7 +187,7 @@ def match_step_or_next_vote(sentence: Sentence, position: int) -> Iterator[Match
 
 
 @slot("verb_phrase")
-def match_step_action(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_step_action(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match the action of a step in the constitution's wording, such as "elect NAME president".
 
     The value is a tuple: the ids of the steps with that wording, the id of the person named or
@@ -216,7 +216,7 @@ def match_step_action(sentence: Sentence, position: int) -> Iterator[Match]:
 
 
 @slot("parliament")
-def match_parliament(sentence: Sentence, position: int) -> Iterable[Match]:
+def match_parliament(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
     """Match parliament or one of its chambers by any name; there is no value."""
     names = []
     for chamber in sentence.situation.procedure.chambers.values():
@@ -230,7 +230,7 @@ def match_parliament(sentence: Sentence, position: int) -> Iterable[Match]:
 
 
 @slot("authority")
-def match_authority(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_authority(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a body that acts in the procedure, such as the head of state or parliament.
 
     A title, a name or both are accepted. There is no value.
@@ -254,7 +254,7 @@ def match_authority(sentence: Sentence, position: int) -> Iterator[Match]:
         yield end, None
 
 
-def _name_ends(sentence: Sentence, position: int) -> Iterator[int]:
+def _name_ends(sentence: TokenizedSentence, position: int) -> Iterator[int]:
     """Yield each position at which a person's name that starts here could end."""
     while sentence.words[position] and is_name_part(sentence, position):
         position += 1
@@ -262,7 +262,7 @@ def _name_ends(sentence: Sentence, position: int) -> Iterator[int]:
 
 
 @slot("court")
-def match_court(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_court(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match a court, such as "Iraq's Federal Supreme Court"; the value is its name as written."""
     start = skip_country(sentence, position)
     for end, _ in sentence.match(COURT, start):

@@ -15,7 +15,7 @@ from formateur.syntax.grammar import (
     Data,
     Interpretations,
     Match,
-    Sentence,
+    TokenizedSentence,
     sentence_pattern,
     slot,
 )
@@ -63,7 +63,7 @@ def complete_votes(text: str, kind: DecisionKind) -> str:
 
 
 @slot("motion")
-def match_motion(sentence: Sentence, position: int) -> Iterator[Match]:
+def match_motion(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Match what is voted on, such as "the budget"; the value is a ``DecisionKind``.
 
     "The motion" is the motion of censure or confidence for which a sitting has been called.
@@ -92,7 +92,7 @@ def match_motion(sentence: Sentence, position: int) -> Iterator[Match]:
     fallback=True,
     note="Or 'abstain', 'are absent', 'vote with the government'. They keep their seats.",
 )
-def _interpret_general_vote(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_general_vote(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the commitment to vote in one way on whatever is in question."""
     if not (slots.pop("if_no_vote", None) and "absent" in sentence.words):
         yield from interpret_commitment("votes", sentence, slots)
@@ -115,7 +115,7 @@ def _interpret_general_vote(sentence: Sentence, slots: Data) -> Interpretations:
         "veto override, the constitutional amendment, impeachment."
     ),
 )
-def _interpret_vote_on_motion(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_vote_on_motion(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the commitment to vote in one way on a motion."""
     situation, motion = sentence.situation, slots["motion"]
     is_forming = not situation.state.government_since
@@ -145,7 +145,7 @@ def _interpret_vote_on_motion(sentence: Sentence, slots: Data) -> Interpretation
     fallback=True,
     note="Also 'votes against' and 'votes in favour': on whoever is put to the vote.",
 )
-def _interpret_vote_on_nominee(sentence: Sentence, slots: Data) -> Interpretations:
+def _interpret_vote_on_nominee(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the commitment for "PARTY abstains" or "votes no", about whoever is up for the vote."""
     situation, kind, step = sentence.situation, slots.pop("kind"), slots.pop("step", None)
     nominees = situation.nominees_in_question(step)

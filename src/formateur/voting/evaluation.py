@@ -20,7 +20,7 @@ from formateur.voting.rules import (
     MostVotes,
     NamedCondition,
     Rule,
-    Threshold,
+    VoteThreshold,
     thresholds_of,
 )
 from formateur.voting.tally import CELL_NAMES, CELLS_BY_COUNT, Tally
@@ -50,7 +50,7 @@ def any_true(truths: Iterable[Truth]) -> Truth:
     return Truth.UNKNOWN if Truth.UNKNOWN in distinct else Truth.FALSE
 
 
-class Outcome(StrEnum):
+class BallotOutcome(StrEnum):
     """The outcome of a ballot. ``VOID`` is only ever recorded, never computed."""
 
     PASSED = "passed"
@@ -138,7 +138,7 @@ def evaluate_condition(
         True if it holds in all, false if in none, otherwise unknown; with the arithmetic.
     """
     match condition:
-        case Threshold():
+        case VoteThreshold():
             return _evaluate_threshold(condition, composition, tallies)
         case MostVotes():
             return _evaluate_plurality(tallies)
@@ -163,7 +163,7 @@ def evaluate_condition(
 
 
 def _evaluate_threshold(
-    threshold: Threshold, composition: Composition, tallies: PossibleTallies
+    threshold: VoteThreshold, composition: Composition, tallies: PossibleTallies
 ) -> ConditionResult:
     constraint = inequality(threshold, composition)
     low, high = tallies.count_range(constraint.weights, threshold.group)
@@ -181,7 +181,7 @@ def _reaches_minimum(low: int, high: int, minimum: int) -> Truth:
 
 
 def _explain_threshold(
-    threshold: Threshold, composition: Composition, tallies: PossibleTallies, *, failed: bool
+    threshold: VoteThreshold, composition: Composition, tallies: PossibleTallies, *, failed: bool
 ) -> str:
     """Write out a threshold: ``58 present, 220 needed (at least 2/3 of 329 members)``."""
     bound = threshold.bound
@@ -210,7 +210,7 @@ def _explain_threshold(
 
 
 def _quantity_range(
-    quantity: str, threshold: Threshold, composition: Composition, tallies: PossibleTallies
+    quantity: str, threshold: VoteThreshold, composition: Composition, tallies: PossibleTallies
 ) -> Interval:
     """Return the bounds on a count (``in_favour``) or on the base of a share (``members``)."""
     if quantity in CELLS_BY_COUNT:
@@ -264,11 +264,11 @@ class BallotEvaluation:
         of the figure, outcome).
     """
 
-    outcome: Outcome
+    outcome: BallotOutcome
     elected: str | None
     arithmetic: str
     unknown: tuple[str, ...] = ()
-    conflicts: tuple[tuple[str, Outcome], ...] = ()
+    conflicts: tuple[tuple[str, BallotOutcome], ...] = ()
 
 
 def evaluate_ballot(
@@ -320,11 +320,11 @@ def _evaluate_tally(
         quorum = evaluate_condition(rule.quorum, composition, tallies_for(None), rule.conditions)
         explanations.append(f"quorum: {quorum.describe()}")
         if quorum.truth is Truth.FALSE:
-            return BallotEvaluation(Outcome.NO_QUORUM, None, "; ".join(explanations))
+            return BallotEvaluation(BallotOutcome.NO_QUORUM, None, "; ".join(explanations))
         if quorum.truth is Truth.UNKNOWN:
             if not held:
                 return BallotEvaluation(
-                    Outcome.UNDETERMINED,
+                    BallotOutcome.UNDETERMINED,
                     None,
                     "; ".join(explanations),
                     _missing_figures(tally, composition),
@@ -342,7 +342,7 @@ def _evaluate_tally(
         for candidate, evaluation in evaluations.items()
     ]
     outcome, elected = _combine_evaluations(rule, tally, composition, evaluations)
-    unknown = _missing_figures(tally, composition) if outcome is Outcome.UNDETERMINED else ()
+    unknown = _missing_figures(tally, composition) if outcome is BallotOutcome.UNDETERMINED else ()
     return BallotEvaluation(outcome, elected, "; ".join(explanations), unknown)
 
 
@@ -351,14 +351,14 @@ def _combine_evaluations(
     tally: Tally,
     composition: Composition,
     evaluations: Mapping[str | None, ConditionResult],
-) -> tuple[Outcome, str | None]:
+) -> tuple[BallotOutcome, str | None]:
     """Return the ballot's outcome and winner, given each candidate's evaluation."""
     if any(evaluation.truth is Truth.TRUE for evaluation in evaluations.values()):
-        return Outcome.PASSED, _certain_winner(tally, composition, evaluations)
+        return BallotOutcome.PASSED, _certain_winner(tally, composition, evaluations)
     if any(evaluation.truth is Truth.UNKNOWN for evaluation in evaluations.values()):
-        return Outcome.UNDETERMINED, None
+        return BallotOutcome.UNDETERMINED, None
     if any(evaluation.is_tied for evaluation in evaluations.values()):
-        return Outcome.TIE, None
+        return BallotOutcome.TIE, None
     # An unlisted person might have won with the scattered votes, except in a plurality vote, where
     # only the listed candidates stand.
     if tally.votes and not isinstance(rule.needs, MostVotes):
@@ -369,8 +369,8 @@ def _combine_evaluations(
             rule.conditions,
         )
         if unlisted.truth is not Truth.FALSE:
-            return Outcome.UNDETERMINED, None
-    return Outcome.FAILED, None
+            return BallotOutcome.UNDETERMINED, None
+    return BallotOutcome.FAILED, None
 
 
 def _certain_winner(
@@ -452,10 +452,10 @@ def quotas_of(rule: Rule, composition: Composition) -> Quotas:
     Where the rule has several thresholds on the same count, the strictest is returned.
     """
 
-    def quota(threshold: Threshold) -> int:
+    def quota(threshold: VoteThreshold) -> int:
         return inequality(threshold, composition).quota
 
-    def chamber_thresholds(condition: Condition | None, count: str) -> list[Threshold]:
+    def chamber_thresholds(condition: Condition | None, count: str) -> list[VoteThreshold]:
         thresholds = thresholds_of(condition, rule.conditions) if condition else ()
         return [
             threshold

@@ -8,7 +8,7 @@ reports all use it.
 from dataclasses import dataclass
 
 from formateur.voting.chamber import Composition, Weights
-from formateur.voting.rules import Base, Comparison, Threshold
+from formateur.voting.rules import Base, ComparisonOperator, VoteThreshold
 from formateur.voting.tally import CELLS_BY_COUNT, Cell
 
 
@@ -35,7 +35,7 @@ class Inequality:
     is_share: bool = False
 
 
-def inequality(threshold: Threshold, composition: Composition) -> Inequality:
+def inequality(threshold: VoteThreshold, composition: Composition) -> Inequality:
     """Return the linear inequality that a tally satisfies exactly when it meets a threshold.
 
     An upper limit (``at most``, ``fewer than``) is negated, so the comparison is always ``>=``.
@@ -44,9 +44,9 @@ def inequality(threshold: Threshold, composition: Composition) -> Inequality:
     --------
     >>> from formateur.voting.chamber import Size
     >>> iraq = Composition("council", Size(members=329, seated=329))
-    >>> inequality(Threshold(present="at least 2/3 of members"), iraq).minimum
+    >>> inequality(VoteThreshold(present="at least 2/3 of members"), iraq).minimum
     220
-    >>> majority = inequality(Threshold(in_favour="more than 1/2 of cast"), iraq)
+    >>> majority = inequality(VoteThreshold(in_favour="more than 1/2 of cast"), iraq)
     >>> majority.weights[Cell.IN_FAVOUR], majority.weights[Cell.AGAINST], majority.minimum
     (1, -1, 1)
     """
@@ -67,5 +67,5 @@ def inequality(threshold: Threshold, composition: Composition) -> Inequality:
         cell: sign * (denominator * (cell in counted_cells) - numerator * (cell in base_cells))
         for cell in Cell
     }
-    is_strict = bound.comparison in (Comparison.MORE_THAN, Comparison.FEWER_THAN)
+    is_strict = bound.comparison in (ComparisonOperator.MORE_THAN, ComparisonOperator.FEWER_THAN)
     return Inequality(weights, int(is_strict), quota, is_share=True)

@@ -1,7 +1,7 @@
 """Decision rules: the quorum and the majority that a ballot requires.
 
-A ``Rule`` consists of two conditions. The simplest condition is a ``Threshold``, which compares one
-count with a ``Bound``, as in ``in_favour: at least 2/3 of members``. The others are a plurality
+A ``Rule`` consists of two conditions. The simplest condition is a ``VoteThreshold``, which compares
+one count with a ``Bound``, as in ``in_favour: at least 2/3 of members``. The others are a plurality
 (``most votes``), a reference to a condition that the constitution defines by name, and ``all_of``
 or ``any_of`` of these. There is no negation: reverse the comparison instead (see
 docs/reference/keys.md).
@@ -32,7 +32,7 @@ class Base(StrEnum):
     CAST = "cast"  # in favour and against only
 
 
-class Comparison(StrEnum):
+class ComparisonOperator(StrEnum):
     """How a count is compared with its bound."""
 
     AT_LEAST = "at least"
@@ -43,7 +43,7 @@ class Comparison(StrEnum):
     @property
     def is_floor(self) -> bool:
         """True for a lower limit (``at least``, ``more than``), False for an upper limit."""
-        return self in (Comparison.AT_LEAST, Comparison.MORE_THAN)
+        return self in (ComparisonOperator.AT_LEAST, ComparisonOperator.MORE_THAN)
 
 
 _BASE_LABELS = {
@@ -74,7 +74,7 @@ class Bound(TextValue):
     """
 
     PATTERN: ClassVar[str] = (
-        rf"^({'|'.join(Comparison)}) (\d+|(?!0+/)\d+/(?!0+ )\d+ of ({'|'.join(Base)}))$"
+        rf"^({'|'.join(ComparisonOperator)}) (\d+|(?!0+/)\d+/(?!0+ )\d+ of ({'|'.join(Base)}))$"
     )
     EXAMPLES: ClassVar[tuple[str, ...]] = (
         "at least 2/3 of members",
@@ -82,7 +82,7 @@ class Bound(TextValue):
         "at least 176",
     )
 
-    comparison: Comparison
+    comparison: ComparisonOperator
     amount: Fraction
     base: Base | None = None
 
@@ -100,7 +100,7 @@ class Bound(TextValue):
             raise ValueError(f"cannot read {text!r}; {_BOUND_HINT}")
         comparison, numerator, denominator, base = match.groups()
         if denominator is None:
-            return cls(Comparison(comparison), Fraction(int(numerator)))
+            return cls(ComparisonOperator(comparison), Fraction(int(numerator)))
         if base not in set(Base):
             closest = nearest(base, Base)
             hint = f"did you mean '{closest}'? " if closest else ""
@@ -111,7 +111,9 @@ class Bound(TextValue):
             )
         if int(numerator) == 0 or int(denominator) == 0:
             raise ValueError(f"{numerator}/{denominator} is not a share between 0 and 1")
-        return cls(Comparison(comparison), Fraction(int(numerator), int(denominator)), Base(base))
+        return cls(
+            ComparisonOperator(comparison), Fraction(int(numerator), int(denominator)), Base(base)
+        )
 
     def quota(self, base_size: int) -> int:
         """Return the bound as a whole number of members, given the size of its base.
@@ -121,10 +123,10 @@ class Bound(TextValue):
         """
         exact = self.amount * base_size if self.base else self.amount
         quotas = {
-            Comparison.AT_LEAST: ceil(exact),
-            Comparison.MORE_THAN: floor(exact) + 1,
-            Comparison.AT_MOST: floor(exact),
-            Comparison.FEWER_THAN: ceil(exact) - 1,
+            ComparisonOperator.AT_LEAST: ceil(exact),
+            ComparisonOperator.MORE_THAN: floor(exact) + 1,
+            ComparisonOperator.AT_MOST: floor(exact),
+            ComparisonOperator.FEWER_THAN: ceil(exact) - 1,
         }
         return quotas[self.comparison]
 
@@ -150,7 +152,7 @@ class Bound(TextValue):
         return f"{self.comparison} {self.amount.numerator}/{self.amount.denominator} of {self.base}"
 
 
-class Threshold(FrozenModel):
+class VoteThreshold(FrozenModel):
     """A bound on one count: in the chamber, in a ``group``, or (``seats`` only) of a ``party``."""
 
     group: Id | None = None
@@ -168,7 +170,7 @@ class Threshold(FrozenModel):
         return [name for name in (*CELLS_BY_COUNT, "seats") if getattr(self, name)]
 
     @model_validator(mode="after")
-    def _check_single_count(self) -> "Threshold":
+    def _check_single_count(self) -> "VoteThreshold":
         counts = self._bounded_counts()
         if not counts:
             raise ValueError(
@@ -298,7 +300,7 @@ def _condition_tag(condition: Any) -> str:
 
 Condition = Annotated[
     Union[  # noqa: UP007 - the members are mutually recursive
-        Annotated[Threshold, Tag("threshold")],
+        Annotated[VoteThreshold, Tag("threshold")],
         Annotated[AllOf, Tag("all")],
         Annotated[AnyOf, Tag("any")],
         Annotated[MostVotes, Tag("most")],
@@ -349,12 +351,12 @@ def leaf_conditions(
 
 def thresholds_of(
     condition: Condition, named_conditions: Mapping[str, Condition]
-) -> Iterator[Threshold]:
+) -> Iterator[VoteThreshold]:
     """Yield every threshold within a condition, in order, expanding named conditions."""
     return (
         leaf
         for _, leaf in leaf_conditions(condition, named_conditions)
-        if isinstance(leaf, Threshold)
+        if isinstance(leaf, VoteThreshold)
     )
 
 

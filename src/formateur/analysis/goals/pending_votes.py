@@ -21,13 +21,13 @@ from formateur.constitution.steps import (
 )
 from formateur.record.situation import Sitting, Situation
 from formateur.voting.chamber import Composition
-from formateur.voting.rules import Bound, Rule, Threshold
+from formateur.voting.rules import Bound, Rule, VoteThreshold
 
 ON_A_PERSON = ("nominee", "candidates", "each candidate")
 MAX_STEPS = 20  # looked ahead for the next vote
 MOTION = "motion"  # the id of the only ballot of a motion
 MAJORITY = ""  # in the place of a step: more than half of the members
-MAJORITY_RULE = Rule(needs=Threshold(in_favour=Bound.parse("more than 1/2 of members")))
+MAJORITY_RULE = Rule(needs=VoteThreshold(in_favour=Bound.parse("more than 1/2 of members")))
 
 
 @dataclass(frozen=True, slots=True)

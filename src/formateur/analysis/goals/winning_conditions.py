@@ -18,12 +18,12 @@ from formateur.voting.rules import (
     AllOf,
     AnyOf,
     Bound,
-    Comparison,
+    ComparisonOperator,
     Condition,
     MostVotes,
     NamedCondition,
     Rule,
-    Threshold,
+    VoteThreshold,
 )
 from formateur.voting.tally import Action, Cell
 
@@ -107,7 +107,7 @@ def winning_conditions(
     More than half of 329 members (Iraq, art. 76(4)):
 
     >>> from formateur.voting.chamber import Size
-    >>> rule = Rule(needs=Threshold(in_favour=Bound.parse("more than 1/2 of members")))
+    >>> rule = Rule(needs=VoteThreshold(in_favour=Bound.parse("more than 1/2 of members")))
     >>> chamber = Composition("cor", Size(329, 329))
     >>> conditions = winning_conditions("vote", rule, chamber)
     >>> [condition.requirements[0].lower_bound for condition in conditions]
@@ -120,7 +120,7 @@ def winning_conditions(
     for quorum, majority in product(quorums, _sufficient_threshold_sets(needs, rule.conditions)):
         requirements: list[Requirement] = []
         for threshold in (*quorum, *majority):
-            if isinstance(threshold, Threshold):
+            if isinstance(threshold, VoteThreshold):
                 requirements.append(_requirement(threshold, composition, favour, rivals))
             elif not accepts_any_winner:
                 requirements += _plurality_requirements(favour, rivals)
@@ -135,10 +135,10 @@ def winning_conditions(
 
 def _sufficient_threshold_sets(
     condition: Condition, named: Mapping[str, Condition]
-) -> Iterator[tuple[Threshold | MostVotes, ...]]:
+) -> Iterator[tuple[VoteThreshold | MostVotes, ...]]:
     """Yield the sets of thresholds each of which is enough."""
     match condition:
-        case Threshold() | MostVotes():
+        case VoteThreshold() | MostVotes():
             yield (condition,)
         case NamedCondition():
             yield from _sufficient_threshold_sets(named[condition.name], named)
@@ -153,17 +153,17 @@ def _sufficient_threshold_sets(
 
 
 _OPPOSITE = {
-    Comparison.AT_LEAST: Comparison.FEWER_THAN,
-    Comparison.FEWER_THAN: Comparison.AT_LEAST,
-    Comparison.MORE_THAN: Comparison.AT_MOST,
-    Comparison.AT_MOST: Comparison.MORE_THAN,
+    ComparisonOperator.AT_LEAST: ComparisonOperator.FEWER_THAN,
+    ComparisonOperator.FEWER_THAN: ComparisonOperator.AT_LEAST,
+    ComparisonOperator.MORE_THAN: ComparisonOperator.AT_MOST,
+    ComparisonOperator.AT_MOST: ComparisonOperator.MORE_THAN,
 }
 
 
 def _negate(condition: Condition, named: Mapping[str, Condition]) -> Condition:
     """Return the condition that holds where this one fails: a motion of rejection must not pass."""
     match condition:
-        case Threshold():
+        case VoteThreshold():
             bound = condition.bound
             opposite = Bound(_OPPOSITE[bound.comparison], bound.amount, bound.base)
             return condition.model_copy(update={condition.count: opposite})
@@ -191,7 +191,7 @@ def _plurality_requirements(
 
 
 def _requirement(
-    threshold: Threshold,
+    threshold: VoteThreshold,
     composition: Composition,
     favour: Cell,
     rivals: tuple[Candidate | None, ...],

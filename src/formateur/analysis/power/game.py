@@ -42,7 +42,7 @@ from formateur.voting.rules import (
     MostVotes,
     NamedCondition,
     Rule,
-    Threshold,
+    VoteThreshold,
 )
 from formateur.voting.tally import Action, Cell
 from votegames import (
@@ -546,7 +546,7 @@ def _condition(
     condition: Condition, rule: Rule, composition: Composition, players: tuple[Player, ...]
 ) -> GameRule:
     match condition:
-        case Threshold():
+        case VoteThreshold():
             return _threshold_criterion(condition, composition, players)
         case AllOf():
             return conjunction(
@@ -564,7 +564,7 @@ def _condition(
 
 
 def _threshold_criterion(
-    threshold: Threshold, composition: Composition, players: tuple[Player, ...]
+    threshold: VoteThreshold, composition: Composition, players: tuple[Player, ...]
 ) -> GameRule:
     """Return a threshold as a criterion."""
     on_cells = inequality(threshold, composition)

@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
-from formateur.constitution.constitution import Finding
+from formateur.constitution.constitution import Diagnostic
 from formateur.constitution.decisions import Decision, Path
 from formateur.constitution.procedure import Chamber, Procedure
 from formateur.constitution.steps import (
@@ -198,7 +198,7 @@ VALUE_CHECKS: dict[ValueCheck, tuple[str, ...]] = {
 }
 
 
-def check_names(procedure: Procedure) -> Iterator[Finding]:
+def check_names(procedure: Procedure) -> Iterator[Diagnostic]:
     """Yield a finding for each unknown or duplicate id and each unrecognised phrase."""
     check_target = phrase_check("TARGET")
     check_start = phrase_check("election", "vacancy of OFFICE", "term of OFFICE")
@@ -210,25 +210,25 @@ def check_names(procedure: Procedure) -> Iterator[Finding]:
     checks += [(("starts", name), name, check_start) for name in procedure.starts]
     for path, field_value, check in checks:
         if message := check(procedure, field_value):
-            yield Finding(path, message, key=path == ("starts", field_value))
+            yield Diagnostic(path, message, key=path == ("starts", field_value))
     yield from _check_id_clashes(procedure)
     for path, name in values_at(procedure, "ends.*.survives.*", "decisions.*.paths.*.survives.*"):
         motion = procedure.motions.get(name)
         # A path may name the censure of a second chamber, which has no part in a formation.
         if motion and motion.kind != "censure" and not (path[0] == "decisions" and motion.chamber):
             message = f"a government survives only motions of censure; give {name!r} kind: censure"
-            yield Finding(path, message)
+            yield Diagnostic(path, message)
     uses = values_at(procedure, "decisions.*.paths.*.passes.*", "decisions.*.paths.*.survives.*")
     used = {name for _, name in uses}
     for name in procedure.motions.keys() - procedure.formation_motions.keys() - used:
         message = "no decision uses this motion; name it under 'passes' in a path, or remove it"
-        yield Finding(("motions", name), message, key=True, warning=True)
+        yield Diagnostic(("motions", name), message, key=True, warning=True)
     for path, step in values_at(procedure, "steps.*"):
         yield from _check_unique_ids((*path, "ballots"), "ballot", step.ballots)
     yield from _check_unique_ids(("amendments",), "amendment", procedure.amendments)
 
 
-def _check_id_clashes(procedure: Procedure) -> Iterator[Finding]:
+def _check_id_clashes(procedure: Procedure) -> Iterator[Diagnostic]:
     """Report ends and deadlines that share an id with a step, and ids that are reserved words."""
     for section in ("ends", "deadlines"):
         for name in getattr(procedure, section).keys() & procedure.steps.keys():
@@ -236,19 +236,19 @@ def _check_id_clashes(procedure: Procedure) -> Iterator[Finding]:
                 f"{name!r} is a step too; steps, ends and deadlines share their names, "
                 "so choose another"
             )
-            yield Finding((section, name), message, key=True, beside=("steps", name))
+            yield Diagnostic((section, name), message, key=True, beside=("steps", name))
     for path, _ in values_at(procedure, "steps.*", "ends.*"):
         if path[1] in (NO_CONSEQUENCE, "lapses"):
             message = f"{path[1]!r} is a word that deadlines use; choose another"
-            yield Finding(path, message, key=True)
+            yield Diagnostic(path, message, key=True)
 
 
-def _check_unique_ids(path: KeyPath, label: str, entries: tuple[Any, ...]) -> Iterator[Finding]:
+def _check_unique_ids(path: KeyPath, label: str, entries: tuple[Any, ...]) -> Iterator[Diagnostic]:
     ids = [entry.id for entry in entries]
     for index, name in enumerate(ids):
         if name in ids[:index]:
             message = f"the {label} {name!r} appears twice; give each its own id"
-            yield Finding((*path, index, "id"), message, beside=(*path, ids.index(name), "id"))
+            yield Diagnostic((*path, index, "id"), message, beside=(*path, ids.index(name), "id"))
 
 
 KeyProblem = tuple[str, str]  # (key, message); an empty key means the entry as a whole
@@ -426,9 +426,9 @@ KEY_CHECKS: dict[str, tuple[Callable[[Any], Iterable[KeyProblem]], ...]] = {
 }
 
 
-def check_keys(procedure: Procedure) -> Iterator[Finding]:
+def check_keys(procedure: Procedure) -> Iterator[Diagnostic]:
     """Yield a finding for each key that is missing or does not belong where it stands."""
     for pattern, checks in KEY_CHECKS.items():
         for path, entry in values_at(procedure, pattern):
             for key, message in (problem for check in checks for problem in check(entry)):
-                yield Finding((*path, key) if key else path, message, key=True)
+                yield Diagnostic((*path, key) if key else path, message, key=True)

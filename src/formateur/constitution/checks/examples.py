@@ -10,7 +10,7 @@ from datetime import date
 
 from formateur.constitution.ballots import select_target
 from formateur.constitution.checks.cross_references import KeyProblem, values_at
-from formateur.constitution.constitution import Constitution, Finding
+from formateur.constitution.constitution import Constitution, Diagnostic
 from formateur.constitution.procedure import Example, Procedure
 from formateur.constitution.steps import EntryCondition, Motion, Step, Successor, motion_key
 from formateur.errors import ProcedureError, suggest
@@ -21,7 +21,7 @@ from formateur.voting.rules import (
     Condition,
     MostVotes,
     NamedCondition,
-    Threshold,
+    VoteThreshold,
     leaf_conditions,
 )
 from formateur.voting.scalars import KeyPath
@@ -86,7 +86,7 @@ def condition_uses(procedure: Procedure) -> Iterator[ConditionUse]:
         if isinstance(field_value, EntryCondition):
             if field_value.seats is None:
                 continue
-            condition = Threshold(party=field_value.party, seats=field_value.seats)
+            condition = VoteThreshold(party=field_value.party, seats=field_value.seats)
         chamber = element.chamber or next(iter(procedure.chambers), "")
         ballot = None
         if isinstance(element, Step) and path[2] == "ballots":
@@ -97,7 +97,7 @@ def condition_uses(procedure: Procedure) -> Iterator[ConditionUse]:
         yield ConditionUse(source_path, condition, chamber, role, element.votes_on, step, ballot)
 
 
-def check_conditions(procedure: Procedure) -> Iterator[Finding]:
+def check_conditions(procedure: Procedure) -> Iterator[Diagnostic]:
     """Yield a finding for each condition that is circular, undefined or impossible to apply."""
     for name, condition in procedure.conditions.items():
         leaves = leaf_conditions(condition, procedure.conditions, visited_names=frozenset({name}))
@@ -105,16 +105,16 @@ def check_conditions(procedure: Procedure) -> Iterator[Finding]:
             message = (
                 f"the condition {name!r} is defined by itself; say what must hold in its place"
             )
-            yield Finding(("conditions", name), message, key=True)
+            yield Diagnostic(("conditions", name), message, key=True)
     for use in condition_uses(procedure):
         for path, leaf in leaf_conditions(use.condition, procedure.conditions, use.path):
             may_tie = isinstance(leaf, MostVotes) and use.role == "needs"
             if problem := _leaf_problem(procedure, use, leaf):
                 key, message = problem
-                yield Finding((*path, key) if key else path, message)
+                yield Diagnostic((*path, key) if key else path, message)
             elif may_tie and procedure.rule(use.step, use.ballot).tie is None:
                 message = "say tie: again, by lot, eldest or choice of OFFICE"
-                yield Finding(use.path[:-1], f"'most votes' may tie; {message}", key=True)
+                yield Diagnostic(use.path[:-1], f"'most votes' may tie; {message}", key=True)
 
 
 def _leaf_problem(procedure: Procedure, use: ConditionUse, leaf: Condition) -> KeyProblem | None:
@@ -131,14 +131,14 @@ def _leaf_problem(procedure: Procedure, use: ConditionUse, leaf: Condition) -> K
                 "",
                 f"'most votes' compares candidates, and {subject} for or against; write {example}",
             )
-        case Threshold():
+        case VoteThreshold():
             return _threshold_problem(procedure, leaf, use.chamber)
         case _:
             return None
 
 
 def _threshold_problem(
-    procedure: Procedure, threshold: Threshold, chamber: str
+    procedure: Procedure, threshold: VoteThreshold, chamber: str
 ) -> KeyProblem | None:
     """Return a problem if a threshold names an unknown group or can never be met."""
     definition = procedure.chambers.get(chamber)
@@ -170,7 +170,7 @@ def _threshold_problem(
     return None
 
 
-def check_examples(constitution: Constitution, examples: Iterable[Example]) -> Iterator[Finding]:
+def check_examples(constitution: Constitution, examples: Iterable[Example]) -> Iterator[Diagnostic]:
     """Yield a finding for each example that is malformed or states the wrong outcome."""
     for index, example in enumerate(examples):
         procedure = constitution.on(example.on_date, known=date.max)
@@ -178,7 +178,7 @@ def check_examples(constitution: Constitution, examples: Iterable[Example]) -> I
             _example_reference_problems(procedure, example)
         ) or _example_outcome_problems(procedure, example):
             is_at_key = message.startswith("missing") or key[:1] in (("groups",), ("seated",))
-            yield Finding(("examples", index, *key), message, key=is_at_key)
+            yield Diagnostic(("examples", index, *key), message, key=is_at_key)
 
 
 def _example_reference_problems(

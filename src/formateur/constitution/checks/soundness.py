@@ -1,8 +1,8 @@
 """Semantic validation of a constitution whose file has already been parsed.
 
 A constitution is valid if its base text and every amended version of it are. Each check yields a
-``Finding`` for each problem. References and keys are checked in ``cross_references.py``, conditions
-and examples in ``examples.py``, and the graph of steps and the amendments here.
+``Diagnostic`` for each problem. References and keys are checked in ``cross_references.py``,
+conditions and examples in ``examples.py``, and the graph of steps and the amendments here.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -17,7 +17,7 @@ from formateur.constitution.checks.cross_references import check_keys, check_nam
 from formateur.constitution.checks.examples import check_conditions, check_coverage, check_examples
 from formateur.constitution.constitution import (
     Constitution,
-    Finding,
+    Diagnostic,
     PathError,
     apply_amendments,
     resolve_path,
@@ -32,7 +32,7 @@ ErrorExplainer = Callable[[ValidationError, Mapping[str, Any]], Iterable[tuple[K
 MAX_MISSING_EXAMPLES = 10  # any more are summarised in one warning
 
 
-def check_procedure(procedure: Procedure) -> Iterator[Finding]:
+def check_procedure(procedure: Procedure) -> Iterator[Diagnostic]:
     """Yield the findings for one version of a procedure.
 
     Unreachable steps are not reported here, since an amendment may make them reachable.
@@ -50,7 +50,7 @@ def check_constitution(
     explain: ErrorExplainer,
     *,
     strict: bool = False,
-) -> list[Finding]:
+) -> list[Diagnostic]:
     """Return all errors and warnings for a constitution, its amendments and its examples.
 
     Parameters
@@ -91,7 +91,7 @@ def _missing_examples(
     versions: list["AmendedProcedure"],
     *,
     strict: bool,
-) -> list[Finding]:
+) -> list[Diagnostic]:
     """Return a finding for each missing example, located at its rule or amendment."""
     version_by_procedure = {id(version.procedure): version for version in versions}
     procedures = [
@@ -107,7 +107,7 @@ def _missing_examples(
             path = version_by_procedure[id(procedure)].source_path(use.path)
             vote = f"{use.step}.{use.ballot}" if use.ballot else use.step
             message = f"{vote}: {missing_text}"
-        findings.append(Finding(path, message, key=True, warning=not strict))
+        findings.append(Diagnostic(path, message, key=True, warning=not strict))
     if not strict and len(findings) > MAX_MISSING_EXAMPLES:  # they would bury the other findings
         message = f"{findings[0].message} (the first of {len(findings)} that are missing)"
         return [replace(findings[0], message=message)]
@@ -131,17 +131,17 @@ def reachable_targets(procedure: Procedure, *, without: str | None = None) -> fr
     return frozenset(shortest_paths(lambda name: successors.get(name, ()), *starts))
 
 
-def check_reachable(procedure: Procedure, reachable: frozenset[str]) -> Iterator[Finding]:
+def check_reachable(procedure: Procedure, reachable: frozenset[str]) -> Iterator[Diagnostic]:
     """Yield an error for each step, and a warning for each end, that is not in ``reachable``."""
     for name in procedure.steps.keys() - reachable:
         message = "cannot be reached from any start; remove it or let a step lead to it"
-        yield Finding(("steps", name), message, key=True)
+        yield Diagnostic(("steps", name), message, key=True)
     for name in procedure.ends.keys() - reachable:
         message = "no step leads to this end; remove it or let a step lead to it"
-        yield Finding(("ends", name), message, key=True, warning=True)
+        yield Diagnostic(("ends", name), message, key=True, warning=True)
 
 
-def check_deadline_starts(procedure: Procedure) -> Iterator[Finding]:
+def check_deadline_starts(procedure: Procedure) -> Iterator[Diagnostic]:
     """Yield a finding for each deadline whose start cannot precede the step that it limits."""
     deadlines = [
         (path, deadline, str(path[1]))
@@ -160,18 +160,18 @@ def check_deadline_starts(procedure: Procedure) -> Iterator[Finding]:
             and procedure.offices[office].term == "none"
         ):
             reason = f"the office {office} has no term that ends"
-            yield Finding((*path, "from"), f"{reason}; write 'vacancy of {office}'")
+            yield Diagnostic((*path, "from"), f"{reason}; write 'vacancy of {office}'")
         elif deadline.from_ == awaited and path[0] == "steps":
             reason = "counts from the step that it is to end with"
-            yield Finding((*path, "from"), f"{reason}; name an earlier milestone")
+            yield Diagnostic((*path, "from"), f"{reason}; name an earlier milestone")
         elif awaited is None or awaited in (milestone, *procedure.reachable_steps(milestone)):
             continue
         elif milestone in reachable - reachable_targets(procedure, without=awaited):
             reason = f"{milestone} comes only after {awaited}, so this deadline can never start"
-            yield Finding((*path, "from"), f"{reason}; name an earlier milestone")
+            yield Diagnostic((*path, "from"), f"{reason}; name an earlier milestone")
 
 
-def check_loops(procedure: Procedure) -> Iterator[Finding]:
+def check_loops(procedure: Procedure) -> Iterator[Diagnostic]:
     """Yield a finding for each cycle of steps that could repeat for ever.
 
     A cycle is acceptable if a deadline, an attempt limit or a list of mandates ends it, or if the
@@ -192,7 +192,7 @@ def check_loops(procedure: Procedure) -> Iterator[Finding]:
                 f"{cycle_text} can go round for ever: no deadline, tries or mandates end it. "
                 "If the law sets no limit say so: without_limit: reason"
             )
-            yield Finding(("steps", start), message, key=True)
+            yield Diagnostic(("steps", start), message, key=True)
 
 
 def _paths_within(
@@ -243,7 +243,7 @@ def _is_ended_by_deadline(procedure: Procedure, loop: frozenset[str]) -> bool:
     return False
 
 
-def check_amendments(constitution: Constitution) -> Iterator[Finding]:
+def check_amendments(constitution: Constitution) -> Iterator[Diagnostic]:
     """Yield a finding for each amendment with wrong dates, no author, a conflict or a bad path."""
     located = [
         (("amendments", index), amendment)
@@ -256,15 +256,15 @@ def check_amendments(constitution: Constitution) -> Iterator[Finding]:
                 f"ends on {amendment.until}, before it is in force on {amendment.from_}; correct "
                 "a date"
             )
-            yield Finding((*location, "until"), message, beside=(*location, "from"))
+            yield Diagnostic((*location, "until"), message, beside=(*location, "from"))
         if amendment.is_revocable and amendment.by is None:
             reason = f"say who made this {amendment.kind}, since whoever made it may change it"
-            yield Finding(location, f"missing 'by'; {reason}", key=True, warning=True)
+            yield Diagnostic(location, f"missing 'by'; {reason}", key=True, warning=True)
         for other_location, other in located[:position]:
             for path in _conflicting_paths(amendment, other):
                 reason = f"{other.id!r} sets this too from {amendment.from_}"
                 message = f"{reason}; join the two or correct a date"
-                yield Finding(
+                yield Diagnostic(
                     (*location, "set", path), message, key=True, beside=(*other_location, "set")
                 )
     yield from _check_amendment_paths(constitution)
@@ -285,7 +285,7 @@ def _paths_overlap(keys: tuple[str, ...], other_keys: tuple[str, ...]) -> bool:
     return keys[: len(other_keys)] == other_keys[: len(keys)]
 
 
-def _check_amendment_paths(constitution: Constitution) -> Iterator[Finding]:
+def _check_amendment_paths(constitution: Constitution) -> Iterator[Diagnostic]:
     """Apply the amendments in force on each change date, and report each invalid path once."""
     reported = set()
     for day in constitution.change_dates():
@@ -303,7 +303,7 @@ def _check_amendment_paths(constitution: Constitution) -> Iterator[Finding]:
                     )
                     if location not in reported:
                         reported.add(location)
-                        yield Finding(location, str(error), key=True)
+                        yield Diagnostic(location, str(error), key=True)
 
 
 @dataclass(frozen=True)
@@ -330,12 +330,14 @@ class AmendedProcedure:
     procedure: Procedure | None = None
     error: ValidationError | None = None
 
-    def findings(self, reachable: frozenset[str], explain: ErrorExplainer) -> list[Finding]:
+    def findings(self, reachable: frozenset[str], explain: ErrorExplainer) -> list[Diagnostic]:
         """Return the findings for this version, or its parsing errors, with paths into ``raw``."""
         if self.procedure:
             return [*check_procedure(self.procedure), *check_reachable(self.procedure, reachable)]
         return (
-            [Finding(*problem) for problem in explain(self.error, self.raw)] if self.error else []
+            [Diagnostic(*problem) for problem in explain(self.error, self.raw)]
+            if self.error
+            else []
         )
 
     def source_path(self, path: KeyPath) -> KeyPath:
@@ -351,7 +353,7 @@ class AmendedProcedure:
                         return ("amendments", index, "set", dotted_path, *path[len(keys) :])
         return ("amendments", self.changed[0][0], "set")
 
-    def relocate(self, finding: Finding) -> Finding:
+    def relocate(self, finding: Diagnostic) -> Diagnostic:
         """Return a finding with its path moved to the amendment that caused it."""
         path = self.source_path(finding.path)
         if path[-1] != "set":

@@ -10,7 +10,7 @@ from formateur.forecasting.backtest import observations as library
 from formateur.forecasting.backtest.observations import Observation, Spell
 from formateur.forecasting.cabinets import prior_chances
 from formateur.forecasting.features import Feature, cabinet_features, leader_features
-from formateur.forecasting.logit import Choice, fit_logit
+from formateur.forecasting.logit import ObservedChoice, fit_logit
 from formateur.forecasting.opportunity import is_region
 from formateur.forecasting.precedents import Floats, years_between
 from formateur.forecasting.record_features import PRIOR, Statements
@@ -70,7 +70,7 @@ def _fit_cabinets(observations: Sequence[Observation], start: date) -> Model:
     for observation, weight in zip(observations, weights, strict=True):
         features = dict(cabinet_features(observation.opportunity))
         table = _stack(features, observation.opportunity.members.shape[:1])
-        choices.append(Choice(table, observation.cabinet, weight))
+        choices.append(ObservedChoice(table, observation.cabinet, weight))
     return _label_weights(features, fit_logit(choices, np.zeros(len(features)), RIDGE))
 
 
@@ -81,7 +81,7 @@ def _fit_leaders(observations: Sequence[Observation]) -> Model:
             features = dict(leader_features(observation.opportunity))
             table = _stack(features, observation.opportunity.members.shape)[observation.cabinet]
             choices.append(
-                Choice(
+                ObservedChoice(
                     table[observation.inside], int(observation.inside[: observation.leader].sum())
                 )
             )
@@ -102,7 +102,7 @@ def _fit_statements(
     # With one weight for both kinds of commitment: the first two features are added up.
     merge = np.eye(len(PRIOR), dtype=np.float32)[:, 1:]
     merge[0, 0] = 1
-    merged = [Choice(c.features @ merge, c.chosen, c.weight, c.offset) for c in choices]
+    merged = [ObservedChoice(c.features @ merge, c.chosen, c.weight, c.offset) for c in choices]
     alike = merge @ fit_logit(merged, np.delete(prior, 1), STATEMENT_RIDGE)
     # So few formations must not turn a refusal into a reason to join.
     fitted = {"statements": apart, "statements_alike": alike}
@@ -112,7 +112,7 @@ def _fit_statements(
     }
 
 
-def _statement_choice(observation: Observation, weights: Weights, weight: float) -> Choice:
+def _statement_choice(observation: Observation, weights: Weights, weight: float) -> ObservedChoice:
     opportunity, members = observation.opportunity, observation.opportunity.members
     features: Iterator[Feature] = Statements(opportunity).features()
     by_name = dict(features)
@@ -121,7 +121,7 @@ def _statement_choice(observation: Observation, weights: Weights, weight: float)
     leader = int(observation.inside.argmax()) if observation.leader is None else observation.leader
     chosen = members[: observation.cabinet].sum() + observation.inside[:leader].sum()
     offset = np.log(prior_chances(opportunity, weights)[0][members] + 1e-30)
-    return Choice(table, int(chosen), weight, offset)
+    return ObservedChoice(table, int(chosen), weight, offset)
 
 
 def _fit_survival(spells: Iterable[Spell], start: date) -> Model:
@@ -136,7 +136,7 @@ def _fit_survival(spells: Iterable[Spell], start: date) -> Model:
                 endings.append(is_last)
                 days.append(spell.began)
     choices = [
-        Choice(np.outer([0, 1], [*row.values()]), int(has_ended), weight)
+        ObservedChoice(np.outer([0, 1], [*row.values()]), int(has_ended), weight)
         for row, has_ended, weight in zip(rows, endings, _recency(days, start), strict=True)
     ]
     return _label_weights(rows[0], fit_logit(choices, np.zeros(len(rows[0])), RIDGE))

@@ -7,7 +7,7 @@ new module must be imported here. See docs/contributing/architecture.md for what
 # In the order in which a message lists the kinds.
 # isort: off
 from formateur.record.events.votes import Call, HeldBallot, LostSitting
-from formateur.record.events.offices import Act, OfficeChange, PutForward, Term, Withdrawn
+from formateur.record.events.offices import Act, OfficeChange, PutForward, TermEnd, Withdrawn
 from formateur.record.events.cabinet import (
     Agreement,
     CabinetChange,
@@ -15,10 +15,10 @@ from formateur.record.events.cabinet import (
     EarlyElection,
     Notice,
 )
-from formateur.record.events.seats import BlocChange, Election, PartyChange, SeatCount, SeatMove
+from formateur.record.events.seats import BlocChange, Election, PartyChange, SeatsHeld, SeatMove
 from formateur.record.events.parties import Merger, NewLeader, Split
 from formateur.record.events.statements import Change, Contact, Incident, Lift, Statement, Commit
-from formateur.record.events.courts import Contest, DeadlineSet, Ruling
+from formateur.record.events.courts import LegalChallenge, DeadlineSet, Ruling
 from formateur.record.events.governments import (
     GovernmentChange,
     HeadOfStateChange,
@@ -35,7 +35,6 @@ __all__ = [
     "Change",
     "Commit",
     "Contact",
-    "Contest",
     "DeadlineSet",
     "Departure",
     "EarlyElection",
@@ -44,6 +43,7 @@ __all__ = [
     "HeadOfStateChange",
     "HeldBallot",
     "Incident",
+    "LegalChallenge",
     "Lift",
     "LostSitting",
     "Merger",
@@ -54,11 +54,11 @@ __all__ = [
     "PutForward",
     "Ruling",
     "Scheduled",
-    "SeatCount",
     "SeatMove",
+    "SeatsHeld",
     "Split",
     "Statement",
     "Talks",
-    "Term",
+    "TermEnd",
     "Withdrawn",
 ]

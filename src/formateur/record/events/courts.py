@@ -29,7 +29,7 @@ IRREVERSIBLE_KINDS = ("party", "election")  # what no court can undo
 
 
 @kind
-class Contest(EventBody):
+class LegalChallenge(EventBody):
     """A challenge before a court or body."""
 
     KEY = "contests"
@@ -208,7 +208,7 @@ class Ruling(EventBody):
         brought before this court since the event.
         """
         suit = challenge.what
-        if not isinstance(suit, Contest) or challenge.day < annulled.day:
+        if not isinstance(suit, LegalChallenge) or challenge.day < annulled.day:
             return False
         return suit.what == annulled.event.kind and suit.before.casefold() == self.by.casefold()
 
@@ -243,13 +243,15 @@ class Ruling(EventBody):
         if self.dismisses:
             dismissed = (entry.what for entry in situation.entries if entry.id == self.dismisses)
             suits = (
-                _describe_challenge(event) for event in dismissed if isinstance(event, Contest)
+                _describe_challenge(event)
+                for event in dismissed
+                if isinstance(event, LegalChallenge)
             )
             return f"dismissed: {next(suits, self.dismisses)}"
         return self.says or "the rules change"
 
 
-def _describe_challenge(contest: Contest) -> str:
+def _describe_challenge(contest: LegalChallenge) -> str:
     return f"the suit of {contest.who} ({contest.claim})"
 
 

@@ -258,7 +258,7 @@ class Resignation(OfficeChange):
 
 
 @kind
-class Term(EventBody):
+class TermEnd(EventBody):
     """When the term of an office ends, known beforehand: {office: …, ends: …}."""
 
     KEY = "term"

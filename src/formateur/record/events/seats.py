@@ -252,7 +252,7 @@ class Election(SeatList):
 
 
 @kind
-class SeatCount(SeatList):
+class SeatsHeld(SeatList):
     """The seats held on a day. They count from that day, and never before."""
 
     KEY = "count"
@@ -261,7 +261,7 @@ class SeatCount(SeatList):
     """lower, which is also the only one, or upper; without seats, those of upper are unknown."""
 
     @model_validator(mode="after")
-    def _check_not_empty(self) -> "SeatCount":
+    def _check_not_empty(self) -> "SeatsHeld":
         if not self.seats and self.chamber != UPPER:
             raise ValueError("missing 'seats'; give those of every party")
         return self

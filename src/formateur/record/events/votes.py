@@ -19,7 +19,7 @@ from formateur.record.descriptions import describe_person
 from formateur.record.event import Entry, EventBody, kind
 from formateur.record.situation import RecordedBallot, Sitting, Situation
 from formateur.voting.chamber import RecordedTally
-from formateur.voting.evaluation import Outcome, evaluate_condition
+from formateur.voting.evaluation import BallotOutcome, evaluate_condition
 from formateur.voting.references import (
     ActorId,
     PersonId,
@@ -118,7 +118,7 @@ class HeldBallot(Tally, EventBody):
             builder.close_sitting(self.step, entry.day)
             self._record(entry, builder, None)
             builder.state = apply_motion(
-                builder.state, context, motion, Outcome(self.outcome), self.elected
+                builder.state, context, motion, BallotOutcome(self.outcome), self.elected
             )
             return
         due = due_ballot(builder.state, context, self.step, self.ballot)
@@ -137,7 +137,7 @@ class HeldBallot(Tally, EventBody):
         )
         decided = DecidedBallot(
             step=self.step,
-            outcome=Outcome(self.outcome),
+            outcome=BallotOutcome(self.outcome),
             ballot=due.id,
             candidates=self._candidates_by_votes(),
             elected=elected,
@@ -148,7 +148,7 @@ class HeldBallot(Tally, EventBody):
             ),
         )
         builder.state = apply_ballot(builder.state, context, decided)
-        if decided.outcome is Outcome.PASSED:
+        if decided.outcome is BallotOutcome.PASSED:
             builder.candidates.pop(self.step, None)
         self._check_not_barred(entry, builder, context.procedure.steps[self.step].fills or "")
 

@@ -8,7 +8,7 @@ from formateur.constitution.decisions import DECISION_KINDS
 from formateur.formatting import iso_date
 from formateur.record.cache import cached, files_in, program_files
 from formateur.record.event import Event, Subject
-from formateur.record.events import Election, GovernmentChange, SeatCount
+from formateur.record.events import Election, GovernmentChange, SeatsHeld
 from formateur.record.library import LIBRARY
 from formateur.record.polity import Polity
 from formateur.report.document.messages import as_heading, format_short_day, phrase, say
@@ -41,7 +41,7 @@ def _first_days(polity: Polity) -> Row:
         event = entry.what
         has = {
             "leaders_from": isinstance(event, GovernmentChange) and event.head,
-            "seats_from": isinstance(event, Election | SeatCount) and event.seats,
+            "seats_from": isinstance(event, Election | SeatsHeld) and event.seats,
             "cabinets_from": isinstance(event, GovernmentChange) and event.cabinet,
         }
         days = dict.fromkeys(filter(has.get, has), entry.day) | days

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.formatting import capitalize
 from formateur.record.event import Entry
-from formateur.record.events import Election, Scheduled, SeatCount
+from formateur.record.events import Election, Scheduled, SeatsHeld
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
 from formateur.report.document.messages import format_day, phrase, say
@@ -40,7 +40,7 @@ def old_counts(latest: Situation, _today: date) -> Tasks:
     entries = {entry.key: entry for entry in (*(polity.history if polity else ()), *latest.entries)}
     by_chamber: dict[str, Entry] = {}
     for entry in sorted(entries.values(), key=lambda entry: entry.day):
-        if isinstance(entry.what, Election | SeatCount):
+        if isinstance(entry.what, Election | SeatsHeld):
             by_chamber[getattr(entry.what, "chamber", "lower")] = entry
     last_event = max(_event_days(latest), default=date.min)
     for chamber, entry in by_chamber.items():
@@ -59,7 +59,7 @@ def unread_sources(latest: Situation, today: date) -> Tasks:
 def _event_days(latest: Situation) -> Iterator[date]:
     """Yield the days on which something happened: not those of counts, or of dates to come."""
     for entry in latest.entries:
-        if not (entry.event.observed or isinstance(entry.what, Scheduled | SeatCount)):
+        if not (entry.event.observed or isinstance(entry.what, Scheduled | SeatsHeld)):
             yield entry.day
 
 

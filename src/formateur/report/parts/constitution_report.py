@@ -38,7 +38,7 @@ from formateur.voting.rules import (
     Base,
     Condition,
     Rule,
-    Threshold,
+    VoteThreshold,
     describe_quorum,
     expand_named_conditions,
     thresholds_of,
@@ -356,7 +356,7 @@ def describe_rule(procedure: Procedure, step: str, ballot: str | None = None) ->
 
 def _add_seat_count(condition: Condition, members: int) -> str:
     """Add the seats to a single threshold of the whole chamber, unless they depend on turnout."""
-    if not isinstance(condition, Threshold):
+    if not isinstance(condition, VoteThreshold):
         return str(condition)[1:-1] if isinstance(condition, AllOf | AnyOf) else str(condition)
     if condition.group or condition.bound.base in (Base.PRESENT, Base.VOTING, Base.CAST):
         return str(condition)

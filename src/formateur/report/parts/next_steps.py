@@ -34,7 +34,7 @@ from formateur.report.wording.drafts import compose_line
 from formateur.report.wording.naming import Names
 from formateur.voting.chamber import Composition
 from formateur.voting.evaluation import quotas_of
-from formateur.voting.rules import AllOf, AnyOf, Base, MostVotes, Rule, Threshold, thresholds_of
+from formateur.voting.rules import AllOf, AnyOf, Base, MostVotes, Rule, VoteThreshold, thresholds_of
 
 MAX_DEADLINES = 2
 SHARES = {
@@ -130,7 +130,7 @@ def _describe_rule(rule: Rule, composition: Composition) -> str:
         parts = needs.all_of if isinstance(needs, AllOf) else needs.any_of
         texts = (_describe_rule(replace(rule, needs=part), composition) for part in parts)
         return join(texts, "and" if isinstance(needs, AllOf) else "or")
-    bound = needs.in_favour if isinstance(needs, Threshold) else None
+    bound = needs.in_favour if isinstance(needs, VoteThreshold) else None
     if bound and not quotas.at_full_attendance:
         members = composition.whole.members
         return phrase("law-needs", kind="absolute", votes=quotas.in_favour, members=members)

@@ -19,7 +19,7 @@ from formateur.report.parts.counts import ballot_count
 from formateur.report.timeline.follow import Evening, evenings_of
 from formateur.report.wording.assemble import has_own_events, sources_of
 from formateur.report.wording.naming import Names, color_of
-from formateur.storage.summary import Cabinet, distinct_cabinets
+from formateur.storage.summary import CabinetSpell, distinct_cabinets
 
 MAX_EVENTS, MAX_VISITS = 20, 6
 END_OF_WAR = date(1945, 9, 2)
@@ -161,7 +161,7 @@ def governments(situation: Situation) -> list[Row]:
     ]
 
 
-def _government(cabinet: Cabinet, polity: Polity) -> Row:
+def _government(cabinet: CabinetSpell, polity: Polity) -> Row:
     """Return a cabinet as a row of `governments`."""
     government, event, parties = cabinet.government, cabinet.event, polity.file.parties
     person = polity.file.people.get(government.head or "")

@@ -15,7 +15,7 @@ from formateur.record.inspection import Findings, Inspection
 from formateur.record.schema import membership_problems, split_of
 from formateur.storage.checks.name_checks import check_names
 from formateur.voting.references import Reference, ReferenceKind, find_references
-from formateur.voting.rules import Threshold, leaf_conditions
+from formateur.voting.rules import VoteThreshold, leaf_conditions
 from formateur.voting.scalars import KeyPath
 
 HEX_COLOR = re.compile(r"#[0-9a-fA-F]{6}")
@@ -167,7 +167,7 @@ def _check_parties_in_constitution(record: Formation, findings: Findings) -> Non
     required_parties = []
     for use in condition_uses(procedure):
         for _, leaf in leaf_conditions(use.condition, procedure.conditions):
-            if isinstance(leaf, Threshold) and leaf.party:
+            if isinstance(leaf, VoteThreshold) and leaf.party:
                 required_parties.append(leaf.party)
     thresholds = [step.only_if for step in procedure.steps.values() if step.only_if]
     required_parties += [threshold.party for threshold in thresholds if threshold.party]

@@ -28,7 +28,7 @@ from formateur.storage.checks.header_checks import check_header
 from formateur.storage.checks.name_checks import check_names
 from formateur.storage.formats.schema_errors import schema_violations
 from formateur.voting.chamber import RecordedTally
-from formateur.voting.evaluation import Outcome
+from formateur.voting.evaluation import BallotOutcome
 from formateur.voting.references import find_references
 from formateur.voting.scalars import KeyPath
 from formateur.voting.tally import CELL_NAMES, Figure, Tally
@@ -238,7 +238,11 @@ def _describe_outcome_mismatch(ballot: RecordedBallot) -> str | None:
     evaluation = ballot.evaluation
     if evaluation is None:
         return None  # void
-    if ballot.computed is Outcome.TIE and ballot.recorded == Outcome.PASSED and ballot.elected:
+    if (
+        ballot.computed is BallotOutcome.TIE
+        and ballot.recorded == BallotOutcome.PASSED
+        and ballot.elected
+    ):
         return None  # decided by lot, by age or by an officeholder
     rule = ballot.cite or ballot.step
     if not ballot.agrees:
@@ -249,7 +253,7 @@ def _describe_outcome_mismatch(ballot: RecordedBallot) -> str | None:
     if (
         ballot.elected
         and evaluation.elected
-        and ballot.recorded == ballot.computed == Outcome.PASSED
+        and ballot.recorded == ballot.computed == BallotOutcome.PASSED
     ):
         is_disputed = any(figure.others for figure in ballot.tally.votes.values())
         if ballot.elected != evaluation.elected and not is_disputed:

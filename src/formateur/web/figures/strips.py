@@ -16,7 +16,7 @@ Segment = tuple[Row | None, float, str | None]
 
 
 @dataclass(frozen=True, slots=True)
-class Term:
+class StripSegment:
     """The cabinets of one head of government in a row; widths are shares of the whole strip."""
 
     surname: str
@@ -32,7 +32,7 @@ class Term:
 class GovernmentStrip:
     """The terms from the left, and the years that are marked, each with its place from 0 to 1."""
 
-    terms: Sequence[Term]
+    terms: Sequence[StripSegment]
     years: Sequence[tuple[int, float]]
 
 
@@ -53,7 +53,7 @@ def government_strip(rows: Sequence[Row], day: date) -> GovernmentStrip:
     step = next(step for step in (1, 2, 5, 10, 20) if day.year - first.year < step * MAX_TICKS)
     years = (year for year in range(first.year + 1, day.year + 1) if year % step == 0)
     return GovernmentStrip(
-        [Term(*term) for term in terms],
+        [StripSegment(*term) for term in terms],
         [(year, (date(year, 1, 1) - first).days / length) for year in years],
     )
 

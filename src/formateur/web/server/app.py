@@ -57,7 +57,7 @@ MEDIA_TYPES = {
 NOT_FOUND = "Check the address, or look for the country on the home page."
 
 
-class Refusal(BaseModel):
+class ErrorResponse(BaseModel):
     """Why there is no answer."""
 
     error: str
@@ -117,7 +117,7 @@ TEXT = {"schema": {"type": "string"}}
 REDIRECT: dict[int | str, dict[str, Any]] = {303: {"description": "The page to go on to"}}
 REFUSAL = {
     "description": "Why there is no answer: JSON where JSON was asked for, else a page or text",
-    "model": Refusal,
+    "model": ErrorResponse,
     "content": {"text/html": TEXT, "text/plain": TEXT},
 }
 routes = APIRouter(responses={"4XX": REFUSAL})

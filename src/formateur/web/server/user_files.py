@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from hashlib import sha256
 from pathlib import Path
 
-from formateur.editing.writing import Draft
+from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
 from formateur.record.library import is_library_polity, polity_id_of, user_folder, user_record
 from formateur.storage.formats.yaml_reader import MAX_BYTES
@@ -45,9 +45,9 @@ class UserFile:
             f"{path} is neither a formation's file nor an overlay; begin one with formateur new"
         )
 
-    def open(self) -> Draft:
-        """Read it, with the errors of `Draft.open`."""
-        return Draft.open(self.place if self.is_overlay else str(self.path), self.path)
+    def open(self) -> FileDraft:
+        """Read it, with the errors of `FileDraft.open`."""
+        return FileDraft.open(self.place if self.is_overlay else str(self.path), self.path)
 
     def version(self) -> str:
         """Return a hash of its content and of the files that are read with it."""

@@ -8,7 +8,7 @@ from http import HTTPStatus
 from pathlib import Path
 
 from formateur.editing.undo import delete_events, user_events
-from formateur.editing.writing import Draft
+from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import format_date
 from formateur.record.formation import Formation
@@ -105,7 +105,10 @@ class PlaceView:
             if self.valid_text is None:
                 raise
             name = file.place if file.is_overlay else str(file.path)
-            record, tools.is_outdated = Draft(name, file.path, None, self.valid_text).load(), True
+            record, tools.is_outdated = (
+                FileDraft(name, file.path, None, self.valid_text).load(),
+                True,
+            )
             return record, None
         tools.events = user_events(draft, record) if draft.old_text else ()
         return record, draft.text
@@ -221,7 +224,7 @@ def undo_event(target: Target, form: Undo) -> Reply:
     return redirect(page_address(target.name))
 
 
-def _load(draft: Draft) -> Record:
+def _load(draft: FileDraft) -> Record:
     return load_polity(draft.name) if draft.old_text is None else draft.load()
 
 

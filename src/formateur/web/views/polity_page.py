@@ -8,7 +8,7 @@ from typing import Any
 
 from formateur.formatting import capitalize
 from formateur.record.event import Subject
-from formateur.record.events import SeatCount as CountedSeats
+from formateur.record.events import SeatsHeld
 from formateur.record.library import is_library_polity, library_constitutions
 from formateur.record.situation import Situation
 from formateur.report.answers.assumptions import assume
@@ -335,7 +335,7 @@ class PolityPage:
         upper = [
             entry
             for entry in self.shown.entries
-            if isinstance(entry.what, CountedSeats) and entry.what.chamber != "lower"
+            if isinstance(entry.what, SeatsHeld) and entry.what.chamber != "lower"
         ][-1:]
         is_other_chamber = self.counts[1:] and self.counts[1].chamber != self.counts[0].chamber
         return sources_of(self.shown, *upper) if upper and is_other_chamber else self.seat_sources
