@@ -16,7 +16,7 @@ from formateur.cli import run
 from formateur.editing.template import copy_formation
 from formateur.record.event import Subject
 from formateur.record.library import user_record
-from formateur.storage.audit import check_file
+from formateur.storage.file_checks import check_file
 from formateur.storage.files import load
 from sweeps import sweep
 

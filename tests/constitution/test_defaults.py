@@ -8,7 +8,7 @@ import pytest
 
 import small
 from formateur.constitution.step_text import step_label, verb_phrase
-from formateur.storage.audit import check_file
+from formateur.storage.file_checks import check_file
 from formateur.storage.files import load_constitution
 
 VOTE = "ballots: [{id: only, needs: {in_favour: at least 3}}], passed: done, failed: done, cite: a"

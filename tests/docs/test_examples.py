@@ -9,7 +9,7 @@ from typer.main import get_command
 
 from formateur.cli import run
 from formateur.cli.commands import app
-from formateur.storage.audit import check_file
+from formateur.storage.file_checks import check_file
 
 pytestmark = pytest.mark.manual
 

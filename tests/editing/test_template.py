@@ -16,7 +16,7 @@ from formateur.errors import FormateurError
 from formateur.record.countries import code_of
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.counts import is_chamber_pending
-from formateur.storage.audit import check_file
+from formateur.storage.file_checks import check_file
 from formateur.storage.formats.atomic_write import save, save_new
 from formateur.storage.formats.yaml_edit import append_events
 from formateur.storage.lookup import find_formation

@@ -14,7 +14,7 @@ from two_codings import (
 import formateur as fm
 import small
 from formateur.report.listings.replay import replay
-from formateur.storage.audit import check_file
+from formateur.storage.file_checks import check_file
 
 CONSTITUTION = small.small_constitution("""
     offices: {prime_minister: {name: Prime Minister, until_filled: caretaker}}

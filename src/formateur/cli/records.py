@@ -433,7 +433,7 @@ def _upgrade(paths: list[Path]) -> None:
 
 def _validate(files: list[Path], *, library: bool) -> None:
     """Print the problems of files; exit with 1 if any is an error."""
-    from formateur.storage.audit import check_file, library_files
+    from formateur.storage.file_checks import check_file, library_files
 
     paths = [*files, *(library_files() if library else ())]
     if not paths:

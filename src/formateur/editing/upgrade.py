@@ -25,8 +25,8 @@ from formateur.record.polity import Polity
 from formateur.record.schema import FORMAT, OverlayFile
 from formateur.record.situation import Situation
 from formateur.record.yaml_document import Document, format_path
-from formateur.storage.audit import find_formation_file
 from formateur.storage.event_log import sentence_date_key
+from formateur.storage.file_checks import find_formation_file
 from formateur.storage.files import load_polity, read_overlay
 from formateur.storage.formats.atomic_write import has_content, save, save_new
 from formateur.storage.formats.versions import infer_motion_kinds, is_outdated

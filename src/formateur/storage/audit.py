@@ -1,13 +1,10 @@
-"""Hand-written audits of published reports, and ``check_file``, which validates any kind of file.
+"""Hand-written audits of published reports.
 
 An audit lists a report's claims, each with a verdict and the recorded events that bear on it.
 """
 
-import re
-from collections.abc import Iterable, Iterator
-from dataclasses import replace
+from collections.abc import Iterator
 from datetime import date
-from itertools import chain
 from pathlib import Path
 from typing import Literal
 
@@ -18,28 +15,14 @@ from formateur.record.event import Entry
 from formateur.record.events import HeldBallot, LostSitting
 from formateur.record.formation import Formation
 from formateur.record.library import (
-    EXAMPLES,
     LIBRARY,
-    POLITY_FILE,
-    library_constitutions,
-    library_path,
-    library_polities,
 )
 from formateur.record.yaml_document import Document
-from formateur.storage.checks.validation import constitution_problems, record_problems
 from formateur.storage.documents import validate_file
-from formateur.storage.event_log import days_of
 from formateur.storage.files import (
     load_formation,
-    load_unchecked,
-    missing_file_error,
-    read_constitution,
     read_document,
-    read_examples,
-    read_overlay,
 )
-from formateur.storage.formats.yaml_reader import read_yaml
-from formateur.storage.polity_checks import polity_problems
 from formateur.voting.scalars import Day, FileId, FrozenModel, Id, Int, KeyPath, Source, Text
 
 Verdict = Literal["agrees", "differs", "not on record"]
@@ -208,97 +191,3 @@ def _figure_problems(figure: ComputedFigure, formation: Formation) -> Iterator[t
             f"no ballot or lost sitting for {figure.sitting!r} on {figure.on} in {formation.id}"
         )
         yield "sitting", message
-
-
-def library_files() -> tuple[Path, ...]:
-    """Return the paths of the library's constitutions, polities and audits, in that order.
-
-    Files of examples are checked with their constitution, and histories and formations with their
-    ``polity.yaml``.
-    """
-    constitutions = filter(None, map(library_path, library_constitutions()))
-    polities = (LIBRARY / polity / POLITY_FILE for polity in library_polities())
-    return (*constitutions, *polities, *sorted((LIBRARY / "audits").glob("*.yaml")))
-
-
-def check_file(
-    path: Path, *, strict: bool = False, other_files: Iterable[Path] = ()
-) -> list[Problem]:
-    """Validate a formation, overlay, constitution or audit file, and return all its problems.
-
-    Parameters
-    ----------
-    path
-        The file. Its kind is recognised from its keys.
-    strict
-        Turn warnings into errors.
-    other_files
-        Where to look first for an overlay's formation. After these come ``ID.yaml`` beside the
-        overlay, and the library.
-
-    Returns
-    -------
-    list of Problem
-        Errors and warnings; empty if the file is valid.
-    """
-    try:
-        problems = _check_by_kind(path, strict=strict, other_files=other_files)
-    except RecordError as error:
-        problems = list(error.problems)
-    return [replace(problem, warning=False) for problem in problems] if strict else problems
-
-
-def _check_by_kind(path: Path, *, strict: bool, other_files: Iterable[Path]) -> list[Problem]:
-    """Read a file and run the checks for its kind; syntax and schema errors are raised."""
-    folder = path if path.is_dir() else path.parent
-    is_polity_file = re.fullmatch(r"(polity|history|constitution|[\d-]+)\.yaml", path.name)
-    if (folder / POLITY_FILE).is_file() and (is_polity_file or path.is_dir()):
-        return polity_problems(folder)
-    if path.is_dir():
-        message = "is missing; a polity's folder needs it. Or name the files to check"
-        return [Problem(str(path / POLITY_FILE), 1, 1, "(file)", message)]
-    document = read_yaml(path)
-    if path.name.endswith(EXAMPLES):
-        document = read_yaml(path.with_name(f"{path.name.removesuffix(EXAMPLES)}.yaml"))
-    if "constitution" in document.data and "formation" not in document.data:
-        return constitution_problems(
-            *read_constitution(document), *read_examples(document), strict=strict
-        )
-    if "audit" in document.data:
-        return check_audit(document)[2]
-    if "overlay" in document.data:
-        return _check_overlay(document, (*other_files, path.parent))
-    return record_problems(load_unchecked(document))
-
-
-def _check_overlay(document: Document, search_paths: Iterable[Path]) -> list[Problem]:
-    """Return an overlay's problems, checked on its formation from these paths or the library."""
-    name = read_overlay(document).polity
-    user_file = find_formation_file(name, search_paths)
-    try:
-        formation = load_unchecked(user_file or name, overlays=[document])
-    except UnknownNameError as error:
-        advice = f"name its file too: formateur check {document.name} FILE"
-        raise missing_file_error(document, "polity", error, advice) from None
-    formations = [formation]
-    if polity := formation.polity:  # each event is checked in the range of its day
-        formations += map(
-            polity.formation_on, [max(day, polity.begins) for day in days_of(document)]
-        )
-    problems = chain.from_iterable(map(record_problems, dict.fromkeys(formations)))
-    return sorted({problem for problem in problems if problem.file == document.name})
-
-
-def find_formation_file(name: str, search_paths: Iterable[Path]) -> Path | None:
-    """Return the self-contained file of a formation among files and folders; None if it is not."""
-    files = (path / f"{name}.yaml" if path.is_dir() else path for path in search_paths)
-    return next((file for file in files if _is_formation_file(file, name)), None)
-
-
-def _is_formation_file(path: Path, name: str) -> bool:
-    """Return whether a path is a readable formation file with the given id."""
-    try:
-        data = read_yaml(path).data if path.is_file() else {}
-    except RecordError:  # reported when that file itself is checked
-        return False
-    return data.get("formation", data.get("case")) == name and "constitution" in data

@@ -10,8 +10,8 @@ from formateur.editing.template import copy_formation
 from formateur.errors import Problem, RecordError
 from formateur.record.formation import Formation
 from formateur.record.schema import FormationFile
-from formateur.storage.audit import check_file
 from formateur.storage.checks.validation import raise_on_errors, record_problems
+from formateur.storage.file_checks import check_file
 from formateur.storage.files import build_formation, load, load_constitution
 from formateur.storage.formats.yaml_reader import parse_yaml
 from small import load_text

@@ -14,9 +14,9 @@ from formateur.errors import FormateurError, RecordError
 from formateur.record.event import KINDS as EVENT_KINDS
 from formateur.record.inspection import Findings, Inspection
 from formateur.record.library import library_path
-from formateur.storage.audit import check_file
 from formateur.storage.checks.name_checks import check_names
 from formateur.storage.checks.validation import record_problems
+from formateur.storage.file_checks import check_file
 from formateur.storage.files import load, load_unchecked
 from formateur.storage.formats.yaml_reader import MAX_BYTES, parse_yaml, read_yaml
 from formateur.voting.references import Reference, ReferenceKind
