@@ -7,24 +7,15 @@ import pytest
 
 import formateur as fm
 from formateur.report.listings.wait_precedents import (
-    comparable_waits,
-    count_formed,
     hung_parliament_waits,
     last_presidential_wait,
     longest_wait,
-    similar_waits,
 )
-from formateur.storage.summary import Wait
 
 
-def test_a_wait_is_compared_with_those_that_were_as_long() -> None:
+def test_a_wait_is_compared_with_the_longest_of_the_country() -> None:
     eve = fm.load("iraq-2021").on("2022-02-06")
-    assert re.findall(r"\d+", str(similar_waits(eve))) == ["28", "1945", "119", "12", "30"]
     assert re.findall(r"\d+", str(longest_wait(eve))) == ["2010", "289"]
-
-
-def test_no_rate_is_given_where_hardly_anybody_has_waited_as_long() -> None:
-    assert similar_waits(fm.load("belgium-2010").on("2011-01-01")).key == "brief-rare-wait"
 
 
 @pytest.mark.parametrize(
@@ -32,7 +23,7 @@ def test_no_rate_is_given_where_hardly_anybody_has_waited_as_long() -> None:
 )
 def test_there_are_no_precedents_once_the_wait_is_over(name: str, day: str) -> None:
     situation = fm.load(name).on(day)
-    assert (similar_waits(situation), longest_wait(situation)) == (None, None)
+    assert longest_wait(situation) is None
 
 
 def test_the_last_wait_for_a_president_is_given_without_hindsight() -> None:
@@ -52,19 +43,7 @@ def test_nothing_later_than_the_day_is_counted() -> None:
     assert not any(wait.country == "BEL" and wait.election.year == 2010 for wait in known)
 
 
-def test_a_parliament_that_was_dissolved_before_counts_neither_way() -> None:
-    past = [
-        Wait("A", date(2000, 1, 1), 100, is_governed=False),
-        Wait("A", date(2004, 1, 1), 50, is_governed=True),
-    ]
-    assert count_formed(past, 30, 60) == (1, 2)  # the first was still waiting on day 60
-    assert count_formed(past, 30, 120) == (1, 1)
-
-
-def test_precedents_leave_out_other_countries_selected_for_long_waits() -> None:
-    chosen = Wait("A", date(2000, 1, 1), 500, is_governed=True, is_in_parlgov=False)
-    assert comparable_waits([chosen], "B") == []
-    assert comparable_waits([chosen], "A") == [chosen]
+def test_countries_selected_for_long_waits_are_marked() -> None:
     assert {wait.country for wait in hung_parliament_waits() if not wait.is_in_parlgov} >= {
         "IRQ",
         "LBN",

@@ -27,7 +27,6 @@ from formateur.report.lead.outlook import Outlook, Story
 from formateur.report.listings.wait_precedents import (
     last_presidential_wait,
     longest_wait,
-    similar_waits,
 )
 from formateur.report.parts.constitution_report import describe_step
 from formateur.report.parts.counts import STALE_DAYS, is_chamber_pending
@@ -169,7 +168,6 @@ def _details(situation: Situation) -> Iterator[Section]:
     """Yield what ``--full`` adds. Commitments and events are worded as `assume` accepts them."""
     dates = (due.to_line(situation.day) for due in upcoming_dates(situation))
     yield Chronology("dates", phrase("brief-title", topic="dates"), tuple(dates))
-    yield Passage("precedents", "", tuple(filter(None, [similar_waits(situation)])))
     commitments = [active.latest for active in situation.commitments.values()]
     yield _chronology("commitments", sorted(commitments, key=lambda entry: entry.day), situation)
     procedure = situation.procedure

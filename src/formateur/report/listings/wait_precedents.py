@@ -1,6 +1,5 @@
 """Precedents: how long parliaments since 1945 waited for a government, and how waits ended."""
 
-from collections.abc import Iterable
 from datetime import date
 from functools import cache
 from operator import attrgetter
@@ -16,8 +15,6 @@ from formateur.storage.summary import Wait, all_waits, polity_waits
 
 LONG_WAIT = 60  # days after an election
 NOTABLE = 90  # days below which an earlier wait is no precedent
-SOON = 30  # days
-FEWEST = 5  # parliaments below which a share says nothing
 # Governments were provisional until the constitution stood.
 CONSTITUENT = {("FRA", 1945), ("FRA", 1946), ("PRT", 1975)}
 
@@ -32,31 +29,6 @@ def _is_precedent(wait: Wait) -> bool:
     return wait.is_hung and (wait.country, wait.election.year) not in CONSTITUENT
 
 
-def count_formed(past: Iterable[Wait], waited_days: int, by_day: int) -> tuple[int, int]:
-    """Return how many parliaments had a government by ``by_day``, of how many that were waiting.
-
-    Both are days after the election; waiting means without a government after ``waited_days``.
-
-    Examples
-    --------
-    >>> past = [Wait("A", date(2000, 1, 1), 40, True), Wait("A", date(2004, 1, 1), 90, True)]
-    >>> count_formed(past, 30, 60)
-    (1, 2)
-    """
-    # A parliament that was replaced before that day counts neither way.
-    waiting = [
-        wait
-        for wait in past
-        if wait.days > waited_days and (wait.is_governed or wait.days >= by_day)
-    ]
-    return sum(wait.is_governed and wait.days <= by_day for wait in waiting), len(waiting)
-
-
-def comparable_waits(past: Iterable[Wait], code: str) -> list[Wait]:
-    """Return the waits to take a rate from: those of ParlGov, and the country's own."""
-    return [wait for wait in past if wait.country == code or wait.is_in_parlgov]
-
-
 def is_awaiting_government(situation: Situation) -> bool:
     """True if the first government after an election is waited for, as far as the record goes."""
     state = situation.state
@@ -68,18 +40,6 @@ def is_awaiting_government(situation: Situation) -> bool:
         and not dissolved
         and situation.day <= situation.formation.ends
     )
-
-
-def similar_waits(situation: Situation) -> Sentence | None:
-    """Say how many parliaments that had waited as long had a government a month later."""
-    if not is_awaiting_government(situation):
-        return None
-    code, days = country_of(situation.formation.file.constitution), situation.days_since_election
-    past = [wait for wait in hung_parliament_waits() if wait.end_day <= situation.day]
-    formed, waiting = count_formed(comparable_waits(past, code), days, days + SOON)
-    if waiting >= FEWEST:
-        return say("brief-similar-waits", waiting=waiting, formed=formed, days=days, ahead=SOON)
-    return say("brief-rare-wait", number=sum(wait.days > days for wait in past), days=days)
 
 
 def longest_wait(situation: Situation) -> Sentence | None:

@@ -28,12 +28,6 @@ brief-outcome = Looking back: the wait ended on { $date }{ $days ->
    *[other] , with a government under { $who }.
 }
 brief-failures = { $parliament } has failed to { $task } at least { SPELL($sittings) } times since { $date }.
-brief-similar-waits = Of { $waiting } parliaments since 1945 that had waited { common-days } for a government, { SPELL($formed) } had one { $ahead } days later.
-brief-rare-wait = { $number ->
-    [0] No parliaments on record
-    [one] Only one parliament on record
-   *[other] Only { SPELL($number) } parliaments on record
-} since 1945 { AGREE($number, one: "has", other: "have") } waited longer than { common-days } for a government.
 brief-last-president = The election of { $who } as president in { $year } took { common-days }.
 brief-tenure = { $days ->
     [none] { who-start } has been in office since { $since }.
