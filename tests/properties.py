@@ -27,6 +27,7 @@ from formateur.analysis.goals.question import build_question, decision_questions
 from formateur.analysis.queries import next_election
 from formateur.analysis.results import Analysis, Solver, Verdict
 from formateur.analysis.routing.routes import Route
+from formateur.deprecation import redirect_deprecations
 from formateur.record.commitments import commitment
 from formateur.record.events import Act, Election, HeldBallot
 from formateur.record.situation import ActiveCommitment, Situation
@@ -146,6 +147,7 @@ def route_applied(subject: Subject) -> bool | str | None:
     return _check_routes(subject, routes, lambda route: fm.assume(subject.situation, route))
 
 
+@redirect_deprecations(lambda _: None)
 def route_printed(subject: Subject) -> bool | str | None:
     """So does the line that is printed for it."""
     analysis, situation = subject.analysis, subject.situation

@@ -219,7 +219,7 @@ def test_old_files_in_the_users_folder_are_named_until_they_are_taken_over(
     assert run(["check", "--fix"]) == 0
 
     assert run(["brief", "Austria", "2026-12-22"]) == 0
-    assert "check --fix" not in capsys.readouterr().err
+    assert "Not used" not in capsys.readouterr().err
     austria = fm.load("Austria").on("2026-12-22")
     assert austria.name(austria.government.head or "") == "Maria Muster"
     assert sorted(austria.composition().parties.values()) == [40, 143]

@@ -19,6 +19,7 @@ from formateur.record.situation import ActiveCommitment
 from formateur.syntax.parser import parse_assumption
 from sweeps import sweep
 
+pytestmark = pytest.mark.filterwarnings("ignore:Assuming a line pasted")
 FORMATIONS = sweep(fm.library_formations(), quick=["germany-2017"])
 
 

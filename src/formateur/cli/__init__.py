@@ -56,6 +56,7 @@ def run(argv: Sequence[str]) -> int:
     """
     _replace_closed_streams()
     from formateur.cli.commands import app, removal_notice
+    from formateur.deprecation import redirect_deprecations
     from formateur.errors import FormateurError, NoFormationError, ProcedureError, RecordError
     from votegames import VotingError
 
@@ -68,7 +69,8 @@ def run(argv: Sequence[str]) -> int:
     if "--fix" not in argv and argv and not argv[0].startswith("-"):
         _warn_of_outdated_files()
     try:
-        app(argv, prog_name="formateur")
+        with redirect_deprecations(_print_warning):
+            app(argv, prog_name="formateur")
     except SystemExit as exit_request:
         if isinstance(exit_request.__context__, BrokenPipeError):  # Typer would exit with 1
             return EXIT_CLOSED_PIPE
@@ -86,6 +88,10 @@ def run(argv: Sequence[str]) -> int:
         is_record_at_fault = isinstance(error, RecordError | NoFormationError | ProcedureError)
         return EXIT_FAILURE if is_record_at_fault else EXIT_USAGE
     return EXIT_OK
+
+
+def _print_warning(message: str) -> None:
+    print(f"warning: {message}", file=sys.stderr)  # noqa: T201 - this is the command line
 
 
 def _warn_of_outdated_files() -> None:

@@ -10,6 +10,7 @@ from operator import getitem
 from pathlib import Path
 from typing import Any
 
+from formateur.deprecation import Deprecation
 from formateur.editing.importers.spreadsheet import SpreadsheetImporter
 from formateur.editing.updates import find_parties, find_updates
 from formateur.editing.writing import Addition, FileDraft
@@ -115,6 +116,7 @@ def upgrade_file(path: Path, other_files: Iterable[Path] = ()) -> list[str]:
         return f"\ufeff{upgrade.text}" if has_bom else upgrade.text
 
     if is_outdated(read_yaml(path)):
+        Deprecation.FORMAT_1.warn()
         save(path, upgraded_text)
     return changes
 
@@ -280,6 +282,7 @@ def upgrade_user_folder(today: date) -> Iterator[str]:
 
 
 def _import_table(path: Path, today: date) -> Iterator[str]:
+    Deprecation.FORMAT_1.warn()
     updates = list(find_updates(SpreadsheetImporter(path).read((), today).rows, today))
     for update in updates:
         if update.changes:

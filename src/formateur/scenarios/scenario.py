@@ -17,6 +17,7 @@ from pydantic import ValidationError
 
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
+from formateur.deprecation import Deprecation
 from formateur.errors import FormateurError, SentenceError, UnknownNameError, nearest
 from formateur.formatting import count, format_date, join_list
 from formateur.formatting import sentence as format_sentence
@@ -62,6 +63,7 @@ from formateur.syntax.printed_lines import (
     find_recorded_event,
     find_restated,
     strip_marks,
+    warn_if_pasted,
 )
 from formateur.syntax.rule_patterns import describe_revocable_rules
 from formateur.voting.references import ReferenceKind, find_references
@@ -244,10 +246,12 @@ def _assume_sentence(scenario: Scenario, text: str, today: date) -> Scenario:
     """Return the scenario with one more sentence applied on its day, or refuse it whole."""
     # Without a date, a line such as "The SPD leaves the cabinet" may be meant to happen again.
     if re.match(ISO_PREFIX, text) and (entry := find_recorded_event(text, scenario.before)):
+        Deprecation.PASTED_LINE.warn()
         return _restate(scenario, re.sub(ISO_PREFIX, "", text), entry)
     statement = strip_question(text)
     try:
         if recognized := _assume_report_line(scenario, statement):
+            warn_if_pasted(statement, scenario.after)
             return recognized
         event_day, sentence = extract_date(statement, today)
         advanced = replace(scenario, after=_advance_to(scenario.after, max(today, event_day)))
@@ -257,6 +261,7 @@ def _assume_sentence(scenario: Scenario, text: str, today: date) -> Scenario:
     except SentenceError as error:
         entry = find_recorded_event(text, scenario.before)
         if entry and entry.event.kind != "cabinet":  # who has left cannot leave again
+            Deprecation.PASTED_LINE.warn()
             return _restate(scenario, text, entry)
         error.text = text
         raise
@@ -313,6 +318,7 @@ def _assume_clauses(
 def _assume_clause(scenario: Scenario, text: str) -> Scenario | None:
     """Apply one clause; None if it matches no pattern."""
     if recognized := _assume_report_line(scenario, text):
+        warn_if_pasted(text, scenario.after)
         return recognized
     parsed = parse_assumption(text, scenario.after)
     if parsed is None:

@@ -10,6 +10,7 @@ from typing import Literal
 
 from pydantic import model_validator
 
+from formateur.deprecation import Deprecation
 from formateur.errors import Problem, RecordError, UnknownNameError, nearest, suggest
 from formateur.record.event import Entry
 from formateur.record.events import HeldBallot, LostSitting
@@ -102,10 +103,17 @@ def read_audit(name: str | Path) -> tuple[AuditFile, Formation]:
         If the file is malformed, or refers to something that the formation does not have.
     """
     path = LIBRARY / "audits" / f"{name}.yaml" if name in library_audits() else name
+    warn_of_own_audit(Path(path))
     file, formation, problems = check_audit(read_document(path))
     if problems:
         raise RecordError(problems)
     return file, formation
+
+
+def warn_of_own_audit(path: Path) -> None:
+    """Warn that audit files are deprecated, unless this one is the library's."""
+    if not path.resolve().is_relative_to(LIBRARY.resolve()):
+        Deprecation.AUDIT_FILE.warn()
 
 
 def check_audit(document: Document) -> tuple[AuditFile, Formation, list[Problem]]:

@@ -16,7 +16,7 @@ from formateur.record.library import (
     library_polities,
 )
 from formateur.record.yaml_document import Document
-from formateur.storage.audit import check_audit
+from formateur.storage.audit import check_audit, warn_of_own_audit
 from formateur.storage.checks.validation import constitution_problems, record_problems
 from formateur.storage.event_log import days_of
 from formateur.storage.files import (
@@ -85,6 +85,7 @@ def _check_by_kind(path: Path, *, strict: bool, other_files: Iterable[Path]) -> 
             *read_constitution(document), *read_examples(document), strict=strict
         )
     if "audit" in document.data:
+        warn_of_own_audit(path)
         return check_audit(document)[2]
     if "overlay" in document.data:
         return _check_overlay(document, (*other_files, path.parent))

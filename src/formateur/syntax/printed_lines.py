@@ -2,12 +2,16 @@
 
 A printed commitment leaves out terms such as its firmness, and a printed event may be free text.
 So these lines are looked up in the record, where the grammar would have to guess.
+This is deprecated, and goes in version 2.0.
 """
 
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 
 from formateur.dates import find_dates
+from formateur.deprecation import Deprecation
+from formateur.errors import SentenceError
 from formateur.record.commitment_terms import Commitment
 from formateur.record.descriptions import (
     describe_authors,
@@ -18,6 +22,7 @@ from formateur.record.descriptions import (
 )
 from formateur.record.event import Entry
 from formateur.record.situation import ActiveCommitment, Situation
+from formateur.syntax.parser import parse_assumption
 from formateur.syntax.vocabulary import FILLERS, tokenize
 
 # A bullet, a source number, or a remark on how well something is known.
@@ -32,18 +37,30 @@ ISO_PREFIX = r"^(\d{4}-\d\d-\d\d):? *"
 def strip_marks(line: str, situation: Situation) -> str:
     """Return a printed line without its bullet and marks, and with a leading date in ISO form.
 
+    A line with marks was pasted, and gets a deprecation warning.
+
     Examples
     --------
     >>> import formateur as fm
     >>> eve = fm.load("iraq-2021").on("2022-02-06")
-    >>> strip_marks("- 5 February 2022: Siyada comes [our reading]. [1][2]", eve)
+    >>> strip_marks("5 February 2022: Siyada comes.", eve)
     '2022-02-05 Siyada comes.'
     """
+    if re.search(MARKS, line):
+        Deprecation.PASTED_LINE.warn()
     line = " ".join(re.sub(MARKS, "", line).split()).replace(" would have to ", " would ")
     prefix = re.match(DATE_PREFIX, line)
     mention = prefix and next(find_dates(prefix[1]), None)
     day = mention and mention.resolve(situation.day)
     return f"{day} {line[prefix.end() :]}" if prefix and day else line
+
+
+def warn_if_pasted(line: str, situation: Situation) -> None:
+    """Warn of a line that was found in the record, unless the grammar reads it too."""
+    with suppress(SentenceError):
+        if parse_assumption(line, situation):
+            return
+    Deprecation.PASTED_LINE.warn()
 
 
 def _comparable(text: str) -> tuple[str, ...]:

@@ -16,6 +16,7 @@ from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.integer_program import Expression, linear_sum
 from formateur.analysis.program.model import Constraints, FormationModel, Mover
 from formateur.analysis.program.solver import ready_parties
+from formateur.deprecation import Deprecation
 from formateur.errors import ModelError
 from formateur.record.commitment_terms import Candidacy, Commitment, Firmness, Holding
 from formateur.record.commitments import Custom, NeverWith, StaysAway
@@ -82,7 +83,7 @@ class RouteCosts:
     chances, surprise, kept_distance
         A model of cabinets; none by default. Where it knows the leading party, an undeclared party
         costs ``surprise`` times minus the log of its chance to join, and only ``kept_distance`` of
-        its distance (0 to 1). Ties then go to the likelier leader.
+        its distance (0 to 1). Ties then go to the likelier leader. Deprecated: removed in 2.0.
 
     Raises
     ------
@@ -123,6 +124,8 @@ class RouteCosts:
     kept_distance: float = 0.0
 
     def __post_init__(self) -> None:
+        if self.chances is not None:
+            Deprecation.ROUTE_CHANCES.warn()
         for name in (field.name for field in fields(self) if field.name != "chances"):
             if not 0 <= (weight := getattr(self, name)) < inf:
                 raise ModelError(f"{name} is {weight}; give a finite number, 0 or more")

@@ -9,6 +9,7 @@ from formateur.analysis.goals.question import Goal
 from formateur.analysis.queries import analyze
 from formateur.analysis.results import Analysis
 from formateur.analysis.routing.routes import Route
+from formateur.deprecation import Deprecation
 from formateur.errors import FormateurError, SentenceError
 from formateur.formatting import count
 from formateur.record.commitment_terms import Commitment
@@ -43,7 +44,7 @@ def assume(
     *assumptions
         Sentences ("SPD leaves the cabinet", "90 Labour MPs rebel"), commitments, events in the
         record's own form, or routes. A route is a `Route`, its number in `why` ("route 2"), or
-        exactly the first sentence that `why` prints for it.
+        exactly the first sentence that `why` prints for it (deprecated: removed in 2.0).
     without
         Ids of commitments, customs and rules to remove first.
     goal
@@ -91,6 +92,7 @@ def assume(
             printed = _find_printed(route, situation, goal) if isinstance(route, str) else None
             if printed is None:
                 raise
+        Deprecation.PASTED_LINE.warn()
         return assume(situation, printed)
     if not (items or lifted):
         return Scenario(situation, situation, (phrase("scenario-kept"),))

@@ -1,0 +1,71 @@
+"""What version 2.0 removes, and the warning that says so. ``stability.md`` has the same list."""
+
+import warnings
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from enum import Enum
+from inspect import currentframe
+from typing import Any
+
+
+class RemovedInVersion2Warning(FutureWarning):
+    """A feature that version 2.0 removes. Python shows a `FutureWarning` by default."""
+
+
+class Deprecation(Enum):
+    """A feature that version 2.0 removes, and what to do instead.
+
+    Examples
+    --------
+    >>> with redirect_deprecations(print):  # doctest: +ELLIPSIS
+    ...     Deprecation.FORMAT_1.warn()
+    Upgrading files of format 1 is deprecated and will be removed in version 2.0; ...
+    """
+
+    FORMAT_1 = (
+        "Upgrading files of format 1",
+        "upgrade all of yours with 'formateur check --fix' before then",
+    )
+    AUDIT_FILE = (
+        "The audit as a kind of file",
+        "save yours with 'formateur read FILE --format md', or read the report itself",
+    )
+    PASTED_LINE = (
+        "Assuming a line pasted from a report",
+        "write 'route N', or a sentence from 'formateur list --sentences'",
+    )
+    ROUTE_CHANCES = (
+        "RouteCosts.chances",
+        "leave it out, with surprise and kept_distance; forecast() gives the likeliest cabinets",
+    )
+
+    def warn(self) -> None:
+        """Issue a `RemovedInVersion2Warning` at the line that called Formateur."""
+        feature, remedy = self.value
+        message = f"{feature} is deprecated and will be removed in version 2.0; {remedy}"
+        warnings.warn(message, RemovedInVersion2Warning, stacklevel=_caller_stack_level())
+
+
+def _caller_stack_level() -> int:
+    """Return the ``stacklevel`` of the nearest frame outside this package."""
+    frame, level = currentframe(), 0
+    while frame and frame.f_globals.get("__name__", "").startswith("formateur."):
+        frame, level = frame.f_back, level + 1
+    return level
+
+
+@contextmanager
+def redirect_deprecations(show: Callable[[str], None]) -> Iterator[None]:
+    """Pass the message of each deprecation to ``show``, once; other warnings stay as they are."""
+    show_other, shown = warnings.showwarning, set[str]()
+
+    def show_warning(message: Warning | str, *details: Any, **options: Any) -> None:
+        if not isinstance(message, RemovedInVersion2Warning):
+            show_other(message, *details, **options)
+        elif str(message) not in shown:
+            shown.add(str(message))
+            show(str(message))
+
+    with warnings.catch_warnings(action="always", category=RemovedInVersion2Warning):
+        warnings.showwarning = show_warning
+        yield
