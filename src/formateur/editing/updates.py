@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
+from functools import cached_property
 from typing import Any
 
 from formateur.editing.table_rows import Row
@@ -15,12 +16,13 @@ from formateur.editing.writing import (
     describe_conflicts,
     describe_record,
 )
-from formateur.errors import FormateurError, Problem, RecordError, suggest
+from formateur.errors import FormateurError, ModelError, Problem, RecordError, suggest
 from formateur.formatting import capitalize, fold_text, format_date, join_list
 from formateur.record.chambers import build_composition, describe_ungrouped_seats
 from formateur.record.event import Subject
 from formateur.record.events import Election
 from formateur.record.events.governments import DueDate, Scheduled
+from formateur.record.party_names import PartyNames
 from formateur.record.polity import ONE_DAY
 from formateur.record.schema import Party, Person
 from formateur.record.situation import Situation
@@ -334,9 +336,9 @@ class RowComparison:
         """Collect the cells of a row that the record still lacks after the row's events."""
         row, current = self.row, self.current
         reasons = {} if "seats" in row.cells else self._government_omissions()
-        for party in filter(None, map(current.parties.get, find_parties(row["party"], current))):
+        for party in filter(None, map(current.parties.get, self._matches(row["party"]))):
             for column in ("name", "short", "colour", "wikidata"):
-                if row[column] not in (party.colour, *_party_names(party)):
+                if row[column] not in (party.colour, *_defining_cells(party)):
                     reasons[column] = f"a table does not redefine {party.label}"
         self.omissions += [
             _omission(row, column, reason) for column, reason in reasons.items() if row[column]
@@ -350,7 +352,7 @@ class RowComparison:
         for prefix, person_id in (("", head), ("president_", president)):
             person = current.formation.people.get(person_id or "")
             party = person and person.party
-            if party not in find_parties(row[f"{prefix}party"], current):
+            if party not in self._matches(row[f"{prefix}party"]):
                 label = self._label(party) if party else "no party"
                 reasons[f"{prefix}party"] = (
                     f"the record has {label}; a table gives only a new person's"
@@ -471,15 +473,26 @@ class RowComparison:
             self.people[person_id] = person.model_dump(mode="json", exclude_defaults=True)
             party = "" if person_id in people else self.row[party_column]
             # Wikidata also names parties that have never been in parliament.
-            if party and (not WIKIDATA_ID.fullmatch(party) or find_parties(party, self.current)):
+            if party and (not WIKIDATA_ID.fullmatch(party) or self._matches(party)):
                 self.people[person_id]["party"] = self._party_id(self.row, party_column, party)
         return person_id
+
+    @cached_property
+    def _names(self) -> PartyNames:
+        return PartyNames(self.current, strict=True)
+
+    def _matches(self, cell: str) -> list[str]:
+        """Return the parties or blocs that a cell may mean; an exact id holds on any day."""
+        matches = self._names.find(cell)
+        if any(match in self._names.actors for match in matches):
+            return matches
+        return [cell] if cell in self.current.formation.known_parties else matches
 
     def _party_list(self, column: str) -> list[str]:
         """Return the ids of the parties in a cell, between semicolons, commas or plus signs."""
         text = self.row[column]
         separator = ";" if ";" in text else r",| \+ "
-        names = [text] if find_parties(text, self.current) else re.split(separator, text)
+        names = [text] if self._matches(text) else re.split(separator, text)
         ids = (self._party_id(self.row, column, name.strip()) for name in names if name.strip())
         return list(dict.fromkeys(ids))
 
@@ -495,19 +508,18 @@ class RowComparison:
         """Return the id of a party by any of its names; a row with ``name`` may define one."""
         names = filter(None, (name, row["wikidata"], row["name"], row["short"]))
         plural = [f"{name}s"] if INDEPENDENTS.fullmatch(name) else []
-        matches = next(
-            filter(None, (find_parties(text, self.current) for text in (*names, *plural))), []
-        )
-        if len(matches) == 1:
-            if parts := [*map(self._label, self._parts_of(matches[0]))]:
-                raise _error(
-                    row, column, f"{name!r} is not one party; name each of {join_list(parts)}"
-                )
-            return matches[0]
-        if matches:
-            raise _error(row, column, f"{name!r} may be {join_list(matches, 'or')}; write that id")
+        matches = next(filter(None, map(self._matches, (*names, *plural))), [])
+        try:
+            match = self._names.require_unique(name, matches)
+        except ModelError as error:
+            raise _error(row, column, str(error)) from None
+        if match and (parts := [*map(self._label, self._parts_of(match))]):
+            raise _error(row, column, f"{name!r} is not one party; name each of {join_list(parts)}")
+        if match:
+            return match
         if not row["name"]:
-            hint = suggest(name, map(self._label, self.current.parties))
+            labels = map(self._label, self.current.parties)
+            hint = self._names.explain_anachronism(name) or suggest(name, labels)
             remedy = "; a new party needs its full name in a column 'name'" if row["seats"] else ""
             raise _error(
                 row, column, f"there is no party {name!r}; {hint}{remedy}".replace("?;", "?")
@@ -547,38 +559,7 @@ def new_id(name: str, used: Iterable[str]) -> str:
     return unique_name(make_id(name).replace("_", "-"), taken).replace("-", "_")
 
 
-def find_parties(name: str, situation: Situation) -> list[str]:
-    """Return the ids of the parties or blocs with this name, alias, id or Wikidata id.
-
-    Parties with seats hide blocs, both hide the polity's other parties, and a party's label hides
-    another's alias.
-
-    Examples
-    --------
-    >>> import formateur as fm
-    >>> find_parties("Sadrists", fm.load("iraq-2021").on("2022-02-06"))
-    ['sadrists']
-    """
-    seated = {key: party for key, party in situation.parties.items() if situation.seats_of(key)}
-    words = _words(name)
-    blocs = {
-        key: Party(name=bloc.name, aliases=bloc.aliases) for key, bloc in situation.blocs.items()
-    }
-    for parties in (seated, blocs, situation.parties, situation.formation.known_parties):
-        if name in parties:
-            return [name]
-        by_label = [key for key, party in parties.items() if words == _words(party.label)]
-        by_any_name = [
-            key
-            for key, party in parties.items()
-            if words in map(_words, (key, *_party_names(party)))
-        ]
-        if words and by_any_name:
-            return by_label or by_any_name
-    return []
-
-
-def _party_names(party: Party) -> Iterator[str | None]:
+def _defining_cells(party: Party) -> Iterator[str | None]:
     yield from (party.ids.get("wikidata"), *party.aliases)
     yield from (party.name, party.short, party.native)
     for former in party.former_names:

@@ -12,7 +12,7 @@ from typing import Any
 
 from formateur.deprecation import Deprecation
 from formateur.editing.importers.spreadsheet import SpreadsheetImporter
-from formateur.editing.updates import find_parties, find_updates
+from formateur.editing.updates import find_updates
 from formateur.editing.writing import Addition, FileDraft
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.record.events import GovernmentChange
@@ -39,8 +39,6 @@ from formateur.storage.formats.yaml_edit import (
 )
 from formateur.storage.formats.yaml_reader import parse_yaml, read_yaml
 from formateur.storage.polities import library_polity
-from formateur.syntax.name_slots import name_index
-from formateur.syntax.vocabulary import name_words
 from formateur.voting.references import Reference, ReferenceKind, find_references
 from formateur.voting.scalars import KeyPath, parse_date
 
@@ -252,8 +250,9 @@ def _translate_id(
     if reference.kind not in PARTY_KINDS:
         return None
     # A joint group that was one party may be a bloc now.
-    actors = name_index(situation, "actors").get(name_words(name), [])
-    matches = find_parties(name, situation) or actors
+    matches = situation.party_names.find(name)
+    if not matches and name in situation.formation.known_parties:
+        return name
     return matches[0] if len(matches) == 1 else None
 
 

@@ -16,10 +16,10 @@ from formateur.constitution.engine import Option, available_options
 from formateur.constitution.procedure import Amendment, Procedure
 from formateur.constitution.state import HeadOfGovernment, State, Track
 from formateur.constitution.steps import GOVERNMENT_VOTES, Step
-from formateur.formatting import fold_text
 from formateur.record.chambers import UPPER, build_composition
 from formateur.record.commitment_terms import Commitment
 from formateur.record.event import Entry, Subject
+from formateur.record.party_names import PartyNames
 from formateur.record.schema import CabinetStatus, Membership, Party
 from formateur.voting.chamber import Composition, RecordedTally
 from formateur.voting.evaluation import (
@@ -588,25 +588,22 @@ class Situation:
     def resolve_name(self, text: str) -> str:
         """Return the id of the party, bloc or person with a name or alias; else ``text`` itself.
 
-        Capitals and diacritics are ignored.
+        Capitals, diacritics, punctuation and a leading "the" are ignored.
+
+        Raises
+        ------
+        ModelError
+            If the name fits two of them equally well; the message has both.
         """
-        return self._known_names.get(fold_text(text), text)
+        return self.party_names.resolve(text)
 
     @cached_property
-    def _known_names(self) -> Mapping[str, str]:
-        """The id for every name of a party, bloc or person.
+    def party_names(self) -> PartyNames:
+        """The index of the day's party names, which is internal.
 
-        Of two who are called alike, a party goes before a bloc and that before a person; of two
-        parties, the one with seats, and then the one that is printed under that name.
+        :meta private:
         """
-        ids: dict[str, str] = {}
-        seated = {name: party for name, party in self.parties.items() if self.seats_of(name)}
-        for actors in (self.formation.people, self.blocs, self.parties, seated):
-            for actor_id, actor in actors.items():
-                names = (actor.name, getattr(actor, "native", None), *actor.aliases, actor_id)
-                ids |= {fold_text(name): actor_id for name in names if name}
-            ids |= {fold_text(self.name(actor_id)): actor_id for actor_id in actors}
-        return ids
+        return PartyNames(self)
 
     def name_with_article(self, actor: str) -> str:
         """Return an actor's name as it stands in a sentence, with its article if it has one."""

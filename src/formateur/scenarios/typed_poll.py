@@ -4,11 +4,12 @@ from collections.abc import Mapping
 from datetime import date
 
 from formateur.errors import FormateurError, SentenceError, nearest
-from formateur.formatting import fold_text
+from formateur.record.party_names import PartyNames
 from formateur.record.polls import MIN_TOTAL, Poll
 from formateur.record.schema import Party
 from formateur.record.situation import Situation
 from formateur.scenarios.scenario import Results, check_poll, electoral_system_of
+from formateur.storage.poll_files import polled_party_ids
 from formateur.syntax.grammar import Data
 from formateur.syntax.normalization import strip_question
 from formateur.syntax.parser import ASSUMPTION, parse_assumption
@@ -65,7 +66,12 @@ def _shares(
 def _party_of(contestant: Data, situation: Situation, parties: Mapping[str, Party]) -> str:
     """Return the id of the party that one figure of a poll is for."""
     if "name" in contestant:
-        return _find_party(contestant["name"], parties)
+        polity = situation.formation.polity
+        polled = polled_party_ids(polity.id, situation.day) if polity else frozenset()
+        party = PartyNames(situation, polled=polled).find_one(contestant["name"])
+        if party is None or party not in parties:
+            raise FormateurError(_describe_unknown(contestant["name"], situation, parties))
+        return party
     first, *others = situation.parties_of(contestant["parties"])
     if not others:
         return first
@@ -78,13 +84,11 @@ def _party_of(contestant: Data, situation: Situation, parties: Mapping[str, Part
     raise FormateurError(f"{names} have one figure together; give each its own")
 
 
-def _find_party(name: str, parties: Mapping[str, Party]) -> str:
-    for party_id, party in parties.items():
-        names = filter(None, (party_id, party.name, party.short, party.native, *party.aliases))
-        if fold_text(name) in map(fold_text, names):
-            return party_id
+def _describe_unknown(name: str, situation: Situation, parties: Mapping[str, Party]) -> str:
+    if anachronism := situation.party_names.explain_anachronism(name):
+        return anachronism
     similar = nearest(name, (party.label for party in parties.values()))
     remedy = f"did you mean {similar}? Otherwise count" if similar else "count"
-    raise FormateurError(
+    return (
         f"the record has no party {name!r}; {remedy} it among the others, or add it with an overlay"
     )

@@ -62,6 +62,18 @@ def shipped_average(polity_id: str, day: date) -> PollAverage | None:
     return next(_read_averages(polity_id, date.min, day), None)
 
 
+def polled_party_ids(polity_id: str, day: date) -> frozenset[str]:
+    """Return the ids of the parties in the last shipped average up to a day; empty without one.
+
+    Examples
+    --------
+    >>> "kd" in polled_party_ids("sweden", date(1970, 6, 1))
+    True
+    """
+    average = shipped_average(polity_id, day)
+    return frozenset(average.shares if average else ())
+
+
 def shipped_averages(polity_id: str, first: date, last: date) -> list[PollAverage]:
     """Return the shipped weekly averages from ``first`` to ``last``, oldest first.
 

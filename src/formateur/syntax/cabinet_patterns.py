@@ -4,6 +4,7 @@ from formateur.errors import ModelError
 from formateur.formatting import format_date
 from formateur.record.descriptions import describe_office
 from formateur.record.event import Subject
+from formateur.record.party_names import name_words
 from formateur.syntax.commitment_patterns import infer_office, interpret_commitment
 from formateur.syntax.grammar import Data, Interpretations, TokenizedSentence, sentence_pattern
 from formateur.syntax.name_slots import person_name
@@ -12,7 +13,7 @@ from formateur.syntax.step_slots import (
     no_confidence_motions,
     require_pending,
 )
-from formateur.syntax.vocabulary import PORTFOLIOS, name_words, stem
+from formateur.syntax.vocabulary import PORTFOLIOS, stem
 
 
 @sentence_pattern(

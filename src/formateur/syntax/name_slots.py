@@ -6,13 +6,20 @@ matchers share.
 """
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
 from typing import Any
 
 from formateur.formatting import NUMBER_WORDS, fold_text
 from formateur.record.countries import code_of
 from formateur.record.descriptions import describe_office
+from formateur.record.party_names import (
+    NameIndex,
+    index_names,
+    name_words,
+    printed_names,
+    recorded_names,
+)
 from formateur.record.schema import Person
 from formateur.record.situation import Situation
 from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
@@ -25,10 +32,8 @@ from formateur.syntax.vocabulary import (
     PARTY_DESCRIPTORS,
     PORTFOLIOS,
     TITLES,
-    name_words,
 )
 
-NameIndex = Mapping[tuple[str, ...], list[str]]  # from the words of a name to all ids of that name
 MAX_NAME_WORDS = 12
 MISSPELLING_SIMILARITY = 0.8  # the least difflib ratio at which a name counts as misspelt
 COUNTRY_PREFIX_LENGTH = 4  # letters shared by a country and its adjective: Slovakia, Slovak
@@ -56,48 +61,10 @@ PARTY_SUFFIXES = ("party", "bloc", "movement", "alliance", "group")
 PARTY_TITLES = ("leader", "chief", "lawmaker", "chairman", "founder")
 
 
-def name_index(situation: Situation, kind: str) -> NameIndex:
-    """Return a mapping from every accepted name, as a tuple of words, to the ids of that name.
-
-    ``kind`` is ``"actors"`` (parties and blocs) or ``"people"``. Where names collide, a label beats
-    an alias, and an alias beats a derived short form. The index is cached on the formation.
-    """
-    entities: Mapping[str, Any] = (
-        situation.formation.people if kind == "people" else {**situation.blocs, **situation.parties}
-    )
-    key = (kind, *(entity.name for entity in entities.values()))
-    if key not in situation.formation.answers:
-        index: dict[tuple[str, ...], list[str]] = {}
-        short_names = _short_person_names if kind == "people" else _short_party_names
-        for list_names in (short_names, _aliases, _labels):  # later ones take priority
-            index |= _build_index(
-                (name, entity_id)
-                for entity_id, entity in entities.items()
-                for name in list_names(entity_id, entity)
-            )
-        situation.formation.answers[key] = index
-    cached: NameIndex = situation.formation.answers[key]
-    return cached
-
-
-def _build_index(names: Iterable[tuple[str | None, str]]) -> NameIndex:
-    """Group (name, id) pairs by the words of the name."""
-    index: dict[tuple[str, ...], list[str]] = {}
-    for name, entity_id in names:
-        if name and entity_id not in index.setdefault(name_words(name), []):
-            index[name_words(name)].append(entity_id)
-    return index
-
-
-def _labels(_: str, entity: Any) -> Iterable[str | None]:
-    """Return the display name of a party, bloc or person, with and without a part in brackets."""
-    label = getattr(entity, "label", entity.name)
-    return label, label.split(" (")[0]
-
-
-def _aliases(_: str, entity: Any) -> Iterable[str | None]:
-    """Return the full name, the native name and the aliases of a party, bloc or person."""
-    return entity.name, entity.name.split(" (")[0], getattr(entity, "native", None), *entity.aliases
+def _person_index(situation: Situation) -> NameIndex:
+    """Return the ids of the people on record by the words of each of their names."""
+    forms = (printed_names, recorded_names, _short_person_names)
+    return index_names(situation, situation.formation.people, forms)
 
 
 def _short_person_names(person_id: str, person: Any) -> Iterable[str | None]:
@@ -107,24 +74,6 @@ def _short_person_names(person_id: str, person: Any) -> Iterable[str | None]:
         return (person_id,)
     surnames = [" ".join(words[start:]) for start in range(1, len(words))]
     return person_id, person.surname, words[0], f"{words[0]} {words[-1]}", *surnames
-
-
-def _short_party_names(actor_id: str, actor: Any) -> Iterable[str | None]:
-    """Return a party's id and informal names: "Social Democrats" for "Social Democratic Party"."""
-    label = getattr(actor, "label", actor.name)
-    variants = (
-        re.sub(r"s$", ending, name)
-        for name in (actor.name, label)
-        for ending in ("", " Party", "ic Party")
-    )
-    bare = re.sub(r"(?<= Party) of .*", "", actor.name)
-    return (
-        actor_id,
-        bare,
-        re.sub(r"(?:ic)? Party$", "s", bare),
-        bare.removesuffix(" Party"),
-        *variants,
-    )
 
 
 def make_id(name: str) -> str:
@@ -139,9 +88,8 @@ def make_id(name: str) -> str:
     return slug if slug[0].isalpha() else f"x_{slug}"
 
 
-def _match_known_name(sentence: TokenizedSentence, position: int, kind: str) -> list[Match]:
+def _match_known_name(sentence: TokenizedSentence, position: int, index: NameIndex) -> list[Match]:
     """Match the longest name on record at a position; an exact id beats others of that name."""
-    index = name_index(sentence.situation, kind)
     for end in range(min(position + MAX_NAME_WORDS, len(sentence.tokens)), position, -1):
         if ids := index.get(sentence.words[position:end]):
             written = sentence.text_between(position, end)
@@ -154,13 +102,18 @@ def _match_known_name(sentence: TokenizedSentence, position: int, kind: str) -> 
 @slot("known_actor")
 def match_known_actor(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
     """Match the bare name of a party or bloc on record; the value is its id."""
-    return _match_known_name(sentence, position, "actors")
+    names = sentence.situation.party_names
+    matches = _match_known_name(sentence, position, names.by_words)
+    if not sentence.lenient:  # what a file says must not depend on who has seats
+        return matches
+    preferred = names.prefer_seated([actor for _, actor in matches])
+    return [(end, actor) for end, actor in matches if actor in preferred]
 
 
 @slot("known_person")
 def match_known_person(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
     """Match the bare name of a person on record; the value is their id."""
-    return _match_known_name(sentence, position, "people")
+    return _match_known_name(sentence, position, _person_index(sentence.situation))
 
 
 def is_country_word(word: str, situation: Situation) -> bool:
@@ -443,11 +396,8 @@ def _match_new_person(sentence: TokenizedSentence, position: int) -> Iterator[Ma
     if sentence.lenient and (known_id := _find_variant_spelling(words, sentence.situation)):
         yield end, known_id
         return
-    known_names = [
-        " ".join(key)
-        for kind in ("people", "actors")
-        for key in name_index(sentence.situation, kind)
-    ]
+    situation = sentence.situation
+    known_names = map(" ".join, (*_person_index(situation), *situation.party_names.by_words))
     if not get_close_matches(" ".join(words), known_names, 1, MISSPELLING_SIMILARITY):
         sentence.new_people.setdefault(
             make_id(name), Person(name=name, party=_find_party_led_by(name, sentence.situation))

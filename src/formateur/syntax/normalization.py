@@ -11,15 +11,15 @@ from datetime import date
 from formateur.dates import DateMention, find_dates, find_impossible_date
 from formateur.errors import SentenceError
 from formateur.formatting import fold_text
+from formateur.record.party_names import name_words
 from formateur.record.situation import Situation
 from formateur.syntax.grammar import SENTENCE_PATTERNS
-from formateur.syntax.name_slots import is_country_word, name_index
+from formateur.syntax.name_slots import is_country_word
 from formateur.syntax.vocabulary import (
     LINKING_WORDS,
     PARTY_DESCRIPTORS,
     SYNONYMS,
     TITLES,
-    name_words,
     stem,
     tokenize,
 )
@@ -234,7 +234,7 @@ def _prefer_abbreviation(match: re.Match[str], situation: Situation) -> str:
     is_party = re.search(r"Party|Union|Movement|Alliance|Front|League|[a-z]s \(", match[0])
     return (
         match[1]
-        if is_party and name_words(match[1]) in name_index(situation, "actors")
+        if is_party and name_words(match[1]) in situation.party_names.by_words
         else match[0]
     )
 

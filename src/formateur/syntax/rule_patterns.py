@@ -14,6 +14,7 @@ from formateur.constitution.steps import Ballot
 from formateur.errors import ModelError
 from formateur.formatting import format_date, join_list
 from formateur.record.descriptions import fill_template
+from formateur.record.party_names import name_words
 from formateur.record.situation import Situation
 from formateur.syntax.grammar import (
     Data,
@@ -30,7 +31,6 @@ from formateur.syntax.step_slots import (
     voting_steps,
     voting_steps_for_office,
 )
-from formateur.syntax.vocabulary import name_words
 from formateur.voting.rules import Bound
 
 # An extra key that applies a rule change to all matching votes, not only to the next.

@@ -163,7 +163,19 @@ def _locate_figure(sentence: TokenizedSentence, position: int) -> Iterator[Match
         limit = {"below": "yes"} if sentence.words[end] == "<" else {}
         end += len(limit)
         if re.fullmatch(r"[0-9]{1,4}(\.[0-9]+)?", sentence.words[end]):
+            if sentence.lenient and "parties" in contestant:
+                _refuse_namesakes(sentence, position, name_end)
             yield end, contestant | limit
+
+
+def _refuse_namesakes(sentence: TokenizedSentence, start: int, end: int) -> None:
+    """Raise ``ModelError`` if a name between two positions fits two parties."""
+    while start < end:
+        matches = sentence.match_slot("known_actor", start)
+        name_end = matches[0][0] if matches else start + 1
+        name = sentence.text_between(start, name_end)
+        sentence.situation.party_names.require_unique(name, [actor for _, actor in matches])
+        start = name_end
 
 
 def _require_seat_counts(results: list[tuple[Data, Fraction]]) -> None:

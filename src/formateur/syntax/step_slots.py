@@ -10,10 +10,11 @@ from formateur.constitution.step_text import acting_body, step_label, verb_phras
 from formateur.constitution.steps import GOVERNMENT_VOTES
 from formateur.errors import ModelError
 from formateur.formatting import format_date, join_list
+from formateur.record.party_names import name_words
 from formateur.record.situation import Situation
 from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
 from formateur.syntax.name_slots import is_name_part, skip_country
-from formateur.syntax.vocabulary import CHAMBER_PATTERN, name_words
+from formateur.syntax.vocabulary import CHAMBER_PATTERN
 
 SITTING = "(vote | election | ballot | sitting | session)"
 COURT = "[federal] [supreme | constitutional | high | highest | top] court [of justice]"

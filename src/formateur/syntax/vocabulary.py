@@ -4,7 +4,7 @@ import re
 from functools import lru_cache
 from typing import NamedTuple
 
-from formateur.formatting import fold_text
+from formateur.record.party_names import TOKEN, fold_word
 
 
 def word_set(text: str) -> frozenset[str]:
@@ -12,7 +12,6 @@ def word_set(text: str) -> frozenset[str]:
     return frozenset(text.split())
 
 
-TOKEN = re.compile(r"['’]s\b|\d+\.\d+|[^\W_]+\+?|[,;:()/%…=?<>≤≥]|\.\.\.")
 # Tokens that the matcher skips: they may stand anywhere, or be left out as in a headline.
 FILLERS = word_set("the a an its their his her has have had 's , ; : ( ) /")
 # Words that end a name, even where a headline capitalises them.
@@ -159,16 +158,9 @@ def tokenize(text: str) -> tuple[Token, ...]:
 
 
 @lru_cache(maxsize=8192)
-def name_words(text: str) -> tuple[str, ...]:
-    """Return the words of a name for comparison: lower case, no accents, no leading "the"."""
-    words = tuple(_fold_and_stem(word)[0] for word in TOKEN.findall(text))
-    return words[1:] if words[:1] == ("the",) else words
-
-
-@lru_cache(maxsize=8192)
 def _fold_and_stem(word: str) -> tuple[str, str]:
     """Return a word in lower case without accents, and its stem."""
-    folded = word.lower() if word.isascii() else fold_text(word).replace("’", "'")
+    folded = fold_word(word)
     return folded, stem(folded)
 
 

@@ -1,10 +1,9 @@
 """A user's own table of polls: a date, a pollster, and a column for each party."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
-from functools import cache
 from pathlib import Path
 
 from formateur.dates import parse_day
@@ -12,9 +11,11 @@ from formateur.editing.importers.poll_sources import PARLIAMENTS, union_id
 from formateur.editing.importers.spreadsheet import read_spreadsheet
 from formateur.errors import FormateurError, Problem, RecordError, suggest
 from formateur.record.countries import normalize_name
+from formateur.record.party_names import PartyNames
 from formateur.record.polls import MIN_TOTAL, Poll
 from formateur.storage.lookup import find_polity
 from formateur.storage.polities import library_polity
+from formateur.storage.poll_files import polled_party_ids
 
 HEADINGS = {
     "date": ("date", "published"),
@@ -24,6 +25,7 @@ HEADINGS = {
     "credit": ("credit",),
     "others": ("others", "other", "sonstige", "ovriga"),
 }
+UNION_HEADINGS = ("union", "cdu csu", "cdu_csu")
 NOT_REPORTED = ("", "-", "–", "—", "na", "n/a")
 
 
@@ -121,9 +123,10 @@ class _Table:
         if first_line != line and poll.published != date.min:
             self.report(line, "row", f"line {first_line} has the same pollster and day; delete one")
         shares: dict[str, float] = {}
+        names = _names_on(polity_id, self.today if poll.published == date.min else poll.published)
         for column in (column for column in poll.shares if not role_of(column)):
             try:
-                party = _find_party(polity_id, column)
+                party = _conventional_party(polity_id, column) or _require_party(column, names)
             except FormateurError as error:
                 self.report(1, column, str(error))
                 continue
@@ -168,36 +171,30 @@ def _find_polity(text: str) -> str:
     return {**PARLIAMENTS, "SE": "sweden"}.get(text.upper()) or find_polity(text)
 
 
-def _find_party(polity_id: str, column: str) -> str:
-    names = _party_names(polity_id)
-    match names.get(normalize_name(column), []):
-        case [party]:
-            return party
-        case []:
-            raise FormateurError(
-                f"{library_polity(polity_id).name} has no such party; {suggest(column, names)} "
-                "(rename the column, or add its shares to a column 'others' and delete it)"
-            )
-        case parties:
-            raise FormateurError(f"may be {' or '.join(parties)}; name the column by one of these")
+def _names_on(polity_id: str, day: date) -> PartyNames:
+    """Return the party names of a day, without blocs: shares are kept by party."""
+    polity = library_polity(polity_id)
+    situation = replace(polity.on(max(day, polity.begins)), blocs={})
+    return PartyNames(situation, strict=True, polled=polled_party_ids(polity_id, day))
 
 
-@cache
-def _party_names(polity_id: str) -> dict[str, list[str]]:
-    """Return party ids by name; an id comes before a short name, and so on down to an alias."""
-    names: dict[str, list[str]] = {}
-    ranks: dict[str, int] = {}
-    for rank, text, party_id in sorted(_ranked_names(polity_id)):
-        name = normalize_name(text)
-        if ranks.setdefault(name, rank) == rank and party_id not in names.setdefault(name, []):
-            names[name].append(party_id)
-    return names
+def _conventional_party(polity_id: str, column: str) -> str | None:
+    """Return the id for the Union or a part of it, which polls name alike on every day."""
+    heading, system = normalize_name(column), library_polity(polity_id).file.electoral_system
+    if polity_id in PARLIAMENTS.values() and heading in UNION_HEADINGS:
+        return union_id(polity_id)
+    groups = system.polled_together.values() if system else ()
+    return heading if any(heading in members for members in groups) else None
 
 
-def _ranked_names(polity_id: str) -> Iterator[tuple[int, str, str]]:
-    for party_id, party in library_polity(polity_id).file.parties.items():
-        current = (party_id, party.short, party.name, party.native)
-        yield from ((rank, name, party_id) for rank, name in enumerate(current) if name)
-        yield from ((len(current), alias, party_id) for alias in party.on(date.max).aliases)
-    if polity_id in PARLIAMENTS.values():
-        yield from ((0, name, union_id(polity_id)) for name in ("Union", "CDU/CSU", "cdu_csu"))
+def _require_party(column: str, names: PartyNames) -> str:
+    if party := names.find_one(column):
+        return party
+    if anachronism := names.explain_anachronism(column):
+        raise FormateurError(anachronism)
+    parties = names.situation.formation.known_parties
+    labels = [party.label.lower() for key, party in parties.items() if names.exists(key)]
+    raise FormateurError(
+        f"{names.situation.procedure.country} has no such party; {suggest(column, labels)} "
+        "(rename the column, or add its shares to a column 'others' and delete it)"
+    )

@@ -18,11 +18,11 @@ from formateur.editing.importers import Imported, printable
 from formateur.editing.importers.http import get_json, unexpected_answer
 from formateur.editing.importers.wikitext import ElectionArticle, PartyResult, ResultsTable
 from formateur.editing.table_rows import Row
-from formateur.editing.updates import find_parties
 from formateur.errors import FormateurError, RecordError
 from formateur.formatting import join_list
 from formateur.processes import WorkerContext
 from formateur.record.countries import code_of, country, normalize_name
+from formateur.record.party_names import PartyNames
 from formateur.record.situation import Situation
 from formateur.storage.polities import library_polity
 
@@ -201,7 +201,7 @@ def identify_party(party: PartyResult, latest: Situation) -> tuple[str | None, b
     It is not if label and title fit different parties, the party is of an earlier parliament, or
     the names differ by more than spelling, as the *Socialist Party* and that *of Albania*.
     """
-    by_label, by_title = (find_parties(name, latest) for name in (party.label, party.name))
+    by_label, by_title = map(PartyNames(latest, strict=True).find, (party.label, party.name))
     if matches := [key for key in by_label if key in by_title] or by_label or by_title:
         if len(matches) > 1:
             return None, True  # refused later, with the choices

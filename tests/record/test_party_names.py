@@ -1,0 +1,100 @@
+"""One index of party names: it takes what reports print, knows the day, and never guesses."""
+
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+import formateur as fm
+from formateur.cli import run
+from formateur.editing.importers.poll_table import read_poll_table
+from formateur.record.party_names import PartyNames
+from formateur.report.wording.naming import Names
+from formateur.scenarios.typed_poll import parse_poll
+from sweeps import POLITIES
+
+
+@pytest.mark.parametrize("polity", POLITIES)
+def test_every_name_that_reports_print_is_accepted(polity: str) -> None:
+    for formation in fm.load(polity).formations():
+        for situation in map(formation.on, (formation.begins, formation.ends)):
+            names, strict = Names(situation), PartyNames(situation, strict=True)
+            seated = filter(situation.seats_of, situation.parties)
+            for actor in (*seated, *filter(situation.bloc_seats, situation.blocs)):
+                assert situation.resolve_name(situation.name_with_article(actor)) == actor
+                for name in (names.party(actor), names.label(actor)):
+                    assert strict.find(name) == [actor], (situation, name)
+
+
+def test_a_party_that_is_polled_exists_long_before_its_first_seats(tmp_path: Path) -> None:
+    path = tmp_path / "polls.csv"
+    path.write_text("date,pollster,S,M,KD\n1970-06-01,Sifo,50,45,2\n", "utf-8")
+    assert read_poll_table(path, "sweden", date(2024, 1, 1))["sweden"][0].shares["kd"] == 2
+
+
+@pytest.mark.parametrize("options", [[], ["--theory", "minimal-winning"]])
+def test_an_option_takes_a_name_with_its_article(options: list[str]) -> None:
+    command = ["coalitions", "Germany", "--date", "2021-09-27", "--having", "the Greens"]
+    assert run([*command, *options]) == 0
+
+
+@pytest.mark.parametrize(
+    ("polity", "day", "name", "ids"),
+    [
+        ("Estonia", "2000-01-01", "I", ["i"]),
+        ("Estonia", "2023-06-01", "I", ["isamaa"]),
+        ("Sweden", "1988-09-17", "NyD", []),
+        ("Sweden", "1988-09-18", "NyD", ["nyd"]),
+        ("Sweden", "2004-12-31", "NyD", ["nyd"]),
+        ("Sweden", "2005-01-01", "NyD", []),
+        ("Sweden", "2005-01-01", "New Democracy", ["nyd"]),
+        ("Germany", "1990-01-01", "AfD", []),
+        ("Germany", "2015-01-01", "FDP", ["fdp"]),
+        ("Iraq", "2018-09-01", "Sadrists", ["sairoon"]),
+        ("Israel", "2022-12-01", "new_hope", ["new_hope"]),
+        ("Germany", "2015-01-01", "?", []),
+    ],
+)
+def test_a_name_means_the_party_of_the_day(
+    polity: str, day: str, name: str, ids: list[str]
+) -> None:
+    assert fm.load(polity).on(day).party_names.find(name) == ids
+
+
+def test_importers_take_no_informal_name() -> None:
+    situation = fm.load("Estonia").on("2023-06-01")
+    assert PartyNames(situation).find("Centre") == ["kesk"]
+    assert PartyNames(situation, strict=True).find("Centre") == []
+
+
+def test_a_table_of_polls_is_read_by_the_day_of_each(tmp_path: Path) -> None:
+    path, today = tmp_path / "polls.csv", date(2024, 1, 1)
+    path.write_text("date,pollster,R,SDE\n1993-06-01,Emor,50,45\n", "utf-8")
+    assert read_poll_table(path, "estonia", today)["estonia"][0].shares == {"r": 50, "sde": 45}
+    path.write_text("date,pollster,R,SDE\n2023-06-01,Emor,50,45\n", "utf-8")
+    with pytest.raises(fm.RecordError, match=r"Popular Front.*another time"):
+        read_poll_table(path, "estonia", today)
+
+
+def test_a_typed_poll_does_not_revive_a_party() -> None:
+    situation = fm.load("Estonia").on("2023-06-01")
+    with pytest.raises(fm.SentenceError, match=r"Popular Front.*another time"):
+        parse_poll("R 50%, SDE 45%", situation, situation.formation.known_parties, situation.day)
+
+
+def test_a_name_of_two_parties_is_refused_with_both() -> None:
+    situation = fm.load("Germany").on("2014-06-01")
+    reds = {
+        party: situation.parties[party].model_copy(update={"name": "Reds"})
+        for party in ("spd", "linke")
+    }
+    situation = replace(situation, parties={**situation.parties, **reds})
+    both = r"Reds \(spd\) or Reds \(linke\)"
+    with pytest.raises(fm.ModelError, match=both):
+        situation.resolve_name("the Reds")
+    with pytest.raises(fm.SentenceError, match=both):
+        fm.assume(situation, "Reds 50%, Greens 45%")
+    with pytest.raises(fm.SentenceError, match=r"(?s)SPD.*Left|spd.*linke"):
+        fm.assume(situation, "The Reds vote against the budget")
+    assert situation.resolve_name("Reds (linke)") == situation.resolve_name("linke") == "linke"
