@@ -10,9 +10,10 @@ from operator import getitem
 from pathlib import Path
 from typing import Any
 
+from formateur.deprecation import Deprecation
 from formateur.editing.importers.spreadsheet import SpreadsheetImporter
-from formateur.editing.updates import find_parties, find_updates
-from formateur.editing.writing import Addition, Draft
+from formateur.editing.updates import find_updates
+from formateur.editing.writing import Addition, FileDraft
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.record.events import GovernmentChange
 from formateur.record.library import (
@@ -25,8 +26,8 @@ from formateur.record.polity import Polity
 from formateur.record.schema import FORMAT, OverlayFile
 from formateur.record.situation import Situation
 from formateur.record.yaml_document import Document, format_path
-from formateur.storage.audit import find_formation_file
 from formateur.storage.event_log import sentence_date_key
+from formateur.storage.file_checks import find_formation_file
 from formateur.storage.files import load_polity, read_overlay
 from formateur.storage.formats.atomic_write import has_content, save, save_new
 from formateur.storage.formats.versions import infer_motion_kinds, is_outdated
@@ -38,8 +39,6 @@ from formateur.storage.formats.yaml_edit import (
 )
 from formateur.storage.formats.yaml_reader import parse_yaml, read_yaml
 from formateur.storage.polities import library_polity
-from formateur.syntax.name_slots import name_index
-from formateur.syntax.vocabulary import name_words
 from formateur.voting.references import Reference, ReferenceKind, find_references
 from formateur.voting.scalars import KeyPath, parse_date
 
@@ -115,6 +114,7 @@ def upgrade_file(path: Path, other_files: Iterable[Path] = ()) -> list[str]:
         return f"\ufeff{upgrade.text}" if has_bom else upgrade.text
 
     if is_outdated(read_yaml(path)):
+        Deprecation.FORMAT_1.warn()
         save(path, upgraded_text)
     return changes
 
@@ -250,8 +250,9 @@ def _translate_id(
     if reference.kind not in PARTY_KINDS:
         return None
     # A joint group that was one party may be a bloc now.
-    actors = name_index(situation, "actors").get(name_words(name), [])
-    matches = find_parties(name, situation) or actors
+    matches = situation.party_names.find(name)
+    if not matches and name in situation.formation.known_parties:
+        return name
     return matches[0] if len(matches) == 1 else None
 
 
@@ -280,6 +281,7 @@ def upgrade_user_folder(today: date) -> Iterator[str]:
 
 
 def _import_table(path: Path, today: date) -> Iterator[str]:
+    Deprecation.FORMAT_1.warn()
     updates = list(find_updates(SpreadsheetImporter(path).read((), today).rows, today))
     for update in updates:
         if update.changes:
@@ -301,13 +303,13 @@ def _import_file(path: Path) -> Iterator[str]:
         path.unlink()
         yield f"is moved to {target}"
         return
-    draft = Draft.open(load_polity(read_overlay(path).polity, overlays=[path]).id)
+    draft = FileDraft.open(load_polity(read_overlay(path).polity, overlays=[path]).id)
     draft.write(partial(_merge_overlay, data))
     yield f"its events are now in {draft.path}"
     yield _retire(path)
 
 
-def _merge_overlay(data: Any, draft: Draft) -> Draft:
+def _merge_overlay(data: Any, draft: FileDraft) -> FileDraft:
     """Return a draft with all of an overlay that it lacks, so that a second try adds nothing."""
     own = parse_yaml(draft.text).data
     events = [entry for entry in data.get("events") or () if entry not in (own.get("events") or ())]

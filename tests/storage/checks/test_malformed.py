@@ -9,14 +9,15 @@ from threading import Thread
 
 import pytest
 
+from formateur.deprecation import redirect_deprecations
 from formateur.editing.template import copy_formation
 from formateur.errors import FormateurError, RecordError
 from formateur.record.event import KINDS as EVENT_KINDS
 from formateur.record.inspection import Findings, Inspection
 from formateur.record.library import library_path
-from formateur.storage.audit import check_file
 from formateur.storage.checks.name_checks import check_names
 from formateur.storage.checks.validation import record_problems
+from formateur.storage.file_checks import check_file
 from formateur.storage.files import load, load_unchecked
 from formateur.storage.formats.yaml_reader import MAX_BYTES, parse_yaml, read_yaml
 from formateur.voting.references import Reference, ReferenceKind
@@ -30,6 +31,7 @@ FILES = {path.stem.removesuffix(".examples") for path in FOLDER.glob("*.yaml")}
 NAMES = sorted(FILES - {*VALID})  # a new file is among them, so `make accept` writes its messages
 
 
+@redirect_deprecations(lambda _: None)  # of audits
 def messages(name: str) -> list[str]:
     """Return the errors and warnings for a file in the working directory."""
     path = Path(f"{name}.yaml")

@@ -13,6 +13,7 @@ from formateur.analysis.numbered_routes import NumberedRoute, RouteNumbering
 from formateur.analysis.results import Analysis
 from formateur.analysis.routing.route_search import LISTED
 from formateur.analysis.routing.routes import Route
+from formateur.deprecation import Deprecation
 from formateur.errors import FormateurError, SentenceError
 from formateur.record.commitment_terms import Commitment
 from formateur.record.situation import Situation, require_situation
@@ -46,7 +47,7 @@ def assume(
     *assumptions
         Sentences ("SPD leaves the cabinet", "90 Labour MPs rebel"), commitments, events in the
         record's own form, or routes. A route is a `Route`, its number in `why` ("route 2"), or
-        exactly the first sentence that `why` prints for it.
+        exactly the first sentence that `why` prints for it (deprecated: removed in 2.0).
     without
         Ids of commitments, customs and rules to remove first.
     goal
@@ -165,6 +166,7 @@ def _assume_sentences(
         printed = _find_printed(str(assumptions[0]), routes_of(situation)) if is_alone else None
         if printed is None:
             raise
+    Deprecation.PASTED_LINE.warn()
     return _take(printed)
 
 
