@@ -1,6 +1,6 @@
 """Compare the processor time of whole commands with that of an older checkout.
 
-    git worktree add ../old a1dd4fb
+    git worktree add ../old 970b265
     python benchmarks/command_speed.py ../old
 
 The two checkouts take turns, after a run that fills their caches and compiles their modules, as an
@@ -20,12 +20,7 @@ from checkouts import Checkout, checkouts_of, make_parser
 PAIRS = 11
 MAX_MEGABYTES = 100
 # The greatest ratio of new to old that is aimed at.
-AIMS = {
-    "--help": 1.0,
-    "brief Germany": 0.8,
-    "brief Iraq --date 2022-02-06": 0.6,
-    "why Iraq --date 2022-02-06": 0.6,
-}
+AIMS = {"--help": 1.0, "brief Germany": 1.0, "why Iraq 2022-02-06": 1.0, "list": 1.0}
 MAXRSS_PER_MEGABYTE = 2**20 if sys.platform == "darwin" else 2**10
 
 

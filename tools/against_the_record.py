@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 import typer
+from scored_cases import Case, fixed_cases
 
 import formateur as fm
 from formateur.analysis.findings.key_vote import KeyVote
@@ -39,6 +40,7 @@ VERDICT_LABELS = {
 class Evening:
     """An evening before a vote: the verdict, whether the vote succeeded, and who was elected."""
 
+    formation: str
     title: str
     day: str
     verdict: str
@@ -95,6 +97,7 @@ def vote_eves(formation: Formation) -> Iterator[Evening]:
         )
         won = ("passed" in results) != must_fail
         yield Evening(
+            formation.id,
             formation.file.title,
             str(eve),
             *prediction,
@@ -133,8 +136,16 @@ def evening_rows(name: str) -> list[dict[str, Any]]:
     return [*map(vars, vote_eves(fm.load(name)))]
 
 
+def split_cases(evenings: list[Evening]) -> tuple[list[Evening], list[Evening]]:
+    """Return the evenings on which version 1.0 was scored, and those that have come since."""
+    cases = {*fixed_cases("verdict")}
+    fixed = [item for item in evenings if Case(item.formation, item.day, "sitting") in cases]
+    return fixed, [evening for evening in evenings if evening not in fixed]
+
+
 def render_page(evenings: list[Evening]) -> str:
     """Return the page as Markdown."""
+    evenings, later = split_cases(evenings)
     counts = Counter((evening.verdict, evening.won) for evening in evenings)
     formations = len({evening.title for evening in evenings})
     lines = [
@@ -184,7 +195,15 @@ def render_page(evenings: list[Evening]) -> str:
     for label, (low, high) in shares.items():
         band = [evening for evening in can if low < evening.needed <= high]
         lines.append(f"| {label} | {len(band)} | {sum(evening.won for evening in band)} |")
-    return "\n".join(lines) + "\n"
+    return "\n".join([*lines, *_describe_later(later)]) + "\n"
+
+
+def _describe_later(evenings: list[Evening]) -> list[str]:
+    if not evenings:
+        return []
+    misses = [_describe_miss(evening) for evening in evenings if evening.is_miss]
+    count = f"The verdict was wrong on {len(misses)} of these {len(evenings)} evenings."
+    return ["", "## Votes added since version 1.0", "", count, "", *misses]
 
 
 def _describe_winners(evenings: list[Evening]) -> Iterator[str]:

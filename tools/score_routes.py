@@ -7,6 +7,7 @@ over those that differ. A set of commitments counts as *taken* if the outcome co
 of them; that is judged here, without ``analysis``. Only evenings on which some but not all minimal
 correction sets were taken can tell a good ranking from a bad one, so only these are scored. The
 costs of routes were chosen with these evenings in view: the figures are not out of sample.
+The 38 evenings that version 1.0 picked are fixed; those that a later record adds are told apart.
 
 ``tools/codings/formation_outcomes.csv`` is our own coding of the outcomes:
 
@@ -33,9 +34,9 @@ from datetime import date
 from pathlib import Path
 
 import numpy as np
+from scored_cases import Case, fixed_cases
 
 import formateur as fm
-from formateur.analysis.routing.route_costs import DEFAULT_COSTS
 from formateur.analysis.timeline import timeline_days
 from formateur.record.commitment_terms import Candidacy, Commitment, Fact, Holding
 
@@ -78,6 +79,11 @@ class Evening:
     broken: frozenset[str]
     routes: tuple[RankedRoute, ...]
 
+    @property
+    def case(self) -> Case:
+        """Its formation, day and goal."""
+        return Case(self.situation.formation.id, str(self.situation.day), self.goal)
+
     def rank(self, *, same_leader: bool = False) -> int | None:
         """Return the place, from 1, of the first route that history took; None if it took none."""
         for place, route in enumerate(self.routes, 1):
@@ -93,9 +99,10 @@ class Evening:
         return leader.party == self.outcome.winner_party
 
 
-def ranked_routes(analysis: fm.Analysis) -> tuple[RankedRoute, ...]:
-    """Return the routes in the order in which readers see them."""
-    return tuple(RankedRoute(frozenset(route.broken), route.leader) for route in analysis.routes)
+def ranked_routes(situation: fm.Situation, goal: str) -> tuple[RankedRoute, ...]:
+    """Return the first three routes, as ``--all`` numbers them."""
+    listed = fm.assess(situation, goal).numbering.first(3).routes
+    return tuple(RankedRoute(frozenset(item.route.broken), item.route.leader) for item in listed)
 
 
 def read_outcomes(path: Path = OUTCOMES) -> dict[str, list[dict[str, str]]]:
@@ -249,11 +256,11 @@ def broken_commitments(
     return frozenset(broken)
 
 
-def blocked_analyses(formation: fm.Formation, goal: str, costs: fm.RouteCosts) -> list[fm.Analysis]:
+def blocked_analyses(formation: fm.Formation, goal: str) -> list[fm.Analysis]:
     """Return up to four analyses that say "cannot", evenly spread over those that differ."""
     distinct = {}
     for day in timeline_days(formation):
-        analysis = fm.analyze(formation.on(day), goal, costs=costs)
+        analysis = fm.analyze(formation.on(day), goal)
         if analysis and analysis.verdict == "cannot":
             question = analysis.question
             obstacles = tuple(
@@ -268,13 +275,11 @@ def blocked_analyses(formation: fm.Formation, goal: str, costs: fm.RouteCosts) -
     return [analyses[index] for index in sorted({round(place) for place in places})]
 
 
-def scored_evenings(
-    formation: fm.Formation, outcomes: Sequence[Outcome], costs: fm.RouteCosts = DEFAULT_COSTS
-) -> Iterator[Evening]:
+def scored_evenings(formation: fm.Formation, outcomes: Sequence[Outcome]) -> Iterator[Evening]:
     """Yield the evenings to score. Of several with the same correction sets, only the first."""
     seen = set()
     for goal in GOALS:
-        for analysis in blocked_analyses(formation, goal, costs):
+        for analysis in blocked_analyses(formation, goal):
             outcome = goal_outcome(analysis, outcomes)
             broken = broken_commitments(analysis, outcomes, outcome) if outcome else frozenset()
             if not broken:
@@ -283,7 +288,24 @@ def scored_evenings(
             taken = frozenset(correction for correction in corrections if correction <= broken)
             if taken and taken != corrections and (corrections, taken) not in seen:
                 seen.add((corrections, taken))
-                yield Evening(analysis.situation, goal, outcome, broken, ranked_routes(analysis))
+                yield Evening(
+                    analysis.situation,
+                    goal,
+                    outcome,
+                    broken,
+                    ranked_routes(analysis.situation, goal),
+                )
+
+
+def fixed_evening(case: Case) -> Evening:
+    """Return one of the fixed cases, with the routes that ``why --all`` prints for its goal."""
+    formation = fm.load(case.formation)
+    outcomes = [parse_outcome(formation, row) for row in read_outcomes()[case.formation]]
+    situation = formation.on(case.day)
+    analysis = fm.analyze(situation, case.goal)
+    outcome = goal_outcome(analysis, outcomes)
+    broken = broken_commitments(analysis, outcomes, outcome)
+    return Evening(situation, case.goal, outcome, broken, ranked_routes(situation, case.goal))
 
 
 def share_interval(hits: Sequence[bool], countries: Sequence[str]) -> tuple[float, float]:
@@ -339,9 +361,15 @@ def main() -> None:
             formation = fm.load(name)
             outcomes = [parse_outcome(formation, row) for row in rows[name]]
             evenings += scored_evenings(formation, outcomes)
-    if not evenings:
+    cases = [case for case in fixed_cases("route") if case.formation in names]
+    later = [evening for evening in evenings if evening.case not in cases]
+    if not (cases or later):
         parser.exit(1, "There is no evening to score.\n")
-    report(evenings)
+    if cases:
+        report([*map(fixed_evening, cases)])
+    if later:
+        print("\nEvenings that have come since version 1.0:")
+        report(later)
 
 
 if __name__ == "__main__":

@@ -151,7 +151,8 @@ def test_routes_are_ranked_and_a_search_that_stopped_says_so(stdout_of: Command)
     assert (first["leader"], first["votes_for"]) == ("eisenkot", 61)
     assert {"utj", "shas"} < {*first["supporters"]}
     assert first["cost"] <= second["cost"]
-    assert "The search stopped after two routes" in stdout_of(*ISRAEL, "--limit", "2")
+    assert "The search stopped after one route" in stdout_of(*ISRAEL, "--limit", "1")
+    assert "The search stopped" not in stdout_of(*ISRAEL, "--limit", "2")  # there is no third
 
 
 def test_each_route_is_a_bar_that_reaches_its_threshold(stdout_of: Command) -> None:

@@ -1,6 +1,10 @@
 """The verdict on the evening before a vote, compared with the result."""
 
-from against_the_record import render_page, vote_eves
+from collections import Counter
+from dataclasses import replace
+
+import pytest
+from against_the_record import render_page, split_cases, vote_eves
 
 import formateur as fm
 
@@ -13,3 +17,19 @@ def test_a_vote_that_failed_as_predicted_is_no_miss() -> None:
 def test_the_page_counts_every_evening() -> None:
     evenings = list(vote_eves(fm.load("spain-2016")))
     assert f"{len(evenings)} evenings of 1 formations" in render_page(evenings)
+
+
+def test_a_later_vote_is_reported_apart() -> None:
+    evenings = list(vote_eves(fm.load("spain-2016")))
+    page = render_page([*evenings, replace(evenings[0], day="2030-01-01", won=True)])
+    assert page.startswith(render_page(evenings))
+    assert "wrong on 1 of these 1 evenings" in page
+
+
+@pytest.mark.slow
+def test_verdicts_score_no_worse_than_their_floors() -> None:
+    eves = [eve for name in fm.library_formations() for eve in vote_eves(fm.load(name))]
+    fixed, _ = split_cases(eves)
+    outcomes = Counter((eve.verdict, eve.won) for eve in fixed)
+    assert outcomes["cannot", False] >= 108
+    assert outcomes["cannot", True] <= 1

@@ -1,7 +1,15 @@
 """The table of outcomes fits the record, and tells which commitments were broken."""
 
 import pytest
-from score_routes import Evening, RankedRoute, is_broken, parse_outcome, read_outcomes
+from score_routes import (
+    Evening,
+    RankedRoute,
+    fixed_evening,
+    is_broken,
+    parse_outcome,
+    read_outcomes,
+)
+from scored_cases import fixed_cases
 
 import formateur as fm
 
@@ -42,3 +50,11 @@ def test_the_stricter_rank_needs_the_winner_as_leader() -> None:
     situation = formation.on("2017-11-20")
     evening = Evening(situation, "government", outcome, frozenset({"spd-opposition"}), routes)
     assert (evening.rank(), evening.rank(same_leader=True)) == (2, 3)
+
+
+@pytest.mark.slow
+def test_the_route_of_history_ranks_no_worse_than_its_floors() -> None:
+    ranks = [fixed_evening(case).rank() for case in fixed_cases("route")]
+    assert len(ranks) == 38
+    assert ranks.count(1) >= 28
+    assert sum(rank in (1, 2, 3) for rank in ranks) >= 33

@@ -1,7 +1,7 @@
 """One model for every question: whether a candidate or motion can pass some votes.
 
 The modules follow the manual's page "The model" (``docs/explanation/model.md``). Start at
-``queries.py``.
+``assessment.py`` for what a day is about, and at ``queries.py`` for one question.
 
 Sets
     ``question.py`` gathers the votes (``pending_votes.py``), the ``members.py``, the
@@ -17,9 +17,12 @@ Without a solver
 The integer program
     ``model.py`` builds it once, HiGHS solves it (``integer_program.py``), and ``outcome.py`` checks
     each solution. ``solver.py`` gives the verdict. ``routes.py`` ranks outcomes by
-    ``route_costs.py``, and ``route_search.py`` chooses those to show. ``conflicts.py`` enumerates
+    ``route_costs.py``, and ``route_rules.py`` demotes some. ``conflicts.py`` enumerates
     minimal correction and conflict sets.
 Results
     ``results.py`` has the `Analysis`. ``election.py``, ``stability.py`` and ``game.py`` are views
     of it for an election, a sitting government and voting power.
+The assessment
+    ``agenda.py`` chooses the goal and candidate of a day, ``findings/`` says what is so, and
+    ``numbered_routes.py`` numbers the routes.
 """

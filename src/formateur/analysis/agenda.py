@@ -5,7 +5,8 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from formateur.analysis.counts.positions import parties_in
-from formateur.analysis.findings.defeats import find_fall
+from formateur.analysis.findings.defeats import lost_confidence
+from formateur.analysis.findings.finding import RECENT_DAYS
 from formateur.analysis.findings.key_vote import KeyVote
 from formateur.analysis.goals.pending_votes import called_vote, default_goal, next_vote
 from formateur.analysis.queries import analyze, next_election
@@ -42,6 +43,8 @@ def agenda_of(situation: Situation, level: Firmness) -> Agenda:
         return Agenda(Phase.VOTE, pending)
     if situation.state.government_since:
         return Agenda(Phase.GOVERNMENT, pending)
+    if pending and _nominee(situation):  # the mandate is theirs, even if the record has no name
+        return Agenda(Phase.TALKS, pending)
     return Agenda(Phase.TALKS, analyze(situation, "government", level=level) or pending)
 
 
@@ -92,8 +95,11 @@ def _nominee(situation: Situation) -> str | None:
 
 
 def _is_toppled(vote: KeyVote) -> bool:
-    fall = find_fall(vote.situation)
-    return fall is not None and fall.head == vote.candidate and vote.day is None
+    """True for a head who has just lost a vote, or who still holds the nomination that it ended."""
+    situation, lost = vote.situation, lost_confidence(vote.situation)
+    if lost is None or vote.day or vote.candidate != situation.government.head:
+        return False
+    return vote.candidate == _nominee(situation) or (situation.day - lost.day).days <= RECENT_DAYS
 
 
 def _is_main_business(vote: KeyVote) -> bool:

@@ -13,6 +13,7 @@ from formateur.analysis.findings.defeats import (
     find_defeat,
     find_failed_vote,
     find_fall,
+    find_lost_vote,
 )
 from formateur.analysis.findings.finding import Finding
 from formateur.analysis.findings.government import find_dependency, find_government
@@ -175,8 +176,13 @@ class Assessment:
 
     @cached_property
     def failed_vote(self) -> FailedVote | None:
-        """The vote that failed today, unless a goal was asked for."""
+        """The first vote that failed today, which `causes` explains unless a goal is asked for."""
         return None if self.asked else find_failed_vote(self.situation, self.level)
+
+    @cached_property
+    def lost_vote(self) -> FailedVote | None:
+        """The vote on which today has ended in failure, while a government or office is open."""
+        return find_lost_vote(self.situation, self.level) if self.is_forming else None
 
     # --- the goal ---------------------------------------------------------------------------------
 
@@ -259,6 +265,11 @@ class Assessment:
         return tuple(filter(None, (find(self.situation) for find in CIRCUMSTANCE_FINDERS)))
 
     @cached_property
+    def declarations(self) -> Finding | None:
+        """What the parties had declared before the `lost_vote`."""
+        return find_declarations(self.lost_vote) if self.lost_vote else None
+
+    @cached_property
     def stakes(self) -> Finding | None:
         """What follows if the next vote fails, unless that is as good as won."""
         if self.vote and self.vote.is_safe:
@@ -290,9 +301,8 @@ class Assessment:
     @cached_property
     def findings(self) -> tuple[Finding, ...]:
         """All findings, each once."""
-        declared = find_declarations(self.failed_vote) if self.failed_vote else None
         of_day = (self.standing, self.obstacle, *self.circumstances, self.stakes, self.turn)
-        return tuple(dict.fromkeys(filter(None, (*of_day, *self.causes, declared))))
+        return tuple(dict.fromkeys(filter(None, (*of_day, *self.causes, self.declarations))))
 
     # --- routes -----------------------------------------------------------------------------------
 
@@ -300,9 +310,21 @@ class Assessment:
     def numbering(self) -> RouteNumbering | None:
         """The routes to the goal. If a vote has just failed and none is open, those of its eve."""
         today = RouteNumbering(self.goal_vote or KeyVote(self.analysis)) if self.analysis else None
-        if self.failed_vote is None or (today and self.needs_routes and today.shortlist):
+        if self.failed_vote is None or (today and self._remain_open(today)):
             return today
         return RouteNumbering(self.failed_vote.eve)
+
+    def _remain_open(self, routes: RouteNumbering) -> bool:
+        """True if after a failed vote there are routes to the next, or plausible ones to more."""
+        if self.goal == "sitting":
+            return bool(routes.shortlist)
+        candidate = self.vote.candidate if self.vote else None
+        return self.needs_routes and bool(routes.plausible(candidate))
+
+    @property
+    def are_routes_past(self) -> bool:
+        """True if the routes are those of the evening before a vote that has failed."""
+        return self.numbering is not None and self.numbering.analysis is not self.analysis
 
     @property
     def routes(self) -> tuple[NumberedRoute, ...]:
@@ -323,8 +345,7 @@ class Assessment:
     @property
     def open_routes(self) -> RouteNumbering | None:
         """The routes that a brief may offer: those of today, if it `needs_routes`."""
-        numbering = self.numbering if self.needs_routes else None
-        return numbering if numbering and numbering.analysis is self.pending else None
+        return self.numbering if self.needs_routes and not self.are_routes_past else None
 
 
 def _has_likely_leader(analysis: Analysis) -> bool:

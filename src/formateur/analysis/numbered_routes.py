@@ -10,7 +10,12 @@ from formateur.analysis.findings.key_vote import KeyVote
 from formateur.analysis.goals.candidates import Candidate
 from formateur.analysis.later_ballots import analyze_later_ballot
 from formateur.analysis.results import Analysis
-from formateur.analysis.routing.route_rules import ON_PAPER, GradedRoute, Tier
+from formateur.analysis.routing.route_rules import (
+    ON_PAPER,
+    GradedRoute,
+    Tier,
+    plausibility_constraints,
+)
 from formateur.analysis.routing.route_search import ALL_ROUTES, LISTED, RouteSearch
 from formateur.analysis.routing.routes import SHOWN, Route
 from formateur.record.bargaining import current_talks
@@ -74,8 +79,18 @@ class RouteNumbering:
         """Up to three routes worth explaining; only one if a later ballot is as good as won."""
         if self.needs_only_attendance:
             return ()
-        is_won_later = self._later and self.vote.later_win and self.vote.is_safe
-        return self.first(1 if is_won_later else SHOWN, Tier.UNLIKELY).routes
+        return self.first(1 if self._is_won_later else SHOWN, Tier.UNLIKELY).routes
+
+    @property
+    def _is_won_later(self) -> bool:
+        return bool(self._later and self.vote.later_win and self.vote.is_safe)
+
+    @property
+    def nearest(self) -> tuple[Route, ...]:
+        """The routes whose concessions show what stands in the way, be they ever so costly."""
+        if self.needs_only_attendance or self._is_won_later:
+            return ()
+        return (*self.analysis.routes, *(item.route for item in self.shortlist))
 
     def plausible(self, candidate: Candidate | None) -> tuple[NumberedRoute, ...]:
         """Return the first routes, as far as they are more than arithmetic.
@@ -150,6 +165,9 @@ class RouteNumbering:
         later = analyze_later_ballot(self.analysis)
         best = _first_route(later.analysis) if later else None
         if later is None or best is None:
+            return None
+        pricing = later.analysis.route_context.pricing(best.route.leader)
+        if not best.route.can_satisfy(plausibility_constraints(pricing)):
             return None
         now = _first_route(self.analysis)
         if now and (best.tier > now.tier or not _asks_less(best.route, now.route)):

@@ -356,7 +356,7 @@ class Analysis:
         if everything:
             routes = tuple(islice(search.by_cost(), limit + 1))
             return RouteList(routes[:limit], is_complete=len(routes) <= limit)
-        ranking = search.ranking(Tier.UNLIKELY if limit <= SHOWN else Tier.REMOTE, limit)
+        ranking = search.nearest(limit) if limit <= SHOWN else search.ranking(Tier.REMOTE, limit)
         return RouteList(tuple(item.route for item in ranking.routes), ranking.is_complete)
 
     @cached_property

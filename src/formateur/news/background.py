@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from itertools import pairwise
 
+from formateur.analysis.findings.defeats import decisive_ballot
 from formateur.analysis.goals.members import bound_members
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.queries import analyze
@@ -24,7 +25,7 @@ from formateur.record.descriptions import confidence_mark, describe_conditions
 from formateur.record.situation import ActiveCommitment, RecordedBallot, Situation
 from formateur.report.document.messages import Name, format_day, join, phrase, say
 from formateur.report.document.sections import Sentence, Tag
-from formateur.report.parts.news import decisive_ballot, describe_ballot
+from formateur.report.parts.news import describe_ballot
 from formateur.report.parts.next_steps import describe_needs, next_steps_section
 from formateur.report.wording.naming import Names
 from formateur.report.wording.pledges import describe_subject, name_authors

@@ -11,6 +11,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
+from formateur.analysis.findings.defeats import decisive_ballot
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize
 from formateur.news.article import Article, open_article, remove_controls
@@ -27,7 +28,7 @@ from formateur.record.countries import country_in_sentence, country_of
 from formateur.record.formation import Formation
 from formateur.report.document.messages import format_day, phrase, say
 from formateur.report.document.sections import Passage, Section, Sentence, Table
-from formateur.report.parts.news import decisive_ballot, describe_ballot
+from formateur.report.parts.news import describe_ballot
 from formateur.storage.files import load_formation
 from formateur.voting.scalars import WEB_URL, Source
 

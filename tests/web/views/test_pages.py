@@ -98,7 +98,7 @@ def test_presumed_opposition_is_marked_as_such() -> None:
 def test_the_routes_of_iraq_are_two_boycotts_and_a_ruling_each_against_its_quorum() -> None:
     page = page_of("iraq-2021", "2022-02-06")
     assert page.routes
-    bars = [bar for bar, _ in page.route_bars]
+    bars = [bar for _, bar, _ in page.route_bars]
     assert {
         route.breaks: bar.line for route, bar in zip(page.routes.routes, bars, strict=True)
     } == {
@@ -112,7 +112,7 @@ def test_the_routes_of_iraq_are_two_boycotts_and_a_ruling_each_against_its_quoru
 def test_a_route_by_abstention_has_a_lower_line_than_one_by_majority() -> None:
     bars = page_of("israel-2026", "2026-11-27").route_bars
     # With 26 abstaining 94 vote, and 48 are more than half of them.
-    assert {(bar.total, bar.line) for bar, _ in bars} >= {(61, 61), (48, 48)}
+    assert {(bar.total, bar.line) for _, bar, _ in bars} >= {(61, 61), (48, 48)}
 
 
 def test_a_page_has_the_latest_lines_of_the_timeline() -> None:
@@ -212,7 +212,10 @@ def test_rebels_leave_the_seats_of_a_government_and_its_key_says_so() -> None:
 
 def test_a_sitting_government_has_the_routes_to_a_successor() -> None:
     page = page_of("finland", TODAY)
-    successor, bars = fm.analyze(page.situation, "successor"), [bar for bar, _ in page.route_bars]
+    successor, bars = (
+        fm.analyze(page.situation, "successor"),
+        [bar for _, bar, _ in page.route_bars],
+    )
     assert successor
     assert bars
     assert [bar.total for bar in bars] == [route.votes_for for route in successor.routes]

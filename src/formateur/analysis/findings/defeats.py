@@ -1,5 +1,6 @@
 """Findings on a vote that was lost, judged by what was known the evening before."""
 
+from collections.abc import Sequence
 from datetime import date, timedelta
 from itertools import takewhile
 from typing import NamedTuple
@@ -16,6 +17,8 @@ from formateur.analysis.findings.finding import (
 from formateur.analysis.findings.key_vote import KeyVote, has_statements
 from formateur.analysis.queries import analyze, next_election
 from formateur.constitution.occasions import occasion_of
+from formateur.constitution.procedure import Procedure
+from formateur.constitution.step_text import is_deputy_step
 from formateur.record.commitment_terms import Firmness
 from formateur.record.events import Act
 from formateur.record.situation import RecordedBallot, Situation
@@ -42,28 +45,57 @@ def find_failed_vote(situation: Situation, level: Firmness) -> FailedVote | None
     decided = {ballot.step for ballot in ballots if ballot.recorded == "passed"}
     if failed.step in decided and not failed.candidate:
         return None
-    eve = vote_on_eve(situation, failed, level)
+    eve = _candidate_on_eve(situation, failed, level)
     if eve is None or eve.analysis.vote.must_fail:
         return None
     return FailedVote(failed, eve, is_overcome=ballots[-1].recorded == "passed")
 
 
-def vote_on_eve(
-    situation: Situation, ballot: RecordedBallot, level: Firmness = Firmness.PLEDGE
-) -> KeyVote | None:
+def find_lost_vote(situation: Situation, level: Firmness) -> FailedVote | None:
+    """Return the decisive ballot of this day, if it failed."""
+    if not situation.ballots_today:
+        return None
+    ballot = decisive_ballot(situation.ballots_today, situation.procedure)
+    eve = _vote_on_eve(situation, ballot, level) if ballot.recorded != "passed" else None
+    return FailedVote(ballot, eve) if eve else None
+
+
+def decisive_ballot(ballots: Sequence[RecordedBallot], procedure: Procedure) -> RecordedBallot:
+    """Return the ballot of a day that matters: the last towards a government, not for a deputy."""
+    leading = [
+        ballot for ballot in ballots if procedure.leads_to_government.get(ballot.step)
+    ] or ballots
+    principal = [ballot for ballot in leading if not is_deputy_step(ballot.step, procedure)]
+    heads = [
+        ballot
+        for ballot in leading
+        if getattr(procedure.elements.get(ballot.step), "fills", "") == procedure.leading_office
+        and procedure.leading_office
+    ]
+    # The vote on the ministers is a formality once their head has been elected that day.
+    return (heads if leading[-1].recorded == "passed" and heads else principal or leading)[-1]
+
+
+def _vote_on_eve(situation: Situation, ballot: RecordedBallot, level: Firmness) -> KeyVote | None:
     """Return how a ballot of today stood the evening before; None if it was not the next vote."""
     if situation.day == situation.formation.begins:
         return None
     analysis = analyze(situation.eve, "sitting", level=level)
-    if analysis is None or analysis.vote.step != ballot.step:
-        return None
-    if ballot.candidate in (None, analysis.candidate):
-        return KeyVote(analysis)
+    return KeyVote(analysis) if analysis and analysis.vote.step == ballot.step else None
+
+
+def _candidate_on_eve(
+    situation: Situation, ballot: RecordedBallot, level: Firmness
+) -> KeyVote | None:
+    """Return the same for the very candidate whom the ballot was on."""
+    eve = _vote_on_eve(situation, ballot, level)
+    if eve is None or ballot.candidate in (None, eve.analysis.candidate):
+        return eve
     if election := next_election(situation.eve, level=level):
         for prospect in election.best:
             if prospect.candidate == ballot.candidate:
                 return KeyVote(prospect.analysis)
-    return KeyVote(analysis) if ballot.recorded == "no_quorum" else None
+    return eve if ballot.recorded == "no_quorum" else None
 
 
 class Defeat(Finding):
@@ -157,10 +189,10 @@ class FallenGovernment(Finding):
     day: date
 
 
-def find_fall(situation: Situation) -> FallenGovernment | None:
-    """Return the fall of the caretaker government, if it fell by this parliament's last vote."""
+def lost_confidence(situation: Situation) -> RecordedBallot | None:
+    """Return this parliament's last vote, if the caretaker lost it and nobody is named since."""
     government = situation.government
-    if not (situation.ballots and government.acting and government.head):
+    if not (situation.ballots and government.acting):
         return None
     last = situation.ballots[-1]
     outcome = occasion_of(situation.procedure, last.step), last.recorded
@@ -169,9 +201,15 @@ def find_fall(situation: Situation) -> FallenGovernment | None:
     if last.day < (situation.state.election_day or date.min):
         return None
     later = takewhile(lambda entry: entry.key != last.entry.key, reversed(situation.valid_entries))
-    if any(isinstance(entry.what, Act) and entry.what.whom for entry in later):
+    return None if any(isinstance(entry.what, Act) and entry.what.whom for entry in later) else last
+
+
+def find_fall(situation: Situation) -> FallenGovernment | None:
+    """Return the fall of the caretaker government, if it fell by this parliament's last vote."""
+    ballot, head = lost_confidence(situation), situation.government.head
+    if ballot is None or head is None:
         return None
-    before = situation.on(max(last.day - timedelta(days=1), situation.formation.begins)).government
-    if before.head != government.head or (before.acting and last.day > situation.formation.begins):
+    eve = situation.on(max(ballot.day - timedelta(days=1), situation.formation.begins))
+    if eve.government.head != head or (eve.government.acting and eve.day < ballot.day):
         return None  # the vote was on a government that was not yet in office
-    return FallenGovernment(government.head, last.day, evidence=(last.entry,))
+    return FallenGovernment(head, ballot.day, evidence=(ballot.entry,))

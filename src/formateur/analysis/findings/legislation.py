@@ -223,7 +223,9 @@ def find_upper_house_minority(situation: Situation) -> SecondChamber | None:
     if bill is None:
         return None
     for vote in short_votes(bill.paths[0]):
-        if vote.chamber == upper.chamber and vote.seats < upper.majority:
+        # Where a house has groups of its own, the cabinet's parties do not tell their sides.
+        is_inferred = any(item.is_inferred for item in vote.count.positions_of(Position.FOR))
+        if vote.chamber == upper.chamber and vote.seats < upper.majority and not is_inferred:
             return SecondChamber(
                 upper.chamber,
                 vote.seats,

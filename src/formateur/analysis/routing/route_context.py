@@ -25,7 +25,8 @@ class RouteContext:
     """A question whose routes are ranked; ``nearest`` is the most promising of ``candidates``.
 
     ``question`` is that of the day asked for; ``solver`` may be shared with an earlier one.
-    ``vetoes`` are the ids of the allies' refusals of support that is on offer.
+    ``vetoes`` are the ids of the allies' refusals of support that is on offer. If one of several
+    candidates is ``mandated``, the routes of the others come after theirs.
     """
 
     question: Question
@@ -34,6 +35,7 @@ class RouteContext:
     nearest: Candidate | None
     vetoes: tuple[str, ...]
     costs: RouteCosts
+    mandated: Candidate | None = None
 
     @property
     def situation(self) -> Situation:
@@ -71,7 +73,7 @@ class RouteContext:
         """All that the routes depend on, besides the question."""
         situation = self.situation
         return (
-            (self.candidates, self.costs, self.shunned_parties, self._failed),
+            (self.candidates, self.mandated, self.costs, self.shunned_parties, self._failed),
             (current_talks(situation)[1], *collapsed_talks(situation), recent_leavers(situation)),
             tuple((party, *row.items()) for party, row in self.chances.items()),
         )

@@ -84,8 +84,6 @@ def _relies_on_shunned(route: Route, field: RouteField) -> bool:
 def _repeats_coalition(route: Route, field: RouteField) -> bool:
     if not field.context.is_on_new_government:
         return False
-    if field.talks and route.parties <= field.talks.parties:
-        return True
     earlier = field.routes[: field.routes.index(route)]
     return any((other.parties, other.broken) == (route.parties, route.broken) for other in earlier)
 
@@ -150,6 +148,14 @@ def _breaks_needlessly(route: Route, field: RouteField) -> bool:
     return any(other.cost <= route.cost + MARGIN for other in field.routes if not other.broken)
 
 
+def _is_part_of_talks(route: Route, field: RouteField) -> bool:
+    return field.talks is not None and route.parties <= field.talks.parties
+
+
+def _has_no_mandate(route: Route, field: RouteField) -> bool:
+    return field.context.mandated not in (None, route.leader)
+
+
 def _is_outside_talks(_route: Route, field: RouteField) -> bool:
     return field.talks is not None
 
@@ -179,6 +185,7 @@ def _needs_leaver(route: Route, field: RouteField) -> bool:
     return field.context.forms_cabinet and not route.parties.isdisjoint(leavers)
 
 
+OUTSIDE_TALKS = RouteRule("outside_talks", Tier.REMOTE, test=_is_outside_talks)
 # The first rule that applies counts. Each has its reason in routes.ftl, and a test.
 RULES = (
     RouteRule("failed_candidate", leader=RouteContext.has_failed),
@@ -205,7 +212,9 @@ RULES = (
     RouteRule("skips_neighbours", test=_skips_neighbours),
     RouteRule("main_rival", test=_needs_main_rival),
     RouteRule("needless_breach", test=_breaks_needlessly),
-    RouteRule("outside_talks", Tier.REMOTE, test=_is_outside_talks),
+    RouteRule("part_of_talks", test=_is_part_of_talks),
+    OUTSIDE_TALKS,
+    RouteRule("no_mandate", Tier.REMOTE, test=_has_no_mandate),
     RouteRule("far_costlier", Tier.REMOTE, test=_is_far_costlier),
     RouteRule("opponent_relents", Tier.UNLIKELY, test=_needs_opponent),
     RouteRule("on_paper", Tier.UNLIKELY, test=_is_on_paper),
@@ -238,7 +247,7 @@ def grade_routes(field: RouteField) -> list[GradedRoute]:
                 graded[route] = GradedRoute(route, rule.tier, rule.name)
     ranked = sorted(graded.values(), key=lambda item: item.tier)
     if field.talks:
-        return [GradedRoute(field.talks), *ranked]
+        return [*grade_routes(RouteField(field.context, [field.talks])), *ranked]
     if ranked and ranked[0].tier > Tier.UNLIKELY:  # the best of a bad lot is still an answer
         ranked[0] = ranked[0]._replace(tier=Tier.UNLIKELY)
     return ranked

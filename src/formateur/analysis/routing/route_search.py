@@ -12,10 +12,11 @@ from typing import NamedTuple
 
 from formateur.analysis.goals.candidates import Candidate, party_of
 from formateur.analysis.program.model import Constraints
-from formateur.analysis.results import Verdict
+from formateur.analysis.program.solver import Verdict
 from formateur.analysis.routing.route_context import RouteContext
 from formateur.analysis.routing.route_costs import Pricing
 from formateur.analysis.routing.route_rules import (
+    OUTSIDE_TALKS,
     GradedRoute,
     RouteField,
     Tier,
@@ -63,6 +64,16 @@ class RouteSearch:
             is_complete = True
         return RouteRanking(tuple(ranked[:limit]), is_complete and len(ranked) <= limit)
 
+    def nearest(self, limit: int) -> RouteRanking:
+        """Return the first routes, which the short search gives; during talks, only theirs."""
+        short = self._graded(SHOWN)
+        routes = [
+            item
+            for item in _down_to(Tier.REMOTE, short.routes)
+            if item.reason != OUTSIDE_TALKS.name
+        ]
+        return RouteRanking(tuple(routes[:limit]), short.is_complete and len(routes) <= limit)
+
     def by_cost(self) -> Iterator[Route]:
         """Yield every route, the cheapest first, whatever the rules say of it."""
         return every_route(self._pricings(self.context.candidates), self._given)
@@ -78,13 +89,19 @@ class RouteSearch:
         """The same search, also under those who do not hold the mandate."""
         question = self.context.question
         everybody = question.candidates.get(question.office or "", (None,))
-        return replace(self, context=replace(self.context, candidates=everybody))
+        if everybody == self.context.candidates:
+            return self
+        context = replace(self.context, candidates=everybody, mandated=self.context.nearest)
+        return replace(self, context=context)
 
     def _leftovers(self, ranked: Sequence[GradedRoute]) -> Iterator[GradedRoute]:
         search, seen = self._with_any_leader, {item.route.identity for item in ranked}
         listed = [item.route for item in _down_to(Tier.REMOTE, ranked)]
         field = RouteField(search.context, listed, self._talks_route)
-        for route in search.by_cost():
+        pricings = self._pricings(search.context.candidates)
+        # Without these, each choice of who happens to attend would be a route of its own.
+        given = self._given + pricings[0].attendance_constraints()
+        for route in every_route(pricings, given):
             if route.identity not in seen:
                 seen.add(route.identity)
                 yield grade_leftover(route, field)

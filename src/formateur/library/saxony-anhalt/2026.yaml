@@ -81,6 +81,12 @@ events:
     note: it is said to plan to leave the hall, which at the third ballot would count no more than an abstention
     sources: [zdf-cdu-2026]
   - date: 2026-11-28
+    commits: {id: cdu-leaves-the-hall, by: [cdu], members: 15, stays_away: last_ballot, basis: reported}
+    observed: true
+    confidence: low
+    note: said of its deputies, whatever the federal party has resolved; only at the third ballot would it lower the threshold
+    sources: [zdf-cdu-2026]
+  - date: 2026-11-28
     commits: {id: bsw-abstains-siegmund, by: [bsw], abstains: {office: premier, candidate: siegmund}, ballots: [third], basis: reported}
     observed: true
     confidence: low

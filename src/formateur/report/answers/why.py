@@ -38,7 +38,7 @@ from formateur.report.document.sections import (
 )
 from formateur.report.lead.lead_causes import CauseWords, word_cause
 from formateur.report.parts.next_steps import next_steps_section
-from formateur.report.parts.route_list import describe_other_goal, explained_routes
+from formateur.report.parts.route_list import describe_other_goal, explained_routes, name_goal
 from formateur.report.wording.assemble import build_report, warn_unchecked
 from formateur.report.wording.naming import Names
 from formateur.report.wording.pledges import describe_rule, list_obstacles
@@ -121,8 +121,7 @@ def _report(
 
 
 def _obstacles(vote: KeyVote, title: str, *, has_routes: bool) -> Obstacles:
-    listed = RouteNumbering(vote).shortlist if has_routes else ()
-    keys = relevant_commitments(vote.analysis, [item.route for item in listed])
+    keys = relevant_commitments(vote.analysis, RouteNumbering(vote).nearest if has_routes else ())
     return list_obstacles(phrase("why-title", kind=title), keys, vote.situation)
 
 
@@ -212,14 +211,21 @@ def _conflicts(analysis: Analysis) -> Passage:
 # --- a vote that failed ---------------------------------------------------------------------------
 
 
+def _title_after_failure(assessment: Assessment) -> str:
+    if assessment.are_routes_past or assessment.analysis is None:
+        return phrase("why-title-eve")
+    return phrase("why-title-remaining", goal=name_goal(assessment.analysis))
+
+
 def _explain_failure(assessment: Assessment, failed: FailedVote, *, everything: bool) -> Report:
     """Explain a vote that failed today from the analysis of the evening before."""
     was_open = not (failed.eve.is_settled or failed.is_overcome)
     obstacles, routes = _obstacles(failed.eve, "eve", has_routes=was_open), None
-    if was_open or everything or assessment.open_routes:
+    is_open = was_open if assessment.are_routes_past else assessment.needs_routes
+    if everything or (is_open and not failed.is_overcome):
         routes = _routes(assessment, obstacles.obstacles, everything=everything)
-    if routes and not assessment.open_routes:
-        routes = replace(routes, title=phrase("why-title-eve"), otherwise=())
+    if routes:
+        routes = replace(routes, title=_title_after_failure(assessment), otherwise=())
     if failed.is_overcome:
         return _report(assessment, [_lead(assessment, say("why-later-success")), obstacles, routes])
     return _report(

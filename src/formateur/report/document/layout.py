@@ -19,7 +19,7 @@ from formateur.report.document.sections import (
     Sentence,
     Side,
     Table,
-    walk,
+    Tag,
 )
 
 Fill = Side | Literal["vacant"]
@@ -123,8 +123,7 @@ class Typesetter:
         """Return the note on the record, with the publishers unless the sources are listed."""
         groups = [self.paragraph(replace(item, is_assumed=False) for item in note.sentences)]
         marked = (item for item in self.report.sentences if item not in note.sentences)
-        seats = (item for item in walk(self.report.sections) if isinstance(item, PartySeats))
-        is_explained = any(party.is_assumed for party in seats)  # by the note under their bar
+        is_explained = any(item.tag is Tag.ASSUMED_MARK for item in self.report.sentences)
         if any(item.is_assumed for item in marked) and not is_explained:
             groups.append([Span(phrase("layout-assumed", mark=ASSUMED))])
         if not self.report.lists_sources:

@@ -35,6 +35,7 @@ class Tag(StrEnum):
     ATTEMPTS = "attempts"  # that are left
     TYPED_POLL = "typed poll"
     CREDIT = "credit"
+    ASSUMED_MARK = "assumed mark"  # what it means
 
 
 @dataclass(frozen=True, slots=True)

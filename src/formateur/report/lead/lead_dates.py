@@ -49,10 +49,7 @@ def select_ahead(assessment: Assessment) -> list[Ahead]:
         return [Ahead(missed)]
     next_vote = [*_next_vote(situation)]
     if isinstance(stakes, DissolutionAtStake):
-        return [
-            *next_vote,
-            Ahead(_word_dissolution(stakes, assessment), "stakes", brings_election=True),
-        ]
+        return [*next_vote, _dissolution(stakes, assessment)]
     is_safe = bool(assessment.vote and assessment.vote.is_safe)
     if is_safe and called_vote(situation):
         return next_vote
@@ -63,12 +60,17 @@ def select_ahead(assessment: Assessment) -> list[Ahead]:
     return [*next_vote, *_deadlines(situation, is_safe=is_safe), *_implied(situation)][:1]
 
 
-def _word_dissolution(stakes: DissolutionAtStake, assessment: Assessment) -> Draft:
-    """Say that failure forces an election; of which vote, unless the lead has given its day."""
+def _dissolution(stakes: DissolutionAtStake, assessment: Assessment) -> Ahead:
+    """Say that failure forces an election; until the vote is called, a deadline that does."""
     if assessment.vote and assessment.vote.day:
-        return draft("next-tries", tries=stakes.defeats)
+        return Ahead(draft("next-tries", tries=stakes.defeats), "stakes", brings_election=True)
+    for deadline in _deadlines(assessment.situation, is_safe=False):
+        if deadline.brings_election:
+            return deadline
     vote = step_label(assessment.situation.procedure, stakes.step)
-    return draft("next-tries-at", tries=stakes.defeats, vote=vote)
+    return Ahead(
+        draft("next-tries-at", tries=stakes.defeats, vote=vote), "stakes", brings_election=True
+    )
 
 
 @word_finding.register

@@ -11,12 +11,7 @@ from itertools import filterfalse
 
 from formateur.analysis.agenda import Phase, is_vote_called
 from formateur.analysis.assessment import Assessment, assess
-from formateur.analysis.findings.defeats import (
-    FailedVote,
-    FallenGovernment,
-    find_declarations,
-    vote_on_eve,
-)
+from formateur.analysis.findings.defeats import FallenGovernment
 from formateur.analysis.findings.finding import RECENT_DAYS, Finding
 from formateur.analysis.findings.government import CabinetSupport, Incumbent
 from formateur.analysis.findings.key_vote import KeyVote, LaterBallot
@@ -41,7 +36,7 @@ from formateur.report.lead.lead_dates import Ahead
 from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.listings.wait_precedents import LONG_WAIT
 from formateur.report.parts.counts import ballot_count, chamber_count, government_count, vote_count
-from formateur.report.parts.news import Change, News, Weight, days_waited, select_news
+from formateur.report.parts.news import Development, News, Weight, days_waited, select_news
 from formateur.report.wording.assemble import mark_if_own
 from formateur.report.wording.drafts import Draft, compose, draft
 
@@ -111,7 +106,7 @@ class Outlook:
         situation, phase = self.situation, self.assessment.phase
         drafts = [
             *self._news_drafts(),
-            *(self._defeat(self.lost_ballot) if self.lost_ballot else self._state_of_play()),
+            *(self._defeat() if self.lost_ballot else self._state_of_play()),
             *map(self._word, filterfalse(self._is_in_news, self.assessment.circumstances)),
             *(item.draft for item in self.ahead),
             None if phase is Phase.GOVERNMENT else lead_dates.other_election(situation),
@@ -137,10 +132,10 @@ class Outlook:
         ):
             yield from lead_talks.election_news(situation)
 
-    def _defeat(self, ballot: RecordedBallot) -> Iterator[Draft]:
+    def _defeat(self) -> Iterator[Draft]:
         """Say what had been declared before a vote that failed, and if a later ballot is won."""
         eve, vote = self._eve, self.assessment.vote
-        if eve and (declared := find_declarations(FailedVote(ballot, eve))):
+        if eve and (declared := self.assessment.declarations):
             yield word_finding(declared, Words(eve.situation, eve))
         if vote and vote.later_win:
             yield self._word(vote.later_win)
@@ -178,7 +173,7 @@ class Outlook:
             case FallenGovernment():
                 return finding.day == situation.day or any(item.ballot for item in told)
             case Formateur() | PendingAct():
-                return any(item.change in (Change.ACTED, Change.ELECTED) for item in told)
+                return any(item.change in (Development.ACTED, Development.ELECTED) for item in told)
         return False
 
     def _talking(self, news: News) -> set[str]:
@@ -219,7 +214,7 @@ class Outlook:
         if news[0].weight is Weight.GOVERNMENT:
             return _news_of_government(news)
         if news[0].ballot:  # that its winner took office goes without saying
-            news = [item for item in news if item.change is not Change.TOOK_OFFICE]
+            news = [item for item in news if item.change is not Development.TOOK_OFFICE]
         return news[:1] + [item for item in news[1:MAX_NEWS] if item.weight >= Weight.TALKS]
 
     @cached_property
@@ -245,7 +240,7 @@ class Outlook:
 
     @cached_property
     def _eve(self) -> KeyVote | None:
-        return vote_on_eve(self.situation, self.lost_ballot) if self.lost_ballot else None
+        return self.assessment.lost_vote.eve if self.assessment.lost_vote else None
 
     # --- bars -------------------------------------------------------------------------------------
 
@@ -295,7 +290,9 @@ def _news_of_government(news: list[News]) -> list[News]:
         return news[:1]
     notices = [item for item in news if isinstance(item.event, Notice)]
     # Who is elected and gives up on the same day has done both.
-    gone = [item for item in news if item.change is Change.RESIGNED and item.person == vote.person]
+    gone = [
+        item for item in news if item.change is Development.RESIGNED and item.person == vote.person
+    ]
     return [*notices, vote, *gone]
 
 

@@ -32,6 +32,7 @@ from formateur.report.document.sections import (
     SeatRow,
     Sentence,
     Side,
+    Tag,
     Threshold,
 )
 from formateur.report.wording.assemble import sources_of
@@ -191,19 +192,23 @@ def _seat_count(
             label = phrase("seats-row", **{"is_contest": False, **labels}, row=key)
             rows.append(SeatRow(side, label, seats.total(), parties, key))
     marked = [party for row in rows for party in row.parties]
-    notes = {
-        "seats-inferred": any(party.is_inferred for party in marked),
-        "seats-conditional": any(party.is_conditional for party in marked),
-        "seats-assumed": any(party.is_assumed for party in marked),
-    }
     return SeatCount(
         _title(situation, composition, subject, **labels),
         composition.chamber,
         composition.whole.members,
         tuple(rows),
         threshold,
-        (*(say(key) for key, is_used in notes.items() if is_used), *_age(situation, marked)),
+        (*_explain_marks(marked), *_age(situation, marked)),
     )
+
+
+def _explain_marks(parties: Sequence[PartySeats]) -> Iterator[Sentence]:
+    if any(party.is_inferred for party in parties):
+        yield say("seats-inferred")
+    if any(party.is_conditional for party in parties):
+        yield say("seats-conditional")
+    if any(party.is_assumed for party in parties):
+        yield say("seats-assumed").tagged(Tag.ASSUMED_MARK)
 
 
 def _age(situation: Situation, parties: Iterable[PartySeats]) -> Iterator[Sentence]:

@@ -7,11 +7,11 @@ from enum import Enum, IntEnum, auto
 from functools import cached_property
 from itertools import chain, takewhile
 
+from formateur.analysis.findings.defeats import decisive_ballot
 from formateur.analysis.findings.finding import RECENT_DAYS
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.results import Analysis
 from formateur.constitution.occasions import Occasion, is_formality, occasion_of
-from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import acting_body, is_deputy_step, step_label, verb_phrase
 from formateur.formatting import past_tense, title_in_sentence
 from formateur.record import events
@@ -53,7 +53,7 @@ class Weight(IntEnum):
     FORMATION = 12
 
 
-class Change(Enum):
+class Development(Enum):
     """What a news item says has happened, where its event alone does not tell."""
 
     ACTED = auto()
@@ -74,10 +74,10 @@ class News:
     draft: Draft
     ballot: RecordedBallot | None = None
     event: EventBody | None = None
-    change: Change | None = None
+    change: Development | None = None
     person: str | None = None
 
-    def reporting(self, change: Change, person: str | None = None) -> "News":
+    def reporting(self, change: Development, person: str | None = None) -> "News":
         """Return it as the news of a change."""
         return replace(self, change=change, person=person)
 
@@ -156,22 +156,6 @@ def vote_arguments(situation: Situation, step: str) -> dict[str, Argument]:
     }
 
 
-def decisive_ballot(ballots: Sequence[RecordedBallot], procedure: Procedure) -> RecordedBallot:
-    """Return the ballot of a day that matters: the last towards a government, not for a deputy."""
-    leading = [
-        ballot for ballot in ballots if procedure.leads_to_government.get(ballot.step)
-    ] or ballots
-    principal = [ballot for ballot in leading if not is_deputy_step(ballot.step, procedure)]
-    heads = [
-        ballot
-        for ballot in leading
-        if getattr(procedure.elements.get(ballot.step), "fills", "") == procedure.leading_office
-        and procedure.leading_office
-    ]
-    # The vote on the ministers is a formality once their head has been elected that day.
-    return (heads if leading[-1].recorded == "passed" and heads else principal or leading)[-1]
-
-
 def describe_ballot(ballot: RecordedBallot, situation: Situation) -> Sentence:
     """Say how one ballot or lost sitting ended, with its date and figures."""
     return compose(situation, [_ballot_draft(ballot, situation)])[0]
@@ -188,7 +172,7 @@ def ballot_news(ballot: RecordedBallot, situation: Situation) -> News:
     is_sitting = getattr(procedure.elements.get(ballot.step), "form", "sitting") == "sitting"
     is_on_government = occasion_of(procedure, ballot.step) in ("censure", "confidence")
     if ballot.recorded == "passed" and is_sitting and not is_on_government:
-        return news.reporting(Change.ELECTED, ballot.elected or ballot.candidate)
+        return news.reporting(Development.ELECTED, ballot.elected or ballot.candidate)
     return news
 
 
@@ -378,7 +362,7 @@ class EventReader:
                 title = title_in_sentence(office.title) if office else phrase("news-head-of-state")
                 yield _news(
                     Weight.OFFICE, "took-office", who=names.person(event.who), office=title
-                ).reporting(Change.TOOK_OFFICE)
+                ).reporting(Development.TOOK_OFFICE)
             case events.Notice() if event.who in (None, self.eve.government.head):
                 yield _news(Weight.GOVERNMENT, "notice", who=Names(self.eve).head)
             case events.Notice() if who := names.known_person(event.who):
@@ -391,7 +375,7 @@ class EventReader:
         end = self.procedure.ends.get(dissolution.end) if dissolution else None
         sits_on, day = bool(end and end.chamber_sits_on), self._day(election)
         return _news(Weight.GOVERNMENT, "dissolved", sits_on=sits_on, election=day).reporting(
-            Change.DISSOLVED
+            Development.DISSOLVED
         )
 
     def _change_of_office(self, change: events.OfficeChange) -> Iterator[News]:
@@ -413,12 +397,14 @@ class EventReader:
             if holder == "vacant" and (who := names.known_person(before)):
                 is_resignation = weight is Weight.GOVERNMENT or isinstance(change, Resignation)
                 key = "resigned" if is_resignation else "left-office"
-                yield _news(weight, key, who=who, office=title).reporting(Change.RESIGNED, before)
+                yield _news(weight, key, who=who, office=title).reporting(
+                    Development.RESIGNED, before
+                )
             elif holder in ("vacant", "expires"):
                 yield _news(Weight.PROCEDURE, "post-open", office=title, change=holder)
             elif holder != before and (who := names.known_person(holder)):
                 yield _news(weight, "took-office", who=who, office=title).reporting(
-                    Change.TOOK_OFFICE
+                    Development.TOOK_OFFICE
                 )
 
     def _elected_before(self, change: events.OfficeChange, office: str) -> str | None:
@@ -453,7 +439,7 @@ class EventReader:
         elif act.choice == "resigns":
             yield _news(
                 Weight.GOVERNMENT, "resigned", who=Names(eve).head, office=names.office()
-            ).reporting(Change.RESIGNED, eve.government.head)
+            ).reporting(Development.RESIGNED, eve.government.head)
         elif step.by and (who or (is_leading and (act.choice or act.cabinet))):
             task = verb_phrase(procedure, act.step, who)
             yield _news(
@@ -463,7 +449,7 @@ class EventReader:
                 deed=past_tense(act.choice if act.choice and (is_own or not who) else task),
                 who=who,
                 **self._members(act.cabinet, act.support),
-            ).reporting(Change.ACTED)
+            ).reporting(Development.ACTED)
 
     def _ruling(self, ruling: events.Ruling) -> Iterator[News]:
         names, court = self.names, court_name(ruling.by)

@@ -192,11 +192,12 @@ def describe_other_goal(analysis: Analysis) -> Iterator[Sentence]:
     """Say that some routes lead to another goal than the brief's, and so have other numbers."""
     day = assess(analysis.situation).numbering
     if day and day.analysis.question.cache_key != analysis.question.cache_key:
-        goal, usual = _name_goal(analysis), _name_goal(day.analysis)
+        goal, usual = name_goal(analysis), name_goal(day.analysis)
         yield say("routes-other-goal", goal=goal, usual=usual, is_alike=goal == usual)
 
 
-def _name_goal(analysis: Analysis) -> str:
+def name_goal(analysis: Analysis) -> str:
+    """Name what some routes are for: *the election of a president*."""
     question = analysis.question
     if question.goal.kind in ("government", "successor"):
         return phrase("routes-goal", kind=question.goal.kind)

@@ -21,7 +21,7 @@ from formateur.report.document.sections import SeatCount, Sentence, Threshold
 from formateur.report.lead.lead_talks import election_result
 from formateur.report.parts.counts import government_count, vote_count
 from formateur.report.parts.news import (
-    Change,
+    Development,
     EventReader,
     News,
     Weight,
@@ -52,7 +52,7 @@ class Shift(NamedTuple):
     candidate: Candidate | None
 
 
-COMMITMENTS = (events.Commit, events.Change, events.Lift)
+COMMITMENTS = (events.Commit, events.Development, events.Lift)
 SEAT_CHANGES = (events.SeatMove, events.Split, events.Merger)
 MOVING_THE_COUNT = (*COMMITMENTS, *SEAT_CHANGES, events.Agreement, events.CabinetChange)
 # The kinds of commitment that raise (True) or lower (False) each count.
@@ -207,7 +207,7 @@ class EventLineWriter(EventReader):
             return Weight.MANDATE if is_interim else Weight.FORMATION
         holders = event.offices.values() if isinstance(event, events.OfficeChange) else ()
         named = (getattr(event, "whom", None), getattr(event, "elected", None), *holders)
-        if is_new_head and head in named and news.change is not Change.DISSOLVED:
+        if is_new_head and head in named and news.change is not Development.DISSOLVED:
             return Weight.FORMATION
         is_cause = isinstance(event, events.OfficeChange | events.HeldBallot)
         is_lost = isinstance(news.event, ConfidenceVote) and news.event.outcome == "lost"

@@ -96,3 +96,17 @@ common-parliamentary = { $is_presidential ->
    *[no] parliamentary
 }
 common-head-of-government = head of government
+common-later-ballot = the { $ordinal ->
+    [2] second
+    [3] third
+    [4] fourth
+    [5] fifth
+   *[other] last
+} ballot
+common-later-result = would win { common-later-ballot } by { $votes } votes to { $against }{ $parties ->
+    [none] {""}
+   *[other] {" "}if { $parties } { AGREE($parties, one: "does", other: "do") } not vote against
+}{ $is_doubtful ->
+    [yes] ; that rests on reports of low confidence.
+   *[no] .
+}

@@ -47,22 +47,8 @@ obstacle-talks = { who-start } is in talks with { $parties }, whose votes would 
     [yes] , a majority.
    *[no] , short of a majority.
 }
-obstacle-ballot = the { $ordinal ->
-    [2] second
-    [3] third
-    [4] fourth
-    [5] fifth
-   *[other] last
-} ballot
-obstacle-later-win = { whose-start } own backers would be enough at { obstacle-ballot }, when fewer votes are needed.
-obstacle-later-count = { who-start } { obstacle-later-result }
-obstacle-later-result = would win { obstacle-ballot } by { $votes } votes to { $against }{ $parties ->
-    [none] {""}
-   *[other] {" "}if { $parties } { AGREE($parties, one: "does", other: "do") } not vote against
-}{ $is_doubtful ->
-    [yes] ; that rests on reports of low confidence.
-   *[no] .
-}
+obstacle-later-win = { whose-start } own backers would be enough at { common-later-ballot }, when fewer votes are needed.
+obstacle-later-count = { who-start } { common-later-result }
 obstacle-fallen = { whose-start } government was voted out on { $date }.
 obstacle-undeclared = { who-start } needs { $is_exact ->
     [yes] { SPELL($shortfall) } more { AGREE($shortfall, one: "vote", other: "votes") }

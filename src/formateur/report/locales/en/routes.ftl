@@ -48,7 +48,7 @@ routes-against = at most { $against } against, short of the { $required } needed
    *[no] block
 }
 routes-if = { $count }, but only if { $who } { AGREE($who, one: "changes", other: "change") } course
-routes-at-ballot = { $count } at { obstacle-ballot }
+routes-at-ballot = { $count } at { common-later-ballot }
 routes-present = up to { $present } present
 
 ## What it takes. A $concession is a pledge-concession.
@@ -108,6 +108,8 @@ routes-demoted = Marked down: { $rule ->
     [skips_neighbours] it passes over parties that sit between its partners
     [main_rival] it needs the leader's main rival to go back on a pledge
     [needless_breach] it breaks a pledge, and a route that is about as easy breaks none
+    [part_of_talks] it wins over nobody whom the coalition in talks does not have
+    [no_mandate] somebody else holds the mandate
     [outside_talks] another coalition is being negotiated
     [far_costlier] it asks far more of the parties than the first route
     [opponent_relents] it breaks a pledge, and another route breaks none
@@ -122,11 +124,11 @@ routes-variant = It only varies an earlier route, or asks more of the parties.
 
 routes-goal = { $kind ->
     [successor] another government
-   *[government] forming a government
+   *[government] all the steps to a government
 }
 routes-other-goal = { $is_alike ->
-    [yes] These routes are for other ballots than the brief is about, and are numbered separately.
-   *[no] These routes are for { $goal }; the brief is about { $usual }, whose routes are numbered separately.
+    [yes] These routes are for other ballots than those of the brief, and are numbered separately.
+   *[no] These routes are for { $goal }; those of the brief are for { $usual }, and are numbered separately.
 }
 
 ## If no route is taken

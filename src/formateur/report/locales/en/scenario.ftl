@@ -24,7 +24,7 @@ scenario-compared = { $side ->
    *[after] In this scenario. { $title }
 }
 scenario-title = { $title }: a scenario, not the record
-scenario-later-win = { $who } would win { obstacle-ballot }, by { $votes } votes to at most { $against }.
+scenario-later-win = { $who } would win { common-later-ballot }, by { $votes } votes to at most { $against }.
 
 ## Nothing changes
 

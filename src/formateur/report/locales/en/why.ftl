@@ -50,8 +50,8 @@ why-attendance = No party has announced a boycott that would stop { $vote }.
 why-boycott-short = The boycott by { $parties } falls { SPELL($missing) } { AGREE($missing, one: "member", other: "members") } short of denying the quorum of { $required }, so the vote depends on who else stays away.
 why-no-leader = No candidate to lead a government has been formally named.
 why-talks = The outcome depends on coalition talks between { $parties }.
-why-later-win = { $who } is short of votes for now, but needs no other party at { obstacle-ballot }, when the threshold falls.
-why-later-count = { $who } is short of votes for now, but { obstacle-later-result }
+why-later-win = { $who } is short of votes for now, but needs no other party at { common-later-ballot }, when the threshold falls.
+why-later-count = { $who } is short of votes for now, but { common-later-result }
 why-depends = Unless others go back on their pledges, { $who } can { $aim } only with { $parties }{ $position ->
     [undeclared] , { AGREE($parties, one: "which has", other: "who have") } not ruled out { AGREE($parties, one: "giving its votes", other: "giving their votes") }.
     [against] , whose opposition is conditional.
@@ -148,6 +148,7 @@ why-title = { $kind ->
 }
 why-title-successors = Alternatives in this parliament
 why-title-eve = The routes that were open the evening before
+why-title-remaining = The routes that remain, for { $goal }
 why-title-conflicts = What cannot all hold
 why-conflict = { $commitments }.
 why-conflicts-too-many = There are too many such sets to list.
