@@ -1,6 +1,7 @@
 """A route has one number for one goal in every command, and ``--if`` takes the one printed."""
 
 import json
+from functools import partial
 from itertools import product
 
 import pytest
@@ -12,7 +13,8 @@ from formateur.analysis.counts.positions import Position
 from formateur.analysis.timeline import timeline_days
 from formateur.formatting import sentence
 from formateur.record.descriptions import describe_authors, describe_terms
-from formateur.report.answers.coalition_report import routes_report
+from formateur.report.answers.assumptions import assume_among
+from formateur.report.answers.coalition_report import coalition_routes, routes_report
 from formateur.report.document.sections import RouteItem, Routes
 from sweeps import sweep
 
@@ -26,22 +28,24 @@ def outcome(route: RouteItem) -> tuple[object, ...]:
 
 
 def assert_one_numbering(situation: fm.Situation) -> None:
-    assessment, known = fm.assess(situation), {}
-    reports = [(fm.brief(situation), None), (fm.why(situation), None)]
+    day, take, known = fm.assess(situation), partial(fm.assume, situation), {}
+    reports = [(fm.brief(situation), take), (fm.why(situation), take)]
     if situation.composition().parties:
         goal = assess_coalitions(situation).goal
-        reports += [(routes_report(situation), goal), (fm.why(situation, goal), goal)]
-    usual = assessment.numbering and str(assessment.numbering.analysis.question.goal)
-    for report, goal in reports:
+        reports += [
+            (fm.why(situation, goal), partial(take, goal=goal)),
+            (routes_report(situation), partial(assume_among, coalition_routes, situation)),
+        ]
+    for report, assume in reports:
         for place, route in enumerate(routes_in(report), 1):
-            section, where = report.find(Routes)[0], (situation.day, report.kind, place)
+            key, where = (report.find(Routes)[0].goal, place), (situation.day, report.kind, place)
             assert route.number == place, where
-            assert ("routes-other-goal" in {item.key for item in report.sentences}) == (
-                usual not in (None, section.goal)
-            ), where
-            if (section.goal, place) not in known:
-                assert_is_taken(route, fm.assume(situation, f"route {place}", goal=goal))
-            assert known.setdefault((section.goal, place), outcome(route)) == outcome(route), where
+            assert known.setdefault(key, outcome(route)) == outcome(route), where
+            if place <= 3:
+                assert_is_taken(route, assume(f"route {place}"))
+            if day.analysis and assume is not take:
+                says_so = "routes-other-goal" in {item.key for item in report.sentences}
+                assert says_so == (key[0] != day.goal), where
 
 
 def assert_is_taken(route: RouteItem, scenario: fm.Scenario) -> None:

@@ -90,10 +90,16 @@ def assess(
 
 @lru_cache(maxsize=8)  # the parts of one report or page share it
 def _assess(situation: Situation, goal: Goal | None, level: Firmness) -> "Assessment":
-    has_nominee = situation.track and situation.track.nominee
-    if goal == Goal("successor") and has_nominee and not situation.state.government_since:
-        return Assessment(situation, Goal("government"), level)  # the successor is being formed
+    if goal == Goal("successor") and _is_successor_named(situation):
+        return Assessment(situation, Goal("government"), level)
     return Assessment(situation, goal, level)
+
+
+def _is_successor_named(situation: Situation) -> bool:
+    """True if somebody is forming the next government, so that the two goals are one."""
+    if situation.state.government_since or not (situation.track and situation.track.nominee):
+        return False
+    return bool(votes_to_government(situation, situation.procedure))
 
 
 @dataclass(frozen=True, eq=False)

@@ -190,9 +190,9 @@ def _describe_exit(numbering: RouteNumbering, is_wanted: bool) -> Iterator[Sente
 
 def describe_other_goal(analysis: Analysis) -> Iterator[Sentence]:
     """Say that some routes lead to another goal than the brief's, and so have other numbers."""
-    day = assess(analysis.situation).numbering
-    if day and day.analysis.question.cache_key != analysis.question.cache_key:
-        goal, usual = name_goal(analysis), name_goal(day.analysis)
+    day = assess(analysis.situation).analysis
+    if day and day.question.cache_key != analysis.question.cache_key:
+        goal, usual = name_goal(analysis), name_goal(day)
         yield say("routes-other-goal", goal=goal, usual=usual, is_alike=goal == usual)
 
 

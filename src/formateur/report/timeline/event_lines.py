@@ -52,7 +52,7 @@ class Shift(NamedTuple):
     candidate: Candidate | None
 
 
-COMMITMENTS = (events.Commit, events.Development, events.Lift)
+COMMITMENTS = (events.Commit, events.Change, events.Lift)
 SEAT_CHANGES = (events.SeatMove, events.Split, events.Merger)
 MOVING_THE_COUNT = (*COMMITMENTS, *SEAT_CHANGES, events.Agreement, events.CabinetChange)
 # The kinds of commitment that raise (True) or lower (False) each count.
