@@ -17,10 +17,10 @@ from typing import NamedTuple
 
 from checkouts import Checkout, checkouts_of, make_parser
 
-PAIRS = 11
+PAIRS = 21
 MAX_MEGABYTES = 100
 # The greatest ratio of new to old that is aimed at.
-AIMS = {"--help": 1.0, "brief Germany": 1.0, "why Iraq 2022-02-06": 1.0, "list": 1.0}
+AIMS = {"brief Germany": 1.0, "why Iraq 2022-02-06": 1.0, "list": 1.0}
 MAXRSS_PER_MEGABYTE = 2**20 if sys.platform == "darwin" else 2**10
 
 

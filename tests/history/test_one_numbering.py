@@ -50,9 +50,7 @@ def assert_one_numbering(situation: fm.Situation) -> None:
 
 def assert_is_taken(route: RouteItem, scenario: fm.Scenario) -> None:
     before, after = scenario.before, scenario.after
-    added = [
-        item.commitment for key, item in after.commitments.items() if key not in before.commitments
-    ]
+    added = [item.commitment for key, item in after.commitments.items() if key.startswith("route-")]
     told = {
         sentence(f"{describe_authors(item, before)} will {describe_terms(item, before)}")
         for item in added

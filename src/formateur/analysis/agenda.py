@@ -84,7 +84,7 @@ def _follow_candidate(analysis: Analysis, level: Firmness) -> Analysis | None:
             return analyze(situation, "government", level=level)
         return own.analysis
     election = next_election(situation, level=level) if analysis.question.is_sitting else None
-    if election is None or election.winner or turns_on_quorum(analysis):
+    if election is None or turns_on_quorum(analysis) or election.winner:
         return analysis
     # Of a candidate's ballots the last is taken, at which the fewest votes win.
     return max(election.ballots[-1], key=lambda prospect: prospect.min_votes).analysis

@@ -88,10 +88,10 @@ def digest(paths: Iterable[Path]) -> str:
     return state.hexdigest()
 
 
-def files_in(folder: Path) -> Iterator[Path]:
+def files_in(folder: Path, skipped: Iterable[str] = ()) -> Iterator[Path]:
     """Yield the files that were shipped in a folder, in the same order on every machine."""
     for parent, folders, names in os.walk(folder):
-        folders[:] = sorted(set(folders) - {*DERIVED})
+        folders[:] = sorted(set(folders) - {*DERIVED, *skipped})
         yield from (Path(parent, name) for name in sorted(names) if not name.startswith("."))
 
 
@@ -100,8 +100,7 @@ def program_files() -> tuple[Path, ...]:
     """Return every file of Formateur and ``votegames`` that is not part of the library."""
     import votegames
 
-    files = (*files_in(PACKAGE), *files_in(Path(votegames.__file__).parent))
-    return tuple(path for path in files if not path.is_relative_to(LIBRARY))
+    return *files_in(PACKAGE, [LIBRARY.name]), *files_in(Path(votegames.__file__).parent)
 
 
 class CacheKey(NamedTuple):

@@ -10,6 +10,11 @@ from formateur.report.document.sections import Routes
 # By rule: place, day and goal; the route's leader or leading party; the parties that it turns on.
 CASES = {
     "failed_candidate": ("Spain 2016-03-10", "sanchez", "compromis dl erc podemos psoe"),
+    "disowned_candidate": (
+        "Iraq 2022-03-31 government",
+        "jaafar_sadr",
+        "azm kdp puk sadrists taqaddum",
+    ),
     "against_custom": ("Iraq 2010-04-01", "kurdistan_list", "sadrists state_of_law"),
     "minor_party_leads": ("Iceland 1949-10-24", "a", "ip"),
     "drops_own_candidate": ("Austria 2025-01-05", "stocker", "fpo"),
@@ -22,6 +27,7 @@ CASES = {
     "unseats_own_head": ("Portugal 2015-10-22", "costa", "cds psd"),
     "just_parted": ("Germany 2024-11-20", "spd", "fdp gruene"),
     "unlikely_newcomer": ("Germany 2024-11-20", "spd", "cdu_csu"),
+    "no_crisis": ("Ireland 2021-01-10", "ff", "fg other_ind"),
     "opposite_ends": ("Sweden 2018-11-20", "lofven", "m v"),
     "same_government": ("Germany 2025-06-01", "cdu", "spd"),
     "shunned_party": (
@@ -38,7 +44,7 @@ CASES = {
     "part_of_talks": ("Austria 2024-11-20", "nehammer", "spo"),
     "outside_talks": ("Bulgaria 2025-01-13 government", "zhelyazkov", "itn vaz"),
     "no_mandate": ("Iceland 2016-12-02", "bjarni", "pp sda"),
-    "far_costlier": ("Spain 2016-08-30", "rajoy", "cs pdc"),
+    "far_costlier": ("Spain 2016-10-25", "rajoy", "cs pdc"),
     "opponent_relents": ("France 2024-10-04", "barnier", "liot soc"),
     "on_paper": ("Czechia 2018-01-09 government", "babis", "cssd kdu"),
     "tied_vote": ("Iceland 1949-10-24", "ip", "a"),

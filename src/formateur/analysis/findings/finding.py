@@ -3,7 +3,8 @@
 import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from typing import Any, TypeVar, dataclass_transform
+from threading import Lock
+from typing import Any, Self, TypeVar, dataclass_transform
 
 from formateur.analysis.counts.positions import MemberPosition, grounds_of
 from formateur.record.event import Entry, Subject
@@ -12,6 +13,8 @@ from formateur.record.situation import ActiveCommitment, Situation
 RECENT_DAYS = 7  # for which an event is news
 STALE_DAYS = 365  # after which a position is shown with its age, and makes no headline
 MAX_NAMED = 3  # parties that a finding picks as examples
+
+_FIRST_USE = Lock()  # the server answers in several threads
 
 T = TypeVar("T")
 Parties = tuple[str, ...]  # ids of parties or blocs
@@ -41,9 +44,12 @@ class Finding:
 
     evidence: tuple[Entry, ...] = field(default=(), kw_only=True)
 
-    def __init_subclass__(cls) -> None:
-        # All kinds share the methods below: generating them for each would slow every start.
-        dataclass(frozen=True, eq=False, repr=False)(cls)
+    def __new__(cls, *_args: object, **_kwargs: object) -> Self:
+        """Make a kind a dataclass at its first use: doing so for all would slow every start."""
+        with _FIRST_USE:
+            if "__init__" not in vars(cls):
+                dataclass(frozen=True, eq=False, repr=False)(cls)
+        return super().__new__(cls)
 
     @property
     def kind(self) -> str:

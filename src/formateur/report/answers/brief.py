@@ -7,20 +7,15 @@ from formateur.analysis.agenda import Phase
 from formateur.analysis.assessment import Assessment
 from formateur.analysis.findings.finding import RECENT_DAYS, STALE_DAYS
 from formateur.analysis.findings.government import Incumbent
-from formateur.constitution.step_text import step_label, verb_phrase
+from formateur.constitution.step_text import verb_phrase
 from formateur.forecasting.track_record import track_record
-from formateur.formatting import capitalize, sentence
+from formateur.formatting import sentence
 from formateur.record import events
 from formateur.record.builder import StateBuilder
-from formateur.record.descriptions import describe_event
-from formateur.record.event import Entry, Subject
-from formateur.record.party_sizes import is_chamber_pending
+from formateur.record.event import Entry
 from formateur.record.situation import Situation, require_situation
-from formateur.report.answers.decision_brief import decision_brief
 from formateur.report.document.messages import format_day, format_month, phrase, say
 from formateur.report.document.sections import (
-    Chronology,
-    DatedLine,
     Lead,
     Passage,
     Report,
@@ -32,18 +27,14 @@ from formateur.report.listings.wait_precedents import (
     last_presidential_wait,
     longest_wait,
 )
-from formateur.report.parts.constitution_report import describe_step
 from formateur.report.parts.news import recent_rulings
-from formateur.report.parts.next_steps import describe_needs
 from formateur.report.parts.route_list import brief_routes
-from formateur.report.parts.upcoming import upcoming_dates
-from formateur.report.wording.assemble import build_report, cite_rules, sources_of, warn_unchecked
+from formateur.report.wording.assemble import build_report
 from formateur.report.wording.drafts import Draft, compose, draft
 from formateur.report.wording.naming import Names
 
 INCIDENT_DAYS = 60  # for which an incident is background to a government
 MANY_FAILURES = 3
-RECENT_EVENTS = 8
 
 
 def brief(
@@ -84,6 +75,8 @@ def brief(
     """
     require_situation(situation)
     if vote is not None:
+        from formateur.report.answers.decision_brief import decision_brief
+
         return decision_brief(situation, vote)
     outlook = Outlook(situation)
     assessment = outlook.assessment
@@ -100,7 +93,9 @@ def brief(
     chances = outlook.compose_after_lead(_favorite(assessment)) if routes else ()
     sections.append(Passage("background", "", (*chances, *background_sentences(outlook))))
     if full:
-        sections += _details(situation)
+        from formateur.report.answers.brief_details import detail_sections
+
+        sections += detail_sections(situation)
     return build_report(
         "brief", situation, sections, assessment.pending, assessment=assessment, lists_sources=full
     )
@@ -176,61 +171,6 @@ def _quote_dated(entry: Entry, situation: Situation) -> Draft:
     if entry.event.observed:  # it is a state of affairs, not an event of that day
         return draft("record-quote", entry, text=text)
     return draft("brief-incident", entry, text=text, date=Names(situation).day(entry.day))
-
-
-def _details(situation: Situation) -> Iterator[Section]:
-    """Yield what ``--full`` adds. Commitments and events are worded as `assume` accepts them."""
-    dates = (due.to_line(situation.day) for due in upcoming_dates(situation))
-    yield Chronology("dates", phrase("brief-title", topic="dates"), tuple(dates))
-    commitments = [active.latest for active in situation.commitments.values()]
-    yield _chronology("commitments", sorted(commitments, key=lambda entry: entry.day), situation)
-    procedure = situation.procedure
-    censure = procedure.motions_of_kind("censure")
-    names = [*procedure.path_to_government(situation.stage), *censure]
-    names = [name for name in names if name in procedure.elements]
-    rules = [
-        say(
-            "brief-rule",
-            step=capitalize(step_label(procedure, name)),
-            rule=describe_needs(situation, name)
-            if name in censure
-            else describe_step(procedure, name),
-            cite=procedure.elements[name].cite,
-        )
-        for name in names
-    ]
-    if any(procedure.elements[name].unchecked for name in names):
-        rules.append(warn_unchecked(situation))
-    rules += cite_rules(situation)
-    yield Passage("rules", phrase("brief-title", topic="rules"), tuple(rules), is_list=True)
-    others = [entry for entry in situation.entries if entry not in commitments]
-    yield _chronology("events", others[-RECENT_EVENTS:], situation)
-    yield Passage(
-        "basis", phrase("brief-title", topic="basis"), tuple(_basis(situation)), is_list=True
-    )
-
-
-def _chronology(topic: str, entries: list[Entry], situation: Situation) -> Chronology:
-    """List some events as dated lines, in their canonical wording."""
-    names, lines = Names(situation), []
-    for entry in entries:
-        quote = draft("record-quote", entry, text=describe_event(entry, situation))
-        lines.append(DatedLine(entry.day, names.day(entry.day), compose(situation, [quote])))
-    return Chronology(topic, phrase("brief-title", topic=topic), tuple(lines))
-
-
-def _basis(situation: Situation) -> Iterator[Sentence]:
-    """Say on which event each fact (seats, cabinet…) rests, with the record's note on it."""
-    for subject, entry in sorted(situation.basis.items()):
-        is_mentioned = subject is Subject.ELECTION and is_chamber_pending(situation)
-        yield say(
-            "brief-basis",
-            subject=phrase("record-subject", subject=subject.name.lower()),
-            date=Names(situation).day(entry.day),
-            note=sentence(entry.event.note) if entry.event.note and not is_mentioned else None,
-            sources=sources_of(situation, entry),
-            is_assumed=bool(entry.overlay),
-        )
 
 
 def describe_outcome(situation: Situation) -> Sentence | None:

@@ -1,0 +1,75 @@
+"""What ``brief --full`` adds: dates, commitments, rules, recent events and their basis."""
+
+from collections.abc import Iterator
+
+from formateur.constitution.step_text import step_label
+from formateur.formatting import capitalize, sentence
+from formateur.record.descriptions import describe_event
+from formateur.record.event import Entry, Subject
+from formateur.record.party_sizes import is_chamber_pending
+from formateur.record.situation import Situation
+from formateur.report.document.messages import phrase, say
+from formateur.report.document.sections import Chronology, DatedLine, Passage, Section, Sentence
+from formateur.report.parts.constitution_report import describe_step
+from formateur.report.parts.next_steps import describe_needs
+from formateur.report.parts.upcoming import upcoming_dates
+from formateur.report.wording.assemble import cite_rules, sources_of, warn_unchecked
+from formateur.report.wording.drafts import compose, draft
+from formateur.report.wording.naming import Names
+
+RECENT_EVENTS = 8
+
+
+def detail_sections(situation: Situation) -> Iterator[Section]:
+    """Yield what ``--full`` adds. Commitments and events are worded as `assume` accepts them."""
+    dates = (due.to_line(situation.day) for due in upcoming_dates(situation))
+    yield Chronology("dates", phrase("brief-title", topic="dates"), tuple(dates))
+    commitments = [active.latest for active in situation.commitments.values()]
+    yield _chronology("commitments", sorted(commitments, key=lambda entry: entry.day), situation)
+    procedure = situation.procedure
+    censure = procedure.motions_of_kind("censure")
+    names = [*procedure.path_to_government(situation.stage), *censure]
+    names = [name for name in names if name in procedure.elements]
+    rules = [
+        say(
+            "brief-rule",
+            step=capitalize(step_label(procedure, name)),
+            rule=describe_needs(situation, name)
+            if name in censure
+            else describe_step(procedure, name),
+            cite=procedure.elements[name].cite,
+        )
+        for name in names
+    ]
+    if any(procedure.elements[name].unchecked for name in names):
+        rules.append(warn_unchecked(situation))
+    rules += cite_rules(situation)
+    yield Passage("rules", phrase("brief-title", topic="rules"), tuple(rules), is_list=True)
+    others = [entry for entry in situation.entries if entry not in commitments]
+    yield _chronology("events", others[-RECENT_EVENTS:], situation)
+    yield Passage(
+        "basis", phrase("brief-title", topic="basis"), tuple(_basis(situation)), is_list=True
+    )
+
+
+def _chronology(topic: str, entries: list[Entry], situation: Situation) -> Chronology:
+    """List some events as dated lines, in their canonical wording."""
+    names, lines = Names(situation), []
+    for entry in entries:
+        quote = draft("record-quote", entry, text=describe_event(entry, situation))
+        lines.append(DatedLine(entry.day, names.day(entry.day), compose(situation, [quote])))
+    return Chronology(topic, phrase("brief-title", topic=topic), tuple(lines))
+
+
+def _basis(situation: Situation) -> Iterator[Sentence]:
+    """Say on which event each fact (seats, cabinet…) rests, with the record's note on it."""
+    for subject, entry in sorted(situation.basis.items()):
+        is_mentioned = subject is Subject.ELECTION and is_chamber_pending(situation)
+        yield say(
+            "brief-basis",
+            subject=phrase("record-subject", subject=subject.name.lower()),
+            date=Names(situation).day(entry.day),
+            note=sentence(entry.event.note) if entry.event.note and not is_mentioned else None,
+            sources=sources_of(situation, entry),
+            is_assumed=bool(entry.overlay),
+        )
