@@ -11,7 +11,8 @@ import pytest
 import formateur as fm
 from formateur.record.cache import PACKAGE
 from formateur.report.answers.coalition_report import routes_report
-from formateur.report.listings.overview import overview, state_of
+from formateur.report.listings.overview import overview
+from formateur.report.listings.polity_row import state_of
 from small import IN_FAVOUR, situation_on, small_constitution
 
 PEOPLE = {"ann": {"name": "Ann Red", "party": "reds"}}

@@ -122,3 +122,9 @@ def test_a_later_ballot_is_a_route() -> None:
     first = routes_in(fm.why(eve))[0]
     assert (first.later_ballot, [*first.tolerating], first.votes_for) == (2, ["psoe"], 170)
     assert "would win the second ballot" in fm.what_if(fm.assume(eve, "route 1")).headline
+
+
+def test_a_filter_gives_a_demoted_route_its_number_and_reason() -> None:
+    day = fm.load("Germany").on("2017-11-20")
+    first = routes_in(routes_report(day, having=["FDP", "the Greens"]))[0]
+    assert (first.number, first.demoted_by) == (2, "talks_collapsed")

@@ -1,9 +1,10 @@
 """The one numbering of a goal's routes, which every command prints and ``--if`` reads."""
 
-from collections.abc import Hashable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import takewhile
+from operator import attrgetter
 from typing import NamedTuple
 
 from formateur.analysis.findings.key_vote import KeyVote
@@ -16,7 +17,7 @@ from formateur.analysis.routing.route_rules import (
     Tier,
     plausibility_constraints,
 )
-from formateur.analysis.routing.route_search import ALL_ROUTES, LISTED, RouteSearch
+from formateur.analysis.routing.route_search import ALL_ROUTES, RouteSearch
 from formateur.analysis.routing.routes import SHOWN, Route
 from formateur.record.bargaining import current_talks
 
@@ -142,15 +143,27 @@ class RouteNumbering:
             return self.first(limit, lowest)
         search = RouteSearch(self.analysis.route_context, tuple(having), tuple(without))
         ranking = search.ranking(lowest, limit)
-        listed = self.first(max(limit, LISTED), lowest).routes
-        numbers = {_outcome(item.route): item.number for item in listed if not item.later_ballot}
-        routes = [
-            NumberedRoute(numbers.get(_outcome(item.route)), *item, self.analysis)
-            for item in ranking.routes
-        ]
+        found = [*map(self._look_up, ranking.routes)]
+        # Those with a number take their places in its order.
+        numbered = iter(sorted((item for item in found if item.number), key=attrgetter("number")))
+        routes = [next(numbered) if item.number else item for item in found]
         if self._later and search.admits(self._later.route):
             routes.insert(0, self._later)
         return RouteListing(tuple(routes[:limit]), ranking.is_complete and len(routes) <= limit)
+
+    def _look_up(self, found: GradedRoute) -> NumberedRoute:
+        """Return a route as the whole list has it; without a number, if that does not."""
+        is_same = partial(_is_same_outcome, found.route)
+        listed = next(filter(is_same, self.shortlist), None) or next(
+            filter(is_same, self._all), None
+        )
+        if listed is None:
+            return NumberedRoute(None, *found, self.analysis)
+        return listed._replace(route=found.route)  # whose swaps keep to the filter
+
+    @cached_property
+    def _all(self) -> tuple[NumberedRoute, ...]:
+        return self.first().routes
 
     def get(self, number: int) -> NumberedRoute | None:
         """Return the route with a number; None if there is none."""
@@ -186,5 +199,8 @@ def _asks_less(route: Route, other: Route) -> bool:
     return route.cost < other.cost
 
 
-def _outcome(route: Route) -> Hashable:
-    return route.identity, tuple(route.supporters.items()), tuple(route.tolerating.items())
+def _is_same_outcome(route: Route, listed: NumberedRoute) -> bool:
+    other = listed.route
+    if listed.later_ballot or route.identity != other.identity:
+        return False
+    return (route.supporters, route.tolerating) == (other.supporters, other.tolerating)

@@ -219,3 +219,13 @@ def describe_non_country(place: Country) -> str:
 def known_names() -> Iterator[str]:
     """Yield each country's name, capitalised and without an article."""
     yield from (capitalize(place.name.removeprefix("the ")) for place in countries().values())
+
+
+@cache
+def world_regions() -> Mapping[str, tuple[str, str]]:
+    """Return the region and subregion (UN M49) of each country, by its code."""
+    regions: dict[str, tuple[str, str]] = {}
+    for region, subregions in read_data(LIBRARY / "world-regions.yaml")["regions"].items():
+        for subregion, codes in subregions.items():
+            regions |= dict.fromkeys(codes, (region, subregion))
+    return regions

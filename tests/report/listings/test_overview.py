@@ -7,7 +7,8 @@ import pytest
 import formateur as fm
 from formateur.errors import FormateurError
 from formateur.record.library import library_polities
-from formateur.report.listings.overview import overview, state_of
+from formateur.report.listings.overview import overview
+from formateur.report.listings.polity_row import state_of
 
 TODAY = date(2026, 12, 1)
 

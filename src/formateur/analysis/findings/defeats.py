@@ -177,7 +177,7 @@ def find_declarations(failed: FailedVote) -> Finding | None:
         return None
     if eve.analysis.is_secured and eve.analysis.is_secret:
         return SecretDefection(seats_in(eve.backers), evidence=statements_of(eve.backers))
-    if stated := [position for position in eve.opponents if position.grounds]:
+    if stated := [item for item in eve.opponents if item.grounds and not item.is_inferred]:
         return AnnouncedOpposition(parties_in(stated), evidence=statements_of(stated))
     return None
 

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from formateur.analysis.goals.candidates import Candidate, party_of
 from formateur.analysis.program.model import Constraints
+from formateur.analysis.program.solver import Verdict
 from formateur.analysis.routing import route_bans as bans
 from formateur.analysis.routing.route_context import RouteContext
 from formateur.analysis.routing.route_costs import Pricing
@@ -224,10 +225,12 @@ RULES = (
 
 
 def plausible_leaders(context: RouteContext) -> tuple[Candidate | None, ...]:
-    """Return the candidates whom no rule demotes; all if there is none."""
+    """Return the candidates whom no rule demotes, or who have the votes; all if there is none."""
     leaders = context.candidates
     for is_demoted in filter(None, (rule.leader for rule in RULES)):
         leaders = tuple(leader for leader in leaders if not is_demoted(context, leader))
+    if context.nearest not in leaders and context.solver.verdict(context.nearest) is Verdict.WILL:
+        return (context.nearest, *leaders)
     return leaders or context.candidates
 
 

@@ -150,10 +150,17 @@ def _find_numbered(
     if route := numbering.get(int(text.split()[1].rstrip("."))):
         return route
     routes = numbering.first().routes
-    lines = [f"  {item.number}. {RouteText(item).coalition()}" for item in routes[:LISTED]]
+    lines = [*map(_as_line, routes[:LISTED])]
     if len(routes) > LISTED:
         lines.append(phrase("routes-unknown-more"))
     raise SentenceError(text, "\n".join([phrase("routes-unknown", number=len(routes)), *lines]))
+
+
+def _as_line(route: NumberedRoute) -> str:
+    text = RouteText(route)
+    return " ".join(
+        [f"  {route.number}.", *map(str, (text.coalition(), *text.concessions(brief=True)))]
+    )
 
 
 def _assume_sentences(

@@ -28,7 +28,6 @@ from formateur.report.listings.wait_precedents import (
     longest_wait,
 )
 from formateur.report.parts.news import recent_rulings
-from formateur.report.parts.route_list import brief_routes
 from formateur.report.wording.assemble import build_report
 from formateur.report.wording.drafts import Draft, compose, draft
 from formateur.report.wording.naming import Names
@@ -74,6 +73,7 @@ def brief(
     58 lawmakers attended and 220 were needed.
     """
     require_situation(situation)
+    # Most briefs have no vote, routes or details, and start faster without their modules.
     if vote is not None:
         from formateur.report.answers.decision_brief import decision_brief
 
@@ -81,7 +81,9 @@ def brief(
     outlook = Outlook(situation)
     assessment = outlook.assessment
     sections: list[Section | None] = [Lead(outlook.lead), *outlook.counts]
-    if routes and not outlook.covers_first_route:
+    if routes and not outlook.covers_first_route and assessment.open_routes:
+        from formateur.report.parts.route_list import brief_routes
+
         tells_exit = not any(item.brings_election for item in outlook.ahead)
         sections.append(
             brief_routes(
@@ -122,10 +124,7 @@ def background_sentences(outlook: Outlook) -> Iterator[Sentence]:
         yield from outlook.compose_after_lead(drafts)
     elif outlook.assessment.phase is Phase.GOVERNMENT:
         yield from outlook.compose_after_lead(_tenure(outlook))
-    precedent = longest_wait(situation)
-    if outlook.assessment.phase is Phase.VOTE:
-        precedent = precedent or last_presidential_wait(situation)
-    yield from filter(None, [precedent])
+    yield from filter(None, [_precedent(outlook.assessment)])
     incidents = [
         entry
         for entry in situation.entries
@@ -133,6 +132,15 @@ def background_sentences(outlook: Outlook) -> Iterator[Sentence]:
     ]
     if incidents and situation.day - incidents[-1].day <= timedelta(days=INCIDENT_DAYS):
         yield from compose(situation, [_quote_dated(incidents[-1], situation)])
+
+
+def _precedent(assessment: Assessment) -> Sentence | None:
+    if not assessment.is_forming:
+        return None
+
+    if precedent := longest_wait(assessment.situation):
+        return precedent
+    return last_presidential_wait(assessment.situation) if assessment.vote else None
 
 
 def _tenure(outlook: Outlook) -> Iterator[Draft]:

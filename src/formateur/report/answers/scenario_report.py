@@ -9,7 +9,7 @@ from formateur.analysis.counts.positions import Position
 from formateur.analysis.findings.key_vote import KeyVote
 from formateur.analysis.findings.legislation import OtherPath
 from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate
-from formateur.analysis.goals.pending_votes import called_vote, default_goal
+from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.goals.question import Goal
 from formateur.analysis.numbered_routes import RouteNumbering
 from formateur.analysis.queries import analyses_by_leader, analyze
@@ -407,7 +407,7 @@ class Difference:
     def _successors(self) -> list[Analysis]:
         """The analyses of a next government under each newly backed leader."""
         new, leaders = self.new, list[Candidate]()
-        if default_goal(new) != "successor":
+        if assess(new, self.goal).goal != "successor":
             return []
         for commitment in self.commitments:
             is_support = isinstance(commitment, Backs | Abstains)
@@ -557,7 +557,7 @@ class Difference:
     def _vote_changes(self) -> Iterator[Sentence]:
         """Say how the next vote would stand; failing that, a government under each candidate."""
         was, now = self.analyses
-        if now is None or now.question.goal.kind == "successor":
+        if now is None or now.question.goal.kind == "successor" or self._successors:
             return
         is_called = called_vote(self.new) and not called_vote(self.old)
         is_other = was and was.candidate != now.candidate and not turns_on_quorum(now)

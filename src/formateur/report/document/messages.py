@@ -272,3 +272,12 @@ def _format_date(day: date, pattern: str) -> str:
     except (AttributeError, KeyError, ValueError):
         problem = f"{catalog.folder}: message {pattern!r} is no date pattern"
         raise FormateurError(f"{problem}; write one like 'd MMMM y'") from None
+
+
+def format_due(
+    day: date, precision: str, today: date | None = None, *, is_short: bool = False
+) -> str:
+    """Format a date by its ``precision``: as a day, a month or a year."""
+    if precision == "day":
+        return format_short_day(day, today) if is_short else format_day(day, today)
+    return format_month(day, is_short=is_short) if precision == "month" else str(day.year)

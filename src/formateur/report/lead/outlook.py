@@ -34,9 +34,15 @@ from formateur.report.document.sections import SeatCount, Sentence
 from formateur.report.lead import lead_dates, lead_government, lead_talks
 from formateur.report.lead.lead_dates import Ahead
 from formateur.report.lead.lead_words import Words, word_finding
-from formateur.report.listings.wait_precedents import LONG_WAIT
 from formateur.report.parts.counts import ballot_count, chamber_count, government_count, vote_count
-from formateur.report.parts.news import Development, News, Weight, days_waited, select_news
+from formateur.report.parts.news import (
+    LONG_WAIT,
+    Development,
+    News,
+    Weight,
+    days_waited,
+    select_news,
+)
 from formateur.report.wording.assemble import mark_if_own
 from formateur.report.wording.drafts import Draft, compose, draft
 

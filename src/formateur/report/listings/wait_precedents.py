@@ -9,11 +9,11 @@ from formateur.record.situation import RecordedBallot, Situation
 from formateur.report.document.messages import say
 from formateur.report.document.sections import Sentence
 from formateur.report.listings.formations import formation_waits
+from formateur.report.parts.news import LONG_WAIT
 from formateur.report.wording.naming import Names
 from formateur.storage.polities import library_polity
 from formateur.storage.summary import Wait, all_waits, polity_waits
 
-LONG_WAIT = 60  # days after an election
 NOTABLE = 90  # days below which an earlier wait is no precedent
 # Governments were provisional until the constitution stood.
 CONSTITUENT = {("FRA", 1945), ("FRA", 1946), ("PRT", 1975)}

@@ -29,6 +29,7 @@ from formateur.report.wording.naming import Names
 from formateur.voting.evaluation import quotas_of
 from formateur.voting.tally import Figure
 
+LONG_WAIT = 60  # days after an election
 MANY_SEATS = 5  # that fall vacant at once
 FEW_SEATS = 0.02  # of a chamber: by-elections and single defectors
 RULING_DAYS = 90

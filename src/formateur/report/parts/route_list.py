@@ -331,7 +331,8 @@ class RouteText:
                 continue
             key = "routes-some-members"
             if names.label(party)[:1].islower():  # a common noun, such as "independents"
-                key = "routes-some-of" if situation.parties[party].article else "routes-some"
+                has_article = names.party(party).startswith("the ")
+                key = "routes-some-of" if has_article else "routes-some"
             parts.append(phrase(key, members=number, party=names.party(party)))
         if not parts:
             return names.parties(whole)

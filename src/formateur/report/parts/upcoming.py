@@ -18,9 +18,7 @@ from formateur.record.events.cabinet import ConfidenceVote
 from formateur.record.situation import Situation
 from formateur.report.document.messages import (
     Argument,
-    format_day,
-    format_month,
-    format_short_day,
+    format_due,
     phrase,
 )
 from formateur.report.document.sections import DatedLine, Sentence
@@ -64,15 +62,6 @@ class UpcomingDate:
     def to_line(self, today: date | None = None) -> DatedLine:
         """Return it as a line of a chronology that is read on a day."""
         return DatedLine(self.day, format_due(self.day, self.precision, today), (self.sentence,))
-
-
-def format_due(
-    day: date, precision: str, today: date | None = None, *, is_short: bool = False
-) -> str:
-    """Format a date by its ``precision``: as a day, a month or a year."""
-    if precision == "day":
-        return format_short_day(day, today) if is_short else format_day(day, today)
-    return format_month(day, is_short=is_short) if precision == "month" else str(day.year)
 
 
 def format_period(duration: Duration | None) -> str | None:

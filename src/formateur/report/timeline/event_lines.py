@@ -16,7 +16,7 @@ from formateur.record.event import Entry
 from formateur.record.events.cabinet import ConfidenceVote
 from formateur.record.party_sizes import merge_blocs
 from formateur.record.situation import RecordedBallot, Situation
-from formateur.report.document.messages import join, phrase, say
+from formateur.report.document.messages import format_due, join, phrase, say
 from formateur.report.document.sections import SeatCount, Sentence, Threshold
 from formateur.report.lead.lead_talks import election_result
 from formateur.report.parts.counts import government_count, vote_count
@@ -28,7 +28,7 @@ from formateur.report.parts.news import (
     ballot_news,
     describe_visit,
 )
-from formateur.report.parts.upcoming import format_due, scheduled_dates
+from formateur.report.parts.upcoming import scheduled_dates
 from formateur.report.wording.drafts import Draft, compose_line, draft
 from formateur.report.wording.pledges import describe_subject, name_authors
 

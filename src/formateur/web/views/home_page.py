@@ -10,7 +10,7 @@ from typing import Any
 from formateur.formatting import capitalize, spell_number
 from formateur.record.countries import country_of, sovereign_of
 from formateur.report.document.messages import format_day
-from formateur.report.listings.overview import name_leader, state_of
+from formateur.report.listings.polity_row import name_leader, state_of
 from formateur.report.parts.upcoming import UpcomingDate
 from formateur.report.timeline.follow import FollowedCountry, describe_coverage, follow_all
 from formateur.web.feeds import NewsItem, latest_news

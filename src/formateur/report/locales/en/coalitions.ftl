@@ -23,5 +23,5 @@ coalitions-none = { $having ->
 coalitions-in-office = The government in office rests on { $parties }, with { $seats } of { $members } seats.
 coalitions-no-cabinet = The record does not say which parties back the government in office.
 coalitions-ranking = Routes are ranked by what the parties would have to give up, which is not a forecast.
-coalitions-numbers = Numbers are those of the plain list, as --if takes them; a route that is not in it has none.
+coalitions-numbers = Numbers are those of the whole list (--all), as --if takes them; a route that is not in it has none.
 coalitions-more = The option --all lists far-fetched routes too, and --theory counts by seats alone.

@@ -85,7 +85,7 @@ routes-doubtful = That rests on reports of low confidence.
 
 routes-demoted = Marked down: { $rule ->
     [failed_candidate] its leader has already tried and failed
-    [disowned_candidate] its leader's own party will not take part
+    [disowned_candidate] its leader's own party has backed somebody else, or said that it stays out
     [against_custom] custom gives the post to another community
     [minor_party_leads] it is not led by one of the largest parties
     [drops_own_candidate] a party would desert its own candidate
@@ -100,7 +100,7 @@ routes-demoted = Marked down: { $rule ->
     [unlikely_newcomer] it needs a new partner in mid-term that is small, not known to be near, or the main rival
     [no_crisis] it takes a broken red line or independents' votes while a government is in office
     [opposite_ends] it joins parties from opposite ends of the chamber
-    [same_government] it brings in no party from outside the present government
+    [same_government] it brings in no party from outside the present government and its supporters
     [shunned_party] the government has a way without a party that it shuns
     [same_partners] an earlier route has the same partners
     [talks_collapsed] talks between these parties have collapsed
@@ -113,7 +113,7 @@ routes-demoted = Marked down: { $rule ->
     [outside_talks] another coalition is being negotiated
     [far_costlier] it asks far more of the parties than the first route
     [opponent_relents] it breaks a pledge, and another route breaks none
-    [on_paper] it asks so much of the parties that it is only arithmetic
+    [on_paper] it asks a great deal of the parties
     [tied_vote] the vote would be tied
     [leaver_returns] it needs a party that left the government's side in the last year
    *[other] { $rule }
@@ -123,12 +123,12 @@ routes-variant = It only varies an earlier route, or asks more of the parties.
 ## Routes to another goal than the brief's
 
 routes-goal = { $kind ->
-    [successor] another government
-   *[government] all the steps to a government
+    [successor] replacing the government in office
+   *[government] all the remaining steps to a government
 }
 routes-other-goal = { $is_alike ->
-    [yes] These routes are for other ballots than those of the brief, and are numbered separately.
-   *[no] These routes are for { $goal }; those of the brief are for { $usual }, and are numbered separately.
+    [yes] These routes are for other ballots than those of “brief” and “why”, and are numbered separately.
+   *[no] These routes are for { $goal }; those of “brief” and “why” are for { $usual }, and are numbered separately.
 }
 
 ## If no route is taken
