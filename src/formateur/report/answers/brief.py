@@ -23,10 +23,6 @@ from formateur.report.document.sections import (
     Sentence,
 )
 from formateur.report.lead.outlook import Outlook
-from formateur.report.listings.wait_precedents import (
-    last_presidential_wait,
-    longest_wait,
-)
 from formateur.report.parts.news import recent_rulings
 from formateur.report.wording.assemble import build_report
 from formateur.report.wording.drafts import Draft, compose, draft
@@ -137,6 +133,7 @@ def background_sentences(outlook: Outlook) -> Iterator[Sentence]:
 def _precedent(assessment: Assessment) -> Sentence | None:
     if not assessment.is_forming:
         return None
+    from formateur.report.listings.wait_precedents import last_presidential_wait, longest_wait
 
     if precedent := longest_wait(assessment.situation):
         return precedent

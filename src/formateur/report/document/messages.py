@@ -16,7 +16,8 @@ from typing import Any, Self
 
 from babel import Locale, UnknownLocaleError
 from babel.dates import format_date
-from fluent.runtime import FluentBundle, FluentResource
+from fluent.runtime import FluentBundle
+from fluent.syntax import FluentParser
 
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize
@@ -27,7 +28,8 @@ ENGLISH = "en"
 SPELLED_BELOW = 10  # as news agencies do
 MAX_KEPT = 8192  # messages
 # An entry begins at the margin, and runs to the next one. Terms begin with a hyphen.
-ENTRY = re.compile(r"^(-?[a-zA-Z][\w-]*) *=.*?(?=^-?[a-zA-Z]|\Z)", re.MULTILINE | re.DOTALL)
+ENTRY = re.compile(r"^(-?[a-zA-Z][\w-]*) *=.*(?:\n(?!-?[a-zA-Z]|#).*)*", re.MULTILINE)
+PARSER = FluentParser(with_spans=False)  # positions take time, and are not used
 IDENTIFIER = re.compile(r"-?[a-zA-Z][\w-]*")
 
 Argument = str | int | float | bool | None
@@ -124,7 +126,7 @@ class Catalog:
     def _parse(self, key: str) -> None:
         """Add an entry to the bundle, with the entries that it refers to."""
         for text in self._unparsed.pop(key, ()):
-            self._bundle.add_resource(FluentResource(text))  # keeps an entry that it has already
+            self._bundle.add_resource(PARSER.parse(text))  # keeps an entry that it has already
             for identifier in IDENTIFIER.findall(text):
                 self._parse(identifier)
 

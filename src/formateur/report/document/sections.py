@@ -565,8 +565,6 @@ class Report:
         >>> report.render().splitlines()
         ['Utopia, 1 May', '', 'All is well.']
         """
-        from formateur.report.document import html, markdown, terminal
-
         match format:
             case "json":
                 data = self.to_data() | {"generator": version_note()}
@@ -574,10 +572,16 @@ class Report:
             case "csv":
                 return self.to_csv()
             case "md":
+                from formateur.report.document import markdown
+
                 return markdown.render_markdown(self)
             case "html":
+                from formateur.report.document import html
+
                 return html.render_html(self)
             case "text" | "txt":
+                from formateur.report.document import terminal
+
                 return terminal.render_text(self, width, color=color, ascii_bars=ascii_bars)
         raise UnknownNameError("format", format, ("text", "md", "html", "json", "csv"))
 
