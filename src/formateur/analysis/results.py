@@ -361,7 +361,10 @@ class Analysis:
 
     @cached_property
     def route_context(self) -> RouteContext:
-        """What the search for routes and its rules know of the day."""
+        """What the search for routes and its rules know of the day.
+
+        :meta private:
+        """
         return RouteContext(
             self.question, self._solver, self.candidates, self.candidate, self.vetoes, self.costs
         )

@@ -8,7 +8,6 @@ from formateur.analysis.assessment import Assessment
 from formateur.analysis.findings.finding import RECENT_DAYS, STALE_DAYS
 from formateur.analysis.findings.government import Incumbent
 from formateur.constitution.step_text import verb_phrase
-from formateur.forecasting.track_record import track_record
 from formateur.formatting import sentence
 from formateur.record import events
 from formateur.record.builder import StateBuilder
@@ -103,6 +102,8 @@ def _favorite(assessment: Assessment) -> list[Draft]:
     situation, pending = assessment.situation, assessment.pending
     if not assessment.is_forming or (pending and pending.is_secured):
         return []
+    from formateur.forecasting.track_record import track_record
+
     polity = situation.formation.polity
     if polity and polity.id not in track_record()["polities"]:
         return []

@@ -1,5 +1,5 @@
 ### Where a vote stands. $backing is the number in favour, $conditional those of them who have set
-### conditions, $needed the number that decides, and $rule how it counts (see counts.py).
+### conditions, $needed the number that decides, and $rule how it counts (see vote_arithmetic.py).
 
 vote-name = { $occasion ->
     [confidence] a confidence vote
