@@ -43,8 +43,8 @@ def agenda_of(situation: Situation, level: Firmness) -> Agenda:
         return Agenda(Phase.VOTE, pending)
     if situation.state.government_since:
         return Agenda(Phase.GOVERNMENT, pending)
-    if pending and _nominee(situation):  # the mandate is theirs, even if the record has no name
-        return Agenda(Phase.TALKS, pending)
+    if pending and _nominee(situation) in filter(None, pending.candidates):
+        return Agenda(Phase.TALKS, pending)  # the mandate is theirs, even if they have no name
     return Agenda(Phase.TALKS, analyze(situation, "government", level=level) or pending)
 
 

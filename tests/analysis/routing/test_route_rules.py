@@ -15,6 +15,7 @@ CASES = {
         "jaafar_sadr",
         "azm kdp puk sadrists taqaddum",
     ),
+    "against_custom": ("Iraq 2010-04-01", "kurdistan_list", "sadrists state_of_law"),
     "minor_party_leads": ("Iceland 1949-10-24", "a", "ip"),
     "drops_own_candidate": ("Austria 2025-01-05", "stocker", "fpo"),
     "splits_joint_group": ("Germany 2017-10-25", "merkel", "afd cdu csu fdp"),

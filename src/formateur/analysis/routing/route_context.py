@@ -116,6 +116,19 @@ class RouteContext:
         )
         return self.solver.effects.stays_out(party or "") or party in whole_parties_in(against)
 
+    def breaks_custom(self, leader: Candidate | None) -> bool:
+        """True if custom gives the post to another community than that of an unnamed leader."""
+        if not isinstance(leader, UnnamedCandidate):
+            return False
+        party = self.situation.parties.get(leader.party or "")
+        customs = (custom.custom for custom in self.situation.formation.file.customs)
+        wanted = {
+            holding.community for holding in customs if holding.office == self.question.leading
+        }
+        if party is None or party.community is None or not any(wanted):
+            return False
+        return party.community not in wanted
+
     def is_of_minor_party(self, leader: Candidate | None) -> bool:
         """True for an unnamed leader, unless of one of the largest parties or joint groups."""
         return isinstance(leader, UnnamedCandidate) and leader not in self._major_leaders
@@ -127,7 +140,7 @@ class RouteContext:
             if isinstance(candidate, UnnamedCandidate) and candidate.party not in parties:
                 parties |= own_parties(self.situation, candidate, self.question.commitments)
                 leaders.append(candidate)
-        return leaders[:LEADING_PARTIES]
+        return [leader for leader in leaders if not self.breaks_custom(leader)][:LEADING_PARTIES]
 
     # --- partners ---------------------------------------------------------------------------------
 

@@ -191,6 +191,7 @@ OUTSIDE_TALKS = RouteRule("outside_talks", Tier.REMOTE, test=_is_outside_talks)
 RULES = (
     RouteRule("failed_candidate", leader=RouteContext.has_failed),
     RouteRule("disowned_candidate", leader=RouteContext.is_disowned),
+    RouteRule("against_custom", leader=RouteContext.breaks_custom),
     RouteRule("minor_party_leads", leader=RouteContext.is_of_minor_party),
     RouteRule("drops_own_candidate", ban=bans.keeping(Pricing.drops_own_candidate)),
     RouteRule("splits_joint_group", ban=bans.keeping(Pricing.is_joint_group)),

@@ -221,7 +221,7 @@ def _explain_failure(assessment: Assessment, failed: FailedVote, *, everything: 
     """Explain a vote that failed today from the analysis of the evening before."""
     was_open = not (failed.eve.is_settled or failed.is_overcome)
     obstacles, routes = _obstacles(failed.eve, "eve", has_routes=was_open), None
-    is_open = was_open if assessment.are_routes_past else assessment.needs_routes
+    is_open = assessment.numbering and not assessment.numbering.vote.is_settled
     if everything or (is_open and not failed.is_overcome):
         routes = _routes(assessment, obstacles.obstacles, everything=everything)
     if routes:

@@ -86,6 +86,7 @@ routes-doubtful = That rests on reports of low confidence.
 routes-demoted = Marked down: { $rule ->
     [failed_candidate] its leader has already tried and failed
     [disowned_candidate] its leader's own party has backed somebody else, or said that it stays out
+    [against_custom] custom gives the post to another community
     [minor_party_leads] it is not led by one of the largest parties
     [drops_own_candidate] a party would desert its own candidate
     [splits_joint_group] it would split a joint group
