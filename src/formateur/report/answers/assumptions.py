@@ -10,6 +10,7 @@ from formateur.analysis.assessment import assess
 from formateur.analysis.findings.finding import on_record
 from formateur.analysis.goals.question import Goal
 from formateur.analysis.numbered_routes import NumberedRoute, RouteNumbering
+from formateur.analysis.queries import analyze
 from formateur.analysis.results import Analysis
 from formateur.analysis.routing.route_search import LISTED
 from formateur.analysis.routing.routes import Route
@@ -97,7 +98,7 @@ def assume_among(
     if len(places) > 1:
         raise FormateurError("routes are alternatives to each other; take one at a time")
     if not places:
-        return _assume_sentences(routes_of, situation, assumptions, without)
+        return _assume_sentences(routes_of, situation, assumptions, without, goal)
     earlier, (chosen, *later) = assumptions[: places[0]], assumptions[places[0] :]
     if isinstance(chosen, Route):
         analysis = Analysis.of(replace(chosen.model.question, situation=situation))
@@ -164,24 +165,32 @@ def _as_line(route: NumberedRoute) -> str:
 
 
 def _assume_sentences(
-    routes_of: RoutesOf, situation: Situation, assumptions: Sequence[Any], without: Sequence[str]
+    routes_of: RoutesOf,
+    situation: Situation,
+    assumptions: Sequence[Any],
+    without: Sequence[str],
+    goal: Goal | str | None,
 ) -> Scenario:
     try:
         return scenarios.assume(situation, *assumptions, without=without)
     except SentenceError:
-        is_alone = len(assumptions) == 1 and not without
-        printed = _find_printed(str(assumptions[0]), routes_of(situation)) if is_alone else None
+        if len(assumptions) != 1 or without:
+            raise
+        printed = _find_printed(str(assumptions[0]), routes_of(situation), analyze(situation, goal))
         if printed is None:
             raise
     Deprecation.PASTED_LINE.warn()
     return _take(printed)
 
 
-def _find_printed(text: str, numbering: RouteNumbering | None) -> NumberedRoute | None:
+def _find_printed(
+    text: str, numbering: RouteNumbering | None, plain: Analysis | None
+) -> NumberedRoute | None:
     """Return the route whose first sentence is exactly a text."""
-    if numbering is None:
-        return None
-    for route in numbering.shortlist:
+    routes = [*numbering.shortlist] if numbering else []
+    if plain:
+        routes += [NumberedRoute.unlisted(route, plain) for route in plain.routes]
+    for route in routes:
         wordings = (
             RouteText(route).coalition(names_leader=is_named).text for is_named in (True, False)
         )

@@ -107,12 +107,12 @@ routes-demoted = Marked down: { $rule ->
     [spans_chamber] a third of the chamber or more sits between its parties
     [skips_neighbours] it passes over parties that sit between its partners
     [main_rival] it needs the leader's main rival to go back on a pledge
-    [needless_breach] it breaks a pledge, and a route that is about as easy breaks none
+    [needless_breach] it breaks a pledge, which a route that is about as easy avoids
     [part_of_talks] it wins over nobody whom the coalition in talks does not have
     [no_mandate] somebody else holds the mandate
     [outside_talks] another coalition is being negotiated
     [far_costlier] it asks far more of the parties than the first route
-    [opponent_relents] it breaks a pledge, and another route breaks none
+    [opponent_relents] it breaks a pledge, which another route avoids
     [on_paper] it asks a great deal of the parties
     [tied_vote] the vote would be tied
     [leaver_returns] it needs a party that left the government's side in the last year
