@@ -128,3 +128,9 @@ def test_a_filter_gives_a_demoted_route_its_number_and_reason() -> None:
     day = fm.load("Germany").on("2017-11-20")
     first = routes_in(routes_report(day, having=["FDP", "the Greens"]))[0]
     assert (first.number, first.demoted_by) == (2, "talks_collapsed")
+
+
+def test_an_assumption_on_the_day_of_an_annulment_is_applied_once() -> None:
+    day = fm.load("Iraq").on("2010-10-24")
+    after = fm.assume(day, "2 seats go from Iraqiya to State of Law").after
+    assert after.seats_of("iraqiya") == day.seats_of("iraqiya") - 2

@@ -35,7 +35,16 @@ if TYPE_CHECKING:
 
 # What ``annul`` does not replace: the record itself, and the position in it.
 KEPT_ON_ANNULMENT = frozenset(
-    {"formation", "without", "position", "applied", "ballots", "forbidden", "commitment_versions"}
+    {
+        "formation",
+        "without",
+        "entries",
+        "position",
+        "applied",
+        "ballots",
+        "forbidden",
+        "commitment_versions",
+    }
 )
 PARTIES = (ReferenceKind.PARTY, ReferenceKind.ACTOR, ReferenceKind.SEATED)
 
@@ -314,7 +323,7 @@ class StateBuilder:
         if self.without is None:
             annulled = _annulment_dates(reached)
             rebuilt = StateBuilder(
-                replace(self.formation, entries=tuple(self.entries)), self.known, without=annulled
+                replace(self.formation, entries=tuple(reached)), self.known, without=annulled
             ).apply_until(self.day)
             vars(self).update(
                 {key: value for key, value in vars(rebuilt).items() if key not in KEPT_ON_ANNULMENT}
