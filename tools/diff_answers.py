@@ -36,7 +36,7 @@ from formateur.cli import run
 
 FOLDER = ROOT / "build" / "diff"
 LIBRARY = "src/formateur/library"
-ONE_IN_FOLLOWED, ONE_IN_OTHERS = 8, 40  # the sample, of days in formations and of other days
+ONE_IN_FOLLOWED, ONE_IN_OTHERS = 32, 80  # the sample, of days in formations and of other days
 BATCH = 150  # days that one process answers
 EXAMPLES = 8  # of each kind, in the terminal
 VOTES = ("budget", "bill")

@@ -120,23 +120,38 @@ def test_the_brief_gives_a_dissolution_before_a_deadline_without_penalty(
     assert "new election" in fm.brief(eve).lead[-1].text
 
 
-@pytest.mark.parametrize("confidence", ["high", "low"])
-def test_a_last_ballot_after_a_vote_on_dissolution_is_a_route(confidence: str) -> None:
+def with_a_last_ballot(greens: str) -> fm.Situation:
+    """Ann has four of ten, and three are presumed against; ``greens`` is what the others do."""
     constitution = small_constitution(f"""
         offices: {{premier: {{name: Premier, term: chamber}}}}
         starts: {{election: choice}}
         steps:
           choice: {{fills: premier, votes_on: candidates, ballots: [{{id: first, times: 2, needs: {{in_favour: {IN_FAVOUR}}}}}], passed: formed, failed: ending, cite: a}}
           ending: {{ballots: [{{id: vote, needs: {{in_favour: {IN_FAVOUR}}}}}], passed: dissolved, failed: last, cite: a}}
-          last: {{fills: premier, votes_on: candidates, ballots: [{{id: third, times: without limit, needs: {{in_favour: more than 1/2 of cast}}}}], passed: formed, cite: a}}
+          last: {{plain: the third ballot, fills: premier, votes_on: candidates, ballots: [{{id: third, times: without limit, needs: {{in_favour: more than 1/2 of cast}}}}], passed: formed, cite: a}}
         ends: {{formed: {{end: government}}, dissolved: {{end: dissolution}}}}
     """)
     log = f"""
         - {{date: 2020-01-02, commits: {{id: r, by: [reds], backs: {{candidate: ann}}}}}}
-        - {{date: 2020-01-02, commits: {{id: b, by: [blues], refuses: {{candidate: ann}}}}}}
-        - {{date: 2020-01-02, commits: {{id: g, by: [greens], abstains: {{candidate: ann}}}}, confidence: {confidence}}}
+        - {{date: 2020-01-02, commits: {{id: b, by: [blues], basis: inferred, refuses: {{candidate: ann}}}}}}
+        - {{date: 2020-01-02, {greens}}}
     """
-    day = situation_on("2020-01-09", constitution, log, parties=HUNG, people=PEOPLE)
+    return situation_on("2020-01-09", constitution, log, parties=HUNG, people=PEOPLE)
+
+
+def test_a_majority_against_does_not_rule_out_a_ballot_that_needs_less() -> None:
+    day = with_a_last_ballot(
+        "commits: {id: g, by: [greens], basis: inferred, refuses: {candidate: ann}}"
+    )
+    assert "cannot form a government before the third ballot" in fm.why(day).headline
+    assert "are expected to oppose" in fm.why(day).headline
+
+
+@pytest.mark.parametrize("confidence", ["high", "low"])
+def test_a_last_ballot_after_a_vote_on_dissolution_is_a_route(confidence: str) -> None:
+    day = with_a_last_ballot(
+        f"commits: {{id: g, by: [greens], abstains: {{candidate: ann}}}}, confidence: {confidence}"
+    )
     first = fm.assess(day).routes[0]
     assert (first.later_ballot, first.route.votes_for, first.route.votes_against) == (3, 4, 3)
     assert ("low confidence" in fm.why(day).headline) == (confidence == "low")

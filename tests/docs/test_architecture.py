@@ -50,7 +50,7 @@ def test_the_packages_are_listed_in_the_order_of_the_import_contract() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))
     layers = project["tool"]["importlinter"]["contracts"][0]["layers"]
     checked = re.findall(r"formateur\.(\w+)", " ".join(layers))
-    assert [*re.findall(r"^\| \**`(\w+)`", PAGE, re.MULTILINE), "errors"] == checked
+    assert [*re.findall(r"^\| \**`([a-z]+)`", PAGE, re.MULTILINE), "errors"] == checked
 
 
 def test_no_two_files_have_the_same_name() -> None:

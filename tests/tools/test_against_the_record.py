@@ -21,7 +21,9 @@ def test_the_page_counts_every_evening() -> None:
 
 def test_a_later_vote_is_reported_apart() -> None:
     evenings = list(vote_eves(fm.load("spain-2016")))
-    page = render_page([*evenings, replace(evenings[0], day="2030-01-01", won=True)])
+    page = render_page(
+        [*evenings, replace(evenings[0], day="2030-01-01", verdict="cannot", won=True)]
+    )
     assert page.startswith(render_page(evenings))
     assert "wrong on 1 of these 1 evenings" in page
 

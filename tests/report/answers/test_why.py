@@ -58,12 +58,6 @@ def test_an_opponent_whom_independents_could_replace_is_not_called_necessary() -
         assert "USR" not in sentence
 
 
-def test_a_majority_against_does_not_rule_out_a_ballot_that_needs_less() -> None:
-    headline = fm.why(on("Saxony-Anhalt", "2026-11-28")).headline
-    assert "cannot form a government before the third ballot" in headline
-    assert "the BSW are expected to oppose him" in headline  # most of those seats are inferred
-
-
 def test_no_votes_are_asked_for_where_only_the_quorum_is_in_doubt() -> None:
     pledges = ["cdu-attends", "cdu-tolerates-ramelow"]
     scenario = fm.assume(on("Thuringia", "2020-03-02"), without=pledges)
