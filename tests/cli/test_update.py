@@ -322,6 +322,9 @@ def test_one_chamber_of_a_joint_sitting_leaves_the_other_as_it_is() -> None:
         ("country,president\nAustria,Unknown", ":2:2: president: 'Unknown' is no name"),
         ("country,head,since\nAustria,A Muster,2026-01-01", "has the government otherwise"),
         ("country,head,head\nAustria,A,B", ":1:3: head: this column stands twice"),
+        ("Wahl 2026\nNr;Gebiet;A;B\n1;Nord;512;300", "needs the seats won, not votes"),
+        ("Wahl 2026\nNr,Gebiet,A,B\n1,Nord,512,300", "needs the seats won, not votes"),
+        ("country,party,votes\nAustria,SPÖ,512", "needs the seats won, not votes"),
         ("", ":1:1: (file): is empty"),
         ("PK\x03\x04\x14\x00", "is no table in a known encoding"),
     ],
@@ -330,6 +333,12 @@ def test_a_wrong_table_is_refused_with_its_line(table: str, message: str, capsys
     assert update_from(table) == 1
     assert message in capsys.readouterr().err
     assert not user_record("austria").exists()
+
+
+def test_a_junior_is_another_person() -> None:
+    assert update_from("country,head,since\nUSA,Donald Trump Jr.,2026-12-20") == 0
+    situation = latest("United States")
+    assert situation.name(situation.government.head or "") == "Donald Trump Jr."
 
 
 def test_a_cell_that_is_not_kept_is_named(capsys: Captured) -> None:

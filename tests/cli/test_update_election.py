@@ -1,6 +1,7 @@
 """``formateur update --from`` a Wikipedia article: an election's result, or why it is not kept."""
 
 from datetime import date
+from io import StringIO
 from pathlib import Path
 
 import pytest
@@ -8,7 +9,8 @@ import pytest
 import formateur as fm
 from formateur.cli import run
 from formateur.editing.importers import wikipedia
-from formateur.editing.importers.wikitext import ElectionArticle, PartyResult
+from formateur.editing.importers.wikitext import ElectionArticle
+from formateur.editing.party_aliases import alias_file, read_aliases, save_aliases
 from formateur.record.library import user_record
 from services import Answer, Service, article, revision
 from sweeps import sweep
@@ -162,7 +164,12 @@ def test_every_usual_layout_gives_the_same_result(layout: str, service: Service)
         (INFOBOX, "has no table of seats"),
         (INFOBOX + OUTGOING, "has no table of seats"),
         (PAGE.replace("= Austria", "= Atlantis"), "names no country of the library"),
-        ("lol", "names no country of the library"),
+        ("lol", "is no article on an election's result"),
+        (WIKITABLE, "is no article on an election's result"),
+        (
+            INFOBOX.replace("All 183", "60 of the 183") + SENATE,
+            "only 60 of the 183 seats were renewed",
+        ),
         (article(TITLE), "Wikipedia has no article"),
         (Answer('{"error": {"code": "ratelimited", "info": "Slow down"}}'), "refuses: 'Slow down'"),
         (Answer('{"query": {"pages": [{"revisions": [1]}]}}'), "answered something else"),
@@ -187,6 +194,10 @@ DOUBTFUL = [
     (PAGE.replace("'''70'''", "1").replace("=43|", "=1|").replace("=17|", "=128|"), "128 of 183 seats with 9% of"),
     (PAGE.replace("|invalid", "|reporting=61.5|invalid"), "the count is not finished"),
     (PAGE.replace("[[NEOS (Austria)|NEOS]]", "[[Freedom Party of Austria|NEOS]]"), "is counted as"),
+    (PAGE.replace("Freedom Party of Austria", "Party of Freedom"), "only resembles a name on record; it is counted as FPÖ"),
+    (PAGE.replace("[[NEOS (Austria)|NEOS]]", "Team Stronach"), "has no seats in the last parliament"),
+    (PAGE.replace("[[NEOS (Austria)|NEOS]]", "[[Lizards]]–[[NEOS]]"), "is a joint list with NEOS"),
+    (PAGE + SWAPPED.partition("==Results==")[2], "both 43 and 35 seats"),
     (INFOBOX.replace("183", "60") + SENATE, "may be of another chamber"),
 ]  # fmt: skip
 
@@ -208,9 +219,11 @@ def test_a_doubtful_result_is_shown_and_kept_only_on_insisting(
     assert user_record("austria").exists()
 
 
-def test_appointed_seats_are_added_to_those_elected() -> None:
-    parsed = ElectionArticle.parse(PAGE.replace("|invalid", "|row7=Appointed|seats7=2|invalid"))
-    assert parsed.size_of(parsed.tables[0], 183) == parsed.tables[0].total == 185
+@pytest.mark.usefixtures("_in_process")
+def test_appointed_seats_are_added_to_those_elected(service: Service) -> None:
+    page = PAGE.replace("|invalid", "|row7=Appointed|seats7=2|invalid")
+    assert update(service, page, "--party", "Appointed=new") == 0
+    assert seats_today() == SEATS | {"Appointed": 2}
 
 
 @pytest.mark.parametrize(
@@ -225,19 +238,149 @@ def test_appointed_seats_are_added_to_those_elected() -> None:
 )
 def test_brackets_that_tell_parties_apart_are_kept(cell: str, label: str, name: str) -> None:
     parsed = ElectionArticle.parse(f"{{{{Election results|party1={cell}|seats1=1}}}}")
-    assert parsed.tables[0].parties == (PartyResult(label, name, 1),)
+    assert [(party.label, party.name) for party in parsed.tables[0].parties] == [(label, name)]
 
 
-def test_a_merely_similar_party_name_is_an_uncertain_match() -> None:
-    party = PartyResult("Austria's Freedom", "Party of Freedom", 1)
-    assert wikipedia.identify_party(party, fm.load("Austria").on("2026-01-01")) == ("fpo", False)
-
-
-def test_a_joint_sitting_is_compared_by_its_first_chamber(service: Service) -> None:
-    results = "{{Election results|party1=AUR|seats1=170|party2=PSD|seats2=161}}"
-    assert (
-        update(service, INFOBOX.replace("Austria", "Romania").replace("183", "331") + results) == 0
+@pytest.mark.parametrize(
+    ("days", "day"),
+    [
+        ("{{ubl|6 December 2026|20 December 2026 (runoff)}}", 6),
+        ("6 December (first round)<br>20 December 2026 (second round)", 6),
+        ("30 November – 1 December 2026<br>20 December 2026", 1),
+        ("6 December 2026 (president)<br>13 December 2026 (parliament)", 13),
+    ],
+)
+def test_a_presidential_round_does_not_date_the_parliament(days: str, day: int) -> None:
+    modules = "{{Infobox election|type=presidential}}{{Infobox election|seats_for_election=All 9}}"
+    parsed = ElectionArticle.parse(
+        f"{{{{Infobox election|election_date={days}|module={modules}}}}}"
     )
+    assert [contest.day for contest in parsed.contests] == [date(2026, 12, day)]
+
+
+def election(country: str, contests: str, *tables: str) -> str:
+    infobox = f"country={country}|election_date=20 December 2026|seats_for_election={contests}"
+    results = "".join(f"{{{{Election results|{table}}}}}" for table in tables)
+    return f"{{{{Infobox election|{infobox}}}}}{results}"
+
+
+def seats_in(country: str, chamber: str) -> tuple[dict[str, int], int]:
+    composition = fm.load(country).on("2026-12-21").chamber(chamber)
+    return dict(composition.parties), composition.whole.members
+
+
+@pytest.mark.usefixtures("_in_process")
+class TestTwoChambers:
+    def test_one_table_may_have_a_column_for_each(self, service: Service) -> None:
+        table = "seattype1=Chamber|seattype2=Senate|party1=Broad Front|st1t1=50|st2t1=9|party2=Blues|st1t2=49|st2t2=21"
+        page = election("Uruguay", "All 99 seats in the Chamber<br>All 30 in the Senate", table)
+        assert update(service, page, "--party", "Blues=new") == 0
+        assert seats_in("Uruguay", "lower") == ({"fa": 50, "blues": 49}, 99)
+        assert seats_in("Uruguay", "upper") == ({"fa": 9, "blues": 21}, 30)
+
+    def test_a_partly_renewed_senate_is_left_and_named(
+        self, service: Service, capsys: Captured
+    ) -> None:
+        before = seats_in("Uruguay", "upper")
+        tables = ("party1=Broad Front|seats1=99", "party1=Broad Front|seats1=10")
+        assert (
+            update(
+                service, election("Uruguay", "All 99 seats and 10 (of 30) in the Senate", *tables)
+            )
+            == 0
+        )
+        assert "only 10 of the 30 seats" in capsys.readouterr().err
+        assert seats_in("Uruguay", "upper") == before
+
+    def test_an_upper_house_may_be_elected_alone(self, service: Service) -> None:
+        before = seats_in("Uruguay", "lower")
+        table = "party1=Broad Front|seats1=10|totseats1=30"
+        assert update(service, election("Uruguay", "10 of the 30 seats in the Senate", table)) == 0
+        assert seats_in("Uruguay", "upper") == ({"fa": 30}, 30)
+        assert seats_in("Uruguay", "lower") == before
+
+    def test_a_joint_sitting_is_elected_in_one_event_with_new_sizes(self, service: Service) -> None:
+        tables = (
+            "party1=Blues|seats1=70|party2=PSD|seats2=67",
+            "party1=Blues|seats1=170|party2=PSD|seats2=162",
+        )
+        page = election("Romania", "All 137 seats in the Senate<br>All 332 in the Chamber", *tables)
+        assert update(service, page, "--party", "Blues=new") == 0
+        assert seats_in("Romania", "parliament") == ({"blues": 240, "psd": 229}, 469)
+        assert seats_in("Romania", "senate")[1] == 137
+        assert "count:" not in user_record("romania").read_text("utf-8")
+
+    def test_half_a_joint_sitting_is_doubted(self, service: Service, capsys: Captured) -> None:
+        assert update(service, election("Romania", "All 331 seats", "party1=PSD|seats1=331")) == 1
+        assert "The upper house is not read" in capsys.readouterr().err
+
+
+LIZARDS = PAGE.replace("[[NEOS (Austria)|NEOS]]", "[[Lizard Party|Lizards]]")
+
+
+@pytest.mark.usefixtures("_in_process")
+class TestNamingParties:
+    def test_a_name_is_remembered_until_it_gets_another_meaning(self, service: Service) -> None:
+        assert update(service, LIZARDS, "--party", "lizards=NEOS") == 0
+        user_record("austria").unlink()
+        assert update(service, LIZARDS) == 0
+        assert seats_today() == SEATS
+        assert update(service, LIZARDS, "--party", "Lizards=new") == 0
+        assert (seats_today()["Lizard Party"], read_aliases("austria")) == (18, {})
+
+    def test_a_refused_update_remembers_nothing(self, service: Service) -> None:
+        page = LIZARDS.replace("|invalid", "|reporting=50|invalid")
+        assert update(service, page, "--party", "Lizards=NEOS") == 1
+        assert not alias_file("austria").exists()
+
+    def test_several_names_go_to_one_party(self, service: Service) -> None:
+        page = LIZARDS.replace("Social Democratic Party of Austria", "Newts")
+        assert update(service, page, "--party", "*=Greens") == 0
+        assert seats_today() == {"FPÖ": 70, "ÖVP": 43, "Greens": 70}
+        assert {*read_aliases("austria")} == {"Lizard Party", "Newts"}
+
+    def test_a_namesake_is_added_once(self, service: Service, capsys: Captured) -> None:
+        for _ in range(2):
+            assert update(service, PAGE, "--party", "NEOS=new") == 0
+        assert "Nothing differs" in capsys.readouterr().out
+        assert not fm.load("Austria").on("2026-12-21").lower_seats_of("neos")
+
+    def test_a_remembered_party_that_is_gone_is_named(
+        self, service: Service, capsys: Captured
+    ) -> None:
+        save_aliases("austria", {"NEOS": "gone"})
+        assert update(service, PAGE) == 0
+        assert "no party has the id 'gone'" in capsys.readouterr().err
+
+    def test_a_table_of_ones_own_takes_names_too(self, tmp_path: Path) -> None:
+        table = tmp_path / "seats.csv"
+        table.write_text("country,party,members,seats\nAUT,NEOS,183,100\nAUT,Newts,183,83")
+        assert run(["update", "--from", str(table), "--party", "Newts=NEOS", "--yes"]) == 0
+        assert "neos: 183" in user_record("austria").read_text("utf-8")
+
+    def test_a_terminal_asks_until_a_party_is_named(
+        self, service: Service, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        for module in ("records", "options"):
+            monkeypatch.setattr(f"formateur.cli.{module}.is_interactive", lambda: True)
+        monkeypatch.setattr("sys.stdin", StringIO("NEOZ\nNEOS\ny\n"))
+        service.answers = [article(TITLE, revision(LIZARDS))]
+        assert run(["update", "--from", ADDRESS, "--service", service.address]) == 0
+        assert (seats_today(), read_aliases("austria")) == (SEATS, {"Lizard Party": "neos"})
+
+    @pytest.mark.parametrize(
+        ("option", "message"),
+        [
+            ("Lizards", "is incomplete"),
+            ("Lizzards=NEOS", "did you mean 'Lizards'"),
+            ("Lizards=NEOZ", "did you mean 'NEOS'"),
+        ],
+    )
+    def test_a_wrong_option_is_refused(
+        self, option: str, message: str, service: Service, capsys: Captured
+    ) -> None:
+        assert update(service, LIZARDS, "--party", option) == 2
+        assert message in capsys.readouterr().err
 
 
 def test_parsing_unclosed_markup_times_out(

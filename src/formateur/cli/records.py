@@ -232,31 +232,45 @@ def update(
         str | None,
         typer.Option("--service", metavar="URL", help="Fetch from this mirror of the source."),
     ] = None,
+    parties: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--party",
+            metavar="NAME=PARTY",
+            help="Say which party a name in a result means, or NAME=new. It is remembered.",
+        ),
+    ] = None,
     anyway: Anyway = False,
     yes: Annotated[bool, typer.Option("--yes", help="Accept every change without asking.")] = False,
 ) -> None:
     """Fetch newer facts, see what they change, keep what you accept."""
     from formateur.editing.importers import choose_importer
     from formateur.editing.importers.poll_reader import is_poll_file, poll_service
+    from formateur.editing.party_aliases import save_aliases
+    from formateur.editing.party_matching import match_parties, parse_choices
     from formateur.formatting import count
     from formateur.record.library import polity_id_of
     from formateur.storage.lookup import resolve_country
 
     address = poll_service(source, service)
     if address or (not service and is_poll_file(source)):
+        reject_options({"--party": parties}, "goes with an election or a table of seats")
         _update_polls(places or (), source, address, yes=yes)
         return
     codes = [resolve_country(polity_id_of(place)) for place in places or ()]
-    importer = choose_importer(source, service)
+    importer, choices = choose_importer(source, service), parse_choices(parties or ())
     if importer.service:
         typer.echo(f"asking {importer.service} …", err=True)
-    imported = importer.read(codes, today())
+    ask = _ask if is_interactive() and not yes else None
+    imported = match_parties(importer.read(codes, today()), choices, today(), ask)
     updates = _show_updates(importer, imported)
     is_partial = not importer.service and any(update.omissions for update in updates)
     if not (updates := [update for update in updates if update.changes]):
         verdict = "else differs" if is_partial or imported.skipped else "differs"
         extent = f" in {count(len(imported.rows), 'row')}" if importer.is_one_table else ""
         print_text(f"Nothing {verdict}{extent}.")
+        if imported.aliases:
+            typer.echo("nothing is written, so no name is remembered", err=True)
         return
     disputed = [update for update in updates if update.objections and not anyway]
     accepted = _confirm_each([update for update in updates if update not in disputed], yes=yes)
@@ -266,6 +280,12 @@ def update(
     for update in accepted:
         update.write()
         print_text(f"{update.draft.path} written. These events are marked as your own.")
+        if aliases := imported.aliases.get(update.draft.name):
+            save_aliases(update.draft.name, aliases)
+
+
+def _ask(question: str, default: str | None) -> str:
+    return str(typer.prompt(question, default=default, err=True)).strip()
 
 
 def _update_polls(places: Sequence[str], source: str, service: str | None, *, yes: bool) -> None:
@@ -299,6 +319,7 @@ def _update_polls(places: Sequence[str], source: str, service: str | None, *, ye
 
 def _show_updates(importer: "Importer", imported: "Imported") -> "list[Update]":
     """Compare what was read with the record; print each change, its effect and any objection."""
+    from formateur.editing.party_matching import HOW_TO_CHOOSE
     from formateur.editing.table_rows import UNDATED_COLUMNS
     from formateur.editing.updates import find_updates
     from formateur.errors import RecordError
@@ -308,11 +329,13 @@ def _show_updates(importer: "Importer", imported: "Imported") -> "list[Update]":
     problems = [problem for update in updates for problem in update.problems]
     if problems and importer.is_one_table:
         if not is_own and any(problem.where == "party" for problem in problems):
-            typer.echo("To tell these parties apart, use a table of your own:", err=True)
-        raise RecordError(problems)
+            typer.echo(HOW_TO_CHOOSE, err=True)
+        raise RecordError([*dict.fromkeys(problems)])
     columns = imported.rows[0].cells if imported.rows else {}
     if undated := [column for column in UNDATED_COLUMNS if column in columns]:
         typer.echo(f"not kept, because no event takes them: {', '.join(undated)}", err=True)
+    for note in imported.notes:
+        typer.echo(note, err=True)
     for code, reason in dict.fromkeys(imported.skipped):
         _report_skipped(code, reason)
     for update in updates:
@@ -321,12 +344,8 @@ def _show_updates(importer: "Importer", imported: "Imported") -> "list[Update]":
         if update.changes:
             print_text("\n".join([*update.changes, *compare_briefs(*update.situations())]))
             update.objections += imported.doubts
-        # In a table of their own, users define a party on purpose.
-        update.objections += [
-            f"The record has no party {name!r}; it would be added."
-            for name in update.new_parties
-            if not is_own
-        ]
+        if update.new_parties:
+            print_text(f"New to the record: {'; '.join(update.new_parties)}.")
         for remark in (*update.objections, *(update.omissions if is_own else ())):
             typer.echo(remark, err=True)
     return updates

@@ -10,6 +10,7 @@ from formateur.errors import Problem
 from formateur.record.countries import code_of, countries, country, nearest_country
 
 Cells = Mapping[str, str]
+NEW_PARTY, VACANT = "new", "vacant"  # in place of a party's id
 COMMON_COLUMNS = ("country", "as_of", "source", "source_title", "source_publisher", "source_date")
 SEAT_COLUMNS = (
     "party", "seats", "members", "chamber", "election", "name", "short", "colour", "wikidata",
@@ -34,11 +35,21 @@ NOT_A_NAME = re.compile(r".*://.*|Q\d+|unknown|none|null|vacant|#?n/a|[\W\d_]+",
 
 @dataclass(frozen=True)
 class Row:
-    """A row of a table; ``row[column]`` is a cell, empty if the table has no such column."""
+    """A row of a table; ``row[column]`` is a cell, empty if the table has no such column.
+
+    Attributes
+    ----------
+    partners
+        If its party may be a joint list, the names of the parties in it.
+    party_id
+        The party that holds its seats, or `NEW_PARTY`; None if the cells are to say that.
+    """
 
     cells: Mapping[str, str]
     file: str = ""
     line: int = 1
+    partners: tuple[str, ...] = ()
+    party_id: str | None = None
 
     def __getitem__(self, column: str) -> str:
         return self.cells.get(column, "")
@@ -47,6 +58,11 @@ class Row:
     def polity(self) -> str:
         """The id of its country."""
         return country(country_code(self.cells) or "").slug
+
+    @property
+    def party_names(self) -> tuple[str, str]:
+        """The full name of its party, and the name that the table shows."""
+        return self["name"] or self["party"], self["party"]
 
     def day(self, column: str) -> date | None:
         """Return the date in a column; None if it is empty, or no day of the calendar."""

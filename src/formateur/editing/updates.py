@@ -5,9 +5,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import cached_property
-from typing import Any
 
-from formateur.editing.table_rows import Row
+from formateur.editing.table_rows import NEW_PARTY, VACANT, Row
 from formateur.editing.writing import (
     Addition,
     Data,
@@ -17,17 +16,19 @@ from formateur.editing.writing import (
     describe_record,
 )
 from formateur.errors import FormateurError, ModelError, Problem, RecordError, suggest
-from formateur.formatting import capitalize, fold_text, format_date, join_list
-from formateur.record.chambers import build_composition, describe_ungrouped_seats
+from formateur.formatting import capitalize, format_date, join_list
+from formateur.record.chambers import build_composition, describe_ungrouped_seats, house_ids
 from formateur.record.event import Subject
 from formateur.record.events import Election
 from formateur.record.events.governments import DueDate, Scheduled
 from formateur.record.party_names import PartyNames
+from formateur.record.person_names import find_person
 from formateur.record.polity import ONE_DAY
 from formateur.record.schema import Party, Person
 from formateur.record.situation import Situation
 from formateur.storage.checks.header_checks import RESERVED_IDS
 from formateur.storage.event_log import unique_name
+from formateur.storage.polities import library_polity
 from formateur.syntax.name_slots import make_id
 from formateur.voting.scalars import RESERVED_WORDS, WEB_URL
 
@@ -143,9 +144,11 @@ def _comparisons(
         if row["next_election"]:
             yield [row], RowComparison.next_election
         yield [row], RowComparison.find_omissions
-    for key in sorted(counts):
-        yield counts[key], RowComparison.count
-        yield from (([row], RowComparison.find_omissions) for row in counts[key])
+    for (day, chamber), group in sorted(counts.items()):
+        # Chambers that sit jointly are elected in one event.
+        upper = counts.get((day, "upper"), []) if chamber == "lower" else []
+        yield group + upper, RowComparison.count
+        yield from (([row], RowComparison.find_omissions) for row in group)
 
 
 @dataclass
@@ -259,20 +262,20 @@ class RowComparison:
 
     def count(self) -> Data | None:
         """Return the event for other seats in a chamber: a count, or the election that was due."""
-        seats, members = self._seats()
+        is_upper = self.row["chamber"] == "upper"
+        rows = [row for row in self.rows if (row["chamber"] == "upper") == is_upper]
+        seats, members = self._seats(rows)
         self.omissions += [
             _omission(row, "source", "a chamber's seats have the source of their first row")
-            for row in self.rows
+            for row in rows
             if row["source"] not in ("", self.row["source"])
         ]
-        is_upper = self.row["chamber"] == "upper"
         situation = self.draft.on(self.as_of)
-        first_id, first = next(iter(situation.procedure.chambers.items()))
-        chamber = (first.joins or (first_id, "upper"))[is_upper]
+        chamber = house_ids(situation.procedure)[is_upper]
         is_election = bool(self.row["election"]) and not is_upper
         is_new_election = is_election and situation.state.election_day != self.as_of
         # A count would give the seats of a chamber that does not sit yet to the outgoing one.
-        pending = _pending_election(situation) if is_election and not is_new_election else None
+        pending = pending_election(situation) if is_election and not is_new_election else None
         if pending and pending.seats == {key: n for key, n in seats.items() if key != "vacant"}:
             return None
         if chamber in situation.procedure.chambers and not (is_new_election or pending):
@@ -290,20 +293,18 @@ class RowComparison:
             self._require_newer_than_record(
                 "as_of", self.as_of, () if is_upper else (Subject.SEATS,)
             )
-        self.change = ", ".join(f"{self._label(party)} {number}" for party, number in seats.items())
+        self.change = self._describe_seats(seats, is_upper=is_upper)
         event_data: Data = {"members": members, "seats": seats}
-        if first.joins:  # the other chamber of the joint sitting keeps its seats
-            old = {**situation.seats, "vacant": situation.vacant}
-            splits = {key: {**old.get(key, {}), chamber: seats.get(key, 0)} for key in old | seats}
-            event_data = {
-                "seats": {
-                    key: _drop_zeros(split) for key, split in splits.items() if _drop_zeros(split)
-                }
-            }
+        if joined := next(iter(situation.procedure.chambers.values())).joins:
+            houses = {chamber: seats}
+            if upper_rows := self.rows[len(rows) :]:
+                houses[joined[1]], _ = self._seats(upper_rows)
+                self.change += f"; {self._describe_seats(houses[joined[1]], is_upper=True)}"
+            event_data = _joint_seats(situation, houses)
         elif is_upper:
             event_data["chamber"] = "upper"
         else:
-            self._require_groups(seats, situation)
+            self._require_groups(rows, seats, situation)
         if vacant := event_data["seats"].pop("vacant", 0):
             event_data["vacant"] = vacant
         due = None if is_upper or is_election else self._missed_election(self.as_of)
@@ -388,14 +389,13 @@ class RowComparison:
             )
         return None
 
-    def _seats(self) -> tuple[dict[str, int], int]:
+    def _seats(self, table: Sequence[Row]) -> tuple[dict[str, int], int]:
         """Return the seats by party id or ``vacant``, and the size of the chamber."""
         rows: dict[str, Row] = {}
         problems: list[Problem] = []
-        for row in self.rows:
+        for row in table:
             try:
-                is_vacant = "vacant" in (row["party"].lower(), row["side"])
-                party_id = "vacant" if is_vacant else self._party_id(row, "party", row["party"])
+                party_id = self._seat_holder(row)
                 if (first := rows.setdefault(party_id, row)) is not row:
                     message = f"{row['party']!r} is the party of line {first.line}; keep one row"
                     problems.append(row.problem("party", message))
@@ -404,18 +404,20 @@ class RowComparison:
         if problems:
             raise RecordError(problems)
         seats = {party_id: int(row["seats"]) for party_id, row in rows.items()}
-        sizes = {int(row["members"]) for row in self.rows if row["members"]}
+        sizes = {int(row["members"]) for row in table if row["members"]}
         if len(sizes) != 1 or not all(sizes):
-            raise _error(self.row, "members", "give the one size that the chamber has")
+            raise _error(table[0], "members", "give the one size that the chamber has")
         if (total := sum(seats.values())) != (members := sizes.pop()):
             message = f"the parties of {self.current.procedure.country} have {total} seats"
             remedy = "correct a number, or add a row for the party 'vacant'"
-            raise _error(self.row, "seats", f"{message}, the chamber has {members}; {remedy}")
+            raise _error(table[0], "seats", f"{message}, the chamber has {members}; {remedy}")
         return seats, members
 
-    def _require_groups(self, seats: dict[str, int], situation: Situation) -> None:
+    def _require_groups(
+        self, rows: Sequence[Row], seats: dict[str, int], situation: Situation
+    ) -> None:
         """Raise if the rules count the chamber by groups, and a party's group is not on record."""
-        for row, party_id in zip(self.rows, seats, strict=True):
+        for row, party_id in zip(rows, seats, strict=True):
             party = situation.parties.get(party_id) or self._known_parties().get(party_id)
             if party and describe_ungrouped_seats(situation.procedure, party, {"": 1}):
                 remedy = f"write a count with its seats by group into {self.draft.path}"
@@ -434,7 +436,7 @@ class RowComparison:
         took_office = current.government.since if is_head else None
         is_earlier = bool(later) or (took_office or date.min) > (day or self.as_of)
         seats = {"as_of": "a count", "election": "an election"}.get(column)
-        former = None if seats else _find_person(name, self.current.formation.known_people)
+        former = None if seats else find_person(name, self.current.formation.known_people)
         # Among the user's own events an earlier one may arrive second, and still has its place.
         is_between = later and all(entry.overlay for entry in later) and not former
         if (is_earlier and not is_between) or (former not in (None, holder) and not day):
@@ -452,9 +454,13 @@ class RowComparison:
         instead = f", not {self.current.name(incumbent)}" if incumbent else ""
         return f"{self.row[column]} heads {institution}{instead}"
 
+    def _describe_seats(self, seats: Mapping[str, int], *, is_upper: bool) -> str:
+        listed = ", ".join(f"{self._label(party)} {number}" for party, number in seats.items())
+        return f"in the upper house: {listed}" if is_upper else listed
+
     def _has_name(self, person_id: str | None, name: str) -> bool:
         person = self.current.formation.known_people.get(person_id or "")
-        return bool(person and _find_person(name, {person_id: person}))
+        return bool(person_id and person and find_person(name, {person_id: person}))
 
     def _known_parties(self) -> dict[str, Party]:
         new = {party_id: Party.model_validate(data) for party_id, data in self.parties.items()}
@@ -467,7 +473,7 @@ class RowComparison:
     def _person_id(self, column: str, party_column: str) -> str:
         """Return the id of the person in a cell, defining them if today's range lacks them."""
         name, people = self.row[column], self.current.formation.known_people
-        person_id = _find_person(name, people) or new_id(name, {*people, *self._known_parties()})
+        person_id = find_person(name, people) or new_id(name, {*people, *self._known_parties()})
         if person_id not in self.current.formation.people:
             person = people.get(person_id) or Person(name=name)
             self.people[person_id] = person.model_dump(mode="json", exclude_defaults=True)
@@ -504,13 +510,21 @@ class RowComparison:
         successors = [key for key, party in current.parties.items() if actor in party.predecessors]
         return successors if len(successors) > 1 and not current.seats_of(actor) else ()
 
+    def _seat_holder(self, row: Row) -> str:
+        """Return the id of the party in a row of seats, or ``vacant``."""
+        if row.party_id == NEW_PARTY:
+            return self._define_party(row, row["party"])
+        if VACANT in (row.party_id, row["party"].lower(), row["side"]):
+            return VACANT
+        return self._party_id(row, "party", row["party"])
+
     def _party_id(self, row: Row, column: str, name: str) -> str:
         """Return the id of a party by any of its names; a row with ``name`` may define one."""
         names = filter(None, (name, row["wikidata"], row["name"], row["short"]))
         plural = [f"{name}s"] if INDEPENDENTS.fullmatch(name) else []
         matches = next(filter(None, map(self._matches, (*names, *plural))), [])
         try:
-            match = self._names.require_unique(name, matches)
+            match = row.party_id or self._names.require_unique(name, matches)
         except ModelError as error:
             raise _error(row, column, str(error)) from None
         if match and (parts := [*map(self._label, self._parts_of(match))]):
@@ -524,8 +538,16 @@ class RowComparison:
             raise _error(
                 row, column, f"there is no party {name!r}; {hint}{remedy}".replace("?;", "?")
             )
-        party_id = new_id(name, self._known_parties())
-        fields: Data = {"name": row["name"], "short": row["short"], "colour": row["colour"]}
+        return self._define_party(row, name)
+
+    def _define_party(self, row: Row, name: str) -> str:
+        """Return the id of a party that the library lacks, defining it unless the user has."""
+        full_name, shipped = row["name"] or name, library_polity(row.polity).file.parties
+        for party_id, party in self._known_parties().items():
+            if party.name == full_name and party_id not in shipped:
+                return party_id
+        party_id = new_id(name, {*self._known_parties(), *self.current.blocs, NEW_PARTY})
+        fields: Data = {"name": full_name, "short": row["short"], "colour": row["colour"]}
         fields["ids"] = row["wikidata"] and {"wikidata": row["wikidata"]}
         fields["aliases"] = [name] if name not in (*fields.values(), party_id) else []
         fields["independents"] = bool(INDEPENDENTS.fullmatch(name))
@@ -533,7 +555,7 @@ class RowComparison:
         return party_id
 
 
-def _pending_election(situation: Situation) -> Election | None:
+def pending_election(situation: Situation) -> Election | None:
     """Return the last election if its chamber has not sat yet, so the old one is still in use."""
     entry = situation.basis.get(Subject.ELECTION)
     if entry and isinstance(entry.what, Election) and entry.what.continues:
@@ -541,7 +563,18 @@ def _pending_election(situation: Situation) -> Election | None:
     return None
 
 
-def _drop_zeros(split: dict[str, int]) -> dict[str, int]:
+def _joint_seats(situation: Situation, houses: Mapping[str, Mapping[str, int]]) -> Data:
+    """Return the size and seats of a joint sitting; a house that is not given keeps its seats."""
+    splits = {**situation.seats, VACANT: situation.vacant}
+    for house, seats in houses.items():
+        splits = {
+            key: {**splits.get(key, {}), house: seats.get(key, 0)} for key in (*splits, *seats)
+        }
+    held = {key: _drop_zeros(split) for key, split in splits.items() if any(split.values())}
+    return {"members": sum(sum(split.values()) for split in held.values()), "seats": held}
+
+
+def _drop_zeros(split: Mapping[str, int]) -> dict[str, int]:
     return {chamber: seats for chamber, seats in split.items() if seats}
 
 
@@ -564,32 +597,3 @@ def _defining_cells(party: Party) -> Iterator[str | None]:
     yield from (party.name, party.short, party.native)
     for former in party.former_names:
         yield from (former.name, former.short, former.native)
-
-
-def _words(name: str | None) -> list[str]:
-    return re.findall(r"\w+", fold_text(name or "").removeprefix("the "))
-
-
-def _find_person(name: str, people: Mapping[Any, Person]) -> str | None:
-    """Return the id of the first person who has this name, or a longer or shorter form of it."""
-    for person_id, person in people.items():
-        is_alias = _words(name) in map(_words, filter(None, (person.native, *person.aliases)))
-        if is_alias or is_same_person(name, person.name):
-            return str(person_id)
-    return None
-
-
-def is_same_person(first: str, second: str | None) -> bool:
-    """Return whether two names denote one person: all words of the shorter are in the longer.
-
-    Examples
-    --------
-    >>> is_same_person("Lula", "Luiz Inácio Lula da Silva")
-    True
-    >>> is_same_person("Péter Magyar", "Magyar Peter")
-    True
-    >>> is_same_person("Hun Sen", "Hun Manet")
-    False
-    """
-    words = [{*_words(name)} for name in (first, second)]
-    return all(words) and (words[0] <= words[1] or words[1] <= words[0])

@@ -1,7 +1,7 @@
 """Building a chamber's composition from the parties' seats, and checking that they add up."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 
 from formateur.constitution.procedure import Chamber, Procedure
@@ -18,6 +18,21 @@ def first_chamber_seats(procedure: Procedure, splits: Iterable[Split]) -> int:
     name, chamber = next(iter(procedure.chambers.items()))
     keys = ("", name, *chamber.groups, *chamber.joins)
     return sum(split.get(key, 0) for split in splits for key in keys)
+
+
+def chamber_sizes(procedure: Procedure, splits: Sequence[Split]) -> dict[str, int]:
+    """Return the sizes that these seats give to the first chamber, or to each that it joins."""
+    name, chamber = next(iter(procedure.chambers.items()))
+    if not chamber.joins:
+        return {name: first_chamber_seats(procedure, splits)}
+    totals = sum(map(Counter, splits), Counter[str]())
+    return {part: totals[part] for part in chamber.joins}
+
+
+def house_ids(procedure: Procedure) -> tuple[str, ...]:
+    """Return the ids of the lower and the upper house; the rules may lack the latter."""
+    name, chamber = next(iter(procedure.chambers.items()))
+    return chamber.joins or (name, UPPER)
 
 
 def build_composition(

@@ -18,7 +18,7 @@ from formateur.constitution.procedure import Procedure
 from formateur.errors import RecordError, suggest
 from formateur.formatting import capitalize, iso_date
 from formateur.record.cache import cached, files_in
-from formateur.record.chambers import UPPER, describe_ungrouped_seats, first_chamber_seats
+from formateur.record.chambers import UPPER, chamber_sizes, describe_ungrouped_seats
 from formateur.record.event import HISTORY, entries_of, sort_entries
 from formateur.record.formation import Formation
 from formateur.record.library import (
@@ -192,7 +192,7 @@ class PolityFolder:
         seats.append(split_of(header.get("vacant", 0)))
         procedure = constitution.on(days.begins)
         sizes = {
-            next(iter(procedure.chambers)): first_chamber_seats(procedure, seats),
+            **chamber_sizes(procedure, seats),
             UPPER: sum(split.get(UPPER, 0) for split in seats),
         }
         return constitution.resized(sizes, days.begins)

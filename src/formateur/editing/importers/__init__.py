@@ -28,11 +28,20 @@ class Imported:
         The polity's code and the reason, for each statement that cannot be used.
     doubts
         Why the rows may be false. They are then kept only if the user insists.
+    notes
+        What else the user should know, such as a chamber that was not read.
+    has_foreign_names
+        True if not the user has named the parties, so that `match_parties` may guess them.
+    aliases
+        By polity, the party that the user says a name means; kept if the update is accepted.
     """
 
     rows: list[Row]
     skipped: list[tuple[str, str]] = field(default_factory=list)
     doubts: list[str] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+    has_foreign_names: bool = False
+    aliases: dict[str, dict[str, str]] = field(default_factory=dict)
 
 
 class Importer(Protocol):

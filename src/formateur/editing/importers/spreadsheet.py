@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from datetime import date
 from io import StringIO
 from pathlib import Path
+from textwrap import shorten
 
 from formateur.editing.importers import Imported
 from formateur.editing.table_rows import (
@@ -20,9 +21,10 @@ from formateur.editing.table_rows import (
     Row,
     country_code,
 )
-from formateur.errors import Problem, RecordError, suggest
+from formateur.errors import Problem, RecordError, nearest, suggest
 from formateur.storage.formats.yaml_reader import MAX_BYTES, read_bytes
 
+MAX_QUOTED = 80  # characters of a line, in a message
 WESTERN, CENTRAL = "cp1252", "cp1250"
 # A word without any ASCII letter is Cyrillic, Greek or the like, in a code page of its own.
 NON_LATIN_WORD = re.compile(rb"(?<![a-zA-Z\x80-\xff])[\x80-\xff]{4,}(?![a-zA-Z\x80-\xff])")
@@ -43,11 +45,33 @@ class SpreadsheetImporter:
     def read(self, codes: Sequence[str], today: date) -> Imported:
         """Return the rows of some polities; raise `RecordError` with every wrong cell."""
         columns, lines = read_spreadsheet(self.path)
+        if not _is_known_layout(columns):
+            raise _unknown_layout(self.path, columns)
         rows = [Row(cells, str(self.path), line) for line, cells in lines.items()]
         problems = list(_column_problems(str(self.path), columns))
         if problems := problems or [problem for row in rows for problem in row.problems(today)]:
             raise RecordError(problems)
         return Imported([row for row in rows if not codes or country_code(row.cells) in codes])
+
+
+def _is_known_layout(columns: Sequence[str]) -> bool:
+    """Return whether a table is meant as one of seats or governments, be it with mistakes."""
+    known = {*COMMON_COLUMNS, *GOVERNMENT_COLUMNS, *UNDATED_COLUMNS}
+    if "seats" in columns or known.issuperset(columns):
+        return True
+    has_subject = any(nearest(column, ("seats", "head", "president")) for column in columns)
+    return has_subject and not known.isdisjoint(columns)
+
+
+def _unknown_layout(path: Path, columns: Sequence[str]) -> RecordError:
+    found = shorten(", ".join(columns), MAX_QUOTED, placeholder=" …")
+    return _file_error(
+        path,
+        f"has none of the layouts that are read: its first line is {found!r}. "
+        "An election needs the seats won, not votes: one row for each party, under "
+        "country,party,seats,members,election. Governments need country,head; "
+        "polls need date,pollster and a column for each party",
+    )
 
 
 def _column_problems(file: str, columns: list[str]) -> Iterator[Problem]:
@@ -114,6 +138,8 @@ def read_spreadsheet(path: Path) -> tuple[list[str], dict[int, Cells]]:
             is_central = country_code(_recode(row, CENTRAL, WESTERN)) in CENTRAL_EUROPE
             row = _recode(row, *((CENTRAL, WESTERN) if is_central else (WESTERN, CENTRAL)))
         rows[number] = {column: " ".join(cell.split()) for column, cell in row.items()}
+    if problems and len(columns) == 1:  # a title stands above the columns
+        raise _unknown_layout(path, columns)
     if problems:
         raise RecordError(problems)
     return columns, rows

@@ -11,10 +11,10 @@ from datetime import date
 from formateur.editing.importers import Imported, printable
 from formateur.editing.importers.http import get_json, unexpected_answer
 from formateur.editing.table_rows import Row
-from formateur.editing.updates import is_same_person
 from formateur.formatting import format_date, join_list
 from formateur.record.countries import countries, country
 from formateur.record.event import Subject
+from formateur.record.person_names import is_same_person
 from formateur.storage.polities import library_polity
 
 SERVICE = "https://query.wikidata.org/sparql"

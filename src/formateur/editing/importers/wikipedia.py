@@ -8,23 +8,26 @@ import re
 import signal
 import sys
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
 from datetime import date
+from itertools import chain
 from multiprocessing import TimeoutError as PoolTimeoutError
 from typing import Any
 from urllib.parse import parse_qs, unquote, urlencode, urlsplit
 
 from formateur.editing.importers import Imported, printable
 from formateur.editing.importers.http import get_json, unexpected_answer
-from formateur.editing.importers.wikitext import ElectionArticle, PartyResult, ResultsTable
-from formateur.editing.table_rows import Row
+from formateur.editing.importers.wikitext import ElectionArticle, ResultsTable, SeatContest
+from formateur.editing.table_rows import Cells, Row
+from formateur.editing.updates import pending_election
+from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, RecordError
 from formateur.formatting import join_list
 from formateur.processes import WorkerContext
-from formateur.record.countries import code_of, country, normalize_name
-from formateur.record.party_names import PartyNames
+from formateur.record.chambers import UPPER, house_ids
+from formateur.record.countries import code_of, country
 from formateur.record.situation import Situation
-from formateur.storage.polities import library_polity
 
 SITE = "https://en.wikipedia.org"
 EXAMPLE = f"{SITE}/wiki/2025_German_federal_election"
@@ -34,7 +37,10 @@ MAX_RESIZE = 0.2  # of the seats; overhang seats have changed the Bundestag by l
 MAX_BONUS = 0.4  # share of seats less share of votes; landslides in districts have reached a third
 PARSE_SECONDS = 20.0
 OWN_TABLE = "if the result is not in yet, try again later, or type it into a table of your own"
-FILLERS = frozenset(("party", "the", "of", "and"))  # in a party's name
+WHOLE_CHAMBER = (
+    "type the seats of the whole chamber into a table with the columns "
+    "country,party,seats,members,chamber,election, and give that to --from"
+)
 
 
 @dataclass(frozen=True)
@@ -54,6 +60,23 @@ class Revision:
         is_tagged = any(map(SUSPECT_TAGS.search, data.get("tags", ())))
         text = str(data["slots"]["main"].get("content", ""))
         return cls(int(data["revid"]), data["timestamp"][:10], text, is_tagged or not is_registered)
+
+
+@dataclass(frozen=True)
+class ChamberResult:
+    """The seats of a whole chamber, ``lower`` or ``upper``, after an election."""
+
+    chamber: str
+    day: date
+    table: ResultsTable
+    former_size: int
+
+    def rows(self, common: Cells, title: str) -> Iterator[Row]:
+        """Yield a row for each party, with the ``common`` cells."""
+        own = {"chamber": self.chamber, "election": str(self.day), "members": str(self.table.total)}
+        for line, party in enumerate(self.table.parties, 1):
+            cells = {"party": party.label, "name": party.name, "seats": str(party.seats)}
+            yield Row({**cells, **own, **common}, title, line, party.partners)
 
 
 @dataclass(frozen=True)
@@ -83,43 +106,37 @@ class WikipediaImporter:
         """Return a row for each party with seats; see `Importer.read`."""
         title, (newest, *older) = self._revisions()
         article = _parse(newest.text)
-        code = self._country(article, codes)
-        polity = library_polity(country(code).slug)
-        latest = polity.on(polity.ends)
-        # Where both chambers vote together, the article has a table for each.
-        first_id, first = next(iter(latest.procedure.chambers.items()))
-        former_size = latest.chamber((*first.joins, first_id)[0]).whole.members
-        table = article.table_for(former_size)
-        if article.day is None or table is None:
-            lack = "table of seats by party" if article.day else "day of an election in its infobox"
-            raise FormateurError(f"the article {title!r} has no {lack}; {OWN_TABLE}")
-        if table.total != (members := article.size_of(table, former_size)):
+        if not article.contests:
             raise FormateurError(
-                f"the parties in the article {title!r} have {table.total} seats, the chamber has "
-                f"{members}; {OWN_TABLE}"
+                f"{title!r} is no article on an election's result: it has no infobox of a "
+                f"parliament's election; give one such as {EXAMPLE}"
             )
+        code = self._country(article, codes)
+        latest = FileDraft.open(country(code).slug).on(today)
+        try:
+            results, unread = _read_chambers(article, latest)
+        except FormateurError as error:
+            raise FormateurError(f"the article {title!r} {error}") from None
         link = urlencode({"title": title.replace(" ", "_"), "oldid": newest.id})
         common = {
             "country": code,
-            "election": str(article.day),
-            "members": str(members),
             "source": f"{SITE}/w/index.php?{link}",
             "source_title": title,
             "source_publisher": "Wikipedia",
             "source_date": newest.day,
         }
-        lines, doubts = _identify_parties(table, latest)
-        rows = [Row(cells | common, title, line) for line, cells in enumerate(lines, 1)]
-        if problems := [*rows[0].problems(today)]:
-            raise RecordError(problems)
-        doubts += _implausible_figures(table, former_size)
-        if article.is_ongoing:
-            doubts.append("The article says that the count is not finished.")
-        if article.country and not code_of(article.country):
-            doubts.append(f"The article is about {article.country!r}.")
+        tables = [[*result.rows(common, title)] for result in results]
+        for first, *_ in tables:
+            if problems := [*first.problems(today)]:
+                raise RecordError(problems)
+        doubts, notes = [*_doubts(article, results)], [*_size_changes(results)]
         if newest.is_suspect:
-            doubts += _unreviewed_changes(article, older, former_size)
-        return Imported(rows, doubts=doubts)
+            doubts += _unreviewed_changes(article, older, latest)
+        if unread:
+            # In a joint sitting, the old upper house would count towards every majority.
+            remarks = notes if UPPER in house_ids(latest.procedure) else doubts
+            remarks.append(f"The upper house is not read, and stays as it is: {unread}.")
+        return Imported([*chain(*tables)], doubts=doubts, notes=notes, has_foreign_names=True)
 
     def _revisions(self) -> tuple[str, list[Revision]]:
         """Return the article's title after redirects, and its revisions, newest first."""
@@ -178,46 +195,91 @@ def _parse(text: str) -> ElectionArticle:
             ) from None
 
 
-def _identify_parties(
-    table: ResultsTable, latest: Situation
-) -> tuple[list[dict[str, str]], list[str]]:
-    """Return the cells of each party, under the record's id if it has one, and what is doubtful."""
-    lines: dict[str, dict[str, str]] = {}
-    doubts = []
-    for party in table.parties:
-        party_id, is_certain = identify_party(party, latest)
-        key = party_id if party_id and party_id not in latest.blocs else party.label
-        if not is_certain or key in lines:
-            known = latest.formation.known_parties.get(key)
-            doubts.append(f"{party.name!r} is counted as {known.name if known else key!r}.")
-        line = lines.setdefault(key, {"party": key, "name": party.name, "seats": "0"})
-        line["seats"] = str(int(line["seats"]) + party.seats)
-    return [*lines.values()], doubts
+def _read_chambers(article: ElectionArticle, latest: Situation) -> tuple[list[ChamberResult], str]:
+    """Return the result of each chamber, and the reason if the upper house is left out."""
+    lower_size, upper_size = (
+        latest.chamber(house).whole.members if house in latest.procedure.chambers else 0
+        for house in house_ids(latest.procedure)
+    )
+    lower = _nearest_contest([c for c in article.contests if not c.is_upper], lower_size)
+    others = [contest for contest in article.contests if contest is not lower]
+    upper = _nearest_contest([c for c in others if c.is_upper or c.size == upper_size], upper_size)
+    if lower is None:
+        if not (upper and upper_size):
+            raise FormateurError("is about an upper house whose seats the record does not keep")
+        return [_read_chamber(article, upper, UPPER, upper_size)], ""
+    first = _read_chamber(article, lower, "lower", lower_size)
+    if upper is None:
+        return [first], "the article's infobox has no election of it" if upper_size else ""
+    if not upper_size:
+        return [first], "the record does not keep its seats"
+    if pending_election(latest) and latest.state.election_day == first.day:
+        return [first], "the new parliament does not sit yet"
+    tables = tuple(table for table in article.tables if table.total != first.table.total)
+    try:
+        return [first, _read_chamber(replace(article, tables=tables), upper, UPPER, upper_size)], ""
+    except FormateurError as error:
+        return [first], f"the article {error}"
 
 
-def identify_party(party: PartyResult, latest: Situation) -> tuple[str | None, bool]:
-    """Return the id of a table's party, if the record has it, and whether that is certain.
+def _nearest_contest(contests: Sequence[SeatContest], size: int) -> SeatContest | None:
+    """Return the contest of the chamber nearest to ``size`` seats; if 0, the first."""
+    return min(contests, key=lambda c: size and abs(c.size_near(size) - size), default=None)
 
-    It is not if label and title fit different parties, the party is of an earlier parliament, or
-    the names differ by more than spelling, as the *Socialist Party* and that *of Albania*.
-    """
-    by_label, by_title = map(PartyNames(latest, strict=True).find, (party.label, party.name))
-    if matches := [key for key in by_label if key in by_title] or by_label or by_title:
-        if len(matches) > 1:
-            return None, True  # refused later, with the choices
-        is_present = matches[0] in {*latest.parties, *latest.blocs}
-        return matches[0], is_present and matches[0] in (by_title or matches)
-    ignored = FILLERS | {*normalize_name(latest.procedure.country).split()}
 
-    def core(name: str) -> set[str]:
-        return {*normalize_name(name).split()} - ignored
+def _read_chamber(
+    article: ElectionArticle, contest: SeatContest, chamber: str, former_size: int
+) -> ChamberResult:
+    """Return a whole chamber's seats, or raise what follows "the article" in a message."""
+    if contest.day is None:
+        raise FormateurError(f"has no day of an election in its infobox; {OWN_TABLE}")
+    size = contest.size_near(former_size) or former_size
+    table = article.table_for(size)
+    is_whole = table and size in (0, table.total, table.total - table.unelected)
+    if 0 < contest.seats < size and not is_whole:
+        raise FormateurError(
+            f"says that only {contest.seats} of the {size} seats were renewed, "
+            f"and not who holds the others; {WHOLE_CHAMBER}"
+        )
+    if table is None:
+        raise FormateurError(f"has no table of seats by party; {OWN_TABLE}")
+    members = table.total if is_whole else size
+    if chamber != UPPER:  # any region's table may be nearest to the size of an upper house
+        members = table.stated_total or members
+    if table.total != members:
+        raise FormateurError(
+            f"lists parties that have {table.total} seats, the chamber has {members}; {OWN_TABLE}"
+        )
+    return ChamberResult(chamber, contest.day, table, former_size)
 
-    similar = [
-        key
-        for key, known in latest.parties.items()
-        if latest.seats_of(key) and core(party.name) in map(core, (known.name, *known.aliases))
-    ]
-    return (similar[0], False) if len(similar) == 1 else (None, True)
+
+def _size_changes(results: Sequence[ChamberResult]) -> Iterator[str]:
+    for result in results:
+        if result.former_size not in (0, result.table.total):
+            house = "upper house" if result.chamber == UPPER else "chamber"
+            yield f"The {house} would have {result.table.total} seats; it had {result.former_size}."
+
+
+def _doubts(article: ElectionArticle, results: Sequence[ChamberResult]) -> Iterator[str]:
+    for result in results:
+        yield from _implausible_figures(result.table, result.former_size)
+        yield from _contradictions(result.table, article.tables)
+    if article.is_ongoing:
+        yield "The article says that the count is not finished."
+    if article.country and not code_of(article.country):
+        yield f"The article is about {article.country!r}."
+
+
+def _contradictions(table: ResultsTable, tables: Sequence[ResultsTable]) -> Iterator[str]:
+    """Yield where another table of the same parties and total, such as the infobox, differs."""
+    seats = {party.name: party.seats for party in table.parties}
+    for other in tables:
+        if other.total == table.total and {party.name for party in other.parties} == {*seats}:
+            yield from (
+                f"The article gives {party.name} both {seats[party.name]} and {party.seats} seats."
+                for party in other.parties
+                if other is not table and party.seats != seats[party.name]
+            )
 
 
 def _implausible_figures(table: ResultsTable, former_size: int) -> Iterator[str]:
@@ -236,14 +298,18 @@ def _implausible_figures(table: ResultsTable, former_size: int) -> Iterator[str]
 
 
 def _unreviewed_changes(
-    article: ElectionArticle, older: Sequence[Revision], former_size: int
+    article: ElectionArticle, older: Sequence[Revision], latest: Situation
 ) -> Iterator[str]:
     """Yield what an unregistered or tagged edit has changed in the result."""
 
     def figures(version: ElectionArticle) -> dict[str, object]:
-        table = version.table_for(former_size)
-        parties: Sequence[PartyResult] = table.parties if table else ()
-        return {"the day": version.day, **{party.label: party.seats for party in parties}}
+        found: dict[str, object] = {}
+        with suppress(FormateurError):
+            for result in _read_chambers(version, latest)[0]:
+                where = " in the upper house" if result.chamber == UPPER else ""
+                found[f"the day{where}"] = result.day
+                found |= {party.label + where: party.seats for party in result.table.parties}
+        return found
 
     trusted = next((revision for revision in older if not revision.is_suspect), None)
     old, new = figures(_parse(trusted.text if trusted else "")), figures(article)

@@ -5,7 +5,7 @@ Only the lead and the sections on results are read: others show the outgoing par
 """
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
@@ -30,7 +30,14 @@ ALL_REPORTING = 100  # per cent of the polling stations
 TEXT_TEMPLATES = ("nowrap", "abbr", "small", "nobr", "nts", "ill", "composition bar", "plainlist")
 LIST_TEMPLATES = ("ubl", "unbulleted list", "hlist")  # which show all their arguments
 PARTY_CELLS = re.compile("(full )?party name with colou?r")  # a cell of colour, and one of text
-CHAMBER_SIZE = re.compile(r"\d+\b(?! seats? (?:\w+ )?needed)")  # not that of a majority
+# "All 99 seats in the Chamber", "24 of the 72 seats in the Senate"; but not the size of a majority.
+CONTEST = re.compile(
+    r"\b(?P<seats>\d{1,9})\b(?:(?: seats)? \(?(?:out )?of (?:the )?(?P<size>\d{1,9}))?"
+    r"(?!(?: seats?)? (?:\w+ )?needed)(?P<chamber>\D*)"
+)
+UPPER_HOUSE = re.compile(r"senat|upper house|councillors|council of states", re.IGNORECASE)
+PARLIAMENTARY = re.compile(r"parliament|legislat|assembly|congress", re.IGNORECASE)
+PARTNER_SEPARATOR = re.compile(r"\s*[–—/+]\s*| - |(?<=[A-Z])-|-(?=[A-Z]{2})")
 RESULTS_HEADING = re.compile(r"(?!.*(previous|last|notional)).*result", re.IGNORECASE)
 # In brackets behind a title, these tell articles apart; anything else belongs to the name.
 DISAMBIGUATION = re.compile(r"\b(\d{4}|party|coalition|alliance|list|group|electoral|UK|US)\b")
@@ -38,12 +45,16 @@ DISAMBIGUATION = re.compile(r"\b(\d{4}|party|coalition|alliance|list|group|elect
 
 @dataclass(frozen=True)
 class PartyResult:
-    """A party as the table shows it (``label``) and as its article is called (``name``)."""
+    """A party as the table shows it (``label``) and as its article is called (``name``).
+
+    ``partners`` are the names within what looks like a joint list.
+    """
 
     label: str
     name: str
     seats: int
     votes: int = 0
+    partners: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -76,8 +87,24 @@ class ResultsTable:
 
 
 @dataclass(frozen=True)
+class SeatContest:
+    """The election of some ``seats`` of a chamber of a ``size``, as an infobox announces it."""
+
+    seats: int
+    size: int
+    day: date | None
+    is_upper: bool = False
+
+    def size_near(self, former_size: int) -> int:
+        """Return the size as the record counts it, which may leave out appointed members."""
+        if not former_size:
+            return self.size
+        return min(self.size, self.seats, key=lambda size: abs(size - former_size))
+
+
+@dataclass(frozen=True)
 class ElectionArticle:
-    """What an article says of an election; ``sizes`` are those of the chambers in its infobox.
+    """What an article says of an election; it has no ``contests`` if no parliament is elected.
 
     ``is_ongoing`` if it says that the count is not finished.
 
@@ -86,13 +113,12 @@ class ElectionArticle:
     >>> article = ElectionArticle.parse('''
     ... {{Infobox election|country=Malta|election_date=3–4 May 2026|seats_for_election=All 5 seats}}
     ... {{Election results|party1=[[Labour Party (Malta)|PL]]|seats1=3|party2=Blues|seats2=2}}''')
-    >>> str(article.day), article.sizes, article.tables[0].parties[0]
-    ('2026-05-04', (5,), PartyResult(label='PL', name='Labour Party', seats=3, votes=0))
+    >>> str(article.contests[0].day), article.contests[0].size, article.tables[0].parties[0].name
+    ('2026-05-04', 5, 'Labour Party')
     """
 
     country: str
-    day: date | None
-    sizes: tuple[int, ...]
+    contests: tuple[SeatContest, ...]
     tables: tuple[ResultsTable, ...]
     is_ongoing: bool = False
 
@@ -104,11 +130,9 @@ class ElectionArticle:
         infoboxes = [
             _fields(template) for name, template in templates if re.match("infobox.*election", name)
         ]
-        # A general election has one for the president too, whose second round is later.
-        infoboxes.sort(key=lambda fields: not _text(fields.get("seats_for_election", EMPTY)))
         results = [_fields(template) for name, template in templates if name == "election results"]
         tables = [
-            *map(_template_table, results),
+            *(_template_table(house) for fields in results for house in _split_houses(fields)),
             *(_wikitable(tag) for tag in page.filter_tags() if tag.tag == "table"),
             *map(_template_table, infoboxes),
         ]
@@ -116,30 +140,49 @@ class ElectionArticle:
         def values(key: str) -> list[Wikicode]:
             return [fields[key] for fields in (*infoboxes, *results) if key in fields]
 
-        sizes = re.findall(CHAMBER_SIZE, " ".join(map(_text, values("seats_for_election"))))
         return cls(
             next(filter(None, map(_text, values("country"))), "").partition(" (")[0],
-            next(filter(None, map(_last_day, values("election_date"))), None),
-            tuple(int(size[:9]) for size in sizes),
+            tuple(_contests(infoboxes, has_seats=any(table.parties for table in tables))),
             tuple(table for table in tables if table.parties),
             "yes" in map(_text, values("ongoing")[:1])
             or any(0 < _number(share) < ALL_REPORTING for share in values("reporting")),
         )
 
     def table_for(self, size: int) -> ResultsTable | None:
-        """Return the results of the chamber nearest to ``size`` seats; if 0, of the first one."""
-        wanted = self._nearest_size(size)
-        return min(self.tables, key=lambda table: abs(table.total - wanted), default=None)
+        """Return the results whose total is nearest to ``size`` seats; if 0, the first."""
+        return min(self.tables, key=lambda table: size and abs(table.total - size), default=None)
 
-    def size_of(self, table: ResultsTable, former_size: int) -> int:
-        """Return the expected total of a table, given the chamber's size before the election."""
-        size = self._nearest_size(former_size) if self.sizes else former_size
-        is_complete = size in (0, table.total - table.unelected)
-        return table.stated_total or (table.total if is_complete else size)
 
-    def _nearest_size(self, size: int) -> int:
-        sizes = self.sizes or [table.total for table in self.tables] or [0]
-        return min(sizes, key=lambda stated: abs(stated - size)) if size else sizes[0]
+def _contests(infoboxes: Sequence[Fields], *, has_seats: bool) -> list[SeatContest]:
+    """Return what is elected; a single contest of size 0 if no infobox gives a number of seats."""
+    contests = []
+    for fields in infoboxes:
+        text = re.sub(r"(?<=\d),(?=\d{3})", "", _field(fields, "seats_for_election"))
+        matches = [*CONTEST.finditer(text)]
+        title = _field(fields, "election_name") if len(matches) == 1 else ""
+        day = _election_day(fields, infoboxes)
+        for match in matches:
+            seats, is_upper = int(match["seats"]), UPPER_HOUSE.search(match["chamber"] + title)
+            contests.append(SeatContest(seats, int(match["size"] or seats), day, bool(is_upper)))
+    candidates = [fields for fields in infoboxes if has_seats or not _is_presidential(fields)]
+    if contests or not candidates:
+        return contests
+    fields = min(candidates, key=lambda box: (_is_presidential(box), "seats1" not in box))
+    return [SeatContest(0, 0, _election_day(fields, infoboxes))]
+
+
+def _is_presidential(infobox: Fields) -> bool:
+    return _field(infobox, "type").lower() == "presidential"
+
+
+def _election_day(own: Fields, infoboxes: Sequence[Fields]) -> date | None:
+    """Return a chamber's last round; of days that it shares with a president, the first."""
+    has_president = any(map(_is_presidential, infoboxes))
+    for fields in (own, *infoboxes):
+        if days := _rounds(fields.get("election_date", EMPTY)):
+            is_shared = _is_presidential(fields) or (has_president and fields is not own)
+            return min(days) if is_shared else max(days)
+    return None
 
 
 def _lead_and_results(text: str) -> str:
@@ -155,6 +198,10 @@ def _name_of(template: Template) -> str:
 
 def _fields(template: Template) -> Fields:
     return {parameter.name.strip_code().strip(): parameter.value for parameter in template.params}
+
+
+def _field(fields: Fields, key: str) -> str:
+    return _text(fields.get(key, EMPTY))
 
 
 def _text(code: Wikicode) -> str:
@@ -194,7 +241,12 @@ def _party(code: Wikicode, seats: int, votes: int) -> PartyResult:
         if label == shown or label.startswith(f"{shown} ("):
             title, _, section = _text(links[0].title).partition("#")
             label, name = shown, shown if section else title
-    return PartyResult(_plain_title(label), _plain_title(name or label), seats, votes)
+    label, name = _plain_title(label), _plain_title(name or label)
+    parts = PARTNER_SEPARATOR.split(label)
+    titles = [_plain_title(_text(link.title)) for link in links]
+    is_joint = len(parts) > 1 or len(titles) > 1
+    partners = (*titles, *parts, *re.findall(r"\b[A-Z]{2,}\b", label))
+    return PartyResult(label, name, seats, votes, partners if is_joint else ())
 
 
 def _plain_title(title: str) -> str:
@@ -204,18 +256,36 @@ def _plain_title(title: str) -> str:
     return name if is_remark else title[:MAX_NAME]
 
 
-def _last_day(code: Wikicode) -> date | None:
-    """Return the last day of an election, which may take several days or two rounds."""
-    text = re.sub(r"\d\d?\s*(–|-|and)\s*(?=\d\d? )", "", _text(code))
-    dated = (mention for mention in find_dates(text) if mention.day and mention.day[0])
-    days = [mention.resolve(date.min) for mention in dated]
+def _rounds(code: Wikicode) -> list[date]:
+    """Return the last day of each round; only the parliament's, if remarks say whose they are."""
+    text = re.sub(r"\b\d\d?(\s*and|(?: [A-Z][a-z]+)?\s*[–-])\s*(?=\d\d? )", "", _text(code))
+    years = re.findall(r"\b\d{4}\b", text)
+    parts = [part for part in text.split(")") if PARLIAMENTARY.search(part)]
+    parts = parts or [part for part in text.split(")") if "president" not in part.lower()]
+    mentions = [*find_dates(")".join(parts))] or find_dates(text)
+    numbers = [mention.day for mention in mentions if mention.day and years]
     for template in code.filter_templates():
         if re.match("(start|end)( and end)? date", _name_of(template)):
-            for keys in ("123", "456"):
-                year, month, day = (_number(_fields(template).get(key, EMPTY)) for key in keys)
-                with suppress(ValueError, OverflowError):
-                    days.append(date(year, month, day))
-    return max(filter(None, days), default=None)
+            fields = _fields(template)
+            keys = "456" if "and end" in _name_of(template) and "6" in fields else "123"
+            first, second, third = (_number(fields.get(key, EMPTY)) for key in keys)
+            numbers.append((first, second, third))
+    days = []
+    for year, month, day in numbers:
+        with suppress(ValueError, OverflowError, IndexError):
+            days.append(date(year or int(years[0]), month, day))
+    return days
+
+
+def _split_houses(fields: Fields) -> list[Fields]:
+    """Return ``Election results`` once for each house, if it has columns of seats for both."""
+    heads = {key for key in fields if key.startswith("seattype")}
+    upper = {key for key in heads if UPPER_HOUSE.search(_field(fields, key))}
+    if not upper:
+        return [fields]
+    lower_house = {key: value for key, value in fields.items() if key not in upper}
+    upper_house = {key: value for key, value in fields.items() if key not in heads - upper}
+    return [lower_house, upper_house]
 
 
 def _template_table(fields: Fields) -> ResultsTable:

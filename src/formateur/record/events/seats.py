@@ -8,10 +8,17 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal, Union
 from pydantic import Discriminator, Tag, model_validator
 
 from formateur.constitution import engine
+from formateur.constitution.procedure import MAX_MEMBERS
 from formateur.errors import ModelError
 from formateur.formatting import count, format_date, join_list
 from formateur.record.builder import StateBuilder
-from formateur.record.chambers import UPPER, describe_ungrouped_seats, seat_problems
+from formateur.record.chambers import (
+    UPPER,
+    chamber_sizes,
+    describe_ungrouped_seats,
+    first_chamber_seats,
+    seat_problems,
+)
 from formateur.record.event import Entry, EventBody, Subject, kind
 from formateur.record.events.cabinet import CabinetChange, SideStated
 from formateur.record.library import is_library_polity
@@ -134,7 +141,7 @@ class SeatList(EventBody):
     """The seats of every party in a chamber."""
 
     members: Int | None = None
-    """The size of the chamber, if the constitution does not give it."""
+    """The chamber's size, if new or not in the constitution; in a joint sitting, that of both."""
     seats: dict[PartyId, Seats] = {}
     """The seats of every party."""
     vacant: Seats = 0
@@ -145,12 +152,20 @@ class SeatList(EventBody):
         numbers = [*self.seats.values(), self.vacant]
         are_plain = all(isinstance(number, int) for number in numbers)
         total = sum(sum(split_of(number).values()) for number in numbers)
-        if self.seats and self.members is not None and are_plain and total != self.members:
+        if (size := max(total, self.members or 0)) > MAX_MEMBERS:
             raise ValueError(
-                f"the seats add up to {total}, and the chamber has {self.members} members; "
-                "correct a party's seats, 'vacant' or 'members'"
+                f"has {size} members, and no chamber has more than {MAX_MEMBERS}; "
+                "correct the number"
             )
+        if self.seats and self.members is not None and are_plain and total != self.members:
+            raise ValueError(self._describe_wrong_total(total))
         return self
+
+    def _describe_wrong_total(self, total: int) -> str:
+        return (
+            f"the seats add up to {total}, and the chamber has {self.members} members; "
+            "correct a party's seats, 'vacant' or 'members'"
+        )
 
     def check(self, inspection: "Inspection") -> None:
         if not inspection.are_names_valid or not self.seats:
@@ -161,10 +176,13 @@ class SeatList(EventBody):
         for party in self.seats:
             if fault := describe_ungrouped_seats(procedure, parties[party], seats[party]):
                 inspection.add("seats", party, message=fault, key=True)
-        if self.members is not None:
-            return  # the total has been checked, and becomes the size of the chamber
-        for fault in seat_problems(procedure, inspection.day, parties, seats, vacant):
-            inspection.add("seats", message=fault, key=True)
+        total = first_chamber_seats(procedure, [*seats.values(), vacant])
+        if self.members is None:
+            for fault in seat_problems(procedure, inspection.day, parties, seats, vacant):
+                remedy = f"if the chamber's size has changed, add 'members: {total}'"
+                inspection.add("seats", message=f"{fault}; {remedy}", key=True)
+        elif total != self.members:
+            inspection.add("seats", message=self._describe_wrong_total(total), key=True)
 
     def _replace_seats(
         self, builder: StateBuilder, key: str
@@ -187,8 +205,13 @@ class SeatList(EventBody):
     def seat(self, day: date, builder: StateBuilder, key: str = "") -> None:
         """Give the parties these seats, in the first chamber or the one with a ``key``."""
         builder.seats, builder.vacant = self._replace_seats(builder, key)
-        chamber = key or next(iter(builder.procedure_on(day).chambers))
-        builder.constitution = builder.constitution.resized({chamber: self.members or 0}, day)
+        if not self.members:
+            return
+        procedure = builder.procedure_on(day)
+        sizes = {key or next(iter(procedure.chambers)): self.members}
+        if not key:
+            sizes = chamber_sizes(procedure, [*builder.seats.values(), builder.vacant]) | sizes
+        builder.constitution = builder.constitution.resized(sizes, day)
 
     def describe_seats(self, situation: Situation) -> str:
         """List the parties with their seats."""

@@ -1,0 +1,65 @@
+"""The names that a user has given to a polity's parties, kept in their own folder.
+
+The file stands apart from the record and holds ids, which are stable, so it outlasts a new library.
+"""
+
+import csv
+from collections.abc import Mapping
+from io import StringIO
+from pathlib import Path
+
+from formateur.editing.importers.spreadsheet import read_spreadsheet
+from formateur.editing.table_rows import NEW_PARTY
+from formateur.errors import Problem, RecordError
+from formateur.record.library import user_folder
+from formateur.record.party_names import name_words
+from formateur.storage.formats.atomic_write import save
+
+COLUMNS = ["name", "party"]
+
+
+def alias_file(polity_id: str) -> Path:
+    """Return the path of a polity's aliases, whether it exists or not."""
+    return user_folder() / "party-names" / f"{polity_id}.csv"
+
+
+def read_aliases(polity_id: str) -> dict[str, str]:
+    """Return the party that each remembered name means; raise `RecordError` for a damaged file."""
+    path = alias_file(polity_id)
+    if not path.is_file():
+        return {}
+    columns, rows = read_spreadsheet(path)
+    if columns != COLUMNS:
+        message = f"begins with {','.join(columns)!r}; make its first line {','.join(COLUMNS)!r}"
+        raise RecordError([Problem(str(path), 1, 1, "(file)", message)])
+    return {row["name"]: row["party"] for row in rows.values()}
+
+
+def find_alias(aliases: Mapping[str, str], *names: str) -> str | None:
+    """Return the party of the first name that has one, ignoring capitals, accents and dashes.
+
+    Examples
+    --------
+    >>> find_alias({"Fidesz-KDNP": "fidesz"}, "Tisza", "FIDESZ–KDNP")
+    'fidesz'
+    """
+    parties = {name_words(alias): party for alias, party in aliases.items()}
+    return next((parties[key] for key in map(name_words, names) if key and key in parties), None)
+
+
+def save_aliases(polity_id: str, aliases: Mapping[str, str]) -> None:
+    """Remember names in place of their earlier meanings, atomically.
+
+    The name of a `NEW_PARTY` is only forgotten, since the record has it from now on.
+    """
+
+    def merged_text() -> str:
+        kept = [row for row in read_aliases(polity_id).items() if not find_alias(aliases, row[0])]
+        added = [(name, party) for name, party in aliases.items() if party != NEW_PARTY]
+        text = StringIO()
+        csv.writer(text, lineterminator="\n").writerows([COLUMNS, *kept, *added])
+        return text.getvalue()
+
+    path = alias_file(polity_id)
+    path.parent.mkdir(parents=True, exist_ok=True)
+    save(path, merged_text)
