@@ -9,6 +9,9 @@ BASE ?= HEAD
 SAMPLE_SITE := build/sample-site
 SITE ?= $(SAMPLE_SITE)
 
+# Work on this checkout's library, whatever record the developer has installed.
+export FORMATEUR_RECORD := packaged
+
 .DEFAULT_GOAL := help
 
 help:

@@ -18,7 +18,7 @@ from formateur.cli import run
 from formateur.cli.commands import app
 from formateur.export.data_package import load_codebook, render_codebook
 from formateur.formatting import with_article
-from formateur.record.library import LIBRARY
+from formateur.record.release import PACKAGED
 from formateur.report.document.layout import Typesetter
 from formateur.report.document.markdown import escape_markdown
 from formateur.report.document.sections import Passage, Table
@@ -39,7 +39,7 @@ def keys(*file_kinds: str) -> Iterator[str]:
     """Yield a table of keys for each mapping in the JSON Schemas of some kinds of file."""
     documented: set[str] = set()
     for kind in file_kinds:
-        schema = json.loads((LIBRARY / "schema" / f"{kind}.schema.json").read_text("utf-8"))
+        schema = json.loads((PACKAGED / "schema" / f"{kind}.schema.json").read_text("utf-8"))
         title = f"The file of {'the examples' if kind == 'examples' else with_article(kind)}"
         yield from _key_tables([], schema, schema["$defs"], documented, title)
 

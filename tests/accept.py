@@ -8,6 +8,7 @@ from contextlib import chdir
 from functools import partial
 from pathlib import Path
 
+from packaged_record import GENERATED, require_packaged
 from schemas import FOLDER, KINDS, file_name, report_schema_text, schema_text
 
 from formateur.storage.formats.atomic_write import save
@@ -21,6 +22,7 @@ Producer = Callable[[], str]
 
 def generated_files() -> Iterator[tuple[Path, Producer]]:
     """Yield each generated file with the function that produces its text."""
+    yield from GENERATED.items()
     for kind in KINDS:
         yield FOLDER / file_name(kind), partial(schema_text, kind)
     yield FOLDER / file_name("report"), report_schema_text
@@ -36,6 +38,7 @@ def _messages(name: str) -> str:
 
 
 def main() -> None:
+    require_packaged()
     for path, produce in generated_files():
         text = produce()
         if not path.exists() or path.read_text(encoding="utf-8") != text:

@@ -31,6 +31,7 @@ settings.register_profile(
 settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE", "quick"))
 
 os.environ["FORMATEUR_HOME"] = tempfile.mkdtemp()  # nobody's own facts stand over the library's
+os.environ.pop("FORMATEUR_RECORD", None)  # nothing is installed there, unless a test does it
 
 # As the program does when it starts: idle threads and the search for cycles only cost time.
 os.environ.update(STARTUP_ENVIRONMENT)

@@ -21,6 +21,7 @@ HEAVY = (
 )
 IMPORT = "import formateur"
 HELP = "from formateur.cli import run; assert run(['--help']) == 0"
+VERSION = HELP.replace("--help", "--version")
 LOADED = (
     "; import sys; print('loaded:', *sorted(name for name in {names!r} if name in sys.modules))"
 )
@@ -33,7 +34,7 @@ def loaded_by(code: str, names: tuple[str, ...]) -> list[str]:
     return process.stdout.rpartition("loaded:")[2].split()
 
 
-@pytest.mark.parametrize("code", [IMPORT, HELP], ids=["import", "help"])
+@pytest.mark.parametrize("code", [IMPORT, HELP, VERSION], ids=["import", "help", "version"])
 def test_nothing_heavy_is_loaded(code: str) -> None:
     assert loaded_by(code, HEAVY) == []
 

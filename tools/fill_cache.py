@@ -5,6 +5,8 @@ from concurrent.futures import ProcessPoolExecutor
 from datetime import date
 from shutil import rmtree
 
+from packaged_record import require_packaged
+
 from formateur.record.cache import CACHE_FOLDER
 from formateur.record.countries import places
 from formateur.record.library import library_polities
@@ -36,4 +38,5 @@ def main() -> None:
 
 
 if __name__ == "__main__":
+    require_packaged()
     main()

@@ -13,6 +13,8 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
+from packaged_record import require_packaged
+
 from formateur.errors import FormateurError, RecordError
 from formateur.record.library import (
     HISTORY_FILE,
@@ -109,4 +111,5 @@ def main() -> int:
 
 
 if __name__ == "__main__":
+    require_packaged()
     sys.exit(main())

@@ -18,6 +18,7 @@ Report:
   sources: The sources that are cited, in the order of their first use.
   lists_sources: True if the text numbers and lists its sources; false if it only names the publishers.
   findings: What is so on that day, as the assessment has it; empty for a report of tables or of several days.
+  record_date: The date of the whole record in use; the record of one polity may end earlier.
   generator: The version of Formateur that printed it, and the day.
 Answer:
   status: "The first that is true: formed, elected or voted (each on that day), dissolved, called, in office, waiting."

@@ -20,7 +20,7 @@ from formateur.web.views.polity_page import PolityPage
 SAMPLE = (
     *("index", "names", "formations", "coverage", "follow", "germany", "denmark", "saudi-arabia"),
     *("laws", "law-iraq-2005", "reports", "newarab-2022-02-07"),
-    *("since-1945", "track-record", "method", "corrections", "404"),
+    *("since-1945", "track-record", "method", "corrections", "record", "404"),
 )
 DAYS = {
     "iraq-2021": ("2022-02-05", "2022-02-06", "2022-02-07"),

@@ -5,6 +5,8 @@ Earlier lines are never changed, and a forecast is not saved again while its rec
 
 from datetime import date
 
+from packaged_record import require_packaged
+
 from formateur.forecasting.prediction import Prediction
 from formateur.forecasting.saved import (
     SAVED_FILE,
@@ -36,4 +38,5 @@ def main() -> None:
 
 
 if __name__ == "__main__":
+    require_packaged()
     main()

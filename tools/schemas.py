@@ -28,8 +28,8 @@ from formateur.record.commitments import Custom
 from formateur.record.event import KINDS as EVENTS
 from formateur.record.events.courts import VERBS
 from formateur.record.events.seats import BLOC_VERBS
-from formateur.record.library import LIBRARY
 from formateur.record.polity import HistoryFile, PolityFile
+from formateur.record.release import PACKAGED
 from formateur.record.schema import FormationFile, OverlayFile
 from formateur.report.document.sections import Report
 from formateur.storage.audit import AuditFile
@@ -37,7 +37,7 @@ from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.voting.scalars import FrozenModel, Id
 from formateur.voting.tally import CELLS_BY_COUNT
 
-FOLDER = LIBRARY / "schema"
+FOLDER = PACKAGED / "schema"
 REPORT_FIELDS = Path(__file__).with_name("report_fields.yaml")
 BY_KIND = "What this key means depends on what the sentence says."
 EXACTLY_ONE: Mapping[str, tuple[str, ...]] = {
@@ -182,6 +182,11 @@ def report_schema() -> dict[str, Any]:
         "type": "string",
         "description": texts["Report"]["generator"],
     }
+    shape["properties"]["record_date"] = {
+        "type": "string",
+        "format": "date",
+        "description": texts["Report"]["record_date"],
+    }
     head = {"$schema": _Generator.schema_dialect, "$id": file_name("report")}
     return head | shape | {"title": "A report of Formateur"}
 
@@ -231,7 +236,7 @@ def _field_docstrings(model: type[FrozenModel]) -> dict[str, str]:
 
 @cache
 def _key_descriptions() -> dict[str, Any]:
-    return read_yaml(LIBRARY / "keys.yaml").data
+    return read_yaml(PACKAGED / "keys.yaml").data
 
 
 def _subclasses(model: type[FrozenModel]) -> list[type[FrozenModel]]:

@@ -11,6 +11,8 @@ from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 from pathlib import Path
 
+from packaged_record import require_packaged
+
 from formateur.editing.importers.poll_reader import read_polls
 from formateur.forecasting.poll_average import average_polls, last_election, newest_polls
 from formateur.record.polity import Polity
@@ -48,6 +50,7 @@ def ship(paths: Sequence[Path], folder: Path = SHIPPED_POLLS) -> None:
 
 
 if __name__ == "__main__":
+    require_packaged()
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     parser.add_argument("files", type=Path, nargs="+", metavar="FILE")
     ship(parser.parse_args().files)

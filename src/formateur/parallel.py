@@ -36,7 +36,7 @@ from formateur.errors import FormateurError, WorkerError
 from formateur.extras import requires_extra
 from formateur.processes import WorkerContext
 from formateur.record.cache import CacheKey, cache_key
-from formateur.record.library import user_folder
+from formateur.record.library import same_record_in_workers, user_folder
 
 Result = TypeVar("Result")
 Arguments = tuple[Any, ...]
@@ -164,7 +164,8 @@ class JobRunner:
         if self.scheduler:
             yield from _run_on_cluster(self.scheduler, tasks, self.warn)
         elif not self.executor:
-            yield from _run_on_processes(workers, tasks, self.warn)
+            with same_record_in_workers():
+                yield from _run_on_processes(workers, tasks, self.warn)
         else:
             try:
                 yield from _submit_all(self.executor, tasks)
@@ -214,7 +215,7 @@ def _describe_mismatch(sender: CacheKey, worker: CacheKey) -> str:
     if worker.program != sender.program:
         return f"another build of Formateur {worker.version}; {REINSTALL}"
     if worker.library != sender.library:
-        return f"another library of polities; {REINSTALL}"
+        return f"another library of polities; {REINSTALL}, with the same record installed"
     return (
         "other facts than those you keep with 'formateur update', which do not travel; "
         f"copy your folder records into {user_folder()} there and start the worker anew, or "

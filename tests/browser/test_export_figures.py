@@ -14,6 +14,7 @@ from playwright.sync_api import Browser, FrameLocator, Locator, Page, expect
 from resvg_py import svg_to_bytes
 
 import formateur as fm
+from formateur.record.library import RECORD_DATE
 from formateur.web.render import FONT, HERE, STATIC
 from formateur.web.server.security import POLICY
 from formateur.web.views.polity_page import PolityPage
@@ -120,6 +121,7 @@ def exports(page: Page, figure: str) -> list[str]:
 def test_an_assumption_says_so_in_every_form(page: Page) -> None:
     visit(page, SCENARIO)
     picture, citation, row = exports(page, "seats")
+    assert f"Record of {RECORD_DATE}." in citation
     for text in (picture, citation):
         assert all(part in text for part in ("169 of", "Iraq, 6 February 2022", "CC BY 4.0"))
     for text in (picture, citation, row):

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from command_line import printed
-from formateur.version import version_note
+from formateur.record.library import version_note
 
 FOLDER = Path(__file__).parent / "golden"
 COMMANDS = {
@@ -70,7 +70,7 @@ COMMANDS = {
 
 
 def current_text(name: str) -> str:
-    """Return what a command prints, without the version and today's date."""
+    """Return what a command prints, without the version, the record's date and today's."""
     return printed(COMMANDS[name]).replace(version_note(), "Formateur VERSION, TODAY")
 
 

@@ -178,7 +178,9 @@ app = typer.Typer(
 
 def _print_version(requested: bool) -> None:
     if requested:
-        typer.echo(f"formateur {__version__}")
+        from formateur.record.library import RECORD_DATE
+
+        typer.echo(f"formateur {__version__} (record of {RECORD_DATE})")
         raise typer.Exit
 
 
@@ -187,7 +189,10 @@ def _main_options(
     version: Annotated[
         bool,
         typer.Option(
-            "--version", callback=_print_version, is_eager=True, help="Print the version."
+            "--version",
+            callback=_print_version,
+            is_eager=True,
+            help="Print the version, and the record's date.",
         ),
     ] = False,
 ) -> None:

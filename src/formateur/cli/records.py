@@ -29,6 +29,7 @@ from formateur.cli.options import (
     split_date,
     today,
 )
+from formateur.cli.update_release import is_release, update_release
 
 if TYPE_CHECKING:
     from formateur.editing.importers import Imported, Importer
@@ -224,7 +225,9 @@ def update(
             metavar="SOURCE",
             help=(
                 "wikidata (who governs), an election's address in Wikipedia, "
-                "dawum or swedishpolls (polls), or your own .csv."
+                "dawum or swedishpolls (polls), or your own .csv. "
+                "A whole record: a site's address, its .zip, or record (the last address); "
+                "to go back, previous or packaged."
             ),
         ),
     ] = "wikidata",
@@ -252,6 +255,11 @@ def update(
     from formateur.record.library import polity_id_of
     from formateur.storage.lookup import resolve_country
 
+    if is_release(source):
+        unused = {"a country": places, "--service": service, "--anyway": anyway}
+        reject_options(unused, "does not go with a whole record; leave it out")
+        update_release(source, yes=yes)
+        return
     address = poll_service(source, service)
     if address or (not service and is_poll_file(source)):
         reject_options({"--party": parties}, "goes with an election or a table of seats")

@@ -21,6 +21,7 @@ from formateur.formatting import capitalize, fold_text, format_date
 from formateur.record.countries import find_place, nearest_country
 from formateur.record.formation import Formation
 from formateur.record.library import EXAMPLES, LIBRARY, constitution_files, library_constitutions
+from formateur.record.release import PACKAGED
 from formateur.record.schema import FORMAT
 from formateur.storage.checks.header_checks import NOTES_SOURCE
 from formateur.storage.files import load_constitution
@@ -346,15 +347,15 @@ def read_json_schema(kind: str) -> str:
     UnknownNameError
         If there is no such kind.
     """
-    kinds = [path.name.partition(".")[0] for path in (LIBRARY / "schema").iterdir()]
+    kinds = [path.name.partition(".")[0] for path in (PACKAGED / "schema").iterdir()]
     if kind not in kinds:
         raise UnknownNameError("schema", kind, sorted(kinds))
-    return (LIBRARY / "schema" / f"{kind}.schema.json").read_text(encoding="utf-8")
+    return (PACKAGED / "schema" / f"{kind}.schema.json").read_text(encoding="utf-8")
 
 
 def _read_template(kind: str) -> str:
     """Return the text of one of the library's template files."""
-    return (LIBRARY / "templates" / f"{kind}.yaml").read_text(encoding="utf-8")
+    return (PACKAGED / "templates" / f"{kind}.yaml").read_text(encoding="utf-8")
 
 
 def _validate_id(name: str) -> str:

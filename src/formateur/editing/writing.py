@@ -20,6 +20,7 @@ from formateur.record.event import Entry, Subject
 from formateur.record.formation import Formation
 from formateur.record.library import LIBRARY, is_library_polity, polity_id_of, user_record
 from formateur.record.polity import ONE_DAY, Polity
+from formateur.record.release import PACKAGED
 from formateur.record.schema import FORMAT
 from formateur.record.situation import Situation
 from formateur.storage.event_log import unique_name
@@ -83,7 +84,7 @@ class FileDraft:
         is_shipped = is_formation_id(name) or is_library_polity(name)
         name = polity_id_of(name) if is_shipped else name
         path = overlay or (user_record(name) if is_shipped else Path(name))
-        if Path(os.path.realpath(path)).is_relative_to(LIBRARY):
+        if {LIBRARY, PACKAGED} & {*Path(os.path.realpath(path)).parents}:
             raise FormateurError(
                 f"{path} comes with Formateur and is never changed; name its country instead"
             )

@@ -12,10 +12,11 @@ from pathlib import Path
 from typing import Any
 
 from formateur.errors import FormateurError
-from formateur.record.library import LIBRARY
+from formateur.record.library import RECORD_DATE, version_note
+from formateur.record.release import PACKAGED
 from formateur.storage.formats.atomic_write import save, working_files
 from formateur.storage.formats.yaml_reader import read_yaml
-from formateur.version import __version__, version_note
+from formateur.version import __version__
 
 CODEBOOK, PACKAGE = "codebook.md", "datapackage.json"
 FILE_MANAGER_FILES = {".DS_Store", "Thumbs.db", "desktop.ini"}  # left by looking at a folder
@@ -25,7 +26,7 @@ Codebook = Mapping[str, Any]
 @cache
 def load_codebook(name: str) -> Codebook:
     """Return one of the library's codebooks: ``codebook`` or ``world-codebook``."""
-    codebook: Codebook = read_yaml(LIBRARY / f"{name}.yaml").data
+    codebook: Codebook = read_yaml(PACKAGED / f"{name}.yaml").data
     return codebook
 
 
@@ -97,6 +98,7 @@ def _package(codebook: Codebook) -> dict[str, Any]:
         "title": codebook["title"],
         "description": codebook["about"],
         "version": __version__,
+        "record_date": str(RECORD_DATE),
         "created": f"{date.today()}T00:00:00Z",  # noqa: DTZ011 - with a time, by the standard
         "bibliographicCitation": _citation(codebook),
         "licenses": codebook["licenses"],

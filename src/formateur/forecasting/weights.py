@@ -8,9 +8,9 @@ from datetime import date
 from functools import cache
 from io import StringIO
 
-from formateur.record.library import LIBRARY
+from formateur.record.release import PACKAGED
 
-FOLDER = LIBRARY / "forecast"
+FOLDER = PACKAGED / "forecast"
 WEIGHTS_FILE = FOLDER / "weights.csv"
 
 

@@ -27,7 +27,7 @@ from formateur.record.commitments import KINDS as COMMITMENTS
 from formateur.record.countries import normalize_name
 from formateur.record.descriptions import describe_commitment, describe_event
 from formateur.record.event import KINDS
-from formateur.record.library import LIBRARY
+from formateur.record.release import PACKAGED
 from formateur.record.situation import Situation
 from formateur.report.answers.assumptions import assume
 from formateur.report.answers.brief import brief
@@ -72,6 +72,7 @@ class ReportData(BaseModel):
     sections: list[dict[str, Any]] = Field(description="Each has a type: lead, seats, routes, …")
     sources: list[dict[str, Any]]
     findings: list[dict[str, Any]]
+    record_date: dt.date
 
 
 Result = Annotated[CallToolResult, ReportData]
@@ -369,7 +370,7 @@ def build_server(url: str | None) -> MCPServer:
 
 def _report_schema() -> str:
     """The JSON schema of the structured content of every tool."""
-    return (LIBRARY / "schema" / "report.schema.json").read_text(encoding="utf-8")
+    return (PACKAGED / "schema" / "report.schema.json").read_text(encoding="utf-8")
 
 
 def _as_tool(method: Callable[..., Any]) -> Callable[..., Any]:

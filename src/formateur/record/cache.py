@@ -2,7 +2,8 @@
 
 Entries are JSON, so reading one cannot run code. Each is headed by a digest of the files and the
 code that it was computed from, and is used only while these are unchanged. The cache can be deleted
-at any time. A wheel comes with it filled (``tools/fill_cache.py``).
+at any time. A wheel comes with it filled (``tools/fill_cache.py``). An installed record uses those
+entries where its files are the same, and keeps the others in its own folder.
 """
 
 import json
@@ -17,10 +18,11 @@ from threading import get_ident
 from typing import Any, NamedTuple
 
 from formateur.record.library import LIBRARY, cache_folder, user_folder
+from formateur.record.release import CACHE_NAME, PACKAGED
 from formateur.version import __version__
 
-PACKAGE = LIBRARY.parent
-CACHE_FOLDER = PACKAGE / "cached"
+PACKAGE = PACKAGED.parent
+CACHE_FOLDER = PACKAGE / CACHE_NAME
 DERIVED = ("__pycache__", CACHE_FOLDER.name)  # folders of what is made from the other files
 READING_PACKAGES = ("voting", "constitution", "record", "syntax", "storage")
 
@@ -37,7 +39,20 @@ def cached(name: str, sources: Iterable[Path], compute: Callable[[], Any]) -> An
     compute
         Returns plain data. Dates come back as text, and tuples as lists.
     """
-    heading = f"{_reading_code_digest()} {digest(sources)}\n"
+    return _cached(name, f"{_reading_code_digest()} {digest(sources)}\n", compute)
+
+
+def cached_row(table: str, polity_id: str, compute: Callable[[str], Any]) -> Any:
+    """Cache ``compute(polity_id)``, which depends on the program, that polity and its region.
+
+    So after a change to the record, a table of all polities needs only the rows that differ.
+    """
+    sources = (*files_in(LIBRARY / polity_id), LIBRARY / "world-regions.yaml")
+    heading = f"{_installed_digests()[0]} {digest(sources)}\n"
+    return _cached(f"{polity_id}.{table}", heading, lambda: compute(polity_id))
+
+
+def _cached(name: str, heading: str, compute: Callable[[], Any]) -> Any:
     for folder in _folders():
         # Whatever is wrong with an entry, its sources are still there.
         with suppress(OSError, ValueError):
@@ -64,6 +79,8 @@ def _store(path: Path, text: str) -> None:
 
 
 def _folders() -> Iterator[Path]:
+    if LIBRARY != PACKAGED:
+        yield LIBRARY / CACHE_NAME
     yield CACHE_FOLDER
     if sys.platform == "win32" or not os.access(PACKAGE, os.W_OK):  # there all folders pass
         yield cache_folder() / "library"
@@ -97,10 +114,11 @@ def files_in(folder: Path, skipped: Iterable[str] = ()) -> Iterator[Path]:
 
 @cache
 def program_files() -> tuple[Path, ...]:
-    """Return every file of Formateur and ``votegames`` that is not part of the library."""
+    """Return every file of Formateur and ``votegames`` that computes an answer from the record."""
     import votegames
 
-    return *files_in(PACKAGE, [LIBRARY.name]), *files_in(Path(votegames.__file__).parent)
+    code = *files_in(PACKAGE, [PACKAGED.name]), *files_in(Path(votegames.__file__).parent)
+    return *code, *files_in(PACKAGED / "forecast")
 
 
 class CacheKey(NamedTuple):

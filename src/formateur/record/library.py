@@ -2,14 +2,54 @@
 
 import os
 import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import date
 from functools import cache
 from pathlib import Path
 from typing import Any
 
-LIBRARY = Path(__file__).resolve().parent.parent / "library"
+from formateur.record.release import OVERRIDE, open_release
+from formateur.version import __version__
+
 POLITY_FILE, HISTORY_FILE, OUTLINE_FILE = "polity.yaml", "history.yaml", "constitution.yaml"
 EXAMPLES = ".examples.yaml"  # the ending of the file that tests a constitution
 DATED_ID = re.compile(r"(?P<polity>[a-z-]+?)-(?P<date>\d{4}(?:-\d\d){0,2})")
+
+
+def user_folder() -> Path:
+    """Return the folder of a user's files: ``FORMATEUR_HOME``, or the system's place for data."""
+    if home := os.environ.get("FORMATEUR_HOME"):
+        return Path(home)
+    from platformdirs import user_data_path
+
+    return user_data_path("formateur")
+
+
+def releases_folder() -> Path:
+    """Return the folder of the records that a user has installed, if it exists."""
+    return (user_folder() / "releases").resolve()
+
+
+_RELEASE = open_release(releases_folder())
+LIBRARY, RECORD_DATE = _RELEASE.folder, _RELEASE.day  # of the record in use
+
+
+@contextmanager
+def same_record_in_workers() -> Iterator[None]:
+    """Make the processes that start meanwhile use this one's record, whatever is installed."""
+    before = os.environ.get(OVERRIDE, "")
+    os.environ[OVERRIDE] = str(LIBRARY)
+    try:
+        yield
+    finally:
+        os.environ[OVERRIDE] = before
+
+
+def version_note() -> str:
+    """Say which version and which record made a file or a page, and on which day."""
+    today = date.today()  # noqa: DTZ011 - the reader's day
+    return f"Formateur {__version__} (record of {RECORD_DATE}), {today}"
 
 
 @cache
@@ -109,15 +149,6 @@ def read_data(path: Path, *, before: str | None = None) -> dict[str, Any]:
     loader = yaml.CBaseLoader if yaml.__with_libyaml__ else yaml.BaseLoader
     data: dict[str, Any] = yaml.load(text, loader)  # noqa: S506 - it constructs only text
     return data
-
-
-def user_folder() -> Path:
-    """Return the folder of a user's files: ``FORMATEUR_HOME``, or the system's place for data."""
-    if home := os.environ.get("FORMATEUR_HOME"):
-        return Path(home)
-    from platformdirs import user_data_path
-
-    return user_data_path("formateur")
 
 
 def user_record(polity: str) -> Path:

@@ -38,15 +38,14 @@ def fingerprint(scope: str, *arguments: object) -> str:
 def _digests() -> Mapping[str, str]:
     hashes = defaultdict(sha256, {ALL: sha256()})
     for path in (*program_files(), *files_in(LIBRARY)):
-        if not path.name.endswith(EXAMPLES):
-            for owner in {_owner(path), ALL}:
-                hashes[owner].update(path.name.encode() + path.read_bytes())
+        for owner in {_owner(path), ALL}:
+            hashes[owner].update(path.name.encode() + path.read_bytes())
     return {owner: hasher.hexdigest() for owner, hasher in hashes.items()}
 
 
 def _owner(path: Path) -> str:
     """Return the polity on whose pages alone a file has an effect, or ``SHARED`` or ``ALL``."""
-    if path.parent.name == "audits":
+    if path.parent.name == "audits" or path.name.endswith(EXAMPLES):
         return ALL
     # A history is shared: a wait is compared with those of all countries.
     is_own = path.parent.parent == LIBRARY and path.name != HISTORY_FILE

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from formateur.formatting import format_date, sentence
-from formateur.version import version_note
+from formateur.record.library import RECORD_DATE, version_note
 
 if TYPE_CHECKING:
     from jinja2 import Environment
@@ -72,6 +72,7 @@ def render(template: str, *scripts: str, in_site: bool, **data: Any) -> str:
         policy=security_policy(*scripts, in_site=in_site),
         home="index.html" if in_site else None,
         version=version_note(),
+        record_date=RECORD_DATE,
         **data,
     )
 

@@ -2,13 +2,14 @@
 
 import json
 import os
-from collections.abc import Mapping
+import re
+from collections.abc import Iterable, Mapping
 from functools import cache
 from http import HTTPStatus
 from ssl import SSLContext
 from typing import Any
 
-from formateur.editing.importers import MAX_BYTES
+from formateur.editing.importers import MAX_BYTES, printable
 from formateur.errors import FormateurError
 from formateur.extras import requires_extra
 from formateur.timeout import call_with_timeout
@@ -20,6 +21,8 @@ with requires_extra("update"):
 
 TIMEOUT_SECONDS = 8.0  # for all attempts; with the start of the program, under ten
 ATTEMPTS = 3
+FILE_SECONDS, MAX_REDIRECTS = 120.0, 5
+LOOPBACK = re.compile(r"localhost|127(\.\d{1,3}){3}|::1")
 PAUSE_SECONDS = 0.5  # before the second attempt; it doubles
 
 
@@ -67,6 +70,55 @@ def get_bytes(
         raise FormateurError(f"{error}; nothing is changed, try again later") from None
 
 
+def get_file(address: str, max_bytes: int) -> bytes:
+    """Download a file that nobody on the way may change: by HTTPS, or from this machine.
+
+    Raises
+    ------
+    FormateurError
+        If the address or a redirect is neither, the answer is an error or too large, or the server
+        is silent for ``TIMEOUT_SECONDS`` or has not finished after ``FILE_SECONDS``.
+    """
+    try:
+        url = httpx.URL(address)
+        is_secure = _is_secure(url, url)
+    except (httpx.InvalidURL, ValueError):
+        is_secure = False
+    if not is_secure:
+        raise FormateurError(f"{address!r} is no secure address; give one with https://")
+    try:
+        return call_with_timeout(lambda: _download_file(url, max_bytes), address, FILE_SECONDS)
+    except FormateurError as error:
+        raise FormateurError(
+            f"{printable(str(error))}; nothing is changed, check the address or try again later"
+        ) from None
+
+
+def _is_secure(url: httpx.URL, origin: httpx.URL) -> bool:
+    if LOOPBACK.fullmatch(url.host):  # no other machine may send us to this one
+        return url.scheme in ("http", "https") and bool(LOOPBACK.fullmatch(origin.host))
+    return url.scheme == "https"
+
+
+def _download_file(url: httpx.URL, max_bytes: int) -> bytes:
+    """Follow redirects by hand, and decode nothing: httpx would do both with no limit on size."""
+    for _ in range(MAX_REDIRECTS + 1):
+        with httpx.stream(
+            "GET",
+            url,
+            headers={"User-Agent": _user_agent(), "Accept-Encoding": "identity"},
+            timeout=TIMEOUT_SECONDS,
+            verify=_certificates(),
+            trust_env=not LOOPBACK.fullmatch(url.host),  # a proxy is another machine
+        ) as response:
+            if not (redirect := response.next_request):
+                return _read_body(response, response.iter_raw(), max_bytes)
+        if not _is_secure(redirect.url, url):
+            raise ValueError(f"it redirects to {redirect.url}, which is not secure")
+        url = redirect.url
+    raise ValueError("it redirects too often")
+
+
 def unexpected_answer(service: str) -> FormateurError:
     """Return the error for an answer that is not in the service's format."""
     return FormateurError(
@@ -97,14 +149,18 @@ def _download(service: str, parameters: Mapping[str, str] | None, accept: str) -
         follow_redirects=True,
         verify=_certificates(),
     ) as response:
-        if not response.is_success:
-            message = f"it says {response.status_code} {response.reason_phrase}"
-            raise httpx.HTTPStatusError(message, request=response.request, response=response)
-        body = bytearray()
-        for chunk in response.iter_bytes():
-            body += chunk
-            if len(body) > MAX_BYTES:
-                raise ValueError(f"it sends more than {MAX_BYTES // 10**6} MB")
+        return _read_body(response, response.iter_bytes(), MAX_BYTES)
+
+
+def _read_body(response: httpx.Response, chunks: Iterable[bytes], max_bytes: int) -> bytes:
+    if not response.is_success:
+        message = f"it says {response.status_code} {response.reason_phrase}"
+        raise httpx.HTTPStatusError(message, request=response.request, response=response)
+    body = bytearray()
+    for chunk in chunks:
+        body += chunk
+        if len(body) > max_bytes:
+            raise ValueError(f"it sends more than {max_bytes // 10**6} MB")
     return bytes(body)
 
 

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from urllib.parse import quote
 
+from formateur.record.library import version_note
 from formateur.report.document.layout import (
     GLYPHS,
     NO_BREAK,
@@ -27,7 +28,6 @@ from formateur.report.document.sections import (
     Table,
 )
 from formateur.report.document.terminal import CONTROL, TextLayout, write_plain
-from formateur.version import version_note
 
 SPECIAL = re.compile(r"([\\`*_{}\[\]#|~])")
 BAR_WIDTH = 72

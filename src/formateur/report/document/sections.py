@@ -13,7 +13,7 @@ from typing import Any, Literal, TypeVar
 
 from formateur.errors import UnknownNameError
 from formateur.extras import requires_extra
-from formateur.version import version_note
+from formateur.record.library import RECORD_DATE, version_note
 
 SectionT = TypeVar("SectionT")
 Row = Mapping[str, Any]
@@ -522,7 +522,7 @@ class Report:
         [{'type': 'lead', 'sentences': []}]
         """
         data: dict[str, Any] = _to_data(self)
-        return data
+        return data | {"record_date": str(RECORD_DATE)}
 
     def to_csv(self) -> str:
         """Return the report's first table as CSV, with a header row.

@@ -6,16 +6,16 @@ from operator import itemgetter
 
 from formateur.constitution.decisions import DECISION_KINDS
 from formateur.formatting import iso_date
-from formateur.record.cache import cached, files_in, program_files
+from formateur.record.cache import cached, cached_row, files_in, program_files
 from formateur.record.event import Event, Subject
 from formateur.record.events import Election, GovernmentChange, SeatsHeld
-from formateur.record.library import LIBRARY
+from formateur.record.library import LIBRARY, library_polities
 from formateur.record.polity import Polity
 from formateur.report.document.messages import as_heading, format_short_day, phrase, say
 from formateur.report.document.sections import Report, Row
 from formateur.report.document.tables import build_table, table_report
 from formateur.storage.endings import cabinet_endings
-from formateur.storage.summary import polities
+from formateur.storage.polities import library_polity
 from formateur.voting.scalars import Source
 
 COLUMNS = (
@@ -78,6 +78,10 @@ def _row(polity: Polity) -> Row:
     }
 
 
+def _cached_row(polity_id: str) -> object:
+    return cached_row("coverage", polity_id, lambda name: _row(library_polity(name)))
+
+
 def _has_address(sources: list[Source]) -> bool:
     return any(source.url for source in sources)
 
@@ -90,7 +94,7 @@ def coverage_report(today: date) -> Report:
     cabinets, ``ends_explained`` have a known cause.
     """
     sources = (*program_files(), *files_in(LIBRARY))
-    rows = cached("coverage", sources, lambda: [*map(_row, polities())])
+    rows = cached("coverage", sources, lambda: [*map(_cached_row, library_polities())])
     total = {key: sum(map(itemgetter(key), rows)) for key in TOTALS}
     lead = say(
         "coverage-headline",

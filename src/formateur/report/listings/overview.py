@@ -3,10 +3,11 @@
 import sys
 from collections.abc import Sequence
 from datetime import date
+from functools import partial
 
 from formateur.errors import FormateurError
 from formateur.formatting import fold_text
-from formateur.record.cache import cached, files_in, program_files
+from formateur.record.cache import cached, cached_row, files_in, program_files
 from formateur.record.countries import world_regions
 from formateur.record.library import LIBRARY, library_polities, user_record
 from formateur.report.document.layout import ASSUMED
@@ -35,7 +36,8 @@ def _row(name: str, *, has_own_events: bool) -> Row:
 def _shipped_rows() -> list[Row]:
     if sys.stderr and sys.stderr.isatty():
         print(phrase("list-preparing"), file=sys.stderr)  # noqa: T201 - progress of long work
-    return [_row(name, has_own_events=False) for name in library_polities()]
+    compute = partial(_row, has_own_events=False)
+    return [cached_row("overview", name, compute) for name in library_polities()]
 
 
 def overview_rows() -> list[Row]:

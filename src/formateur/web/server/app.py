@@ -53,6 +53,7 @@ MEDIA_TYPES = {
     ".txt": "text/plain",
     ".atom": "application/atom+xml",
     ".ics": "text/calendar",
+    ".zip": "application/zip",
 }
 NOT_FOUND = "Check the address, or look for the country on the home page."
 

@@ -21,6 +21,7 @@ MAX_NAME = 100  # characters
 # The files of the site. The group that matches names the page that writes the file.
 SITE_FILE = re.compile(
     r"(.+)\.(?:html|json)|(names)(?:-latin|-other)?\.js|(llms)\.txt|(follow.*)\.(?:atom|ics)"
+    r"|(record)\.zip"
 )
 _page_table, _PAGE_TABLE_LOCK = lru_cache(maxsize=1)(pages), Lock()
 

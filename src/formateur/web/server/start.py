@@ -9,7 +9,7 @@ from threading import Thread
 import uvicorn
 
 from formateur.errors import FormateurError
-from formateur.record.library import library_formations, polity_id_of
+from formateur.record.library import library_formations, polity_id_of, same_record_in_workers
 from formateur.storage.lookup import find_formation, is_formation_id
 from formateur.storage.polities import library_polity
 from formateur.web.addresses import day_page
@@ -56,7 +56,7 @@ def serve(
         ws="none",
         timeout_graceful_shutdown=1,
     )
-    with _listen(port) as listener:
+    with _listen(port) as listener, same_record_in_workers():
         listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         path = f"{name}.html" if name else ""
         announce(f"http://{LOOPBACK}:{listener.getsockname()[1]}/{path}")

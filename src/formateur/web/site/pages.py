@@ -24,6 +24,7 @@ from formateur.report.listings.track_record_report import track_record_report
 from formateur.report.listings.wait_statistics import wait_statistics_report
 from formateur.report.parts.constitution_report import constitution_data
 from formateur.report.timeline.follow import countries_on_record
+from formateur.storage.archive import ARCHIVE_NAME, Archive
 from formateur.storage.audit import library_audits
 from formateur.storage.files import load_constitution, load_formation, load_polity
 from formateur.storage.formats.yaml_reader import read_yaml
@@ -91,6 +92,7 @@ def pages(today: date, url: str | None = None) -> dict[str, Page]:
         Page("names", ALL, index_scripts),
         Page("method", ALL, _method),
         Page("coverage", ALL, _coverage, today),
+        Page("record", ALL, _archive),
         Page("corrections", ALL, _corrections),
         Page("404", ALL, _missing),
         Page("formations", ALL, _formations, today),
@@ -173,6 +175,10 @@ def _coverage(today: date) -> Files:
     report = coverage_report(today)
     yield ".html", coverage_page(report)
     yield ".json", report.render("json")
+
+
+def _archive() -> Files:
+    yield ARCHIVE_NAME, Archive.from_folder(LIBRARY).to_bytes()
 
 
 def _corrections() -> Files:

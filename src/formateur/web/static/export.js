@@ -134,9 +134,10 @@
   function citation(figure) {
     const { title, dateline, assumption } = metadata(figure);
     const what = `Formateur: “${title.replace(/(?<![.?])$/, ".")}”`;
+    const record = `Record of ${document.querySelector("[data-record-date]").dataset.recordDate}.`;
     const retrieved = page.dated && `Retrieved ${today()}.`;
     const licence = !hasOwnLicence(figure) && "Data: CC BY 4.0.";
-    return joined(" ", what, `${dateline}.`, assumption, sourceLine(figure), retrieved, licence, address(figure));
+    return joined(" ", what, `${dateline}.`, assumption, sourceLine(figure), record, retrieved, licence, address(figure));
   }
 
   function embed(figure) {

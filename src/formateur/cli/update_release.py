@@ -1,0 +1,95 @@
+"""The branch of ``update`` that installs a whole record, or goes back to an earlier one."""
+
+import os
+import re
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+import typer
+
+from formateur.cli.options import confirm, print_text, progress_line, today
+
+if TYPE_CHECKING:
+    from formateur.record.release import Release
+    from formateur.releases.store import Store
+
+EARLIER = ("packaged", "previous")
+OTHER_ADDRESS = re.compile(r"wikipedia\.org|/wiki/.|\.(csv|json)$")
+
+
+def is_release(source: str) -> bool:
+    """Return whether ``update --from`` names a whole record.
+
+    Examples
+    --------
+    >>> is_release("https://example.org/"), is_release("https://en.wikipedia.org/wiki/Election")
+    (True, False)
+    """
+    source = source.lower()
+    if source in ("record", *EARLIER) or source.endswith(".zip"):
+        return True
+    return "://" in source and not OTHER_ADDRESS.search(source)
+
+
+def update_release(source: str, *, yes: bool) -> None:
+    """Show what another record changes, and switch to it if the user accepts."""
+    from formateur.errors import FormateurError
+    from formateur.formatting import format_date
+    from formateur.record.library import releases_folder
+    from formateur.record.release import OVERRIDE
+    from formateur.releases.store import open_store
+
+    if os.environ.get(OVERRIDE, "") not in ("", "installed"):
+        raise FormateurError(f"{OVERRIDE} says which record is used; unset it, and update again")
+    with open_store(releases_folder()) as store:
+        before = store.in_use()
+
+        def ask(release: "Release") -> None:
+            if release == before:
+                return
+            days = f"{format_date(release.day)} in place of that of {format_date(before.day)}"
+            if not confirm(f"Use the record of {days}?", yes=yes):
+                raise typer.Exit(1)
+
+        switch = _go_back if source.lower() in EARLIER else _install
+        after = switch(store, source, ask)
+    if after == before:
+        print_text(f"Nothing differs: the record of {format_date(after.day)} is in use already.")
+        return
+    print_text(
+        f"The record of {format_date(after.day)} is now in use. "
+        "To undo this: formateur update --from previous\n"
+        "A running 'formateur serve' or assistant takes it up when it is started again."
+    )
+
+
+def _install(store: "Store", source: str, ask: "Callable[[Release], None]") -> "Release":
+    from formateur.errors import FormateurError
+    from formateur.releases.installation import archive_address, fetch_archive, prepare
+
+    if source.lower() == "record" and not (source := store.state().address):
+        raise FormateurError(
+            "no address is remembered yet; give that of a site which publishes the record, or its "
+            "archive: formateur update --from https://… or --from record.zip"
+        )
+    if address := source if "://" in source else "":
+        typer.echo(f"asking {archive_address(address)} …", err=True)
+    with progress_line("checking") as progress:
+        candidate = prepare(store, fetch_archive(source), today(), progress)
+    for lines in candidate.changes.values():
+        print_text("\n  ".join(lines))
+    ask(candidate.release)
+    is_new_address = address not in ("", store.state().address)
+    store.switch(candidate.release, address=address)
+    if is_new_address:
+        typer.echo("The address is remembered. Next time: formateur update --from record", err=True)
+    return candidate.release
+
+
+def _go_back(store: "Store", source: str, ask: "Callable[[Release], None]") -> "Release":
+    from formateur.record.release import PACKAGED, read_release
+
+    release = store.previous() if source.lower() == "previous" else read_release(PACKAGED)
+    ask(release)
+    store.switch(release, is_pinned=True)
+    return release

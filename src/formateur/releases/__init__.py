@@ -1,0 +1,1 @@
+"""Installing a newer record without a newer program: fetch, check, compare, switch."""

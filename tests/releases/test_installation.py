@@ -1,0 +1,143 @@
+"""``update --from`` a whole record, as a user runs it."""
+
+import json
+import re
+import subprocess
+import sys
+from collections.abc import Iterator
+from datetime import date, timedelta
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from threading import Thread
+
+import pytest
+
+from formateur.cli import run
+from formateur.record.library import LIBRARY, RECORD_DATE, releases_folder
+from formateur.storage.archive import Archive
+from formateur.storage.summary import polities
+from sweeps import sweep
+
+DAY = RECORD_DATE + timedelta(1)
+DEATH = f"  - {{date: {DAY}, tenure: {{who: ruto, change: died}}, unchecked: true}}\n"
+NEWS = {
+    "kenya/polity.yaml": ("^as_of: .*", f"as_of: {DAY}"),
+    "kenya/history.yaml": ("^sources:", f"{DEATH}sources:"),
+}
+FAULTS = {
+    "lacks kenya/polity.yaml": {"kenya/polity.yaml": None},
+    "lacks iraq/2021.yaml": {"iraq/2021.yaml": None},
+    "unknown person 'nobody'": {"kenya/history.yaml": ("head: ruto", "head: nobody")},
+    "its code its own": {"kenya/polity.yaml": ("code: KEN", "code: DEU")},
+    "constitution-2005.yaml:": {"iraq/constitution-2005.yaml": ("quorum:", "quorem:")},
+    "atlantis has files": {"atlantis/history.yaml": ("", "events: []")},
+    "licence is not known": {"polls/sweden.newest.csv": ("CC0", "mine")},
+    "unknown party 'xyz'": {"polls/berlin.weekly.csv": ("spd", "xyz")},
+    "polls of berlin cannot be read": {"polls/berlin.weekly.csv": (r"\Z", "2026\n")},
+    "places and regions cannot": {"places.yaml": ("kind: former", "kind: polity")},
+    "kenya is in no region": {"world-regions.yaml": ("KEN, ", "")},
+    "front.yaml names": {"front.yaml": ("iraq-2021", "/dev/stdin")},
+    "newarab-2022-02-07.yaml:": {"audits/newarab-2022-02-07.yaml": ("^claims:", "clams:")},
+}
+
+
+@pytest.fixture(autouse=True)
+def _home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("FORMATEUR_HOME", str(tmp_path / "home"))
+    list(polities())  # fills the packaged cache, as a wheel has it
+
+
+@pytest.fixture
+def site(tmp_path: Path) -> Iterator[str]:
+    handler = partial(SimpleHTTPRequestHandler, directory=tmp_path)
+    with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
+        Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        yield f"http://127.0.0.1:{server.server_port}/"
+        server.shutdown()
+
+
+def publish(folder: Path, edits: dict[str, tuple[str, str] | None], day: date = DAY) -> str:
+    """Write the library as an archive, with a replacement in some files, and without others."""
+    files = dict(Archive.from_folder(LIBRARY).files)
+    for name, edit in edits.items():
+        text = files.pop(name, b"").decode()
+        if edit:
+            files[name] = re.sub(*edit, text, count=1, flags=re.MULTILINE).encode()
+    (folder / "record.zip").write_bytes(Archive(day, files).to_bytes())
+    return str(folder / "record.zip")
+
+
+def answer(arguments: str) -> str:
+    """Return what a new process prints."""
+    command = [sys.executable, "-m", "formateur", *arguments.split()]
+    return subprocess.check_output(command, encoding="utf-8")  # noqa: S603
+
+
+def update(source: str) -> int:
+    return run(["update", "--from", source, "--yes"])
+
+
+def test_a_record_is_installed_from_a_site_and_can_be_left_again(
+    tmp_path: Path, site: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    before = answer("brief Kenya")
+    publish(tmp_path, NEWS)
+    assert update(site) == 0
+    assert re.match(r"Kenya: .*\n  New, .*Ruto.*\n  Now: .*\nThe record", capsys.readouterr().out)
+    assert answer("brief Kenya") != before
+    assert json.loads(answer("brief Kenya --format json"))["record_date"] == str(DAY)
+    assert json.loads(answer("new schema overlay"))
+    assert not [*releases_folder().glob("*/cached/germany.history*")]  # the packaged entry serves
+
+    assert update("record") == 0
+    assert "Nothing differs" in capsys.readouterr().out
+    assert update("packaged") == 0
+    assert answer("brief Kenya") == before
+    assert update("previous") == 0
+    assert str(DAY) in answer("--version")
+
+
+def test_nothing_is_installed_unasked(tmp_path: Path) -> None:
+    assert run(["update", "--from", publish(tmp_path, {})]) == 1
+    assert [path.name for path in releases_folder().iterdir()] == ["lock"]
+
+
+@pytest.mark.parametrize("reason", sweep([*FAULTS], quick=[*FAULTS][:3]))
+def test_a_faulty_record_changes_nothing(
+    tmp_path: Path, reason: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert update(publish(tmp_path, FAULTS[reason])) == 2
+    assert reason in capsys.readouterr().err
+    assert [path.name for path in releases_folder().iterdir()] == ["lock"]
+
+
+@pytest.mark.parametrize(("days", "reason"), [(-1, "older"), (99_999, "still to come")])
+def test_a_record_of_a_wrong_day_is_refused(
+    tmp_path: Path, days: int, reason: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert update(publish(tmp_path, {}, RECORD_DATE + timedelta(days))) == 2
+    assert reason in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    ("arguments", "reason"),
+    [
+        ("record", "no address is remembered"),
+        ("previous", "no previous record"),
+        ("missing.zip", "no file"),
+        ("https://a:b/", "no secure address"),
+        ("packaged Kenya", "whole record"),
+    ],
+)
+def test_a_mistake_is_explained(
+    arguments: str, reason: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert run(["update", "--from", *arguments.split()]) == 2
+    assert reason in capsys.readouterr().err
+
+
+@pytest.mark.slow
+def test_the_whole_library_passes_the_checks_of_an_installation(tmp_path: Path) -> None:
+    names = (name for name in Archive.from_folder(LIBRARY).files if name.endswith(".yaml"))
+    assert update(publish(tmp_path, dict.fromkeys(names, (r"\Z", "# changed\n")))) == 0

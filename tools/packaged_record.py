@@ -1,0 +1,31 @@
+"""The packaged record's date and licence, for ``make accept``; and a guard for other scripts."""
+
+import json
+
+from formateur.record.library import LIBRARY, POLITY_FILE, read_data
+from formateur.record.release import MANIFEST, OVERRIDE, PACKAGED, read_release
+from formateur.record.schema import FORMAT
+
+
+def require_packaged() -> None:
+    """Stop a script that writes into the checkout, if it would read another record."""
+    if LIBRARY != PACKAGED:
+        raise SystemExit(f"this works on the checkout's library; set {OVERRIDE}=packaged")
+
+
+def manifest_text() -> str:
+    """Return the manifest, its date moved on to the latest ``as_of`` or poll."""
+    days = [str(read_release(PACKAGED).day)]
+    for path in (*PACKAGED.glob(f"*/{POLITY_FILE}"), *PACKAGED.glob("*/[0-9]*.yaml")):
+        days.append(read_data(path, before="events").get("as_of", ""))
+    for path in PACKAGED.glob("polls/*.newest.csv"):
+        days += (row.partition(",")[0] for row in path.read_text("utf-8").splitlines()[1:])
+    return json.dumps({"format": FORMAT, "date": max(days)}) + "\n"
+
+
+def licence_text() -> str:
+    """Return the terms that travel with every archive."""
+    return (PACKAGED.parents[2] / "LICENSE-DATA").read_text("utf-8")
+
+
+GENERATED = {PACKAGED / MANIFEST: manifest_text, PACKAGED / "LICENSE.txt": licence_text}
