@@ -30,7 +30,7 @@ from formateur.analysis.program.solver import Solver
 from formateur.analysis.queries import next_election
 from formateur.analysis.results import Analysis, Verdict
 from formateur.analysis.routing.routes import Route
-from formateur.deprecation import redirect_deprecations
+from formateur.deprecation import redirect_warnings
 from formateur.record.commitments import commitment
 from formateur.record.events import Act, Election, HeldBallot
 from formateur.record.situation import ActiveCommitment, Situation
@@ -150,7 +150,7 @@ def route_applied(subject: Subject) -> bool | str | None:
     return _check_routes(subject, routes, lambda route: fm.assume(subject.situation, route))
 
 
-@redirect_deprecations(lambda _: None)
+@redirect_warnings(lambda _: None)
 def route_printed(subject: Subject) -> bool | str | None:
     """So does the line that is printed for it."""
     analysis, situation = subject.analysis, subject.situation

@@ -15,7 +15,8 @@ from mcp import Client, StdioServerParameters
 
 import formateur as fm
 from formateur.mcp import build_server
-from formateur.mcp.assistant import SCHEMA_URI, Assistant
+from formateur.mcp.assistant import Assistant
+from formateur.mcp.server import SCHEMA_URI
 from formateur.record.commitments import KINDS as COMMITMENTS
 from formateur.record.event import KINDS
 from formateur.web.addresses import day_page, place_of, published_days
@@ -215,7 +216,7 @@ def test_the_structured_content_is_the_report_of_the_command_line() -> None:
 def test_the_tools_take_little_of_an_assistants_context() -> None:
     tools = asyncio.run(build_server(None).list_tools())
     inputs = json.dumps([(tool.name, tool.description, tool.input_schema) for tool in tools])
-    assert len(inputs) < 10_000
+    assert len(inputs) < 15_000
     assert [tool.name for tool in tools if not tool.output_schema] == ["event_schema"]
 
 

@@ -70,19 +70,24 @@ def publish(path: Path) -> int:
     """
     shipped, own = library_polity(path.stem), load_polity(path.stem)
     events, sources, people = [], {}, {}
-    parties = dict(read_yaml(path).data.get("parties") or {})
-    for formation in own.formations():
-        for event in (entry.event for entry in formation.entries if entry.overlay):
-            events.append({**event.to_data(), "date": event.day})
-            for name in (reference.name for reference in find_references(event)):
-                if name in event.sources and name not in shipped.sources:
-                    sources[name] = formation.sources[name].model_dump(exclude_none=True)
-                elif name in formation.people and name not in shipped.file.people:
-                    people[name] = formation.people[name].model_dump(
-                        exclude_defaults=True, mode="json"
-                    )
+    if any(event.status.needs_review for event in own.merged):
+        raise FormateurError(
+            f"some events are in dispute; decide on them: formateur check {own.id}"
+        )
+    formation = own.formation_on(date.max)
+    defined = read_yaml(path).data.get("parties") or {}
+    new_parties = formation.known_parties.keys() - shipped.file.parties.keys()
+    parties = {key: party for key, party in defined.items() if key in new_parties}
+    for event in (entry.event for entry in own.added if entry.event.kind != "complete"):
+        data = {key: value for key, value in event.to_data().items() if key not in ("seen", "keep")}
+        events.append({**data, "date": event.day})
+        for name in (reference.name for reference in find_references(event)):
+            if name in event.sources and name not in shipped.sources:
+                sources[name] = formation.sources[name].model_dump(exclude_none=True)
+            elif name in formation.people and name not in shipped.file.people:
+                people[name] = formation.people[name].model_dump(exclude_defaults=True, mode="json")
     add_to_library(shipped.id, events, sources, people=people, parties=parties)
-    last_day = max([shipped.ends, *(event["date"] for event in events)])
+    last_day = max([own.ends, *(event["date"] for event in events)])
     set_day(shipped.id, POLITY_FILE, "as_of", max(last_day, shipped.file.as_of))
     if (days := shipped.ranges[-1]).is_day_by_day:
         set_day(shipped.id, formation_files(LIBRARY / shipped.id)[days.id].name, "as_of", last_day)

@@ -18,6 +18,7 @@ Report:
   sources: The sources that are cited, in the order of their first use.
   lists_sources: True if the text numbers and lists its sources; false if it only names the publishers.
   findings: What is so on that day, as the assessment has it; empty for a report of tables or of several days.
+  marks: What is_assumed stands for in this report. It is added for the user's own events or polls, assumed in a scenario, or both.
   record_date: The date of the whole record in use; the record of one polity may end earlier.
   generator: The version of Formateur that printed it, and the day.
 Answer:
@@ -43,6 +44,8 @@ Answer:
   seats_as_of: The day of the election or count that the seats come from; null without seats.
   is_count_current: Whether the record vouches for seats and sides on the day. If not, the verdict and its numbers hold only on the seats of seats_as_of.
   fate: The gravest thing that has befallen the cabinet, such as partner left, lost vote, resigned or coup; null if nothing is on record.
+  complete_until: The last day on which the record is complete, if only the user's events are known after it; else null.
+  set_after_gap: Which of head, cabinet, seats and stage those events have set. The others are as of complete_until.
 FindingItem:
   as_of: The day on which the weakest of its facts was last seen.
   is_current: Whether it can be told as true of the day asked for; if not, it holds only as of that earlier day.

@@ -7,6 +7,8 @@ from enum import Enum
 from inspect import currentframe
 from typing import Any
 
+from formateur.errors import BrokenFileWarning
+
 
 class RemovedInVersion2Warning(FutureWarning):
     """A feature that version 2.0 removes. Python shows a `FutureWarning` by default."""
@@ -17,7 +19,7 @@ class Deprecation(Enum):
 
     Examples
     --------
-    >>> with redirect_deprecations(print):  # doctest: +ELLIPSIS
+    >>> with redirect_warnings(print):  # doctest: +ELLIPSIS
     ...     Deprecation.FORMAT_1.warn()
     Upgrading files of format 1 is deprecated and will be removed in version 2.0; ...
     """
@@ -55,17 +57,18 @@ def _caller_stack_level() -> int:
 
 
 @contextmanager
-def redirect_deprecations(show: Callable[[str], None]) -> Iterator[None]:
-    """Pass the message of each deprecation to ``show``, once; other warnings stay as they are."""
+def redirect_warnings(show: Callable[[str], None]) -> Iterator[None]:
+    """Pass each of Formateur's own warnings to ``show``, once; others stay as they are."""
     show_other, shown = warnings.showwarning, set[str]()
 
     def show_warning(message: Warning | str, *details: Any, **options: Any) -> None:
-        if not isinstance(message, RemovedInVersion2Warning):
+        if not isinstance(message, RemovedInVersion2Warning | BrokenFileWarning):
             show_other(message, *details, **options)
         elif str(message) not in shown:
             shown.add(str(message))
             show(str(message))
 
     with warnings.catch_warnings(action="always", category=RemovedInVersion2Warning):
+        warnings.simplefilter("always", BrokenFileWarning)
         warnings.showwarning = show_warning
         yield

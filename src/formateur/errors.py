@@ -214,6 +214,10 @@ class RecordError(FormateurError):
         super().__init__("\n".join(str(problem) for problem in self.problems))
 
 
+class BrokenFileWarning(UserWarning):
+    """A user's file of one polity is left out of an answer on many, because it cannot be read."""
+
+
 def nearest(name: str, known: Iterable[str]) -> str | None:
     """Return the known name closest to ``name``, or None if none is close.
 

@@ -55,7 +55,7 @@ def test_a_reader_keeps_an_event_breaks_the_file_and_takes_the_event_back(
 
         file = home / "records" / "slovakia.yaml"
         text = file.read_text(encoding="utf-8")
-        file.write_text(text.replace("resigns", "dances"), encoding="utf-8")
+        file.write_text(text.replace("who:", "whom:"), encoding="utf-8")
         line = text[: text.index("resigns")].count("\n") + 1
         problems = page.locator("#server-problems")
         expect(problems).to_contain_text(f"line {line}", timeout=TIMEOUT_MS)

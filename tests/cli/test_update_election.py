@@ -78,7 +78,7 @@ def test_a_result_becomes_an_election_that_cites_the_revision(
     assert seats_today() == SEATS
     situation = fm.load("Austria").on("2026-12-21")
     assert str(situation.state.election_day) == "2026-12-20"
-    (source,) = situation.entries[-1].event.sources
+    (source,) = situation.added_entries[-1].event.sources
     assert situation.formation.sources[source].describe() == (
         f"Wikipedia, {TITLE}, 2026-12-21, "
         "https://en.wikipedia.org/w/index.php?title=2026_Austrian_legislative_election&oldid=1400"

@@ -201,9 +201,11 @@ def test_add_to_a_library_formation_writes_an_overlay(tmp_path: Path, capsys: Ca
     )
     assert (tmp_path / "notes.yaml").read_text(encoding="utf-8") == (
         "format: 2\noverlay: notes\npolity: iraq\nevents:\n"
-        f"  - {BOYCOTT}\n"
-        "    sitting: '2022-02-07'\n    firmness: red line\n    basis: reported\n    id: my-boycott\n"
+        "  - date: 2022-02-06\n"
+        "    commits: {id: my-boycott, by: [siyada], stays_away: president, "
+        "sitting: '2022-02-07', firmness: red line, basis: reported}\n"
         "    sources: [shafaq-2022-02-06]\n"
+        f"    seen: {load('Iraq').ends}\n"
         f"sources:\n  shafaq-2022-02-06: {{title: Report of 2022-02-06, publisher: shafaq.com, url: '{URL}'}}\n"
     )
     assert capsys.readouterr().err.endswith("notes.yaml written\n")
@@ -250,7 +252,11 @@ def test_the_same_event_twice_is_asked_about_even_with_yes(
         ("Canada", "2025-06-12: Carney resigns", "2025: Mark Carney forms a government"),
         ("Ireland", "2025-06-12: Fine Gael leaves the cabinet", "has the cabinet otherwise"),
         ("Slovakia", "2026-11-01: 5 seats go from Smer to PS", "has the seats otherwise"),
-        ("Germany", "CDU/CSU 208, SPD 120, AfD 152, Greens 85, Left 64, SSW 1", "'Election: CDU"),
+        (
+            "Germany",
+            "CDU/CSU 208, SPD 120, AfD 152, Greens 85, Left 64, SSW 1",
+            "name each of CDU and CSU",
+        ),
     ],
 )
 def test_add_does_not_write_what_cannot_be_true_even_with_yes(
@@ -401,7 +407,7 @@ def test_add_knows_an_abstention(tmp_path: Path) -> None:
         URL,
     ]
     assert run([*arguments, "--overlay", "notes.yaml", "--yes"]) == 0
-    expected = "- 2022-02-05: The PUK will abstain on anybody as president."
+    expected = "by: [puk], abstains: {office: president}"
     assert expected in (tmp_path / "notes.yaml").read_text(encoding="utf-8")
 
 

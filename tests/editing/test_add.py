@@ -304,9 +304,11 @@ def test_an_overlay_is_created_and_appended_to(tmp_path: Path) -> None:
         "    incident: x\n"
         "    id: first\n"
         "    sources: [shafaq-2018-12-13]\n"
+        f"    seen: {load('Sweden').ends}\n"
         "  - date: 2018-12-12\n"
         "    incident: y\n"
         "    sources: [shafaq-2018-12-13]\n"
+        f"    seen: {load('Sweden').ends}\n"
         "sources:\n"
         f"  shafaq-2018-12-13: {{title: Report of 2018-12-13, publisher: shafaq.com, url: '{URL['url']}'}}\n"
     )

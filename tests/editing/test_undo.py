@@ -35,7 +35,7 @@ def add(path: Path, sentence: str, url: str = "https://example.org/b", day: date
 
 def open_events(path: Path, polity: str = "germany") -> tuple[FileDraft, list[UserEvent]]:
     draft = FileDraft.open(polity, path)
-    return draft, user_events(draft, draft.load())
+    return draft, user_events(draft)
 
 
 @pytest.fixture

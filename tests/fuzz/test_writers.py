@@ -43,8 +43,13 @@ COMMANDS = (
 
 
 def visible_files(folder: Path) -> dict[Path, bytes]:
+    """The user's files, without the cache, whose entries have checksums."""
     paths = (path for path in folder.rglob("[!.]*") if path.is_file())
-    return {path.relative_to(folder): path.read_bytes() for path in paths}
+    return {
+        path.relative_to(folder): path.read_bytes()
+        for path in paths
+        if path.parent.name != "merged"
+    }
 
 
 @pytest.mark.parametrize("command", COMMANDS)

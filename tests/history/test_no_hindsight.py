@@ -46,7 +46,7 @@ def without_what_came_after(formation: fm.Formation, day: date) -> fm.Formation:
     polity = formation.polity
     if polity:
         polity = replace(polity, history=tuple(e for e in polity.history if e.known <= day))
-    shortened = replace(formation, entries=entries, file=file, polity=polity)
+    shortened = replace(formation, entries=entries, file=file, record=polity)
     vars(shortened)["ends"] = formation.ends  # where the record ends is told on every day
     return shortened
 

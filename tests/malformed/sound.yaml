@@ -68,6 +68,7 @@ events:
   - {date: 2021-01-10, scheduled: {what: election, due: 2025-01, latest: true}, unchecked: true}
   - {2021-01-11: The side of the Blues is unknown., sources: [daily-02]}
   - {2021-01-12: Anna is impeached., sources: [daily-02]}
+  - {2021-01-13: Nothing else has happened., sources: [daily-02]}
 sources:
   daily-01: {title: The Daily, date: 2020-01-05}
   daily-02: {title: The Daily, date: 2020-01-10}

@@ -148,7 +148,7 @@ def test_an_overlay_reaches_the_range_of_each_event_and_is_marked(tmp_path: Path
     polity = fm.load(write_polity(tmp_path), overlays=[overlay])
     days = ("2011-01-04", "2011-01-06", "2015-01-04", "2015-01-06")
     assert [len(polity.on(day).cabinet.parties) for day in days] == [1, 2, 1, 2]
-    assert "You supplied the list of governing parties yourself." in brief_text(polity.on(days[-1]))
+    assert "You supplied the latest on the cabinet's parties." in brief_text(polity.on(days[-1]))
     assert fm.brief(polity.on(days[-1])).title.endswith(", with events of your own")
 
 

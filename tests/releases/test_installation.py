@@ -6,13 +6,11 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from datetime import date, timedelta
-from functools import partial
-from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
-from threading import Thread
 
 import pytest
 
+from december import served
 from formateur.cli import run
 from formateur.record.library import LIBRARY, RECORD_DATE, releases_folder
 from formateur.storage.archive import Archive
@@ -50,11 +48,8 @@ def _home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture
 def site(tmp_path: Path) -> Iterator[str]:
-    handler = partial(SimpleHTTPRequestHandler, directory=tmp_path)
-    with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
-        Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
-        yield f"http://127.0.0.1:{server.server_port}/"
-        server.shutdown()
+    with served(tmp_path) as address:
+        yield address
 
 
 def publish(folder: Path, edits: dict[str, tuple[str, str] | None], day: date = DAY) -> str:

@@ -156,7 +156,7 @@ def test_a_sentence_means_the_same_when_assumed_added_stored_and_printed(
         today=situation.day,
         overlay=file,
     ).write()
-    assert canonical in file.read_text(encoding="utf-8").replace("''", "'")
+    assert parse_sentence(canonical, situation).describe(situation) == canonical
     reloaded = fm.load(situation.formation.id, overlays=[file]).on(situation.day)
     assert describe_event(reloaded.entries[-1], reloaded) == canonical
     assert (reloaded.state, reloaded.cabinet, reloaded.seats) == (

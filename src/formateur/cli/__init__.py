@@ -56,7 +56,7 @@ def run(argv: Sequence[str]) -> int:
     """
     _replace_closed_streams()
     from formateur.cli.commands import app, removal_notice
-    from formateur.deprecation import redirect_deprecations
+    from formateur.deprecation import redirect_warnings
     from formateur.errors import FormateurError, NoFormationError, ProcedureError, RecordError
     from votegames import VotingError
 
@@ -69,7 +69,7 @@ def run(argv: Sequence[str]) -> int:
     if "--fix" not in argv and argv and not argv[0].startswith("-"):
         _warn_of_outdated_files()
     try:
-        with redirect_deprecations(_print_warning):
+        with redirect_warnings(_print_warning):
             app(argv, prog_name="formateur")
     except SystemExit as exit_request:
         if isinstance(exit_request.__context__, BrokenPipeError):  # Typer would exit with 1

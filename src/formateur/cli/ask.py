@@ -75,8 +75,8 @@ def _suggest_commands(situation: "Situation", arguments: str) -> Iterator[str]:
     """Yield commands to try after a brief; ``arguments`` name its place and day."""
     formation = situation.formation
     yield f"More: formateur why {arguments}"
-    if formation.polity and situation.is_past:
-        yield f"Who governs today: formateur brief {formation.polity.id}"
+    if situation.is_past:
+        yield f"Who governs today: formateur brief {formation.record.id}"
 
 
 def why(
@@ -240,10 +240,9 @@ def list_library(
             filters, "filters the table of all polities; give it without a place or --formations"
         )
         formations = [load_by_name(name) for name in formation_ids(places)]
-        polities = dict.fromkeys(item.polity for item in formations if item.polity)
-        if polities and not followed:
-            own = [item for item in formations if item.polity is None]
-            formations = [item for polity in polities for item in polity.formations()] + own
+        polities = {item.record.id: item.record for item in formations}.values()
+        if not followed:
+            formations = [item for polity in polities for item in polity.formations()]
         print_report(formations_report(formations), output_format)
     else:
         from formateur.report.listings.overview import overview

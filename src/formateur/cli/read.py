@@ -74,7 +74,7 @@ def read(
     from formateur.errors import FormateurError
     from formateur.extras import install_hint
     from formateur.news.reading import Reading, read_report
-    from formateur.storage.files import read_overlay
+    from formateur.storage.overlays.overlay import read_overlay
 
     uses_model = bool(model or address)
     if overlay and not uses_model:

@@ -29,6 +29,7 @@ from formateur.cli.options import (
     split_date,
     today,
 )
+from formateur.cli.review import print_merge_of, records_to_review, review
 from formateur.cli.update_release import is_release, update_release
 
 if TYPE_CHECKING:
@@ -189,7 +190,7 @@ def add(
     )
     draft = proposal.draft
     effect = describe_effect(proposal.situation_before, proposal.situation_after)
-    print_text(f"{effect}\n\n{draft.diff}")
+    print_text(f"{effect}\nUnderstood as: {proposal.understood}\n\n{draft.diff}")
     for hint in (*proposal.hints, *proposal.objections):
         typer.echo(hint, err=True)
     is_disputed = proposal.objections and not anyway
@@ -381,7 +382,7 @@ def check(
         list[str] | None,
         typer.Argument(
             metavar="FILE…",
-            help="Formation, constitution or overlay files. With --replay or --stale: places.",
+            help="Formation, constitution or overlay files; or places, for your events on them.",
         ),
     ] = None,
     library: Annotated[
@@ -404,12 +405,26 @@ def check(
     stale: Annotated[
         bool, typer.Option("--stale", help="List past dates with no outcome, and old seat counts.")
     ] = False,
+    keep: Annotated[
+        int | None,
+        typer.Option("--keep", metavar="NUMBER", help="Count this event of yours after all."),
+    ] = None,
+    drop: Annotated[
+        int | None, typer.Option("--drop", metavar="NUMBER", help="Leave out this event of yours.")
+    ] = None,
     output_format: TableFormat = "text",
     overlay: Overlay = None,
     workers: Workers = None,
     scheduler: Scheduler = None,
 ) -> None:
     """Find every problem in your files; --replay the recorded ballots."""
+    is_review = not (stale or replay or library or fix)
+    if is_review and (reviewed := records_to_review(files or (), overlay or ())):
+        reject_options({"--workers": workers, "--scheduler": scheduler}, "goes with --replay")
+        review(reviewed, output_format, keep=keep, drop=drop)
+        return
+    decisions = {"--keep": keep is not None, "--drop": drop is not None}
+    reject_options(decisions, "goes with a place: formateur check Spain --keep 2")
     if stale:
         others = {"--library": library, "--fix": fix, "--replay": replay, "--overlay": overlay}
         reject_options(
@@ -435,11 +450,13 @@ def _list_stale(places: Sequence[str], output_format: str) -> None:
     """Print what is overdue or old in some polities, or in all, with the user's own events."""
     from formateur.record.library import library_polities, polity_id_of
     from formateur.report.listings.stale import stale_report
-    from formateur.storage.files import load_polity
+    from formateur.storage.files import load_or_library
     from formateur.storage.lookup import find_polity
 
     polity_ids = [find_polity(polity_id_of(place)) for place in places] or library_polities()
-    print_report(stale_report(map(load_polity, dict.fromkeys(polity_ids)), today()), output_format)
+    print_report(
+        stale_report(map(load_or_library, dict.fromkeys(polity_ids)), today()), output_format
+    )
 
 
 def _upgrade(paths: list[Path]) -> None:
@@ -466,14 +483,13 @@ def _validate(files: list[Path], *, library: bool) -> None:
     if not paths:
         raise typer.BadParameter("name at least one file, or --library")
     if places := [path for path in files if not (path.suffix or path.exists())]:
-        raise typer.BadParameter(
-            f"there is no file '{places[0]}'; to check a place, add --stale or --replay"
-        )
+        raise typer.BadParameter(f"there is no file '{places[0]}'; name either files or places")
     has_errors = False
     for path in paths:
         problems = check_file(path, strict=library, other_files=paths)
         for problem in problems:
             typer.echo(str(problem))
+        print_merge_of(path)
         if any(not problem.warning for problem in problems):
             has_errors = True
         else:

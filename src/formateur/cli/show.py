@@ -147,6 +147,9 @@ def mcp(
             metavar="ADDRESS", help="The site that answers link to. Default: 'formateur serve'."
         ),
     ] = None,
+    allow_write: Annotated[
+        bool, typer.Option("--allow-write", help="Let it save events that it has previewed.")
+    ] = False,
 ) -> None:
     """A server for AI assistants (Model Context Protocol)."""
     import sys
@@ -162,4 +165,4 @@ def mcp(
             f"This command is for your assistant to start, and now waits for it. {keys} ends it.",
             err=True,
         )
-    build_server(url).run()
+    build_server(url, allow_write=allow_write).run()

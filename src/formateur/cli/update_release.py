@@ -65,6 +65,7 @@ def update_release(source: str, *, yes: bool) -> None:
 
 def _install(store: "Store", source: str, ask: "Callable[[Release], None]") -> "Release":
     from formateur.errors import FormateurError
+    from formateur.record.library import user_record
     from formateur.releases.installation import archive_address, fetch_archive, prepare
 
     if source.lower() == "record" and not (source := store.state().address):
@@ -76,8 +77,12 @@ def _install(store: "Store", source: str, ask: "Callable[[Release], None]") -> "
         typer.echo(f"asking {archive_address(address)} …", err=True)
     with progress_line("checking") as progress:
         candidate = prepare(store, fetch_archive(source), today(), progress)
-    for lines in candidate.changes.values():
+    for polity_id, lines in candidate.changes.items():
         print_text("\n  ".join(lines))
+        if user_record(polity_id).is_file():
+            print_text(
+                f"  Your own events are merged with it. Afterwards: formateur check {polity_id}"
+            )
     ask(candidate.release)
     is_new_address = address not in ("", store.state().address)
     store.switch(candidate.release, address=address)

@@ -51,7 +51,7 @@ def due_ballot(state: State, context: Context, step_id: str, ballot_id: str | No
     track, step = state.require_track(context, step_id), context.procedure.steps[step_id]
     if not step.ballots:
         raise cited_error(f"{step_id} is no vote; record it as something that was done", step.cite)
-    index, _ = _ballot_position(track, step, context.day)
+    index, _ = ballot_position(track, step, context.day)
     ballot = step.ballots[index]
     cite = ballot.cite or step.cite
     if ballot_id is not None and ballot_id != ballot.id:
@@ -90,7 +90,7 @@ def _describe_gap_violation(gap: Gap, previous_day: date, day: date) -> str | No
     return None
 
 
-def _ballot_position(track: Track, step: Step, day: date) -> tuple[int, int]:
+def ballot_position(track: Track, step: Step, day: date) -> tuple[int, int]:
     """Return the index of the ballot that is due, and how often it has been held."""
     restarts = step.each_sitting == "restart" and track.last_ballot not in (None, day)
     return (0, 0) if restarts else (track.ballot_index(step), track.times_held)
@@ -112,7 +112,7 @@ def apply_ballot(state: State, context: Context, decided: DecidedBallot) -> Stat
         return apply_inquorate_sitting(state, context, decided.step)
     person = _person_voted_on(track.nominee, decided.candidates)
     _check_candidate_attempts(state, step, person, decided.step)
-    index, times_held = _ballot_position(track, step, context.day)
+    index, times_held = ballot_position(track, step, context.day)
     track = replace(
         track,
         ballot=index,
@@ -272,7 +272,7 @@ def apply_inquorate_sitting(state: State, context: Context, step_id: str) -> Sta
         return state  # an act is merely postponed
     match step.no_quorum:
         case "counts":
-            index, times_held = _ballot_position(track, step, context.day)
+            index, times_held = ballot_position(track, step, context.day)
             track = replace(track, ballot=index, times_held=times_held + 1, last_ballot=context.day)
             return _apply_failed_ballot(
                 state.replace_track(track), context, track, (), always_false

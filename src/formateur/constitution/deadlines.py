@@ -34,6 +34,8 @@ class StartedDeadline:
     reached
         The day from which it is binding. None while its step lies ahead, since nobody can be late
         for a step that may never be reached.
+    is_unseen
+        True if the record does not cover its last day, so that it is not known to be missed.
     """
 
     id: str
@@ -43,6 +45,7 @@ class StartedDeadline:
     cite: str | None
     stopped: date | None = None
     reached: date | None = None
+    is_unseen: bool = False
 
     @property
     def is_binding(self) -> bool:
@@ -56,7 +59,9 @@ class StartedDeadline:
 
     def days_overdue(self, day: date) -> int:
         """Return the days past the due date on ``day``, or when it stopped; 0 if not overdue."""
-        return max(0, ((self.stopped or day) - self.due).days) if self.is_binding else 0
+        if self.is_unseen or not self.is_binding:
+            return 0
+        return max(0, ((self.stopped or day) - self.due).days)
 
     def is_running_on(self, day: date) -> bool:
         """Return whether it has not stopped, and is either binding or not yet past on ``day``."""

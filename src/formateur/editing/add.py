@@ -3,31 +3,37 @@
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from itertools import chain
+from itertools import chain, product
 from pathlib import Path
 from typing import Any
 
+from formateur.editing.elections import complete_election
+from formateur.editing.typed_events import TypedEvent
 from formateur.editing.writing import (
     Addition,
+    Data,
     FileDraft,
+    check_addition,
     cite_source,
-    describe_conflicts,
-    describe_entry,
     describe_record,
-    new_overlay_text,
 )
 from formateur.errors import FormateurError, Problem, RecordError, SentenceError
-from formateur.formatting import format_date
+from formateur.formatting import count, format_date
 from formateur.record.contradictions import QUALIFIERS, superseded_commitments
-from formateur.record.event import KINDS, Entry
+from formateur.record.descriptions import describe_entry, describe_last_step
+from formateur.record.event import KINDS, entries_of, sort_entries
 from formateur.record.formation import Formation
+from formateur.record.library import is_library_polity
+from formateur.record.schema import OverlayFile
 from formateur.record.situation import Situation
+from formateur.record.yaml_document import Document
 from formateur.storage.checks.validation import raise_on_errors, record_problems
-from formateur.storage.event_log import serialize_event, unique_name
-from formateur.storage.files import apply_overlay
-from formateur.storage.formats.yaml_reader import parse_yaml
-from formateur.syntax.parser import ParsedSentence, add_people, parse_free_text
-from formateur.voting.scalars import parse_date
+from formateur.storage.event_log import explicit_entry, serialize_event, unique_name, validate_event
+from formateur.storage.overlays.pairing import is_same_event, size_of_event
+from formateur.syntax.parser import ParsedSentence, add_people, build_event, parse_free_text
+from formateur.voting.scalars import FrozenModel, Source, parse_date
+
+Serializer = Callable[[str, Data, Mapping[str, Any], Situation], Data]
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,6 +48,8 @@ class Proposal:
         Makes the same proposal on another draft of that file.
     situation_before, situation_after
         The situation at the end of the event's day, without and with the event.
+    understood
+        The event in its canonical wording.
     hints
         Notes and warnings to show to the user before writing.
     objections
@@ -53,6 +61,7 @@ class Proposal:
     repeat_on: Callable[[FileDraft], "Proposal"]
     situation_before: Situation
     situation_after: Situation
+    understood: str
     hints: tuple[str, ...] = ()
     objections: tuple[str, ...] = ()
 
@@ -79,7 +88,7 @@ class Proposal:
 def propose_event(
     name: str,
     day: date,
-    sentence: str | ParsedSentence,
+    sentence: str | ParsedSentence | TypedEvent,
     source: Mapping[str, str | None],
     extra_keys: Mapping[str, str | None] | None = None,
     *,
@@ -94,7 +103,7 @@ def propose_event(
     name
         The id of a polity or formation in the library, or the path of a formation file.
     day, sentence
-        When the event happened, and what happened: as text, or already parsed.
+        When the event happened, and what happened: as text, already parsed, or typed.
     source
         ``url`` is an address, or the id of a source that the record has. ``title``, ``publisher``
         and ``date`` describe a new source.
@@ -127,22 +136,39 @@ def propose_event(
     def propose_on(draft: FileDraft) -> Proposal:
         before = draft.on(day)
         wording, parsed = _interpret(sentence, before)
-        source_id, new_source = _resolve_source(before.formation, day, source)
-        draft = draft.add(_addition(wording, parsed, given_keys, before, source_id, new_source))
+        source_id, new_source = _resolve_source(draft.sources_on(day), day, source)
+        # A sentence could mean something else to a later library, and keys cannot.
+        serialize = explicit_entry if is_library_polity(draft.name) else serialize_event
+        entries = _build_entries(wording, parsed, given_keys, before, serialize)
+        events = [{**entry, "sources": [source_id]} for entry in entries]
+        addition = Addition(events, *_definitions(parsed, before), new_source)
         try:
-            after = draft.on(day)
+            checked = check_addition(draft, addition, day)
         except RecordError as error:
             raise _quote_record(error.problems, parsed, before) from None
-        warnings = _new_warnings(before, after)
+        warnings = _new_warnings(before, checked.after)
         hints = (*parsed.notes, *_open_ended_hints(parsed, given_keys, before), *warnings)
-        objections = (*_duplicates(before, after), *describe_conflicts(before, after))
-        return Proposal(draft, repeat_on, before, after, hints, objections)
+        objections = (
+            *parsed.doubts,
+            *(
+                _duplicates(parsed, given_keys, before)
+                or checked.objections
+                or _near_repeats(parsed, before)
+            ),
+        )
+        understood = parsed.describe(before)
+        return Proposal(
+            checked.draft, repeat_on, before, checked.after, understood, hints, objections
+        )
 
     return propose_on(previous.draft if previous else FileDraft.open(name, overlay))
 
 
 def _new_warnings(before: Situation, after: Situation) -> list[str]:
     """Return the warnings about places of the record that had none before the event."""
+    if after.state.election_day != before.state.election_day and after.formation.polity:
+        pledges = count(len(after.commitments), "pledge")
+        return [f"Still counted from before the election: {pledges}."] if after.commitments else []
     problems = record_problems(after.formation)
     known = {problem.where for problem in record_problems(before.formation)} if problems else ()
     return [str(problem) for problem in problems if problem.where not in known]
@@ -154,26 +180,50 @@ def _quote_record(
     """Return an error whose last problem also says what the record has on the event's subject."""
     kinds = [key for key in chain(*parsed.events) if key in KINDS]
     quoted = describe_record(situation, chain(*(KINDS[kind].SUBJECTS for kind in kinds)))
+    if not (situation.may_skip_steps or {"act", "ballot", "lost_sitting"}.isdisjoint(kinds)):
+        quoted = describe_last_step(situation)
+    if situation.missed_election and "election" not in kinds:
+        quoted = ""  # the message says what is missing
     *others, last = problems
     message = f"{last.message}. {quoted}" if quoted else last.message
     return RecordError([*others, replace(last, message=message)])
 
 
-def _duplicates(before: Situation, after: Situation) -> tuple[str, ...]:
-    """Describe the events on record for a day that say the same as one that has been added."""
-    old_keys = {entry.key for entry in before.entries}
-    added = [_comparable_content(entry) for entry in after.entries if entry.key not in old_keys]
+def _duplicates(
+    parsed: ParsedSentence, extra_keys: Mapping[str, Any], situation: Situation
+) -> tuple[str, ...]:
+    """Describe the events on record for a day that say the same as a sentence."""
+    added = [
+        *map(
+            _content, (explicit_entry("", event, extra_keys, situation) for event in parsed.events)
+        )
+    ]
     return tuple(
-        f"That day has the same event. {describe_entry(entry, before)}"
-        for entry in before.entries
-        if entry.day == before.day and _comparable_content(entry) in added
+        f"That day has the same event. {describe_entry(entry, situation)}"
+        for entry in (*situation.formation.earlier, *situation.entries)
+        if entry.day == situation.day and _content(entry.event.to_data()) in added
     )
 
 
-def _comparable_content(entry: Entry) -> tuple[str, Any]:
+def _near_repeats(parsed: ParsedSentence, situation: Situation) -> list[str]:
+    """Describe the user's elections and moves of seats that a sentence may repeat."""
+    events = (build_event(event, situation.day) for event in parsed.events)
+    new = [
+        entry for entry in entries_of(events) if entry.event.kind in ("election", "seats", "split")
+    ]
+    return [
+        f"You have a like event already. {describe_entry(earlier, situation)}"
+        for entry, earlier in product(new, situation.formation.record.added)
+        if is_same_event(entry, earlier)
+        and size_of_event(entry.what) == size_of_event(earlier.what)
+    ]
+
+
+def _content(entry: Data) -> tuple[str, Any]:
     """Return what happened at an event, without the id that every commitment has of its own."""
-    body = entry.event.to_data()[entry.event.kind]
-    return entry.event.kind, {**body, "id": None} if entry.what.ref else body
+    event = validate_event({**entry, "unchecked": True}, "")
+    body = event.to_data()[event.kind]
+    return event.kind, {**body, "id": None} if event.what.ref else body
 
 
 def apply_sentence(formation: Formation, day: date, sentence: str | ParsedSentence) -> Formation:
@@ -188,47 +238,55 @@ def apply_sentence(formation: Formation, day: date, sentence: str | ParsedSenten
     """
     formation = formation.extend_to(day)
     situation = formation.on(day, known=date.max)
-    name = unique_name("proposed", {*formation.overlays, *formation.sources})
+    name = unique_name("proposed", {*formation.documents, *formation.sources})
     wording, parsed = _interpret(sentence, situation)
-    source = {"title": "A report", "publisher": "unknown", "url": f"https://example.org/{name}"}
-    addition = _addition(wording, parsed, {}, situation, name, {name: source})
-    text = addition.append_to(new_overlay_text(Path(name), formation.id), name)
-    updated = apply_overlay(formation, parse_yaml(text, name))
+    entries = _build_entries(wording, parsed, {}, situation, explicit_entry)
+    events = [validate_event({**entry, "sources": [name]}, wording) for entry in entries]
+    overlay = OverlayFile(overlay=name, polity=formation.id, parties=dict(parsed.parties))
+    updated = replace(
+        formation,
+        entries=sort_entries([*formation.entries, *entries_of(events, name)]),
+        sources={**formation.sources, name: Source(title="A report")},
+        people={**formation.people, **parsed.people},
+        documents={**formation.documents, name: Document(name, "", {})},
+        overlays={**formation.overlays, name: overlay},
+    )
     if violations := updated.on(day, known=date.max).forbidden[len(situation.forbidden) :]:
         raise SentenceError(wording, violations[0].message)
     raise_on_errors(record_problems(updated, header=False))
     return updated
 
 
-def _addition(
-    wording: str,
-    parsed: ParsedSentence,
-    extra_keys: Mapping[str, Any],
-    situation: Situation,
-    source_id: str,
-    new_source: dict[str, Any],
-) -> Addition:
-    """Return the entries of a parsed sentence, each citing a source, with its new people."""
-    entries = _build_entries(wording, parsed, extra_keys, situation)
+def _definitions(parsed: ParsedSentence, situation: Situation) -> tuple[Data, Data]:
+    """Return the people and the parties that a sentence brings in, as a file has them."""
     known = situation.formation.known_people  # somebody of another range keeps their definition
-    people = {
-        person_id: known.get(person_id, person).model_dump(mode="json", exclude_defaults=True)
-        for person_id, person in parsed.people.items()
+    people = {key: known.get(key, person) for key, person in parsed.people.items()}
+    return _as_data(people), _as_data(parsed.parties)
+
+
+def _as_data(models: Mapping[str, FrozenModel]) -> Data:
+    return {
+        key: model.model_dump(mode="json", exclude_defaults=True) for key, model in models.items()
     }
-    events = [{**entry, "sources": [source_id]} for entry in entries]
-    return Addition(events, people, sources=new_source)
 
 
-def _interpret(sentence: str | ParsedSentence, situation: Situation) -> tuple[str, ParsedSentence]:
-    """Return a sentence both as text and parsed, given either form."""
+def _interpret(
+    sentence: str | ParsedSentence | TypedEvent, situation: Situation
+) -> tuple[str, ParsedSentence]:
+    """Return an event both as text and parsed, given any form."""
     if isinstance(sentence, str):
-        return sentence, parse_free_text(sentence, situation)
-    return sentence.describe(situation), sentence
+        return sentence, complete_election(parse_free_text(sentence, situation), situation)
+    parsed = sentence.interpret(situation) if isinstance(sentence, TypedEvent) else sentence
+    return parsed.describe(situation), parsed
 
 
 def _build_entries(
-    sentence: str, parsed: ParsedSentence, extra_keys: Mapping[str, Any], situation: Situation
-) -> Iterator[dict[Any, Any]]:
+    sentence: str,
+    parsed: ParsedSentence,
+    extra_keys: Mapping[str, Any],
+    situation: Situation,
+    serialize: Serializer,
+) -> Iterator[Data]:
     """Yield the file entries for a sentence, after entries that lift commitments it supersedes."""
     situation = add_people(situation, parsed.people)
     is_firm = (
@@ -239,14 +297,14 @@ def _build_entries(
         superseded_commitments(parsed.commitments if is_firm else (), situation)
     )
     yield from (
-        serialize_event(sentence, {"lifts": {"id": commitment_id}}, {}, situation)
+        serialize(sentence, {"lifts": {"id": commitment_id}}, {}, situation)
         for commitment_id in superseded
     )
-    yield from (serialize_event(sentence, event, extra_keys, situation) for event in parsed.events)
+    yield from (serialize(sentence, event, extra_keys, situation) for event in parsed.events)
 
 
 def _resolve_source(
-    formation: Formation, day: date, source: Mapping[str, str | None]
+    sources: Mapping[str, Source], day: date, source: Mapping[str, str | None]
 ) -> tuple[str, dict[str, Any]]:
     """Return the id of the source to cite, and a mapping that defines it if it is new."""
     try:
@@ -255,7 +313,7 @@ def _resolve_source(
         raise FormateurError(f"--published: {error}") from None
     details = {"title": source.get("title"), "publisher": source.get("publisher")}
     url_or_id = (source.get("url") or "").strip()
-    return cite_source(formation.sources, day, url_or_id, **details, date=published)
+    return cite_source(sources, day, url_or_id, **details, date=published)
 
 
 def _open_ended_hints(

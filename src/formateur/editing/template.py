@@ -330,7 +330,7 @@ def new_constitution(title: str) -> Template:
 
 def new_overlay(formation: Formation) -> Template:
     """Return a starter overlay for a formation, with one sample event on its last day."""
-    name = formation.polity.id if formation.polity else formation.id
+    name = formation.record.id
     text = (
         _read_template("overlay")
         .replace("POLITY", name)

@@ -1,20 +1,19 @@
-"""List the events of a user's file, and delete one (see ``writing.py`` for the write)."""
+"""List the events of a user's file, and delete or overrule one (see ``writing.py``)."""
 
 from bisect import bisect_right
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from typing import Any
 
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, RecordError
-from formateur.formatting import sentence
 from formateur.record.descriptions import describe_event
-from formateur.record.event import Entry
 from formateur.record.formation import Formation
-from formateur.record.polity import Polity
-from formateur.record.yaml_document import Document
-from formateur.storage.event_log import days_of
-from formateur.storage.formats.yaml_edit import delete_entry
+from formateur.record.merged_events import MergedEvent, MergeStatus
+from formateur.storage.checks.validation import raise_on_errors
+from formateur.storage.event_log import sentence_date_key
+from formateur.storage.formats.yaml_edit import delete_entry, insert_before, replace_scalar
 from formateur.storage.formats.yaml_reader import parse_yaml
 from formateur.voting.scalars import Source
 
@@ -28,60 +27,96 @@ class UserEvent:
     indices
         Its places in the file's ``events``. A commitment has several if it was written together
         with the end of the commitments that it supersedes.
+    status, reason
+        What merging has made of it, and why.
     """
 
     indices: tuple[int, ...]
     day: date
     text: str
     sources: tuple[Source, ...]
+    status: MergeStatus = MergeStatus.KEPT
+    reason: str = ""
 
 
-def user_events(draft: FileDraft, record: Polity | Formation) -> list[UserEvent]:
-    """Return the events of a valid file in its order; ``record`` comes from `FileDraft.load`."""
+def user_events(draft: FileDraft) -> list[UserEvent]:
+    """Return the events of a file in its order; raise `RecordError` if it is malformed."""
+    formation = draft.record.formation_on(date.max)
+    merged = draft.record.merged if formation.overlays else _events_of_file(draft, formation)
+    own = [event for event in merged if event.file == str(draft.path)]
+    groups: list[list[MergedEvent]] = []
+    for event in sorted(own, key=lambda event: event.position):
+        group = [event]
+        while groups and _belongs_with(groups[-1][-1], event):
+            group = groups.pop() + group
+        groups.append(group)
+    return [_as_one(group, formation.sources) for group in groups]
+
+
+def _as_one(group: Sequence[MergedEvent], sources: Mapping[str, Source]) -> UserEvent:
+    last, positions = group[-1], dict.fromkeys(event.position for event in group)
+    text = " ".join(event.text for event in group)
+    cited = tuple(filter(None, map(sources.get, last.sources)))
+    return UserEvent(tuple(positions), last.day, text, cited, last.status, last.reason)
+
+
+def _events_of_file(draft: FileDraft, formation: Formation) -> Iterator[MergedEvent]:
+    """Yield the events of a self-contained file, all of which count."""
     document = parse_yaml(draft.text, str(draft.path))
-    rows = dict(sorted(_entries_by_index(document, record)))
-    events: list[UserEvent] = []
-    for index, (formation, entries) in rows.items():
-        situation = formation.on(entries[0].day, known=date.max)
-        text = " ".join(sentence(describe_event(entry, situation)) for entry in entries)
-        sources = tuple(formation.sources[name] for name in entries[0].event.sources)
-        event = UserEvent((index,), entries[0].day, text, sources)
-        while events and _supersedes(entries[-1], rows[events[-1].indices[-1]][1][-1]):
-            lift = events.pop()
-            event = replace(
-                event, indices=lift.indices + event.indices, text=f"{lift.text} {event.text}"
-            )
-        events.append(event)
+    starts = [document.place(("events", i)) for i in range(len(document.data.get("events") or ()))]
+    for entry in formation.entries:
+        place = formation.documents[entry.origin].place(("events", entry.index))
+        text = describe_event(entry, formation.on(entry.day, known=date.max))
+        position, event = bisect_right(starts, place) - 1, entry.event
+        yield MergedEvent(
+            document.name, position, place[0], event.day, event.kind, text, event.sources
+        )
+
+
+def _belongs_with(previous: MergedEvent, event: MergedEvent) -> bool:
+    """True for events of one sentence, and for a commitment that ``add`` ended to make room."""
+    is_same_report = (event.day, event.sources) == (previous.day, previous.sources)
+    is_superseded = is_same_report and (previous.kind, event.kind) == ("lifts", "commits")
+    return is_superseded or previous.position == event.position
+
+
+def overrule(draft: FileDraft, indices: Sequence[int], *, keep: bool) -> None:
+    """Write into an overlay that some events count whatever the library has, or are left out.
+
+    Raises
+    ------
+    FormateurError
+        If the file has changed since, or the record would be impossible. The file is unchanged.
+    """
+
+    def decide(current: FileDraft) -> FileDraft:
+        text, events = current.text, _events_at(current, indices, draft)
+        for index in {*indices}:
+            if "keep" in events[index]:
+                text = replace_scalar(text, ("events", index, "keep"), keep)
+            else:
+                text = insert_before(text, ("events", index, [*events[index]][-1]), "keep", keep)
+        decided = replace(current, text=text)
+        for event in decided.record.merged:
+            if event.file == str(draft.path) and event.position in indices:
+                raise_on_errors(event.problems)
+        return decided
+
+    draft.write(decide)
+
+
+def _events_at(current: FileDraft, indices: Sequence[int], seen: FileDraft) -> list[Any]:
+    """Return a file's events as plain data, if it is still as it was ``seen`` and has these."""
+    if current.text != seen.text:
+        raise FormateurError("the file has changed meanwhile; look at its events again")
+    events: list[Any] = parse_yaml(current.text, str(current.path)).data.get("events") or []
+    if not indices or not {*indices} <= {*range(len(events))}:
+        raise FormateurError(f"{current.path} has no such event; look at its events again")
     return events
 
 
-def _entries_by_index(
-    document: Document, record: Polity | Formation
-) -> Iterator[tuple[int, tuple[Formation, list[Entry]]]]:
-    """Yield the entries that each item of a file's ``events`` became; a sentence may be several."""
-    starts = [document.place(("events", i)) for i in range(len(document.data.get("events") or ()))]
-    if isinstance(record, Polity):
-        formations = {record.formation_on(day) for day in days_of(document)}
-    else:
-        formations = {record}
-    for formation in formations:
-        grouped: dict[int, list[Entry]] = {}
-        for entry in formation.entries:
-            origin = formation.documents[entry.origin]
-            if origin.name == document.name:
-                index = bisect_right(starts, origin.place(("events", entry.index))) - 1
-                grouped.setdefault(index, []).append(entry)
-        yield from ((index, (formation, entries)) for index, entries in grouped.items())
-
-
-def _supersedes(entry: Entry, previous: Entry) -> bool:
-    """Return whether ``add`` would have written the previous entry to make room for this one."""
-    is_same_report = (entry.day, entry.event.sources) == (previous.day, previous.event.sources)
-    return is_same_report and (previous.event.kind, entry.event.kind) == ("lifts", "commits")
-
-
 def delete_events(draft: FileDraft, indices: Sequence[int]) -> None:
-    """Delete events from a user's file, with the sources that nothing else in it cites.
+    """Delete events from a user's file, with the sources, people and parties only they name.
 
     Everything else stays byte for byte. The write is that of `FileDraft.write`.
 
@@ -100,11 +135,10 @@ def delete_events(draft: FileDraft, indices: Sequence[int]) -> None:
     """
 
     def delete(current: FileDraft) -> FileDraft:
-        if current.text != draft.text:
-            raise FormateurError("the file has changed meanwhile; look at its events again")
-        return replace(current, text=_without_events(current, indices))
+        events = _events_at(current, indices, draft)
+        return replace(current, text=_without_events(current, events, indices))
 
-    draft.load()  # so that problems it has already are not blamed on the deletion
+    draft.on(draft.record.ends)  # so that problems it has already are not blamed on the deletion
     try:
         draft.write(delete)
     except RecordError as error:
@@ -114,17 +148,36 @@ def delete_events(draft: FileDraft, indices: Sequence[int]) -> None:
         ) from None
 
 
-def _without_events(draft: FileDraft, indices: Sequence[int]) -> str:
+def take_back(written: FileDraft) -> None:
+    """Delete the events that a draft added to its file, with the errors of `delete_events`."""
+    current = FileDraft.open(written.name, written.path)
+    old, new, present = (
+        parse_yaml(text, str(written.path)).data.get("events") or [] if text else []
+        for text in (written.old_text, written.text, current.text)
+    )
+    indices: list[int] = []
+    for event in new[len(old) :]:
+        places = [i for i, other in enumerate(present) if other == event and i not in indices]
+        if not places:
+            raise FormateurError(
+                f"they have been edited in {written.path} since; look at them there"
+            )
+        indices.append(places[-1])
+    delete_events(current, indices)
+
+
+def _without_events(draft: FileDraft, events: Sequence[Any], indices: Sequence[int]) -> str:
     text, name = draft.text, str(draft.path)
-    events = parse_yaml(text, name).data.get("events") or []
-    if not indices or not {*indices} <= {*range(len(events))}:
-        raise FormateurError(f"{name} has no such event; look at its events again")
     for index in sorted({*indices}, reverse=True):
         text = delete_entry(text, name, "events", index)
-    rest = parse_yaml(text, name).data
-    # A source can be cited at any depth, and also outside the events.
-    deleted, kept = repr([events[index] for index in indices]), repr({**rest, "sources": None})
-    for source in rest.get("sources") or {}:
-        if repr(source) in deleted and repr(source) not in kept:
-            text = delete_entry(text, name, "sources", source)
+    deleted = repr([events[index] for index in indices])
+    # A sentence names people and parties in words, so there only sources are known to be unused.
+    has_ids = "overlay" in parse_yaml(text, name).data and not any(map(sentence_date_key, events))
+    sections = ("sources", "people", "parties") if has_ids else ("sources",)
+    for section in sections:
+        rest = parse_yaml(text, name).data
+        kept = repr({**rest, section: None})  # an id can stand at any depth
+        for key in rest.get(section) or {}:
+            if repr(key) in deleted and repr(key) not in kept:
+                text = delete_entry(text, name, section, key)
     return text

@@ -1,18 +1,19 @@
 """Compare the rows of a table with the record, and turn the differences into events."""
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import cached_property
 
+from formateur.editing.elections import INDEPENDENTS, joint_seats, new_id, with_aftermath
 from formateur.editing.table_rows import NEW_PARTY, VACANT, Row
 from formateur.editing.writing import (
     Addition,
     Data,
     FileDraft,
+    check_addition,
     cite_source,
-    describe_conflicts,
     describe_record,
 )
 from formateur.errors import FormateurError, ModelError, Problem, RecordError, suggest
@@ -23,17 +24,13 @@ from formateur.record.events import Election
 from formateur.record.events.governments import DueDate, Scheduled
 from formateur.record.party_names import PartyNames
 from formateur.record.person_names import find_person
-from formateur.record.polity import ONE_DAY
 from formateur.record.schema import Party, Person
 from formateur.record.situation import Situation
-from formateur.storage.checks.header_checks import RESERVED_IDS
 from formateur.storage.event_log import unique_name
 from formateur.storage.polities import library_polity
-from formateur.syntax.name_slots import make_id
-from formateur.voting.scalars import RESERVED_WORDS, WEB_URL
+from formateur.voting.scalars import WEB_URL
 
 WIKIDATA_ID = re.compile(r"Q\d+")
-INDEPENDENTS = re.compile(r"independents?|others?( parties)?", re.IGNORECASE)
 STATUSES = ("acting", "caretaker", "junta")
 
 
@@ -69,8 +66,10 @@ class Update:
     new_parties: list[str] = field(default_factory=list)
 
     def situations(self) -> tuple[Situation, Situation]:
-        """Return today's situation without and with the new events."""
-        return FileDraft.open(self.draft.name).on(self.today), self.draft.on(self.today)
+        """Return the latest situation without and with the new events."""
+        return FileDraft.open(self.draft.name).record.on(self.today), self.draft.record.on(
+            self.today
+        )
 
     def write(self) -> None:
         """Add the events to the file as it is now; see `FileDraft.write`.
@@ -105,10 +104,9 @@ def compare_rows(rows: Sequence[Row], today: date, draft: FileDraft) -> Update:
         try:
             comparison = RowComparison(group, update.draft, current)
             if event := make_event(comparison):
-                extended = update.draft.add(comparison.addition(event))
-                before, after = update.draft.on(event["date"]), extended.on(event["date"])
-                update.objections += describe_conflicts(before, after)
-                update.draft, current = extended, extended.on(today)
+                checked = check_addition(update.draft, comparison.addition(event), event["date"])
+                update.objections += checked.objections
+                update.draft, current = checked.draft, checked.draft.on(today)
                 update.new_parties += [party["name"] for party in comparison.parties.values()]
                 place = capitalize(current.procedure.country)
                 update.changes.append(f"{place}: {comparison.change} ({comparison.source})")
@@ -221,10 +219,6 @@ class RowComparison:
         self._require_newer_than_record(
             "head", since, (Subject.GOVERNMENT, Subject.CABINET), incumbent
         )
-        if election := self._missed_election((since or self.as_of) - ONE_DAY):
-            message = f"the election {election.when} has no result on record; record that first"
-            remedy = "with a table of seats, or give its new date as next_election in a row alone"
-            raise _error(row, "since", f"{message}, {remedy}")
         head = incumbent if is_incumbent else self._person_id("head", "party")
         government = {"head": head, "cabinet": cabinet, "support": support, "status": status}
         details = [
@@ -300,7 +294,7 @@ class RowComparison:
             if upper_rows := self.rows[len(rows) :]:
                 houses[joined[1]], _ = self._seats(upper_rows)
                 self.change += f"; {self._describe_seats(houses[joined[1]], is_upper=True)}"
-            event_data = _joint_seats(situation, houses)
+            event_data = joint_seats(situation, houses)
         elif is_upper:
             event_data["chamber"] = "upper"
         else:
@@ -312,7 +306,7 @@ class RowComparison:
             event_data["first_sitting"] = pending.first_sitting
         if is_new_election or pending:
             self.change = f"elected on {format_date(self.as_of)}: {self.change}"
-            return {"date": self.as_of, "election": self._to_election_result(event_data)}
+            return {"date": self.as_of, "election": with_aftermath(event_data, situation)}
         if due is None:
             return {"date": self.as_of, "count": event_data}
         self.change += f"; taken as the result of the election {due.when}"
@@ -320,18 +314,8 @@ class RowComparison:
         return {
             "date": due.due.last_day,
             "observed": is_vague,
-            "election": self._to_election_result(event_data),
+            "election": with_aftermath(event_data, situation),
         }
-
-    def _to_election_result(self, event_data: Data) -> Data:
-        """Return an election's data, marked ``continues`` if no government formation follows."""
-        polity = self.current.formation.polity
-        system = polity.file.system if polity else "parliamentary"
-        is_formed = system in ("parliamentary", "semi-presidential")
-        if polity and system in ("monarchy", "supranational"):  # Spain is one, and so is Qatar
-            held = [entry.what for entry in polity.history if isinstance(entry.what, Election)]
-            is_formed = bool(held) and not held[-1].continues
-        return event_data if is_formed else {**event_data, "continues": True}
 
     def find_omissions(self) -> None:
         """Collect the cells of a row that the record still lacks after the row's events."""
@@ -563,33 +547,12 @@ def pending_election(situation: Situation) -> Election | None:
     return None
 
 
-def _joint_seats(situation: Situation, houses: Mapping[str, Mapping[str, int]]) -> Data:
-    """Return the size and seats of a joint sitting; a house that is not given keeps its seats."""
-    splits = {**situation.seats, VACANT: situation.vacant}
-    for house, seats in houses.items():
-        splits = {
-            key: {**splits.get(key, {}), house: seats.get(key, 0)} for key in (*splits, *seats)
-        }
-    held = {key: _drop_zeros(split) for key, split in splits.items() if any(split.values())}
-    return {"members": sum(sum(split.values()) for split in held.values()), "seats": held}
-
-
-def _drop_zeros(split: Mapping[str, int]) -> dict[str, int]:
-    return {chamber: seats for chamber, seats in split.items() if seats}
-
-
 def _omission(row: Row, column: str, reason: str) -> Problem:
     return replace(row.problem(column, f"{row[column]!r} is not kept: {reason}"), warning=True)
 
 
 def _error(row: Row, column: str, message: str) -> RecordError:
     return RecordError([row.problem(column, message)])
-
-
-def new_id(name: str, used: Iterable[str]) -> str:
-    """Return an id for a new party or person that is neither used nor reserved."""
-    taken = {used_id.replace("_", "-") for used_id in (*used, *RESERVED_WORDS, *RESERVED_IDS)}
-    return unique_name(make_id(name).replace("_", "-"), taken).replace("-", "_")
 
 
 def _defining_cells(party: Party) -> Iterator[str | None]:

@@ -28,7 +28,7 @@ from formateur.record.situation import Situation
 from formateur.record.yaml_document import Document, format_path
 from formateur.storage.event_log import sentence_date_key
 from formateur.storage.file_checks import find_formation_file
-from formateur.storage.files import load_polity, read_overlay
+from formateur.storage.files import load_polity
 from formateur.storage.formats.atomic_write import has_content, save, save_new
 from formateur.storage.formats.versions import infer_motion_kinds, is_outdated
 from formateur.storage.formats.yaml_edit import (
@@ -38,6 +38,7 @@ from formateur.storage.formats.yaml_edit import (
     to_flow_yaml,
 )
 from formateur.storage.formats.yaml_reader import parse_yaml, read_yaml
+from formateur.storage.overlays.overlay import read_overlay
 from formateur.storage.polities import library_polity
 from formateur.voting.references import Reference, ReferenceKind, find_references
 from formateur.voting.scalars import KeyPath, parse_date

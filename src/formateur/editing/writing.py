@@ -7,28 +7,39 @@ changed, and the rest of the user's file is preserved byte for byte, comments in
 import difflib
 import os
 import re
+from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
-from formateur.errors import FormateurError, suggest
-from formateur.formatting import capitalize, format_date
-from formateur.record.event import Entry, Subject
-from formateur.record.formation import Formation
-from formateur.record.library import LIBRARY, is_library_polity, polity_id_of, user_record
+from formateur.errors import FormateurError, Problem, suggest
+from formateur.formatting import format_date
+from formateur.record.descriptions import describe_entry
+from formateur.record.event import Subject
+from formateur.record.library import (
+    LIBRARY,
+    OWN_RECORD,
+    is_library_polity,
+    polity_id_of,
+    user_record,
+)
 from formateur.record.polity import ONE_DAY, Polity
 from formateur.record.release import PACKAGED
 from formateur.record.schema import FORMAT
 from formateur.record.situation import Situation
+from formateur.storage.checks.validation import raise_on_errors
 from formateur.storage.event_log import unique_name
 from formateur.storage.files import load_formation, load_polity, read_document
 from formateur.storage.formats.atomic_write import save
 from formateur.storage.formats.yaml_edit import append_events
 from formateur.storage.formats.yaml_reader import MAX_BYTES, parse_yaml
 from formateur.storage.lookup import is_formation_id
+from formateur.storage.overlays.overlay import read_overlay
+from formateur.storage.polities import library_polity
 from formateur.voting.scalars import WEB_URL, Source
 
 Data = dict[Any, Any]
@@ -43,6 +54,10 @@ class Addition:
     parties: Data = field(default_factory=dict)
     sources: Data = field(default_factory=dict)
     patrons: Data = field(default_factory=dict)
+
+    def with_keys(self, **keys: Any) -> "Addition":
+        """Return it with more keys in each event."""
+        return replace(self, events=[{**event, **keys} for event in self.events])
 
     def append_to(self, text: str, name: str) -> str:
         """Return the text of the file with this name, with everything appended."""
@@ -93,29 +108,39 @@ class FileDraft:
         polity_id = name if is_shipped else load_formation(read_document(name)).id
         return cls(name, path, text, new_overlay_text(path, polity_id))
 
-    def load(self) -> Polity | Formation:
-        """Return the polity of the library, or the user's formation, with the draft's events.
-
-        Raises
-        ------
-        RecordError
-            If any event of the draft, on whichever day, does not fit the record.
-        """
+    @cached_property
+    def record(self) -> Polity:
+        """The polity with the draft's events; raises `RecordError` if the draft is malformed."""
         document = parse_yaml(self.text, str(self.path))
         if is_library_polity(self.name):
             return load_polity(self.name, overlays=[document])
         if self.path == Path(self.name):
-            return load_formation(document)
-        return load_formation(Path(self.name), overlays=[document])
+            return load_formation(document).record
+        return load_formation(Path(self.name), overlays=[document]).record
 
-    def formation_on(self, day: date) -> Formation:
-        """Return the formation that contains a day, extended to that day; raises like `load`."""
-        record = self.load()
-        return (record.formation_on(day) if isinstance(record, Polity) else record).extend_to(day)
+    def require_fit(self, earlier: "FileDraft") -> None:
+        """Raise `RecordError` for each invalid event that was not so in an ``earlier`` draft."""
+        known = Counter((item.day, item.kind) for item in earlier.record.merged if item.problems)
+        problems: list[Problem] = []
+        for event in (item for item in self.record.merged if item.problems):
+            known[event.day, event.kind] -= 1
+            problems += event.problems if known[event.day, event.kind] < 0 else ()
+        raise_on_errors(problems)
 
     def on(self, day: date) -> Situation:
-        """Return the situation at the end of a day; raises like `load`."""
-        return self.formation_on(day).on(day, known=date.max)
+        """Return the situation at the end of a day, also after the record ends."""
+        return (
+            self.record.formation_on(max(day, self.record.begins))
+            .open_until(day)
+            .on(day, known=date.max)
+        )
+
+    def sources_on(self, day: date) -> Mapping[str, Source]:
+        """Return the sources that an event of a day can cite: the library's, and this file's."""
+        if not is_library_polity(self.name):
+            return self.on(day).formation.sources
+        own = read_overlay(parse_yaml(self.text, str(self.path))).sources
+        return {**library_polity(self.name).formation_on(day).sources, **own}
 
     def add(self, addition: Addition) -> "FileDraft":
         """Return the draft with an addition; it is validated when a day is asked for."""
@@ -144,8 +169,9 @@ class FileDraft:
         """
 
         def changed_text() -> str:
-            draft = change(FileDraft.open(self.name, self.path))
-            draft.formation_on(date.max)
+            current = FileDraft.open(self.name, self.path)
+            draft = change(current)
+            draft.require_fit(current)
             return draft.text
 
         if self.path.parent == user_record(self.name).parent:
@@ -153,11 +179,61 @@ class FileDraft:
         save(self.path, changed_text)
 
 
+@dataclass(frozen=True)
+class CheckedAddition:
+    """A draft with an addition, its day without and with it, and reasons to ask first."""
+
+    draft: FileDraft
+    before: Situation
+    after: Situation
+    objections: tuple[str, ...]
+
+
+def check_addition(draft: FileDraft, addition: Addition, day: date) -> CheckedAddition:
+    """Add the events of a day to a draft, and validate them. Every way of adding goes through this.
+
+    Raises
+    ------
+    RecordError
+        If one of them is impossible, or would make another event impossible.
+    """
+    if is_library_polity(draft.name):
+        addition = _with_borrowed_names(addition, draft).with_keys(
+            seen=library_polity(draft.name).ends
+        )
+    extended = draft.add(addition)
+    known = {(event.file, event.position) for event in draft.record.merged}
+    new = [event for event in extended.record.merged if (event.file, event.position) not in known]
+    repeats = [event.reason for event in new if event.reason and not event.problems]
+    if repeats:  # whoever insists wants it counted
+        extended = draft.add(addition.with_keys(keep=True))
+    extended.require_fit(draft)
+    before, after = draft.on(day), extended.on(day)
+    return CheckedAddition(extended, before, after, (*repeats, *describe_conflicts(before, after)))
+
+
+def _with_borrowed_names(addition: Addition, draft: FileDraft) -> Addition:
+    """Define in a file whom only another file of the user's has, so that it can be passed on."""
+    formation, own = draft.record.formation_on(date.max), parse_yaml(draft.text).data
+    sections = {"people": dict(addition.people), "parties": dict(addition.parties)}
+    for name, overlay in formation.overlays.items():
+        if formation.documents[name].name == str(draft.path):
+            continue
+        for section, definitions in sections.items():
+            named = repr([addition.events, sections["people"]])
+            for key, model in getattr(overlay, section).items():
+                if repr(key) in named and key not in (own.get(section) or ()):
+                    definitions.setdefault(
+                        key, model.model_dump(mode="json", exclude_defaults=True)
+                    )
+    return replace(addition, people=sections["people"], parties=sections["parties"])
+
+
 def new_overlay_text(path: Path, polity_id: str) -> str:
     """Return the text of an empty overlay, with an id made from its file's name."""
     stem = re.sub(r"[^a-z0-9]+", "-", path.stem.lower()).strip("-")
     name = stem if re.match(r"[a-z]", stem) and stem != polity_id else f"on-{polity_id}"
-    name = "your-record" if path == user_record(polity_id) else name
+    name = OWN_RECORD if path == user_record(polity_id) else name
     return f"format: {FORMAT}\noverlay: {name}\npolity: {polity_id}\n"
 
 
@@ -224,9 +300,10 @@ def describe_conflicts(before: Situation, after: Situation) -> tuple[str, ...]:
     at each later ``observed`` event.
     """
     formation = before.formation
-    if not formation.polity or before.day >= formation.polity.file.as_of:
+    as_of = formation.record.file.as_of
+    if formation.record.is_single_file or before.day >= as_of:
         return ()
-    last_day = formation.file.until or formation.polity.file.as_of
+    last_day = min(formation.file.until or as_of, as_of)
     # An observation restores what it saw, so the event's effect shows only on its eve.
     observed = [entry.day for entry in formation.entries if entry.event.observed]
     days = {day: day - ONE_DAY for day in observed if before.day < day <= last_day}
@@ -249,10 +326,3 @@ def _main_facts(situation: Situation) -> dict[Subject, object]:
         Subject.CABINET: [{*situation.parties_of(s)} for s in (cabinet.parties, cabinet.support)],
         Subject.SEATS: {party: number for party, number in seats.items() if number},
     }
-
-
-def describe_entry(entry: Entry, situation: Situation) -> str:
-    """Return a recorded event as a sentence for messages, with its date and its sources."""
-    sources = [situation.formation.sources[name].describe() for name in entry.event.sources]
-    what = capitalize(entry.what.describe(situation))
-    return f"On record for {format_date(entry.day)}: {what} ({'; '.join(sources) or 'unchecked'})."

@@ -355,7 +355,7 @@ def situation_report(situation: Situation, what: str = "all") -> Report:
         raise UnknownNameError("part of a situation", what, (*KINDS, "all"))
     wanted = KINDS if what == "all" else {what: KINDS[what]}
     sections = (_table(name, kind.rows(situation), kind.shown) for name, kind in wanted.items())
-    place = (situation.formation.polity or situation.formation).id
+    place = situation.formation.record.id
     return Report("export", dateline(situation), tuple(sections), place, situation.day)
 
 

@@ -1,5 +1,5 @@
 """Tools for a language-model assistant, served over the Model Context Protocol."""
 
-from formateur.mcp.assistant import build_server
+from formateur.mcp.server import build_server
 
 __all__ = ["build_server"]

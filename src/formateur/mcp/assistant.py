@@ -6,58 +6,50 @@ The assistant reads free text and fills in typed values; Formateur counts. The d
 
 import datetime as dt
 import json
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
-from functools import wraps
-from itertools import chain
 from typing import Annotated, Any
 from urllib.parse import urlencode
 
-from mcp.server import MCPServer
-from mcp.server.mcpserver.exceptions import ToolError
-from mcp.types import CallToolResult, TextContent, ToolAnnotations
+from mcp.types import CallToolResult, TextContent
 from pydantic import BaseModel, Field, TypeAdapter
 
 from formateur.constitution.decisions import DecisionKind
+from formateur.editing.typed_events import DroppedCommitment, ElectionResult, Figures
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import sentence
-from formateur.mcp.inputs import Assumption, DroppedCommitment, ElectionResult, Figures, RecordEvent
+from formateur.mcp.inputs import MAX_ASSUMPTIONS, Assumption, Assumptions, as_assumption
 from formateur.record.commitments import KINDS as COMMITMENTS
 from formateur.record.countries import normalize_name
 from formateur.record.descriptions import describe_commitment, describe_event
 from formateur.record.event import KINDS
-from formateur.record.release import PACKAGED
+from formateur.record.library import library_polities, polity_id_of
 from formateur.record.situation import Situation
 from formateur.report.answers.assumptions import assume
 from formateur.report.answers.brief import brief
-from formateur.report.answers.coalition_report import routes_report
+from formateur.report.answers.coalition_report import mark_as_scenario, routes_report
 from formateur.report.answers.forecast import forecast
 from formateur.report.answers.scenario_report import what_if
 from formateur.report.answers.why import why
 from formateur.report.document.messages import format_day, phrase, say
 from formateur.report.document.sections import Chronology, DatedLine, Lead, Report, Sentence, Table
+from formateur.report.listings.stale import stale_report
 from formateur.report.parts.counts import chamber_count
-from formateur.report.wording.assemble import build_report, sources_of
-from formateur.storage.files import load_formation
+from formateur.report.wording.assemble import build_report, dateline, sources_of
+from formateur.scenarios.scenario import Scenario
+from formateur.storage.files import load_formation, load_or_library
 from formateur.storage.lookup import find_formation, is_formation_id
-from formateur.version import __version__
 from formateur.web.addresses import day_page, place_of, published_days, year_address
-from formateur.web.search import SearchEntry, main_entries, merge_entries, other_entries
-from formateur.web.server import LOOPBACK, PORT
-
-INSTRUCTIONS = (
-    "Who governs, and whether a vote or a government can succeed, by seats, "
-    "constitution and what parties said in public. 'place' is a country in any spelling, "
-    "a country with a year, or an id from 'find'; without 'day' the latest record answers. "
-    "Claim no majority where is_count_current is false. "
-    "Tell the user the day of the record: it may be weeks old. For news since then, pass it to "
-    "'what_if' as assumptions. Only 'forecast' gives chances. Nothing is written."
+from formateur.web.search import (
+    SearchEntry,
+    added_entries,
+    main_entries,
+    merge_entries,
+    other_entries,
 )
-MAX_LINES, MAX_ROUTES, MAX_ASSUMPTIONS = 10, 5, 20
-MAX_TEXT, MAX_VALUES = 500, 500  # characters of one text, and values in all arguments of a call
-SCHEMA_URI = "formateur://report.schema.json"
-READ_ONLY = ToolAnnotations(read_only_hint=True, open_world_hint=False)
+
+MAX_LINES, MAX_ROUTES = 10, 5
 
 
 class ReportData(BaseModel):
@@ -110,22 +102,34 @@ class Assistant:
         return _result(Report("find", name, (table,)))
 
     def brief(
-        self, place: str, day: dt.date | None = None, vote: DecisionKind | None = None
+        self,
+        place: str,
+        day: dt.date | None = None,
+        vote: DecisionKind | None = None,
+        assumptions: Assumptions = (),
     ) -> Result:
         """The brief: who governs and how firmly, or whether the next vote can pass.
 
         vote: count that vote instead; veto is its override, amendment is of the constitution.
         """
+        if assumptions:
+            return self.what_if(place, [*assumptions], day, vote)
         situation = _load_situation(place, day)
         return self._answer(brief(situation, vote=vote), situation)
 
-    def why(self, place: str, day: dt.date | None = None, goal: str | None = None) -> Result:
+    def why(
+        self,
+        place: str,
+        day: dt.date | None = None,
+        goal: str | None = None,
+        assumptions: Assumptions = (),
+    ) -> Result:
         """What blocks a vote or a government, who said so, and the routes; or who could topple it.
 
         goal: sitting, government, an office, or a vote such as budget.
         """
-        situation = _load_situation(place, day)
-        return self._answer(why(situation, goal), situation)
+        scenario = _assume(_load_situation(place, day), assumptions, goal)
+        return self._answer_under(why(scenario.after, goal), scenario)
 
     def what_if(
         self,
@@ -142,16 +146,9 @@ class Assistant:
         if vote and goal:
             raise FormateurError("goal does not go with vote: give one of them")
         situation = _load_situation(place, day)
-        dropped: list[str] = []
-        assumed: list[str | dict[str, Any]] = []
-        for item in assumptions:
-            if isinstance(item, DroppedCommitment):
-                dropped.append(item.id)
-            else:
-                assumed.append(item.event if isinstance(item, RecordEvent) else item.to_syntax())
-        scenario = assume(situation, *assumed, without=dropped, goal=vote or goal)
+        scenario = _assume(situation, assumptions, vote or goal)
         # The link keeps a poll as it was given; ids and events have only their canonical wording.
-        sentences = [item for item in assumed if isinstance(item, str)]
+        sentences = [item for item in map(as_assumption, assumptions) if isinstance(item, str)]
         is_complete = len(sentences) == len(assumptions)
         linked = sentences if is_complete else scenario.assumptions
         return self._answer(what_if(scenario, vote or goal), situation, () if goal else linked)
@@ -163,12 +160,14 @@ class Assistant:
         vote: DecisionKind | None = None,
         having: Sequence[str] = (),
         without: Sequence[str] = (),
+        assumptions: Assumptions = (),
     ) -> Result:
         """The seats, and the coalitions for a government or a vote, with what each breaks.
 
         having, without: parties that must, or must not, take part.
         """
-        situation = _load_situation(place, day)
+        scenario = _assume(_load_situation(place, day), assumptions, vote)
+        situation = scenario.after
         if (seats := chamber_count(situation)) is None:
             report = build_report("coalitions", situation, [Lead((say("assistant-no-seats"),))])
             return self._answer(report, situation)
@@ -177,8 +176,8 @@ class Assistant:
         )
         lead, *rest, _ = report.sections  # the note on the record is made anew, with the seats
         with_seats = build_report(report.kind, situation, [lead, seats, *rest])
-        return self._answer(
-            replace(with_seats, answer=report.answer, findings=report.findings), situation
+        return self._answer_under(
+            replace(with_seats, answer=report.answer, findings=report.findings), scenario
         )
 
     def forecast(
@@ -186,25 +185,32 @@ class Assistant:
         place: str,
         day: dt.date | None = None,
         poll: Figures | None = None,
-        assumptions: Annotated[Sequence[str], Field(max_length=MAX_ASSUMPTIONS)] = (),
+        assumptions: Assumptions = (),
     ) -> Result:
         """Chances: who will govern, when, and whether a cabinet lasts. Quote its track record.
 
-        poll: per cent by party, in place of the average. assumptions: "SPD leaves the cabinet".
+        poll: per cent by party, in place of the average.
         """
         situation = _load_situation(place, day)
         polls = [ElectionResult(kind="poll", results=poll).to_syntax()] if poll else []
-        report = forecast(situation, *polls, *assumptions)
+        # A poll among the assumptions also takes the place of the average.
+        texts = [item for item in map(as_assumption, assumptions) if isinstance(item, str)]
+        given = [text for text in texts if "%" in text]
+        others = [item for item in assumptions if as_assumption(item) not in given]
+        report = forecast(_assume(situation, others), *polls, *given)
         # Hundreds of rows of weekly averages would crowd out the answer.
         kept = (section for section in report.sections if getattr(section, "topic", "") != "trend")
         return self._answer(replace(report, sections=tuple(kept)), situation)
 
-    def events(self, place: str, day: dt.date | None = None, about: str = "") -> Result:
+    def events(
+        self, place: str, day: dt.date | None = None, about: str = "", assumptions: Assumptions = ()
+    ) -> Result:
         """The latest votes, pledges and rulings up to a day, and the ids of those in force.
 
         about: only those with these terms.
         """
-        situation = _load_situation(place, day)
+        scenario = _assume(_load_situation(place, day), assumptions)
+        situation = scenario.after
         terms = normalize_name(about).split()
 
         def matches(text: str) -> bool:
@@ -222,7 +228,16 @@ class Assistant:
             topic="in_force",
         )
         sections = (Lead(tuple(lead)), Chronology("events", "", tuple(lines[:MAX_LINES])), in_force)
-        return self._answer(build_report("record", situation, sections), situation)
+        return self._answer_under(build_report("record", situation, sections), scenario)
+
+    def overdue(self, place: str = "") -> Result:
+        """Votes, elections and deadlines that have passed with no outcome on record.
+
+        Without a place: in the whole world, with the governments that are awaited.
+        """
+        names = [polity_named(place)] if place else library_polities()
+        report = stale_report(map(load_or_library, names), today(), is_brief=not place)
+        return _result(report)
 
     def event_schema(self, kind: str = "", place: str = "", day: dt.date | None = None) -> str:
         """The JSON schema of one kind of event for what_if; without a kind, all kinds.
@@ -251,6 +266,12 @@ class Assistant:
             data["ids"] = _ids(_load_situation(place, day))
         return json.dumps(data, ensure_ascii=False, separators=(",", ":"))
 
+    def _answer_under(self, report: Report, scenario: Scenario) -> CallToolResult:
+        if scenario.assumptions:
+            title = dateline(scenario.after, is_scenario=True)
+            report = replace(mark_as_scenario(report, scenario), title=title)
+        return self._answer(report, scenario.before, scenario.assumptions)
+
     def _answer(
         self, report: Report, situation: Situation, assumptions: Sequence[str] = ()
     ) -> CallToolResult:
@@ -259,6 +280,14 @@ class Assistant:
         key = "assistant-page" if linked == address else "assistant-nearest-page"
         page = phrase(key, url=self.url + linked)
         return _result(report, f"\n{page}")
+
+
+def _assume(situation: Situation, assumptions: Assumptions, goal: str | None = None) -> Scenario:
+    if not assumptions:
+        return Scenario(situation, situation)
+    dropped = [item.id for item in assumptions if isinstance(item, DroppedCommitment)]
+    assumed = [item for item in map(as_assumption, assumptions) if item is not None]
+    return assume(situation, *assumed, without=dropped, goal=goal)
 
 
 def _result(report: Report, ending: str = "") -> CallToolResult:
@@ -272,7 +301,7 @@ def _event_lines(situation: Situation) -> Iterator[DatedLine]:
     """Yield every event in its canonical wording, the latest first."""
     for entry in reversed(situation.entries):
         text = sentence(describe_event(entry, situation))
-        sentences = [Sentence(text, "event", sources_of(situation, entry)[:1])]
+        sentences = [Sentence(text, "event", sources_of(situation, entry)[:1], bool(entry.overlay))]
         if entry.event.unchecked or entry.event.confidence == "low":
             sentences.append(say("assistant-doubt", is_unchecked=entry.event.unchecked))
         yield DatedLine(entry.day, format_day(entry.day), tuple(sentences))
@@ -300,7 +329,7 @@ def _ids(situation: Situation) -> dict[str, Any]:
 
 def _matching_entries(query: str) -> list[SearchEntry]:
     """Return the entries with ``query`` in a name, or else those with a similar spelling."""
-    entries = merge_entries([*main_entries(), *other_entries()])
+    entries = merge_entries([*main_entries(), *other_entries(), *added_entries()])
     spellings = [(entry, [*map(normalize_name, entry.names)]) for entry in entries if entry.place]
     matches = []
     for entry, names in spellings:
@@ -312,11 +341,26 @@ def _matching_entries(query: str) -> list[SearchEntry]:
 
 
 def _load_situation(place: str, day: dt.date | None) -> Situation:
+    name, day = _find_in_library(place, day)
+    formation = load_formation(name)
+    return formation.on(day or formation.file.until or today())
+
+
+def _find_in_library(place: str, day: dt.date | None) -> tuple[str, dt.date | None]:
     name, day = find_formation(place, day)
     if not is_formation_id(name):
         raise FormateurError("an assistant reads the library, and no files; name a country")
-    formation = load_formation(name)
-    return formation.on(day or formation.file.until or dt.date.today())  # noqa: DTZ011 - the reader's day
+    return name, day
+
+
+def polity_named(place: str) -> str:
+    """Return the id of a polity of the library; raise `FormateurError` for anything else."""
+    return polity_id_of(_find_in_library(place, None)[0])
+
+
+def today() -> dt.date:
+    """Return the user's day."""
+    return dt.date.today()  # noqa: DTZ011
 
 
 def _page_address(situation: Situation, assumptions: Sequence[str] = ()) -> str:
@@ -340,67 +384,3 @@ def _published_address(situation: Situation) -> str:
 def _is_latest(situation: Situation) -> bool:
     formation = situation.formation
     return not formation.file.until and situation.day >= formation.ends
-
-
-def build_server(url: str | None) -> MCPServer:
-    """Return the server; its answers link to the site at ``url``, or to ``formateur serve``."""
-    assistant = Assistant(
-        f"{url.rstrip('/')}/" if url else f"http://{LOOPBACK}:{PORT}/", is_static=bool(url)
-    )
-    note = "" if url else " The pages open while the user runs 'formateur serve'."
-    server = MCPServer(
-        "formateur", instructions=INSTRUCTIONS + note, version=__version__, log_level="WARNING"
-    )
-    for method in (
-        assistant.find,
-        assistant.brief,
-        assistant.why,
-        assistant.what_if,
-        assistant.coalitions,
-        assistant.forecast,
-        assistant.events,
-    ):
-        server.add_tool(_as_tool(method), annotations=READ_ONLY)
-    server.add_tool(
-        _as_tool(assistant.event_schema), annotations=READ_ONLY, structured_output=False
-    )
-    server.resource(SCHEMA_URI, name="report-schema", mime_type="application/json")(_report_schema)
-    return server
-
-
-def _report_schema() -> str:
-    """The JSON schema of the structured content of every tool."""
-    return (PACKAGED / "schema" / "report.schema.json").read_text(encoding="utf-8")
-
-
-def _as_tool(method: Callable[..., Any]) -> Callable[..., Any]:
-    """Wrap a method so that the assistant sees the message of a `FormateurError`.
-
-    The wrapper is a coroutine, so that no thread is started and calls run one at a time.
-    """
-
-    @wraps(method)
-    async def tool(**arguments: Any) -> Any:
-        try:
-            _check_size(arguments)
-            return method(**arguments)
-        except FormateurError as error:
-            raise ToolError(str(error)) from None
-
-    return tool
-
-
-def _check_size(arguments: dict[str, Any]) -> None:
-    """Refuse arguments that are so large that later calls would have to wait."""
-    values: list[Any] = [arguments]
-    for value in values:  # grows as it is walked
-        if isinstance(value, BaseModel | dict):
-            values += chain(*dict(value).items())
-        elif isinstance(value, list | tuple):
-            values += value
-        elif isinstance(value, str) and len(value) > MAX_TEXT:
-            raise FormateurError(
-                f"a text of {len(value):,} characters is too long; give at most {MAX_TEXT}"
-            )
-        if len(values) > MAX_VALUES:
-            raise FormateurError(f"the arguments are too long; give at most {MAX_VALUES} values")

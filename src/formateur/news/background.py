@@ -367,9 +367,9 @@ def _formations_so_far(situation: Situation) -> Iterator[Situation]:
     """Yield a situation, then the ends of earlier formations under the same constitution."""
     yield situation
     current = situation.formation
-    polity = current.polity
-    for days in reversed(polity.ranges if polity else ()):
-        if polity and days.is_day_by_day and days.begins < current.begins:
+    polity = current.record
+    for days in reversed(polity.ranges):
+        if days.is_day_by_day and days.begins < current.begins:
             formation = polity.formation(days.id)
             if formation.file.constitution == current.file.constitution:
                 yield formation.on(min(formation.ends, situation.day), known=situation.day)

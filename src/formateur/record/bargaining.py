@@ -54,9 +54,9 @@ def recent_leavers(situation: Situation) -> frozenset[str]:
 
 def alliances(situation: Situation) -> frozenset[frozenset[str]]:
     """Return each set of parties that have talked, sit in a bloc, or have carried a government."""
-    polity, cabinet = situation.formation.polity, situation.cabinet
+    polity, cabinet = situation.formation.record, situation.cabinet
     groups = [cabinet.parties + cabinet.support, *((bloc,) for bloc in situation.blocs)]
-    for entry in (*(polity.history if polity else ()), *situation.valid_entries):
+    for entry in (*polity.log, *situation.valid_entries):
         if not 0 <= (situation.day - entry.day).days <= SHARED_PAST_YEARS * YEAR_DAYS:
             continue
         match entry.what:

@@ -6,6 +6,7 @@ Each kind of event in ``events/`` defines its own effect. This module holds the 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
+from itertools import filterfalse
 from typing import TYPE_CHECKING
 
 from formateur.constitution import engine
@@ -15,7 +16,8 @@ from formateur.constitution.state import Context, Dissolution, HeadOfGovernment,
 from formateur.errors import ModelError, ProcedureError
 from formateur.record.chambers import build_composition
 from formateur.record.commitment_terms import Commitment
-from formateur.record.event import Entry, Rank, Subject, entries_of
+from formateur.record.event import Entry, Rank, Subject
+from formateur.record.gaps import NO_GAP
 from formateur.record.schema import Party, membership, split_of
 from formateur.record.situation import (
     ActiveCommitment,
@@ -28,6 +30,7 @@ from formateur.record.situation import (
     Situation,
     Withdrawal,
     decides_on,
+    may_skip_steps,
 )
 from formateur.voting.references import ReferenceKind, find_references
 
@@ -104,11 +107,12 @@ class StateBuilder:
         # The last cabinet, that in office, and one that is only named.
         self.outgoing = self.cabinet = self.incoming = Cabinet()
         self.setback: Setback | None = None
+        self.gap = formation.gap
         self._deadlines: tuple[State | None, Procedure | None, Sequence[StartedDeadline]]
         self._deadlines = None, None, ()
         self.state = self._opening_state()
-        for entry in entries_of(file.earlier, is_history=True):
-            self._apply_earlier_event(replace(entry, index=-1 - entry.index))
+        for entry in formation.earlier:
+            self._apply_earlier_event(entry)
 
     def _opening_state(self) -> State:
         """Return the state of the procedure that the header describes, and set the cabinet."""
@@ -184,13 +188,19 @@ class StateBuilder:
         if entry.origin:
             self.introduce_parties(entry)
         try:
-            entry.what.apply(entry, self)
+            if entry.overlay in self.formation.overlays and self._may_skip_steps():
+                entry.what.apply_after_gap(entry, self)
+            else:
+                entry.what.apply(entry, self)
             self.basis |= dict.fromkeys(entry.what.subjects_on(entry.day), entry)
         except (ProcedureError, ModelError) as error:
             self.forbid(entry, str(error), getattr(error, "cite", None))
         if Subject.GOVERNMENT not in entry.what.SUBJECTS:
             self._take_office(before)
         self._end_nominations(before)
+
+    def _may_skip_steps(self) -> bool:
+        return may_skip_steps(self.formation, self.day, self.state, self.setback)
 
     def introduce_parties(self, entry: Entry) -> None:
         """Add, without seats, the polity's parties that an event names and the state lacks."""
@@ -283,7 +293,8 @@ class StateBuilder:
         if state is not self.state or cached_procedure is not procedure:
             deadlines = started_deadlines(self.state, procedure)
             self._deadlines = self.state, procedure, deadlines
-        return engine.next_missed_deadline(self.state, deadlines, until)
+        seen = filterfalse(self.gap.hides, deadlines) if self.gap != NO_GAP else deadlines
+        return engine.next_missed_deadline(self.state, seen, until)
 
     # --- what events use
 
@@ -397,6 +408,10 @@ class StateBuilder:
             basis=dict(self.basis),
             schedule=tuple(self.schedule.values()),
             setback=self.setback,
+            gap=self.gap,
+            unreported_sittings=tuple(
+                sitting for sitting in self.sittings if self.gap.after < sitting.day < self.day
+            ),
         )
 
     def _head_of_state(self) -> str | None:

@@ -9,7 +9,7 @@ entries where its files are the same, and keeps the others in its own folder.
 import json
 import os
 import sys
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cache
 from hashlib import sha256
@@ -52,15 +52,24 @@ def cached_row(table: str, polity_id: str, compute: Callable[[str], Any]) -> Any
     return _cached(f"{polity_id}.{table}", heading, lambda: compute(polity_id))
 
 
-def _cached(name: str, heading: str, compute: Callable[[], Any]) -> Any:
-    for folder in _folders():
+def cached_for_user(polity_id: str, own_files: Sequence[Path], compute: Callable[[], Any]) -> Any:
+    """Cache what is derived from a polity and a user's files; only their own folder gets it."""
+    sources = digest([*files_in(LIBRARY / polity_id), *own_files])
+    heading = f"{_reading_code_digest()} {sources} {_checksum(ascii(own_files))}\n"
+    return _cached(polity_id, heading, compute, [cache_folder() / "merged"])
+
+
+def _cached(
+    name: str, heading: str, compute: Callable[[], Any], folders: Sequence[Path] = ()
+) -> Any:
+    for folder in folders or _folders():
         # Whatever is wrong with an entry, its sources are still there.
         with suppress(OSError, ValueError):
             stored, checksum, text = (folder / f"{name}.json").read_text("utf-8").split("\n", 2)
             if f"{stored}\n" == heading and checksum == _checksum(text):
                 return json.loads(text)
     text = json.dumps(compute(), ensure_ascii=False, default=str)
-    for folder in _folders():
+    for folder in folders or _folders():
         with suppress(OSError):  # without a folder to write to, loading is only slower
             _store(folder / f"{name}.json", f"{heading}{_checksum(text)}\n{text}")
             break

@@ -16,6 +16,7 @@ from formateur.record.events import (
     SeatsHeld,
     TenureEvent,
 )
+from formateur.record.fates import Gravity
 from formateur.record.situation import Situation
 
 AGED_DAYS = 90  # after which even the latest count is named with its month
@@ -70,6 +71,50 @@ def count_date(situation: Situation) -> CountDate | None:
     return CountDate(event.day, isinstance(event.what, Election))
 
 
+def set_after_gap(situation: Situation) -> tuple[str, ...]:
+    """Return which of ``head``, ``cabinet``, ``seats`` and ``stage`` the events in a gap have set.
+
+    The others are as of the last day on which the record is complete.
+    """
+    state, seats = situation.state, situation.basis.get(Subject.SEATS)
+    days = {
+        "head": situation.government.appointed,
+        "cabinet": situation.cabinet.since,
+        "seats": seats.day if seats else None,
+        "stage": state.government_since or state.formation_start,
+    }
+    if track := state.government_track(situation.procedure):
+        held = (ballot.day for ballot in situation.ballots if ballot.step == track.step)
+        days["stage"] = None if _is_round_unknown(situation) else max([track.since, *held])
+    if state.is_dissolved and state.dissolution:
+        days["stage"] = state.dissolution.since
+    return tuple(fact for fact, day in days.items() if day and day > situation.gap.after)
+
+
+def _is_round_unknown(situation: Situation) -> bool:
+    """True if the last step was one of several rounds and failed, so that what follows is open."""
+    if not (situation.gap.has_skipped_steps and situation.ballots):
+        return False
+    last = situation.ballots[-1]
+    is_open = (
+        last.day == situation.gap.last_step and situation.state.track_at(last.step) is not None
+    )
+    is_named = getattr(last.entry.what, "ballot", None) is not None
+    return is_open and not is_named and len(situation.procedure.steps[last.step].ballots) > 1
+
+
+def unconfirmed_since(situation: Situation) -> date | None:
+    """Return the day as of which it is known who governs, or how far a formation has come.
+
+    None outside a gap, and if an event in the gap has shown that.
+    """
+    gap, setback = situation.gap, situation.setback
+    if not gap.has_begun_by(situation.day) or "stage" in set_after_gap(situation):
+        return None
+    has_fallen = setback and setback.entry.day in gap and situation.has_suffered(Gravity.FALLEN)
+    return None if has_fallen else gap.after
+
+
 def _last_seen(situation: Situation, subject: Subject) -> LastSeen:
     if subject is Subject.SEATS and (event := _last_count(situation)):
         if has_uncounted_exit(situation):
@@ -116,10 +161,9 @@ def _last_count(situation: Situation) -> Event | None:
 
 def _is_succession_undated(situation: Situation) -> bool:
     """True if the next head of government may have come already, for all that the record knows."""
-    polity = situation.formation.polity
-    if polity is None or not situation.is_past:
+    if not situation.is_past:
         return False
-    for entry in polity.history:
+    for entry in situation.formation.record.history:
         event = entry.what
         if entry.day <= situation.day:
             continue

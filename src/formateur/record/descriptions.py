@@ -8,6 +8,7 @@ from collections.abc import Iterable, Sequence
 
 from formateur.constitution.step_text import step_label
 from formateur.formatting import (
+    capitalize,
     count,
     format_date,
     join_list,
@@ -203,3 +204,21 @@ def describe_event(entry: Entry, situation: Situation) -> str:
     return sentence(
         f"{text} (annulled on {format_date(entry.annulled)})" if entry.annulled else text
     )
+
+
+def describe_entry(entry: Entry, situation: Situation) -> str:
+    """Return a recorded event as a sentence for messages, with its date and its first source."""
+    source = next(filter(None, map(situation.formation.sources.get, entry.event.sources)), None)
+    what, cited = (
+        capitalize(entry.what.describe(situation)),
+        source.describe() if source else "unchecked",
+    )
+    return f"On record for {format_date(entry.day)}: {what} ({cited})."
+
+
+def describe_last_step(situation: Situation) -> str:
+    """Return `describe_entry` for the latest step, government or election; empty without one."""
+    kinds = ("act", "ballot", "lost_sitting", "government", "election", "dissolves")
+    entries = (*situation.formation.earlier, *situation.valid_entries)
+    steps = [entry for entry in entries if entry.event.kind in kinds]
+    return describe_entry(steps[-1], situation) if steps else ""

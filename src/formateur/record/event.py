@@ -68,6 +68,7 @@ class EventBody(FrozenModel):
     PLAIN: ClassVar[str | None] = None
     NEWS: ClassVar[bool] = False  # True if a report for its day leads with it
     CHANGES_NO_ANSWER: ClassVar[bool] = False
+    IS_NOTE: ClassVar[bool] = False  # True if a user who adds it makes the record no newer
     SUBJECTS: ClassVar[tuple[Subject, ...]] = ()  # the facts of which it becomes the basis
     IS_CARRIED_OVER: ClassVar[bool] = False  # True if it is applied again when a later range opens
 
@@ -86,6 +87,11 @@ class EventBody(FrozenModel):
         """What it does to a government or an office holder; None if it harms neither."""
         return None
 
+    @property
+    def polling_day(self) -> dt.date | None:
+        """The day that it sets for the general election; None if it sets none."""
+        return None
+
     def keys_of(self, field: str) -> KeyPath:
         """Return the path of a field in a file; empty for the ``PLAIN`` field."""
         return () if field == self.PLAIN else super().keys_of(field)
@@ -98,6 +104,10 @@ class EventBody(FrozenModel):
 
     def apply(self, entry: "Entry", builder: Any) -> None:
         """Apply the event's effect to a ``StateBuilder``; by default it has none."""
+
+    def apply_after_gap(self, entry: "Entry", builder: Any) -> None:
+        """Apply a user's event where the steps before it may be missing from the record."""
+        self.apply(entry, builder)
 
     def subjects_on(self, day: dt.date) -> tuple[Subject, ...]:  # noqa: ARG002 - for subclasses
         """Return the facts that rest on this event on a day, unless a later event replaces it."""
@@ -184,6 +194,12 @@ class Event(FrozenModel):
     """true: all or part of it rests on general knowledge, not on a source that was read."""
     confidence: Confidence = "high"
     note: Text | None = None
+    seen: Day | None = None
+    """In an overlay: the last day of the library's record when this was added."""
+    keep: Bool | None = None
+    """In an overlay: true counts it whatever the library has, and false leaves it out."""
+    overlay: FileId | None = None
+    """Among the earlier events of a header: the overlay that added it."""
     what: Annotated[EventBody, LazyUnion(_parse_body, _union_of_kinds)]
 
     @model_validator(mode="before")

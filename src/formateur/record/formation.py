@@ -11,6 +11,7 @@ from formateur.errors import FormateurError
 from formateur.formatting import format_date
 from formateur.record.builder import StateBuilder
 from formateur.record.event import Entry
+from formateur.record.gaps import NO_GAP, RecordGap
 from formateur.record.schema import FormationFile, OverlayFile, Party, Patron, Person
 from formateur.record.situation import Situation
 from formateur.record.yaml_document import Document
@@ -48,8 +49,10 @@ class Formation:
         The files as read, with line numbers, by `Entry.origin`.
     overlays
         The user's files that add events, by id.
-    polity
-        The polity that it belongs to; None for a self-contained file.
+    record
+        The polity that it is a range of. A self-contained file is a polity with one range.
+    gap
+        The days after the library's record ends, of which only users' events are known.
     is_day_by_day
         False if only elections, seats and governments are on record, and not the steps,
         commitments and ballots between them.
@@ -70,7 +73,8 @@ class Formation:
     patrons: Mapping[str, Patron] = field(repr=False)
     documents: Mapping[str, Document] = field(default_factory=dict, repr=False)
     overlays: Mapping[str, OverlayFile] = field(default_factory=dict, repr=False)
-    polity: "Polity | None" = field(default=None, repr=False)
+    record: "Polity" = field(repr=False, kw_only=True)
+    gap: RecordGap = field(default=NO_GAP, repr=False, kw_only=True)
     is_day_by_day: bool = True
 
     def __repr__(self) -> str:
@@ -93,6 +97,21 @@ class Formation:
         return self.file.formation
 
     @property
+    def polity(self) -> "Polity | None":
+        """The polity that it belongs to; None for a self-contained file."""
+        return None if self.record.is_single_file else self.record
+
+    @cached_property
+    def earlier(self) -> tuple[Entry, ...]:
+        """The events before its own on which its header rests, or which still hold."""
+        entries = []
+        for index, event in enumerate(self.file.earlier, start=1):
+            overlay = event.overlay if event.overlay in self.overlays else ""
+            known = event.known or event.day
+            entries.append(Entry(-index, event, known, overlay or "", is_history=True))
+        return tuple(entries)
+
+    @property
     def begins(self) -> date:
         """Its first day."""
         return self.file.first_day
@@ -100,14 +119,20 @@ class Formation:
     @cached_property
     def ends(self) -> date:
         """The last day of the record: that of the last event, or up to which sources were read."""
-        return self.file.until or max(
-            self.file.as_of or self.begins, *(entry.day for entry in self.entries), self.begins
-        )
+        days = (entry.day for entry in self.entries if not self.is_own_note(entry))
+        return self.file.until or max(self.file.as_of or self.begins, *days, self.begins)
+
+    def is_own_note(self, entry: Entry) -> bool:
+        """True for a user's note, which makes the record no newer.
+
+        :meta private:
+        """
+        return entry.what.IS_NOTE and entry.overlay in self.overlays
 
     @property
     def kept_until(self) -> date:
-        """The day up to which its polity's record is kept; without a polity, its own last day."""
-        return self.polity.file.as_of if self.polity and self.file.until else self.ends
+        """The day up to which its polity's record is kept."""
+        return max(self.record.file.as_of, self.gap.until) if self.file.until else self.ends
 
     @cached_property
     def known(self) -> date:
@@ -117,7 +142,7 @@ class Formation:
     @cached_property
     def known_parties(self) -> Mapping[str, Party]:
         """The parties that an event may bring in: all of the polity, and those of overlays."""
-        parties = dict(self.polity.file.parties) if self.polity else {}
+        parties = dict(self.record.file.parties)
         for overlay in self.overlays.values():
             parties |= overlay.parties
         return parties
@@ -125,7 +150,7 @@ class Formation:
     @property
     def known_people(self) -> Mapping[str, Person]:
         """Its people and all others of the polity, by id."""
-        return {**(self.polity.file.people if self.polity else {}), **self.people}
+        return {**self.record.file.people, **self.people}
 
     @cached_property
     def communities(self) -> list[str]:
@@ -143,6 +168,14 @@ class Formation:
         ends = {"as_of": self.file.as_of, "until": self.file.until}
         update = {key: day for key, end in ends.items() if end and end < day}
         return replace(self, file=self.file.model_copy(update=update)) if update else self
+
+    def open_until(self, day: date) -> Self:
+        """Return a copy that lasts until ``day``, where the added days are unknown and not calm.
+
+        :meta private:
+        """
+        gap = replace(self.gap, until=max(self.gap.until, day))
+        return replace(self.extend_to(day), gap=gap)
 
     def on(self, day: date | str, *, known: date | str | None = None) -> Situation:
         """Return the situation at the end of a day.

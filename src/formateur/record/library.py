@@ -14,6 +14,7 @@ from formateur.version import __version__
 
 POLITY_FILE, HISTORY_FILE, OUTLINE_FILE = "polity.yaml", "history.yaml", "constitution.yaml"
 EXAMPLES = ".examples.yaml"  # the ending of the file that tests a constitution
+OWN_RECORD = "your-record"  # the id of the overlay in a user's folder
 DATED_ID = re.compile(r"(?P<polity>[a-z-]+?)-(?P<date>\d{4}(?:-\d\d){0,2})")
 
 

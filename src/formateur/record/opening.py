@@ -26,15 +26,15 @@ PEOPLE = (ReferenceKind.PERSON, ReferenceKind.SOMEBODY, ReferenceKind.HOLDER)
 def history_within(polity: Polity, days: DayRange) -> tuple[Entry, ...]:
     """Return the history's events of a range, without those by which it opens."""
     return tuple(
-        entry
-        for entry in polity.history
-        if entry.day in days and not _is_opening_event(entry, days)
+        entry for entry in polity.history if entry.day in days and not is_opening_event(entry, days)
     )
 
 
-def _is_opening_event(entry: Entry, days: DayRange) -> bool:
+def is_opening_event(entry: Entry, days: DayRange) -> bool:
     """Return whether an event is an election or a seat count on a range's first day."""
-    return entry.day == days.begins and entry.is_first_of_day
+    is_own_election = bool(entry.overlay) and entry.event.kind == "election"
+    opens = entry.is_first_of_day or (is_own_election and not days.is_day_by_day)
+    return opens and entry.day == days.begins
 
 
 def opening_situation(polity: Polity, days: DayRange, previous: Formation) -> Situation:
@@ -43,10 +43,11 @@ def opening_situation(polity: Polity, days: DayRange, previous: Formation) -> Si
     ``previous`` is the formation before it, or an empty one for the first range.
     """
     is_first = days == polity.ranges[0]
+    log = polity.history if is_first else polity.log
     entries = [
         entry
-        for entry in polity.history
-        if _is_opening_event(entry, days) or (is_first and entry.day < days.begins)
+        for entry in log
+        if is_opening_event(entry, days) or (is_first and entry.day < days.begins)
     ]
     formation = replace(
         previous,
@@ -78,7 +79,7 @@ def header_of(situation: Situation, *, with_commitments: bool = True) -> Data:
     entries = {entry.key: entry for entry in (*situation.basis.values(), *situation.schedule)}
     if setback := situation.setback:
         entries[setback.entry.key] = setback.entry
-    earlier = [entry.event for entry in sort_entries(entries.values())]
+    earlier = [*map(_with_origin, sort_entries(entries.values()))]
     earlier += _standing_commitments(situation) if with_commitments else ()
     blocs = situation.blocs if with_commitments else {}
     cabinet, support = map(
@@ -136,6 +137,13 @@ def header_of(situation: Situation, *, with_commitments: bool = True) -> Data:
     return _without_empty(header)
 
 
+def _with_origin(entry: Entry) -> Event:
+    """Return an entry's event, so marked that a user's stays theirs in the next range."""
+    return (
+        entry.event.model_copy(update={"overlay": entry.overlay}) if entry.overlay else entry.event
+    )
+
+
 def _standing_commitments(situation: Situation) -> Iterator[Event]:
     """Yield the commitments that outlast a formation, unless its government breaks them.
 
@@ -153,7 +161,9 @@ def _standing_commitments(situation: Situation) -> Iterator[Event]:
         else:
             is_standing = governing.isdisjoint(authors) or governing.isdisjoint(others)
         if is_standing:
-            yield active.latest.event.model_copy(update={"what": Commit(terms=terms), "id": None})
+            yield _with_origin(active.latest).model_copy(
+                update={"what": Commit(terms=terms), "id": None}
+            )
 
 
 def complete_header(polity: Polity, days: DayRange, header: Data, own: Mapping[str, Any]) -> Data:
@@ -169,7 +179,7 @@ def complete_header(polity: Polity, days: DayRange, header: Data, own: Mapping[s
         The data of the file that follows the range day by day; empty if there is none.
     """
     events = [entry.event for entry in history_within(polity, days)]
-    last_day = days.until or polity.file.as_of
+    last_day = days.until or max(polity.file.as_of, days.begins)
     own_parties = own.get("parties") or {}
     parties = {}
     for party_id in {**own_parties, **header.get("parties", {})}:

@@ -121,11 +121,11 @@ class PartyNames:
         """
         if party in self.actors or party in self.polled:
             return True
-        polity = self.situation.formation.polity
-        if polity is None or party not in self._days_with_seats:
+        polity = self.situation.formation.record
+        if party not in self._days_with_seats:
             return True
         seated = self._days_with_seats[party]
-        elections = [entry.day for entry in polity.history if entry.event.kind == "election"]
+        elections = [entry.day for entry in polity.log if entry.event.kind == "election"]
         first = max((day for day in elections if day < seated[0]), default=date.min)
         last = min((day for day in elections if day > seated[-1]), default=date.max)
         return first <= self.day and self.day.year <= last.year + DORMANT_YEARS
@@ -168,10 +168,8 @@ class PartyNames:
     @cached_property
     def _days_with_seats(self) -> Mapping[str, list[date]]:
         """By party, the days of the elections and counts that list it, oldest first."""
-        polity, days = self.situation.formation.polity, dict[str, list[date]]()
-        if polity is None:
-            return days
-        for entry in polity.history:
+        polity, days = self.situation.formation.record, dict[str, list[date]]()
+        for entry in polity.log:
             for party in getattr(entry.what, "seats", None) or ():
                 days.setdefault(party, []).append(entry.day)
         return days

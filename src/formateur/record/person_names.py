@@ -47,5 +47,6 @@ def find_person(name: str, people: Mapping[str, Person]) -> str | None:
 
 
 def _words(name: str | None) -> set[str]:
-    words = re.findall(r"\w+", fold_text(name or "").removeprefix("the "))
+    # Đ is folded to d, and the press also writes it dj.
+    words = re.findall(r"\w+", fold_text(name or "").removeprefix("the ").replace("dj", "d"))
     return {SPELLINGS.get(word, word) for word in words}

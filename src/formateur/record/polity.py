@@ -12,8 +12,9 @@ from pydantic import field_validator
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import format_date
 from formateur.record.electoral_systems import ElectoralSystem
-from formateur.record.event import Entry, Event
+from formateur.record.event import Entry, Event, sort_entries
 from formateur.record.formation import Formation, parse_day_argument
+from formateur.record.merged_events import MergedEvent
 from formateur.record.schema import FORMAT, HeadOfState, Party, Person
 from formateur.record.situation import Situation
 from formateur.voting.scalars import Day, FileId, FrozenModel, Id, Int, Source, Text
@@ -129,26 +130,39 @@ def cut_into_ranges(
     tuple of DayRange
         Oldest first, without gaps or overlaps.
     """
-    starts = {days.begins: days for days in followed}
+    followed = tuple(followed)
     days_by_kind: dict[str, list[date]] = {"election": [], "government": []}
     for entry in history:
         days_by_kind.get(entry.event.kind, []).append(entry.day)
     elections = days_by_kind["election"]
+    first_days = [days.begins for days in followed]
     candidates = {
-        min([*elections, *days_by_kind["government"], *starts], default=polity.as_of),
+        min([*elections, *days_by_kind["government"], *first_days], default=polity.as_of),
         *elections,
-        *(days.until + ONE_DAY for days in starts.values() if days.until),
+        *(days.until + ONE_DAY for days in followed if days.until),
         *(former.until + ONE_DAY for former in polity.head_of_government.former_titles),
     }
     if polity.leaders_only_until:
         candidates.add(polity.leaders_only_until + ONE_DAY)
+    cuts = {day: day in elections for day in candidates if day <= polity.as_of}
+    return split_ranges(polity.polity, followed, cuts, reserved_ids)
+
+
+def split_ranges(
+    polity_id: str,
+    ranges: Iterable[DayRange],
+    cuts: Mapping[date, bool],
+    reserved_ids: Iterable[str] = (),
+) -> tuple[DayRange, ...]:
+    """Begin a range on each day of ``cuts`` that is not followed; True there means an election."""
+    starts = {days.begins: days for days in ranges}
     taken = {*reserved_ids, *(days.id for days in starts.values())}
-    for day in sorted(candidates):
+    for day in sorted(cuts):
         is_followed = any(days.is_day_by_day and day in days for days in starts.values())
-        if is_followed or day > polity.as_of:
+        if is_followed or day in starts:
             continue
-        lengths = (4, 7, 10) if day in elections else (10,)
-        names = [f"{polity.polity}-{day.isoformat()[:length]}" for length in lengths]
+        lengths = (4, 7, 10) if cuts[day] else (10,)
+        names = [f"{polity_id}-{day.isoformat()[:length]}" for length in lengths]
         name = next((name for name in names if name not in taken), names[-1])
         taken.add(name)
         starts[day] = DayRange(name, day)
@@ -177,6 +191,12 @@ class Polity:
     read_formation
         Builds the formation of a range, with the events of its file and of any overlays. It is
         called when the range is first asked for.
+    added
+        The events of users that count, in order.
+    merged
+        What became of each event in the users' files: its ``status`` is ``kept``, ``paired``, …
+    is_single_file
+        True for a self-contained file, which has one range and no history.
 
     Examples
     --------
@@ -192,6 +212,9 @@ class Polity:
     sources: Mapping[str, Source]
     ranges: tuple[DayRange, ...]
     read_formation: Callable[["Polity", DayRange], Formation] = field(kw_only=True)
+    added: tuple[Entry, ...] = ()
+    merged: tuple[MergedEvent, ...] = ()
+    is_single_file: bool = False
 
     def __repr__(self) -> str:
         return f"<Polity {self.id}: on record from {self.begins}>"
@@ -219,6 +242,11 @@ class Polity:
     def ends(self) -> date:
         """The day up to which the record is kept."""
         return self.formation_on(date.max).ends
+
+    @cached_property
+    def log(self) -> tuple[Entry, ...]:
+        """The `history` and the `added` events, in order."""
+        return sort_entries([*self.history, *self.added])
 
     def has_only_leader(self, day: date) -> bool:
         """Return whether the record for a day has only the leader, without seats or cabinet."""

@@ -127,7 +127,7 @@ def open_release(store: Path) -> Release:
     except UNREADABLE:
         return _fall_back(
             "The installed record is damaged, or of another format",
-            "install it again, or go back: formateur update --from record, previous or packaged",
+            "get it again, or go back: formateur update --from record, previous or packaged",
         )
     if release.folder == PACKAGED:
         return release

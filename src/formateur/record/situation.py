@@ -20,6 +20,7 @@ from formateur.record.chambers import UPPER, build_composition
 from formateur.record.commitment_terms import Commitment
 from formateur.record.event import Entry, Subject
 from formateur.record.fates import Fate, Gravity
+from formateur.record.gaps import NO_GAP, RecordGap
 from formateur.record.party_names import PartyNames
 from formateur.record.schema import CabinetStatus, Membership, Party
 from formateur.voting.chamber import Composition, RecordedTally
@@ -322,6 +323,10 @@ class Situation:
         None if none is on record.
     requested_day
         The day that was asked for, if the record ends before it; otherwise None.
+    gap
+        The days of which only a user's events are known: ``after`` one day, ``until`` another.
+    unreported_sittings
+        Those that were called for a past day of the gap, and have no outcome on record.
 
     Examples
     --------
@@ -360,6 +365,8 @@ class Situation:
     schedule: tuple[Entry, ...] = field(repr=False)
     setback: Setback | None = field(default=None, repr=False)
     requested_day: date | None = field(default=None, repr=False)
+    gap: RecordGap = field(default=NO_GAP, repr=False)
+    unreported_sittings: tuple[Sitting, ...] = field(default=(), repr=False)
 
     def __repr__(self) -> str:
         return (
@@ -449,13 +456,12 @@ class Situation:
     @property
     def has_only_leader(self) -> bool:
         """True if who led is all that the polity's record has for this day."""
-        return self.formation.polity is not None and self.formation.polity.has_only_leader(self.day)
+        return self.formation.record.has_only_leader(self.day)
 
     @property
     def collegium(self) -> str | None:
         """The name of the executive, if it is a council of equals that no vote can remove."""
-        polity = self.formation.polity
-        return polity.file.head_of_government.collegium if polity else None
+        return self.formation.record.file.head_of_government.collegium
 
     @property
     def is_led_by_head_of_state(self) -> bool:
@@ -488,6 +494,23 @@ class Situation:
         return is_idle and not self.formation.is_day_by_day
 
     @property
+    def may_skip_steps(self) -> bool:
+        """True if a user may record an outcome on this day without the steps that lead to it."""
+        return may_skip_steps(self.formation, self.day, self.state, self.setback)
+
+    @property
+    def missed_election(self) -> date | None:
+        """The past day by which an election was to be held, if its result is not on record."""
+        scheduled = filter(None, (entry.what.polling_day for entry in self.schedule))
+        day = next(scheduled, self.state.dissolution and self.state.dissolution.election_due)
+        return day if day and day < self.day else None
+
+    @property
+    def added_entries(self) -> tuple[Entry, ...]:
+        """The events of users and the assumptions that it rests on, oldest first."""
+        return tuple(entry for entry in (*self.formation.earlier, *self.entries) if entry.overlay)
+
+    @property
     def days_since_election(self) -> int:
         """Days since the election, or since the record began if none is known; that day is 0."""
         return (self.day - (self.state.election_day or self.formation.begins)).days
@@ -500,7 +523,10 @@ class Situation:
     @property
     def deadlines(self) -> tuple[StartedDeadline, ...]:
         """Deadlines that have started in this formation, by due day."""
-        return started_deadlines(self.state, self.procedure)
+        return tuple(
+            replace(deadline, is_unseen=True) if self.gap.hides(deadline) else deadline
+            for deadline in started_deadlines(self.state, self.procedure)
+        )
 
     @property
     def options(self) -> tuple[Option, ...]:
@@ -769,6 +795,16 @@ class Situation:
             votes.get(name, 0) for name in previous[: due.candidate_limit(len(previous))]
         )
         return tuple(name for name in previous if votes.get(name, 0) >= min_votes)
+
+
+def may_skip_steps(
+    formation: "Formation", day: date, state: State, setback: Setback | None
+) -> bool:
+    """True in the gap, and between two governments where the steps are not followed."""
+    if day in formation.gap:
+        return True
+    has_fallen = setback is not None and setback.fate.gravity >= Gravity.FALLEN
+    return not formation.is_day_by_day and (has_fallen or not state.government_since)
 
 
 def decides_on(procedure: Procedure, step: Step, office: str | None) -> bool:

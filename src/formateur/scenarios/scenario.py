@@ -5,15 +5,13 @@ Assumed events are applied like an overlay and validated like recorded ones. No 
 
 import json
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, timedelta
 from fractions import Fraction
 from itertools import groupby
 from typing import Any
-
-from pydantic import ValidationError
 
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
@@ -28,17 +26,16 @@ from formateur.record.contradictions import covers, is_breach, superseded_commit
 from formateur.record.countries import code_of, country
 from formateur.record.descriptions import describe_authors, describe_event, describe_terms
 from formateur.record.electoral_systems import ElectoralSystem, seats_from_poll
-from formateur.record.event import Entry, Event, sort_entries
+from formateur.record.event import Entry, sort_entries
 from formateur.record.events import Commit, Ruling
-from formateur.record.formation import Formation
+from formateur.record.formation import Formation, parse_day_argument
 from formateur.record.library import is_library_polity
 from formateur.record.polity import Polity
 from formateur.record.polls import MAX_TOTAL, MIN_TOTAL
 from formateur.record.situation import ActiveCommitment, Situation
 from formateur.record.yaml_document import Document
 from formateur.storage.checks.validation import record_problems
-from formateur.storage.event_log import add_commitment_defaults, unique_name
-from formateur.storage.formats.schema_errors import schema_violations
+from formateur.storage.event_log import add_commitment_defaults, checked_event_data, unique_name
 from formateur.storage.polities import library_polity
 from formateur.syntax.grammar import Data
 from formateur.syntax.name_slots import make_id
@@ -66,7 +63,6 @@ from formateur.syntax.printed_lines import (
     warn_if_pasted,
 )
 from formateur.syntax.rule_patterns import describe_revocable_rules
-from formateur.voting.references import ReferenceKind, find_references
 from formateur.voting.scalars import Source
 from votegames import allocate
 
@@ -79,6 +75,7 @@ SENTENCE_BOUNDARY = re.compile(
     r";(?! cabinet of)|(?<!\b[MD]r)(?<!\bMs)(?<!\bart)(?<!\. [A-Z])\. +"
     r"(?=[A-Z](?!\.)|\d+ [A-Za-z])"
 )
+Interpreter = Callable[[Situation], ParsedSentence]  # gives a typed event its meaning on a day
 Results = Sequence[tuple[Data, Fraction]]
 
 
@@ -117,7 +114,7 @@ class Scenario:
 
 def assume(
     situation: Situation,
-    *assumptions: str | Commitment | Mapping[str, Any],
+    *assumptions: str | Commitment | Mapping[str, Any] | Interpreter,
     without: Sequence[str] = (),
 ) -> Scenario:
     """Apply hypothetical events or rule changes to a situation, in order.
@@ -172,7 +169,7 @@ def assume(
                 for text in _split_sentences(strip_marks(assumption, situation), scenario.after):
                     scenario = _assume_sentence(scenario, text, day)
             else:
-                scenario = _assume_event_data(scenario, assumption, day)
+                scenario = _assume_event(scenario, assumption, day)
         if commitments:
             scenario = _assume_commitments(scenario, commitments)
     if not scenario.assumptions:
@@ -215,31 +212,22 @@ def _assume_commitments(scenario: Scenario, commitments: Sequence[Commitment]) -
     return replace(scenario, assumptions=(*earlier, *wordings))
 
 
-def _assume_event_data(scenario: Scenario, data: Mapping[str, Any], today: date) -> Scenario:
-    """Return the scenario with one more event, given as plain data and not yet validated."""
-    text = json.dumps(data, ensure_ascii=False, default=str)
-    fields = {"date": today, "sources": [WHAT_IF], **data}
-    if isinstance(terms := data.get("commits"), Mapping):
-        fields["commits"] = {"id": "new", **terms}
-    try:
-        event = Event.model_validate(fields)
-    except ValidationError as error:
-        problems = (
-            f"{'.'.join(map(str, violation.path)) or 'event'}: {violation.message}"
-            for violation in schema_violations(error, Event, fields)
-        )
-        raise SentenceError(text, "; ".join(problems)) from None
-    # Seats are moved before names are validated, so an unknown party must not get that far.
-    parties = scenario.after.parties
-    for reference in find_references(event.what):
-        is_new = not {"forms", "into"}.isdisjoint(reference.path)
-        if reference.kind is ReferenceKind.PARTY and reference.name not in parties and not is_new:
-            raise UnknownNameError("party", reference.name, parties)
-    body = event.to_data()[event.kind]
-    if event.kind == "commits" and "id" not in data["commits"]:
-        del body["id"]
-    advanced = replace(scenario, after=_advance_to(scenario.after, max(today, event.day)))
-    return _assume_events(advanced, ParsedSentence(({event.kind: body},)), text)
+def _assume_event(
+    scenario: Scenario, event: Mapping[str, Any] | Interpreter, day: date
+) -> Scenario:
+    """Return the scenario with one more event, given as plain data or by an interpreter."""
+    if isinstance(event, Mapping) and "date" in event:
+        day = max(day, parse_day_argument(event["date"]))
+    scenario = replace(scenario, after=_advance_to(scenario.after, day))
+    if isinstance(event, Mapping):
+        parsed = ParsedSentence((checked_event_data(event, scenario.after),))
+        return _assume_events(scenario, parsed, json.dumps(event, ensure_ascii=False, default=str))
+    parsed = event(scenario.after)
+    founded = (
+        {"party": {"forms": key, "name": party.name}} for key, party in parsed.parties.items()
+    )
+    parsed = replace(parsed, events=(*founded, *parsed.events))
+    return _assume_events(scenario, parsed, parsed.describe(scenario.after))
 
 
 def _assume_sentence(scenario: Scenario, text: str, today: date) -> Scenario:
@@ -253,7 +241,7 @@ def _assume_sentence(scenario: Scenario, text: str, today: date) -> Scenario:
         if recognized := _assume_report_line(scenario, statement):
             warn_if_pasted(statement, scenario.after)
             return recognized
-        event_day, sentence = extract_date(statement, today)
+        event_day, sentence = _date_assumption(statement, today, scenario.before.requested_day)
         advanced = replace(scenario, after=_advance_to(scenario.after, max(today, event_day)))
         if understood := _assume_clauses(advanced, sentence):
             return understood
@@ -265,6 +253,15 @@ def _assume_sentence(scenario: Scenario, text: str, today: date) -> Scenario:
             return _restate(scenario, text, entry)
         error.text = text
         raise
+
+
+def _date_assumption(text: str, today: date, requested: date | None) -> tuple[date, str]:
+    """Return a sentence's day, which may be any up to the ``requested`` one; by default today."""
+    if requested and requested > today:
+        day, sentence = extract_date(text, requested)
+        if day == extract_date(text, requested + timedelta(days=1))[0]:  # it names a day
+            return day, sentence
+    return extract_date(text, today)
 
 
 def _restate(scenario: Scenario, text: str, entry: Entry) -> Scenario:

@@ -2,16 +2,20 @@
 
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from typing import TypeVar
 
 from pydantic import ValidationError
 
 import formateur.record.events  # noqa: F401 - registers the kinds of event
 from formateur.constitution.constitution import Constitution
+from formateur.constitution.step_text import country_label
 from formateur.errors import Problem, RecordError
 from formateur.formatting import with_article
 from formateur.record.event import entries_of, sort_entries
 from formateur.record.formation import Formation
+from formateur.record.opening import history_within
+from formateur.record.polity import DayRange, Polity, PolityFile
 from formateur.record.schema import FormationFile
 from formateur.record.yaml_document import Document
 from formateur.storage.formats.versions import check_format
@@ -23,14 +27,40 @@ File = TypeVar("File", bound=FrozenModel)
 def build_formation(
     file: FormationFile, constitution: Constitution, document: Document | None = None
 ) -> Formation:
-    """Construct a `Formation` from a parsed file and its constitution, checking nothing.
+    """Construct a self-contained `Formation`, the only range of its polity, checking nothing.
 
     ``document`` provides the line numbers for later error messages.
     """
-    entries = sort_entries(entries_of(file.events))
-    documents = {"": document} if document else {}
+    identity = PolityFile.model_construct(
+        polity=file.formation,
+        name=country_label(constitution.base),
+        code="",
+        as_of=file.until or file.as_of or file.first_day,
+    )
+    days = DayRange(file.formation, file.first_day, is_day_by_day=True)
+    read = partial(assemble_formation, file, constitution, document)
+    polity = Polity(identity, (), {}, (days,), read_formation=read, is_single_file=True)
+    return polity.formation(days.id)
+
+
+def assemble_formation(
+    file: FormationFile,
+    constitution: Constitution,
+    document: Document | None,
+    polity: Polity,
+    days: DayRange,
+) -> Formation:
+    """Construct the formation of a polity's range, with the events of its file and the history."""
     return Formation(
-        file, constitution, entries, file.sources, file.people, file.patrons, documents
+        file,
+        constitution,
+        sort_entries([*entries_of(file.events), *history_within(polity, days)]),
+        file.sources,
+        file.people,
+        file.patrons,
+        {"": document} if document else {},
+        record=polity,
+        is_day_by_day=days.is_day_by_day,
     )
 
 

@@ -9,6 +9,7 @@ An entry in sentence form has its date as the key of the sentence, and may have 
 Each sentence is parsed in the situation that results from all earlier events.
 """
 
+import json
 import re
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
@@ -17,22 +18,25 @@ from datetime import date
 from itertools import count
 from typing import Any
 
-from formateur.errors import Problem, RecordError, SentenceError
+from pydantic import ValidationError
+
+from formateur.errors import Problem, RecordError, SentenceError, UnknownNameError
 from formateur.record.builder import StateBuilder
 from formateur.record.commitments import KINDS as COMMITMENTS
 from formateur.record.event import KINDS, Entry, Event, Rank
 from formateur.record.formation import Formation
 from formateur.record.situation import Situation
 from formateur.record.yaml_document import Document, Place
+from formateur.storage.formats.schema_errors import schema_violations
 from formateur.syntax.grammar import Data
 from formateur.syntax.parser import ASSUMPTION, ParsedSentence, build_event, parse_sentence
+from formateur.voting.references import ReferenceKind, find_references
 from formateur.voting.scalars import KeyPath, parse_date
 
 COMMITMENT_EVENTS = ("commits", "changes", "lifts")  # their ``id`` key identifies the commitment
 SCENARIO_ONLY = (
     "this can be assumed, with --if, but not recorded; to record an election, give every party "
-    "on its own (no bloc, no 'others') with seats that fill the chamber: "
-    "'Election: CDU 164, CSU 44, SPD 120, …'"
+    "with its seats: formateur add PLACE 'Election: CDU 164, CSU 44, SPD 120, …'"
 )
 
 
@@ -43,7 +47,7 @@ def sentence_date_key(entry: Any) -> str | None:
     return next((key for key in entry if key[:1].isdigit()), None)
 
 
-def expand_sentences(document: Document, record: Formation, overlay: str = "") -> Document:
+def expand_sentences(document: Document, record: Formation) -> Document:
     """Return a copy of a document with every sentence replaced by events with explicit keys.
 
     People who first appear in a sentence are added under ``people``. Line and column numbers still
@@ -52,11 +56,9 @@ def expand_sentences(document: Document, record: Formation, overlay: str = "") -
     Parameters
     ----------
     document
-        A formation file or an overlay.
+        A formation file.
     record
         Everything that is known apart from the document's own events.
-    overlay
-        The overlay's id, if the document is one.
 
     Raises
     ------
@@ -72,7 +74,7 @@ def expand_sentences(document: Document, record: Formation, overlay: str = "") -
     }
     events = {index: [entry] for index, entry in enumerate(entries)}
     problems: list[Problem] = []
-    is_broken, rank = False, Rank.OVERLAY if overlay else Rank.FORMATION
+    is_broken = False
     for day, index in sorted(_entry_dates(document, problems)):
         key = sentence_date_key(entries[index])
         if is_broken:
@@ -80,8 +82,8 @@ def expand_sentences(document: Document, record: Formation, overlay: str = "") -
             events[index] = []
         elif key:
             try:
-                events[index] = _parse_entry(
-                    entries[index], key, builder.apply_until(day, rank), used_ids
+                events[index] = parse_entry(
+                    entries[index], key, builder.apply_until(day, Rank.FORMATION), used_ids
                 )
             except SentenceError as error:
                 reason = " ".join(error.why.split())  # a problem is one line
@@ -92,7 +94,7 @@ def expand_sentences(document: Document, record: Formation, overlay: str = "") -
             # Invalid keys are reported later, together with all other problems.
             with suppress(LookupError, ValueError):
                 event = Event.model_validate({**data, "sources": ["any"]})
-                builder.insert(Entry(len(builder.entries), event, day, overlay))
+                builder.insert(Entry(len(builder.entries), event, day))
         is_broken = is_broken or (not key and _is_broken(builder))
     if problems:
         raise RecordError(problems)
@@ -104,32 +106,24 @@ def expand_sentences(document: Document, record: Formation, overlay: str = "") -
     return _replace_events(document, events, new_people)
 
 
-def select_events(document: Document, first: date, last: date) -> Document:
-    """Return a document with only its events of these days, each still at its line.
-
-    An event without a valid date counts as later than any day.
-    """
-    entries = document.data.get("events") or []
-    document = replace(document, data={**document.data, "events": entries})
-    days = {index: day for day, index in _entry_dates(document, [])}
-    selected = {
-        index: [entry] if first <= days.get(index, date.max) <= last else []
-        for index, entry in enumerate(entries)
-    }
-    selection = _replace_events(document, selected, {})
-    # A source that only the other events cite would be reported as never used.
-    whole, kept = (repr({**part.data, "sources": None}) for part in (document, selection))
-    sources = {
-        name: source
-        for name, source in (document.data.get("sources") or {}).items()
-        if repr(name) in kept or repr(name) not in whole
-    }
-    return replace(selection, data={**selection.data, "sources": sources})
+def require_dates(document: Document) -> None:
+    """Raise `RecordError` if a sentence stands behind something that is no day."""
+    problems: list[Problem] = []
+    list(_entry_dates(document, problems))
+    if problems:
+        raise RecordError(problems)
 
 
-def days_of(document: Document) -> set[date]:
-    """Return the valid dates of a document's events."""
-    return {day for day, _ in _entry_dates(document, [])} if document.data.get("events") else set()
+def validate_event(data: Data, text: str) -> Event:
+    """Return plain data as an event; raise `SentenceError` on ``text`` with all its faults."""
+    try:
+        return Event.model_validate(data)
+    except ValidationError as error:
+        problems = (
+            f"{'.'.join(map(str, violation.path)) or 'event'}: {violation.message}"
+            for violation in schema_violations(error, Event, data)
+        )
+        raise SentenceError(text, "; ".join(problems)) from None
 
 
 def _is_broken(builder: StateBuilder) -> bool:
@@ -163,7 +157,7 @@ def _explicit_ids(entries: list[Any]) -> Iterator[str]:
                 yield str(fields["id"])
 
 
-def _parse_entry(
+def parse_entry(
     entry: Data, date_key: str, builder: StateBuilder, used_ids: set[str]
 ) -> list[Data]:
     """Parse an entry in sentence form into dated event data; add new people to the builder."""
@@ -243,7 +237,7 @@ def add_commitment_defaults(event: Data, used_ids: set[str]) -> Data:
     return {**event, "commits": {"id": commitment_id, **depth, **terms}}
 
 
-def unique_name(name: str, used: Collection[str]) -> str:
+def unique_name(name: str, used: Collection[str], separator: str = "-") -> str:
     """Return ``name``, or the first of ``name-2``, ``name-3``, … that is not in ``used``.
 
     Examples
@@ -251,7 +245,7 @@ def unique_name(name: str, used: Collection[str]) -> str:
     >>> unique_name("afp", {"afp", "afp-2"})
     'afp-3'
     """
-    numbered = (f"{name}-{number}" if number > 1 else name for number in count(1))
+    numbered = (f"{name}{separator}{number}" if number > 1 else name for number in count(1))
     return next(candidate for candidate in numbered if candidate not in used)
 
 
@@ -297,7 +291,7 @@ def serialize_event(
     The entry is the canonical sentence if parsing that gives the same event back, and has explicit
     keys otherwise. ``original_text`` is used only in error messages.
     """
-    merged = merge_extra_keys(original_text, event, extra_keys)
+    explicit = explicit_entry(original_text, event, extra_keys, situation)
     text = ParsedSentence((event,)).describe(situation)
     expected = build_event(event, situation.day)
     with suppress(SentenceError):
@@ -306,7 +300,44 @@ def serialize_event(
         ]
         if [build_event(data, situation.day) for data in reparsed] == [expected]:
             return {situation.day: text, **extra_keys}
-    return {
-        "date": situation.day,
-        **add_commitment_defaults(merged, {entry.id for entry in situation.formation.entries}),
+    return explicit
+
+
+def explicit_entry(
+    original_text: str, event: Data, extra_keys: Mapping[str, Any], situation: Situation
+) -> dict[Any, Any]:
+    """Return the file entry with explicit keys; the arguments are those of `serialize_event`."""
+    formation = situation.formation
+    used_ids = {
+        entry.id for entry in (*formation.earlier, *formation.entries, *formation.record.added)
     }
+    merged = merge_extra_keys(original_text, event, extra_keys)
+    return {"date": situation.day, **add_commitment_defaults(merged, used_ids)}
+
+
+def checked_event_data(data: Mapping[str, Any], situation: Situation) -> Data:
+    """Return an undated event, ``{kind: fields}``, as a parsed sentence has it.
+
+    Raises
+    ------
+    FormateurError
+        If a field is wrong, or it names a party or step that does not exist.
+    """
+    fields = {"date": situation.day, "unchecked": True, **data}
+    if isinstance(terms := data.get("commits"), Mapping):
+        fields["commits"] = {"id": "new", **terms}
+    event = validate_event(fields, json.dumps(data, ensure_ascii=False, default=str))
+    # Seats are moved before names are validated, so an unknown party must not get that far.
+    for name, kind, path, _ in find_references(event.what):
+        is_new = not {"forms", "into"}.isdisjoint(path)
+        if kind is ReferenceKind.PARTY and name not in situation.parties and not is_new:
+            raise UnknownNameError("party", name, situation.parties)
+        if (
+            kind in (ReferenceKind.STEP, ReferenceKind.VOTE)
+            and name not in situation.procedure.elements
+        ):
+            raise UnknownNameError(str(kind), name, situation.procedure.elements)
+    body = event.to_data()[event.kind]
+    if event.kind == "commits" and "id" not in data["commits"]:
+        del body["id"]
+    return {event.kind: body}

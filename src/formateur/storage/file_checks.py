@@ -14,19 +14,19 @@ from formateur.record.library import (
     library_constitutions,
     library_path,
     library_polities,
+    polity_id_of,
 )
 from formateur.record.yaml_document import Document
 from formateur.storage.audit import check_audit, warn_of_own_audit
 from formateur.storage.checks.validation import constitution_problems, record_problems
-from formateur.storage.event_log import days_of
 from formateur.storage.files import (
     load_unchecked,
     missing_file_error,
     read_constitution,
     read_examples,
-    read_overlay,
 )
 from formateur.storage.formats.yaml_reader import read_yaml
+from formateur.storage.overlays.overlay import read_overlay
 from formateur.storage.polity_checks import polity_problems
 
 
@@ -101,12 +101,22 @@ def _check_overlay(document: Document, search_paths: Iterable[Path]) -> list[Pro
     except UnknownNameError as error:
         advice = f"name its file too: formateur check {document.name} FILE"
         raise missing_file_error(document, "polity", error, advice) from None
-    formations = [formation]
-    if polity := formation.polity:  # each event is checked in the range of its day
-        formations += map(
-            polity.formation_on, [max(day, polity.begins) for day in days_of(document)]
-        )
-    problems = chain.from_iterable(map(record_problems, dict.fromkeys(formations)))
+    except RecordError as error:
+        # A what-if is itself sound, even if the library's later events cannot follow it.
+        return [
+            replace(
+                problem,
+                warning=problem.file != document.name
+                and problem.file.startswith(f"{polity_id_of(name)}/"),
+            )
+            for problem in error.problems
+        ]
+    polity = formation.record
+    events = [event for event in polity.merged if event.file == document.name]
+    formations = {polity.formation_on(max(event.day, polity.begins)) for event in events}
+    warnings = chain.from_iterable(map(record_problems, formations or [formation]))
+    problems = [problem for problem in warnings if problem.warning]
+    problems += [problem for event in events for problem in event.problems]
     return sorted({problem for problem in problems if problem.file == document.name})
 
 

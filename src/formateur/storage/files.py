@@ -4,15 +4,24 @@ Loading has three stages: YAML syntax, schema, and consistency (``validation``).
 lists all problems of the first stage that fails.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+import os
+import warnings
+from collections.abc import Iterable
+from dataclasses import replace
 from datetime import date
+from functools import partial
 from pathlib import Path
 
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Example, ExamplesFile, Procedure
-from formateur.errors import FormateurError, Problem, RecordError, UnknownNameError, nearest
-from formateur.record.event import entries_of, sort_entries
+from formateur.errors import (
+    BrokenFileWarning,
+    FormateurError,
+    RecordError,
+    UnknownNameError,
+    nearest,
+)
+from formateur.record.cache import cached_for_user
 from formateur.record.formation import Formation
 from formateur.record.library import (
     EXAMPLES,
@@ -25,7 +34,7 @@ from formateur.record.library import (
     user_record,
 )
 from formateur.record.polity import DayRange, Polity
-from formateur.record.schema import FormationFile, OverlayFile
+from formateur.record.schema import FormationFile
 from formateur.record.yaml_document import Document
 from formateur.storage.documents import (
     build_formation,
@@ -34,7 +43,7 @@ from formateur.storage.documents import (
     validate_file,
     validate_schema,
 )
-from formateur.storage.formats.yaml_reader import read_yaml
+from formateur.storage.formats.yaml_reader import MAX_BYTES, read_yaml
 from formateur.storage.lookup import (
     YAML_SUFFIXES,
     YEAR,
@@ -57,8 +66,8 @@ def load(name: str | Path, *, overlays: Overlays = ()) -> Polity | Formation:
         For a `Polity`: a country in any spelling, or the path of a polity's folder. For a
         `Formation`: an id such as ``"iraq-2021"``, a country with a year, or the path of a file.
     overlays
-        Files with your own events, applied on top of the record, after those that ``add`` and
-        ``update`` keep for you. Their events are marked in every output.
+        Files with your own or colleagues' events. They are merged with the library's and with those
+        that ``add`` and ``update`` keep for you (see `Polity.merged`), and marked in every output.
 
     Returns
     -------
@@ -89,54 +98,76 @@ def load(name: str | Path, *, overlays: Overlays = ()) -> Polity | Formation:
 def load_polity(name: str | Path, *, overlays: Overlays = (), validate: bool = True) -> Polity:
     """Load a polity with the user's events; the arguments and errors are those of `load`.
 
-    Without ``validate``, only syntax and schema are checked, not consistency.
+    Without ``validate``, a folder's own files are checked only for syntax and schema.
     """
-    documents = [read_document(overlay) for overlay in overlays]
+    files = list(overlays)
     if (as_path(name) / POLITY_FILE).is_file():
         from formateur.storage.polity_checks import read_checked_polity
 
         polity = (read_checked_polity if validate else read_polity)(Path(name))
-    else:
-        polity = library_polity(find_polity(str(name)))
-        own = user_record(polity.id)
-        if own.is_file() and all(own.resolve() != Path(doc.name).resolve() for doc in documents):
-            documents.insert(0, read_yaml(own))
-        if not documents:
-            return polity
-    reader = OverlayReader(polity, tuple(documents), validate)
-    polity = replace(polity, read_formation=reader)
-    for days in polity.ranges:  # a mistake is reported whichever day is asked for
-        if any(reader.events_within(document, days).data["events"] for document in documents):
-            polity.formation(days.id)
+        if files or not validate:
+            return _with_overlays(polity, files)
+        return replace(polity, read_formation=partial(_read_valid, polity))
+    polity = library_polity(find_polity(str(name)))
+    own = user_record(polity.id)
+    if own.is_file() and own.resolve() not in map(_path_of, files):
+        files.insert(0, own)
+    paths = [as_path(file) for file in files if not isinstance(file, Document)]
+    if files and len(paths) == len(files) and all(map(_is_cacheable, paths)):
+        return _with_cached_overlays(polity, paths)
+    return _with_overlays(polity, files)
+
+
+def load_or_library(polity_id: str) -> Polity:
+    """Load a polity for an answer on many; warn of what is left out of the user's file."""
+    polity, fault = load_tolerantly(polity_id)
+    if fault:
+        warnings.warn(fault, BrokenFileWarning, stacklevel=2)
     return polity
 
 
-@dataclass(frozen=True)
-class OverlayReader:
-    """Builds the formations of a polity with the events of overlays, each in its own range."""
+def load_tolerantly(polity_id: str) -> tuple[Polity, str | None]:
+    """Return a polity, without the user's file if that is broken, and what is left out."""
+    try:
+        polity = load_polity(polity_id)
+    except RecordError as error:
+        polity = library_polity(polity_id)
+        return polity, f"your events on {polity.name} are left out: {error.problems[0]}"
+    if any(event.problems for event in polity.merged):
+        return (
+            polity,
+            f"an event of yours on {polity.name} is set aside: formateur check {polity.id}",
+        )
+    return polity, None
 
-    base: Polity
-    overlays: tuple[Document, ...]
-    validate: bool
 
-    def __call__(self, polity: Polity, days: DayRange) -> Formation:
-        """Return the formation of a range, with the overlays' events of its days."""
-        formation = replace(self.base.formation(days.id), polity=polity)
-        for document in self.overlays:
-            formation = apply_overlay(formation, self.events_within(document, days))
-        return _require_valid(formation) if self.validate else formation
+def _path_of(file: str | Path | Document) -> Path:
+    return as_path(file.name if isinstance(file, Document) else file).resolve()
 
-    def events_within(self, document: Document, days: DayRange) -> Document:
-        """Return an overlay with only the events of a range.
 
-        The first range also gets those dated too early, and the last those without a valid date, so
-        that validation reports them.
-        """
-        from formateur.storage.event_log import select_events
+def _is_cacheable(path: Path) -> bool:
+    """False for a pipe, which can be read only once, and for what reading would refuse."""
+    return path.is_file() and os.access(path, os.R_OK) and path.stat().st_size <= MAX_BYTES
 
-        read_overlay(document)
-        first = date.min if days == self.base.ranges[0] else days.begins
-        return select_events(document, first, days.until or date.max)
+
+def _with_overlays(polity: Polity, overlays: Overlays) -> Polity:
+    files = {_path_of(file): file for file in overlays}  # a file that is named twice counts once
+    if not files:
+        return polity
+    from formateur.storage.overlays.merge import merge
+
+    return merge(polity, [read_document(file) for file in files.values()])
+
+
+def _with_cached_overlays(polity: Polity, paths: list[Path]) -> Polity:
+    from formateur.storage.overlays.log import dump_merged, restore_merged
+
+    data = cached_for_user(polity.id, paths, lambda: dump_merged(_with_overlays(polity, paths)))
+    return restore_merged(polity, data)
+
+
+def _read_valid(base: Polity, polity: Polity, days: DayRange) -> Formation:
+    return _require_valid(replace(base.formation(days.id), record=polity))
 
 
 def load_formation(name: str | Path | Document, *, overlays: Overlays = ()) -> Formation:
@@ -154,7 +185,10 @@ def _load_formation(
 ) -> Formation:
     """Load a formation by id, file or document; a polity's name or folder means its latest."""
     if isinstance(name, str) and is_formation_id(name := find_formation(name)[0]):
-        return load_polity(polity_id_of(name), overlays=overlays, validate=validate).formation(name)
+        polity = load_polity(polity_id_of(name), overlays=overlays, validate=validate)
+        # The library's last range reaches the present, also past an election that a user added.
+        is_latest = name == library_polity(polity.id).ranges[-1].id
+        return polity.formation_on(date.max) if is_latest else polity.formation(name)
     if not isinstance(name, Document):
         path = as_path(name)
         if (path / POLITY_FILE).is_file():
@@ -163,9 +197,8 @@ def _load_formation(
             polity = load_polity(path.parent, overlays=overlays, validate=validate)
             return polity.formation(f"{path.resolve().parent.name}-{path.stem}")
     formation = _read_formation(read_document(name))
-    for overlay in overlays:
-        formation = apply_overlay(formation, read_document(overlay))
-    return _require_valid(formation) if validate else formation
+    formation = _require_valid(formation) if validate else formation
+    return _with_overlays(formation.record, overlays).formation(formation.id)
 
 
 def _require_valid(formation: Formation) -> Formation:
@@ -207,79 +240,6 @@ def missing_file_error(
     message = f"there is no {key} {error.name!r} in the library or beside this file"
     hint = f"did you mean {suggestion!r}? If" if suggestion else "if"
     return RecordError([document.problem((key,), f"{message}; {hint} it is your own, {advice}")])
-
-
-def apply_overlay(formation: Formation, document: Document) -> Formation:
-    """Return a formation extended by an overlay's events, sources, people and patrons.
-
-    Consistency is not checked.
-
-    Raises
-    ------
-    RecordError
-        If the overlay is malformed, is for another formation, has been applied already, or
-        redefines an id of the record.
-    """
-    from formateur.storage.event_log import expand_sentences
-
-    overlay = read_overlay(document)
-    name = overlay.overlay
-    if overlay.polity != formation.id and not (
-        formation.polity and polity_id_of(overlay.polity) == formation.polity.id
-    ):
-        expected = formation.polity.id if formation.polity else formation.id
-        message = f"this overlay is for {overlay.polity!r}, not for {expected!r}"
-        raise RecordError([document.problem(("polity",), message)])
-    if name in formation.overlays:
-        message = f"the overlay {name!r} is applied twice; give each its own id"
-        raise RecordError([document.problem(("overlay",), message)])
-    if problems := list(_redefinitions(formation, overlay, document)):
-        raise RecordError(problems)
-    if strip_sentences(document) is not document:
-        people, overlays = {**formation.people, **overlay.people}, {name: overlay}
-        known = replace(formation, people=people, overlays={**formation.overlays, **overlays})
-        document = expand_sentences(document, known, name)
-        overlay = read_overlay(document)
-    return replace(
-        formation,
-        entries=sort_entries([*formation.entries, *entries_of(overlay.events, name)]),
-        sources={**formation.sources, **overlay.sources},
-        people={**formation.people, **overlay.people},
-        patrons={**formation.patrons, **overlay.patrons},
-        documents={**formation.documents, name: document},
-        overlays={**formation.overlays, name: overlay},
-    )
-
-
-def _redefinitions(
-    formation: Formation, overlay: OverlayFile, document: Document
-) -> Iterator[Problem]:
-    """Yield a problem for each id of the record to which an overlay gives other content."""
-    polity = formation.polity
-    definitions: dict[str, list[Mapping[str, object]]] = {
-        "parties": [formation.file.parties, formation.known_parties],
-        "people": [formation.people, polity.file.people if polity else {}],
-        "patrons": [formation.patrons],
-        "sources": [formation.sources, polity.sources if polity else {}],
-    }
-    for section, tables in definitions.items():
-        for key, definition in getattr(overlay, section).items():
-            existing = [table[key] for table in tables if key in table]
-            if existing and definition not in existing:
-                message = "the record has this id with other content; delete it, or choose another"
-                yield document.problem((section, key), message, key=True)
-
-
-def read_overlay(file: Path | Document) -> OverlayFile:
-    """Read an overlay without its formation; if it has sentences, its events are left out.
-
-    Raises
-    ------
-    RecordError
-        If the file is not an overlay or violates the schema.
-    """
-    document = read_yaml(file) if isinstance(file, Path) else file
-    return validate_file(strip_sentences(document), OverlayFile, "overlay")
 
 
 def load_constitution(name: str | Path, *, folder: Path | None = None) -> Constitution:

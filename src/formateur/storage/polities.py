@@ -33,13 +33,13 @@ from formateur.record.opening import (
     Data,
     complete_header,
     header_of,
-    history_within,
     opening_situation,
 )
 from formateur.record.polity import DayRange, HistoryFile, Polity, PolityFile, cut_into_ranges
 from formateur.record.schema import FormationFile, Party, split_of
 from formateur.record.yaml_document import Document
 from formateur.storage.documents import (
+    assemble_formation,
     build_formation,
     parse_formation,
     validate_file,
@@ -98,7 +98,7 @@ class PolityFolder:
             for name, begins, until in self._cached("ranges", self._formation_dates)
         ]
         ranges = cut_into_ranges(file, entries, followed, constitution_files(self.path))
-        return Polity(file, entries, history.sources, ranges, read_formation=self.formation)
+        return Polity(file, entries, history.sources, ranges, read_formation=self)
 
     def _formation_dates(self) -> list[tuple[str, str, str | None]]:
         """Return the id, the first and the last day of each formation that has a file."""
@@ -199,30 +199,41 @@ class PolityFolder:
 
     # --- formations
 
-    def formation(self, polity: Polity, days: DayRange) -> Formation:
+    def __call__(self, polity: Polity, days: DayRange) -> Formation:
         """Build the formation of one of the polity's ranges."""
-        document = self._cached_document(days.id, partial(self._derive_document, polity, days))
+        document = self._cached_document(days.id, partial(self.derive_document, polity, days))
+        return self.build(polity, days, document)
+
+    def build(self, polity: Polity, days: DayRange, document: Document) -> Formation:
+        """Build the formation of a range from the result of `derive_document`."""
         file = validate_file(document, FormationFile, "formation")
         return self._assemble(polity, days, file, document)
 
     def _assemble(
         self, polity: Polity, days: DayRange, file: FormationFile, document: Document
     ) -> Formation:
-        formation = build_formation(file, self._constitution(polity, days, document.data), document)
-        return replace(
-            formation,
-            entries=sort_entries([*formation.entries, *history_within(polity, days)]),
-            documents={**formation.documents, HISTORY: self.document(HISTORY_FILE)},
-            polity=polity,
-            is_day_by_day=days.is_day_by_day,
-        )
+        constitution = self._constitution(polity, days, document.data)
+        formation = assemble_formation(file, constitution, document, polity, days)
+        return replace(formation, documents={"": document, HISTORY: self.document(HISTORY_FILE)})
 
-    def _derive_document(self, polity: Polity, days: DayRange) -> Document:
-        """Return a range as a self-contained document: its header, and its file's parsed events."""
-        if days.is_day_by_day:
-            document = self._read(formation_files(self.path)[days.id].name)
-        else:
-            document = replace(self.document(HISTORY_FILE), data={}, key_places={}, value_places={})
+    def _own_document(self, days: DayRange, parsed: Document | None) -> Document:
+        """Return the file that follows a range, which is empty if there is none."""
+        if not days.is_day_by_day:
+            return replace(self.document(HISTORY_FILE), data={}, key_places={}, value_places={})
+        document = self._read(formation_files(self.path)[days.id].name)
+        if parsed is None:
+            return document
+        read = {key: parsed.data[key] for key in ("events", "people") if key in parsed.data}
+        return replace(parsed, data={**document.data, **read})
+
+    def derive_document(
+        self, polity: Polity, days: DayRange, parsed: Document | None = None
+    ) -> Document:
+        """Return a range as a self-contained document: its header, and its file's parsed events.
+
+        If it has been ``parsed`` before, under another header, its sentences keep that meaning.
+        """
+        document = self._own_document(days, parsed)
         index = polity.ranges.index(days)
         previous = (
             polity.formation(polity.ranges[index - 1].id)
@@ -258,7 +269,7 @@ class PolityFolder:
         }
         constitution = self._constitution(polity, replace(days, begins=polity.begins), header)
         formation = build_formation(FormationFile.model_validate(header), constitution)
-        return replace(formation, polity=polity, is_day_by_day=False)
+        return replace(formation, record=polity, is_day_by_day=False)
 
 
 @cache

@@ -2,9 +2,11 @@
 
 from formateur.errors import ModelError
 from formateur.formatting import format_date
+from formateur.record.commitments import Backs
 from formateur.record.descriptions import describe_office
 from formateur.record.event import Subject
 from formateur.record.party_names import name_words
+from formateur.record.situation import Situation
 from formateur.syntax.commitment_patterns import infer_office, interpret_commitment
 from formateur.syntax.grammar import Data, Interpretations, TokenizedSentence, sentence_pattern
 from formateur.syntax.name_slots import person_name
@@ -161,7 +163,22 @@ def _interpret_outside_support(sentence: TokenizedSentence, slots: Data) -> Inte
             raise ModelError(
                 "it is in the cabinet; if it leaves and goes on supporting it, add 'from outside'"
             )
-    yield {"cabinet": {**slots, "do": "support"}}
+    support: Data = {"cabinet": {**slots, "do": "support"}}
+    head = situation.government.head
+    if not (sentence.lenient and head and _seeks_new_term(head, situation)):
+        yield support
+        return
+    # The count that matters then is the one on the next government.
+    candidacy = {"candidate": [head], **infer_office([head], situation)}
+    yield [support, {"commits": {"by": slots["parties"], "backs": candidacy}}]
+
+
+def _seeks_new_term(head: str, situation: Situation) -> bool:
+    """True if the outgoing head of government is backed for the next, and no rival is nominated."""
+    if situation.state.government_since or {*situation.nominees_in_question()} - {head}:
+        return False
+    pledges = (active.commitment for active in situation.commitments.values())
+    return any(isinstance(terms, Backs) and head in terms.backs.candidate for terms in pledges)
 
 
 @sentence_pattern(
@@ -423,7 +440,7 @@ def _interpret_confidence_result(sentence: TokenizedSentence, slots: Data) -> In
     procedure = sentence.situation.procedure
     steps = no_confidence_motions(procedure) if "against" in slots else confidence_votes(sentence)
     if not steps:
-        yield {"confidence_vote": _vote_without_rule(slots)}
+        yield {"confidence_vote": vote_without_rule(slots)}
     for step in require_pending(steps, sentence):
         is_against_government = (
             procedure.is_censure_motion(step) or procedure.elements[step].votes_on == "rejection"
@@ -438,7 +455,7 @@ def _interpret_confidence_result(sentence: TokenizedSentence, slots: Data) -> In
         yield {"ballot": {"step": step, **slots.get("counts", {}), "outcome": outcome}}
 
 
-def _vote_without_rule(slots: Data) -> Data:
+def vote_without_rule(slots: Data) -> Data:
     """Return a vote on the government, with the tally of the motion turned to its side."""
     vote: Data = {"outcome": "won" if "stands" in slots else "lost"}
     sides = {"in_favour": "for_government", "against": "against_government"}
@@ -496,8 +513,12 @@ def _interpret_constructive_vote(sentence: TokenizedSentence, slots: Data) -> In
         "[early | snap | new] [general] election [[for] {election:day}]]"
     ),
     (
+        "{:parliament} be dissolved and [early | snap | new] [general] election "
+        "[be] (called | set) for {election:day}"
+    ),
+    (
         "[there be | ({:authority} | <government>) call] "
-        "(early | snap | new | fresh) [general] election [be (called | held)] "
+        "(early | snap | new | fresh) [general] election [[be] called | be held] "
         "[[for] {election:day}]"
     ),
     fallback=True,

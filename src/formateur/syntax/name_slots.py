@@ -20,6 +20,7 @@ from formateur.record.party_names import (
     printed_names,
     recorded_names,
 )
+from formateur.record.person_names import GENERATIONAL_SUFFIX
 from formateur.record.schema import Person
 from formateur.record.situation import Situation
 from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
@@ -393,12 +394,19 @@ def _match_new_person(sentence: TokenizedSentence, position: int) -> Iterator[Ma
         or any(word in name_words(CHAMBER_PATTERN) for word in words)
     ):
         return
-    if sentence.lenient and (known_id := _find_variant_spelling(words, sentence.situation)):
+    is_child = GENERATIONAL_SUFFIX.fullmatch(words[-1]) and words not in _person_index(
+        sentence.situation
+    )
+    if (
+        sentence.lenient
+        and not is_child
+        and (known_id := _find_variant_spelling(words, sentence.situation))
+    ):
         yield end, known_id
         return
     situation = sentence.situation
     known_names = map(" ".join, (*_person_index(situation), *situation.party_names.by_words))
-    if not get_close_matches(" ".join(words), known_names, 1, MISSPELLING_SIMILARITY):
+    if is_child or not get_close_matches(" ".join(words), known_names, 1, MISSPELLING_SIMILARITY):
         sentence.new_people.setdefault(
             make_id(name), Person(name=name, party=_find_party_led_by(name, sentence.situation))
         )

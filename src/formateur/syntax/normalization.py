@@ -281,6 +281,7 @@ def extract_date(text: str, today: date) -> tuple[date, str]:
     if impossible := find_impossible_date(text, today):
         raise SentenceError(text, f"there is no day {impossible!r} in the calendar; correct it")
     body = text if text.startswith("On ") else re.sub(INTRODUCTION, "", text)
+    body = re.sub(r"(?i)^(nothing .*happened) until", r"\1 on", body)
     clause = re.split(MAIN_CLAUSE_END, body)[0]
     past_mentions = (
         mention

@@ -10,7 +10,7 @@ from formateur.voting.scalars import parse_date
 
 VOTE_COUNT = (
     "{n:number} [votes] "
-    "(in favour {cell=in_favour} "
+    "((in favour | for) {cell=in_favour} "
     "| against {cell=against} "
     "| (abstaining | abstentions) {cell=abstaining} "
     "| invalid {cell=invalid} "

@@ -18,7 +18,7 @@ from formateur.record.commitment_terms import Commitment
 from formateur.record.commitments import commitment
 from formateur.record.descriptions import describe_office
 from formateur.record.event import Event
-from formateur.record.schema import Person
+from formateur.record.schema import Party, Person
 from formateur.record.situation import Situation
 from formateur.syntax.grammar import SENTENCE_PATTERNS, Data, SentencePattern, TokenizedSentence
 from formateur.syntax.normalization import (
@@ -57,16 +57,23 @@ class ParsedSentence:
         The people named who are not in the record yet, by id.
     unread
         The end of the sentence, if lenient parsing ignored it.
+    parties
+        The parties that it brings into the record, by id.
+    doubts
+        What the user should confirm before it is recorded.
     """
 
     events: tuple[Data, ...]
     people: Mapping[str, Person] = field(default_factory=dict)
     unread: str = ""
+    parties: Mapping[str, Party] = field(default_factory=dict)
+    doubts: tuple[str, ...] = ()
 
     @property
     def notes(self) -> tuple[str, ...]:
         """Notices for the user about new people and about words that were ignored."""
         notes = [f"{person.name} is new to this record." for person in self.people.values()]
+        notes += [f"{party.name} would be added as a new party." for party in self.parties.values()]
         if self.unread:
             notes.append(f"Not read: “{self.unread}”.")
         return tuple(notes)
@@ -83,6 +90,8 @@ class ParsedSentence:
     def describe(self, situation: Situation) -> str:
         """Return the events as English sentences in their canonical wording."""
         situation = add_people(situation, self.people)
+        parties = {**situation.formation.known_parties, **situation.parties, **self.parties}
+        situation = replace(situation, parties=parties)
         descriptions = []
         for event in self.events:
             if ASSUMPTION in event:
@@ -296,7 +305,7 @@ def _interpret_with(
             continue
         try:
             for meaning in pattern.interpret(sentence, dict(slots)):
-                events = tuple(map(_drop_none, meaning if isinstance(meaning, list) else [meaning]))
+                events = tuple(map(drop_none, meaning if isinstance(meaning, list) else [meaning]))
                 new_people = sentence.new_people or {}
                 named = {
                     person_id: person
@@ -308,11 +317,11 @@ def _interpret_with(
             rejections.append(error)
 
 
-def _drop_none(value: Any) -> Any:
+def drop_none(value: Any) -> Any:
     """Return nested dictionaries without the keys whose value is None."""
     if not isinstance(value, dict):
         return value
-    return {key: _drop_none(child) for key, child in value.items() if child is not None}
+    return {key: drop_none(child) for key, child in value.items() if child is not None}
 
 
 def _flatten(value: Any) -> Iterator[Any]:

@@ -14,11 +14,13 @@ from formateur.syntax.name_slots import person_name
 from formateur.syntax.step_slots import (
     describe_procedure_state,
     earliest_steps,
+    may_skip,
     next_voting_steps,
     require_pending,
     voting_steps,
     voting_steps_for_office,
 )
+from formateur.syntax.vocabulary import stem
 from formateur.voting.evaluation import quotas_of
 
 
@@ -88,6 +90,9 @@ def _interpret_step_action(sentence: TokenizedSentence, slots: Data) -> Interpre
     elif choice == "resigns" and sentence.match_slot("person", 0):
         return  # the person who resigns is not the head of government
     acts = [name for name in steps if name in procedure.steps and not procedure.steps[name].ballots]
+    if choice and not whom and may_skip(sentence):
+        # "Resigns" and "dissolves" have a meaning of their own, unless this very choice is due.
+        acts = [*filter(situation.state.track_at, acts)]
     for step in require_pending(acts, sentence):
         yield {"act": {"step": step, "whom": whom, "choice": choice, **slots}}
 
@@ -152,7 +157,7 @@ def _nomination_events(
     fallback=True,
     note="A mandate to form a government is given.",
 )
-def _interpret_mandate_grant(sentence: TokenizedSentence, slots: Data) -> Interpretations:
+def interpret_mandate_grant(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a person or party being asked to form a government."""
     procedure = sentence.situation.procedure
     if slots.pop("office", procedure.leading_office) != procedure.leading_office:
@@ -161,7 +166,8 @@ def _interpret_mandate_grant(sentence: TokenizedSentence, slots: Data) -> Interp
         name for name in _nomination_steps(sentence) if procedure.steps[name].chooses_person
     ]
     lacks_step = procedure.leading_office == HEAD_OF_GOVERNMENT and not mandate_steps
-    if sentence.situation.are_steps_unknown or lacks_step:
+    is_recordable = mandate_steps and may_skip(sentence)
+    if lacks_step or (sentence.situation.are_steps_unknown and not is_recordable):
         recipient = slots["whom"]
         is_party = recipient in sentence.situation.parties or recipient in sentence.situation.blocs
         name = (
@@ -192,7 +198,8 @@ def _interpret_mandate_grant(sentence: TokenizedSentence, slots: Data) -> Interp
         "<as> <by> <with cabinet>"
     ),
     "{whom:person} become {office:office} {oath=yes} <with cabinet>",
-    "{whom:head} [~ (cabinet | government)] be sworn in {oath=yes}",
+    "{whom:head} [~ (cabinet | government)] be sworn in {oath=yes} <with cabinet>",
+    "{whom:person} be sworn in {oath=untitled} <with cabinet>",
     fallback=True,
     note="Or 'is sworn in as', 'becomes'. It may end in 'cabinet of A and B, supported by C'.",
 )
@@ -200,7 +207,14 @@ def _interpret_appointment(sentence: TokenizedSentence, slots: Data) -> Interpre
     """Yield the events for a person being appointed or sworn in, and for their cabinet if named."""
     situation, whom = sentence.situation, slots["whom"]
     sworn = slots.pop("oath", None)
+    is_awaited = situation.government.acting or situation.state.dissolution
+    if sworn == "untitled" and not is_awaited:
+        raise ModelError("no government is awaited; say as what they are sworn in")
     office = slots.pop("office", situation.procedure.leading_office)
+    sides = {key: slots[key] for key in ("cabinet", "support") if key in slots}
+    if sworn and office == situation.procedure.leading_office and _skips_to_office(whom, sentence):
+        yield {"government": {"head": whom, **sides}}
+        return
     steps = _nomination_steps(sentence)
     if sworn and not sentence.situation.are_steps_unknown:
         steps = [
@@ -221,7 +235,6 @@ def _interpret_appointment(sentence: TokenizedSentence, slots: Data) -> Interpre
         yield from _nomination_events(steps, sentence, slots)
         return
     if office == situation.procedure.leading_office and situation.are_steps_unknown:
-        sides = {key: slots[key] for key in ("cabinet", "support") if key in slots}
         yield {"government": {"head": whom, **sides}}
         return
     events: list[Data] = []
@@ -238,6 +251,29 @@ def _interpret_appointment(sentence: TokenizedSentence, slots: Data) -> Interpre
         if key in slots:
             events.append({"cabinet": {"parties": slots[key], "do": action}})
     yield events
+
+
+def _skips_to_office(person: str, sentence: TokenizedSentence) -> bool:
+    """True if an oath after a gap installs a government, since the steps on record have not."""
+    situation = sentence.situation
+    government = situation.government
+    is_in_office = situation.state.government_since and not (
+        government.acting or situation.cabinet.status
+    )
+    return may_skip(sentence) and not (is_in_office and government.head == person)
+
+
+@sentence_pattern(
+    "Merz forms a government of the CDU and the CSU.",
+    (
+        "{head:person} form [new] (government | cabinet) of {cabinet:actors} "
+        "[supported by {support:actors}]"
+    ),
+    note="It takes office, whichever steps before that are on record.",
+)
+def _interpret_new_government(sentence: TokenizedSentence, slots: Data) -> Interpretations:
+    """Yield the event for a government that takes office."""
+    yield {"government": slots}
 
 
 @sentence_pattern(
@@ -276,7 +312,7 @@ def _interpret_minister_appointment(sentence: TokenizedSentence, slots: Data) ->
     fallback=True,
     note="Or 'the mandate runs out', or 'is extended until' a day.",
 )
-def _interpret_mandate_outcome(sentence: TokenizedSentence, slots: Data) -> Interpretations:
+def interpret_mandate_outcome(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a mandate to form a government being returned, expiring or extended."""
     situation = sentence.situation
     running = situation.state.mandate
@@ -285,6 +321,12 @@ def _interpret_mandate_outcome(sentence: TokenizedSentence, slots: Data) -> Inte
     since = track.since if track else situation.day
     acts = [entry.what for entry in situation.valid_entries if isinstance(entry.what, Act)]
     granting_steps = [act.step for act in acts if holder and act.whom == holder]
+    is_unrecorded = slots.get("whom", holder) != holder or not (running or granting_steps)
+    if is_unrecorded and "whom" in slots and slots["outcome"] != "extended" and may_skip(sentence):
+        steps = situation.procedure.steps
+        granting = [name for name in _nomination_steps(sentence) if steps[name].chooses_person]
+        yield from ({"act": {"step": name, **slots}} for name in earliest_steps(granting, sentence))
+        return
     if not running and not granting_steps:
         raise ModelError(f"nobody holds a mandate: {describe_procedure_state(situation)}")
     person = situation.formation.people.get(holder or "")
@@ -406,7 +448,7 @@ def _interpret_ballot(sentence: TokenizedSentence, slots: Data) -> Interpretatio
     ]
     # If a step without a ballot has the same wording, only figures or a failure indicate the vote.
     if voting == steps or len(slots) > 1:
-        yield from _ballot_events(voting, candidate, sentence, slots)
+        yield from ballot_events(voting, candidate, sentence, slots)
 
 
 @sentence_pattern(
@@ -444,27 +486,36 @@ def _interpret_election_to_office(sentence: TokenizedSentence, slots: Data) -> I
     is_unfollowed = (
         not sentence.situation.formation.is_day_by_day and not sentence.situation.state.tracks
     )
+    has_tally = "ayes" in slots or "counts" in slots
+    is_unfollowed = is_unfollowed and not (has_tally and may_skip(sentence))
     if elected and is_unfollowed and office and office != procedure.leading_office:
         yield {"office": {office: slots["who"]}}  # the steps to it are not on record
         return
     becomes_head = elected and office == procedure.leading_office
-    if becomes_head and _is_direct_succession(sentence):
+    has_vote = may_skip(sentence) and voting_steps_for_office(office, procedure)
+    if becomes_head and _is_direct_succession(sentence) and not has_vote:
         yield from _interpret_appointment(sentence, {"whom": slots["who"]})
         return
     steps = voting_steps_for_office(office, procedure) if office else next_voting_steps(sentence)
+    if not (steps or office) and may_skip(sentence):
+        steps = voting_steps_for_office(procedure.leading_office, procedure)
     elections = [
         name for name in steps if procedure.elements[name].votes_on not in ("rejection", "motion")
     ]
-    yield from _ballot_events(elections, slots.get("who"), sentence, slots)
+    yield from ballot_events(elections, slots.get("who"), sentence, slots)
 
 
-def _ballot_events(
+def ballot_events(
     steps: list[str], candidate: str | None, sentence: TokenizedSentence, slots: Data
 ) -> Iterator[Data]:
     """Yield a ballot event, with outcome and counts, for each given step that is pending."""
     outcome = slots.get("outcome", "passed")
     if outcome == "failed" and "ayes" in slots:
-        return  # "rejected by 200 votes" and "failed by 6 votes" count different things
+        if "noes" not in slots:
+            return  # "rejected by 200 votes" and "failed by 6 votes" count different things
+        # Whoever rejects "by 176 votes to 173" names the winning side first.
+        if stem("fail") not in sentence.stems and slots["ayes"] > slots["noes"]:
+            slots = {**slots, "ayes": slots["noes"], "noes": slots["ayes"]}
     counts = slots.get("counts") or {"in_favour": slots.get("ayes"), "against": slots.get("noes")}
     is_contested = "votes" in counts  # several candidates
     for step in require_pending(steps, sentence):
@@ -510,6 +561,18 @@ def _interpret_office_change(sentence: TokenizedSentence, slots: Data) -> Interp
 def _interpret_court_ruling(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a court barring, suspending or reinstating a person."""
     yield {"ruling": slots}
+
+
+@sentence_pattern(
+    "Nothing else has happened.",
+    "nothing [else] [has] happened [until {until:day}]",
+    note="Or 'happened until 20 December'. Deadlines that have passed by then were missed.",
+)
+def _interpret_completeness(sentence: TokenizedSentence, slots: Data) -> Interpretations:
+    """Yield the event by which a user vouches for the days since the record ends."""
+    if slots.get("until", sentence.situation.day) != sentence.situation.day:
+        raise ModelError(f"it is dated {sentence.situation.day}, and names another day; give one")
+    yield {"complete": True}
 
 
 @sentence_pattern(

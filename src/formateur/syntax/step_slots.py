@@ -10,6 +10,7 @@ from formateur.constitution.step_text import acting_body, step_label, verb_phras
 from formateur.constitution.steps import GOVERNMENT_VOTES
 from formateur.errors import ModelError
 from formateur.formatting import format_date, join_list
+from formateur.record.descriptions import describe_last_step
 from formateur.record.party_names import name_words
 from formateur.record.situation import Situation
 from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
@@ -62,8 +63,18 @@ def require_pending(steps: Iterable[str], sentence: TokenizedSentence) -> list[s
     ]
     if pending or not candidates:
         return earliest_steps(pending, sentence)
+    if may_skip(sentence):
+        return earliest_steps(candidates, sentence)[:1]
     first = step_label(situation.procedure, earliest_steps(candidates, sentence)[0])
-    raise ModelError(f"it has not come to {first}: {describe_procedure_state(situation)}")
+    message = f"it has not come to {first}: {describe_procedure_state(situation)}"
+    is_added = sentence.lenient and not sentence.is_assumption
+    quoted = describe_last_step(situation) if is_added else ""
+    raise ModelError(f"{message}. {quoted}" if quoted else message)
+
+
+def may_skip(sentence: TokenizedSentence) -> bool:
+    """True if a sentence may report an outcome whose earlier steps are not on record."""
+    return sentence.situation.may_skip_steps and not sentence.is_assumption
 
 
 def describe_procedure_state(situation: Situation) -> str:

@@ -115,8 +115,11 @@ SYNONYMS = {
     ),
     "as": "[as | for | to be | to become] {office:office} [designate]",
     "by": "[by ({:authority} | {:head})]",
-    "with cabinet": "[cabinet of {cabinet:actors} [supported by {support:actors}]]",
-    "figures": "[{counts:counts} | (with | by) {ayes:number} votes [to {noes:number}]]",
+    "with cabinet": "[[with] cabinet of {cabinet:actors} [supported by {support:actors}]]",
+    "figures": (
+        "[{counts:counts} "
+        "| (with | by) {ayes:number} (votes [to {noes:number}] | to {noes:number} [votes])]"
+    ),
     "ballots": (
         "((at | in | on) {ballots:ballots} (ballot | round) "
         "| from {ballots:ballots_from} (ballot | round) [on | onwards] {onward=yes})"

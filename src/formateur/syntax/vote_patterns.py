@@ -20,6 +20,7 @@ from formateur.syntax.grammar import (
     slot,
 )
 from formateur.syntax.step_slots import next_voting_steps
+from formateur.syntax.vocabulary import stem
 
 MOTIONS: dict[DecisionKind, str] = {
     "censure": "(<no confidence> | censure | no confidence) [(in | against) <government>]",
@@ -95,7 +96,12 @@ def match_motion(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
 def _interpret_general_vote(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the commitment to vote in one way on whatever is in question."""
     if not (slots.pop("if_no_vote", None) and "absent" in sentence.words):
-        yield from interpret_commitment("votes", sentence, slots)
+        yield from interpret_commitment("votes", sentence, dict(slots))
+    voters, situation = slots["voters"], sentence.situation
+    if sentence.lenient and stem("walk") in sentence.stems and voters.keys() == {"by"}:
+        parties = {*situation.parties_of(voters["by"])}
+        if parties <= {*situation.parties_of(situation.cabinet.parties)}:
+            yield {"cabinet": {"parties": voters["by"], "do": "leave"}}
 
 
 @sentence_pattern(

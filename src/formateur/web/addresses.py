@@ -15,7 +15,7 @@ RANGE_NAME = re.compile(r"(\D+)-(\d{4})(?:-(?:0[1-9]|1[0-2]))?", re.ASCII)
 
 def place_of(formation: Formation) -> str:
     """Return the id of a formation's polity; its own id for a user's file that has no polity."""
-    return formation.polity.id if formation.polity else formation.id
+    return formation.record.id
 
 
 def day_page(place: str, day: date) -> str:

@@ -3,7 +3,7 @@
 The system time is never read: the same record gives the same bytes.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta
 from heapq import merge
@@ -12,7 +12,6 @@ from uuid import NAMESPACE_URL, UUID, uuid5
 from feedgenerator import Atom1Feed
 from icalendar import Calendar, Event, Timezone, TimezoneStandard
 
-from formateur.record.formation import Formation
 from formateur.record.situation import Situation
 from formateur.report.document.messages import format_day, join, phrase
 from formateur.report.document.sections import Sentence
@@ -62,11 +61,9 @@ def latest_news(followed: Sequence[FollowedCountry]) -> Iterator[NewsItem]:
 
 
 def _evenings_backwards(country: FollowedCountry) -> Iterator[NewsItem]:
-    formations: Iterable[Formation] = country.records
-    if polity := country.latest.formation.polity:
-        ranges = (days for days in reversed(polity.ranges) if days.begins <= country.until)
-        formations = (polity.formation(days.id) for days in ranges)
-    for formation in formations:
+    polity = country.latest.formation.record
+    ranges = (days for days in reversed(polity.ranges) if days.begins <= country.until)
+    for formation in (polity.formation(days.id) for days in ranges):
         evenings = reversed(list(evenings_of(formation)))
         yield from (
             NewsItem(country, evening) for evening in evenings if evening.day <= country.until
@@ -130,7 +127,7 @@ def atom(
 def _has_own_events(situation: Situation) -> bool:
     """True if the user has added to the record; any later count or deadline may rest on that."""
     is_own_file = situation.formation.polity is None
-    return is_own_file or any(entry.overlay for entry in situation.entries)
+    return is_own_file or bool(situation.added_entries)
 
 
 def _own_note(situation: Situation) -> str:

@@ -12,10 +12,17 @@ from typing import Any
 from formateur.formatting import ASCII_LETTERS, capitalize
 from formateur.record.countries import countries, country, places
 from formateur.record.events import GovernmentChange
-from formateur.record.library import library_constitutions, library_formations, polity_id_of
+from formateur.record.library import (
+    library_constitutions,
+    library_formations,
+    library_polities,
+    polity_id_of,
+    user_record,
+)
 from formateur.record.situation import Situation
 from formateur.report.wording.naming import Names
 from formateur.storage.audit import library_audits
+from formateur.storage.files import load_or_library
 from formateur.storage.lookup import formation_headers
 from formateur.storage.polities import library_polity
 from formateur.storage.summary import polities
@@ -236,3 +243,15 @@ def _formation_actors() -> Iterator[SearchEntry]:
                 yield SearchEntry(polity_id, "Party", _names(party), name)
                 if party.get("leader"):
                     yield SearchEntry(polity_id, "Politician", (party["leader"],), name)
+
+
+def added_entries() -> Iterator[SearchEntry]:
+    """Yield the people and parties that only the user's own records have."""
+    for polity_id in (name for name in library_polities() if user_record(name).is_file()):
+        polity = load_or_library(polity_id)
+        for overlay in polity.on(polity.ends).formation.overlays.values():
+            names = {key: item.name for key, item in (overlay.people | overlay.parties).items()}
+            for key in sorted(
+                names.keys() - polity.file.people.keys() - polity.file.parties.keys()
+            ):
+                yield SearchEntry(polity_id, "In your events", (names[key],))

@@ -112,7 +112,8 @@ def test_a_brief_names_publishers_and_other_reports_number_their_sources() -> No
 
 @pytest.mark.parametrize("output_format", ["text", "md", "html"])
 def test_what_is_assumed_is_marked(output_format: str) -> None:
-    text = example().render(output_format)
+    assert "‡ Added by you" in example().render(output_format)
+    text = replace(example(), marks="assumed").render(output_format)
     assert all(marked in text for marked in ("Greens‡", "leave.‡", "‡ Assumed"))
 
 

@@ -84,6 +84,6 @@ def test_coverage_has_every_polity_and_counts_as_the_files_do() -> None:
     assert all(row["linked"] <= row["sourced"] <= row["events"] for row in rows.values())
 
 
-def test_check_of_a_place_names_the_options_that_take_places(capsys: Captured) -> None:
-    assert run(["check", "Nepal"]) == 2
-    assert "add --stale or --replay" in capsys.readouterr().err
+def test_check_of_a_place_is_about_the_users_events(capsys: Captured) -> None:
+    assert run(["check", "Nepal"]) == 0
+    assert "You have added no event" in capsys.readouterr().out

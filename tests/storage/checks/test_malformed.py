@@ -9,7 +9,7 @@ from threading import Thread
 
 import pytest
 
-from formateur.deprecation import redirect_deprecations
+from formateur.deprecation import redirect_warnings
 from formateur.editing.template import copy_formation
 from formateur.errors import FormateurError, RecordError
 from formateur.record.event import KINDS as EVENT_KINDS
@@ -31,7 +31,7 @@ FILES = {path.stem.removesuffix(".examples") for path in FOLDER.glob("*.yaml")}
 NAMES = sorted(FILES - {*VALID})  # a new file is among them, so `make accept` writes its messages
 
 
-@redirect_deprecations(lambda _: None)  # of audits
+@redirect_warnings(lambda _: None)  # of audits
 def messages(name: str) -> list[str]:
     """Return the errors and warnings for a file in the working directory."""
     path = Path(f"{name}.yaml")

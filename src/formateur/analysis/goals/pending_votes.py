@@ -6,6 +6,7 @@ motion of no confidence, at which it is the opposition that needs the numbers.
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from datetime import date
 from typing import Literal
 
 from formateur.constitution.decisions import Decision, DecisionKind, Path
@@ -380,3 +381,9 @@ def default_goal(situation: Situation) -> str:
         if is_on_nominee or (fills and fills == procedure.head_of_state_office)
         else "government"
     )
+
+
+def unreported_vote(situation: Situation, today: date) -> Sitting | None:
+    """Return a vote that was called for a day before ``today``, and has no outcome on record."""
+    called = next(iter(situation.unreported_sittings), None) or called_vote(situation)
+    return called if called and called.day < today else None

@@ -20,6 +20,7 @@ from formateur.record.events.parties import Merger, NewLeader, Split
 from formateur.record.events.statements import Change, Contact, Incident, Lift, Statement, Commit
 from formateur.record.events.courts import LegalChallenge, DeadlineSet, Ruling
 from formateur.record.events.governments import (
+    CompleteRecord,
     GovernmentChange,
     HeadOfStateChange,
     Scheduled,
@@ -41,6 +42,7 @@ __all__ = [
     "Call",
     "Change",
     "Commit",
+    "CompleteRecord",
     "ConfidenceVote",
     "Contact",
     "DeadlineSet",

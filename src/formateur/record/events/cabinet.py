@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from typing import Literal
 
 from pydantic import model_validator
@@ -28,6 +28,7 @@ from formateur.voting.references import (
 )
 from formateur.voting.scalars import Bool, Day, Text
 
+CAMPAIGN = timedelta(days=120)  # a dissolution this near to a regular election is for that one
 VERB_PHRASES = {
     "form": "form the cabinet",
     "join": "join the cabinet",
@@ -97,6 +98,17 @@ class CabinetChange(EventBody):
                 for commitment_id, active in in_force
                 if (remaining := _remaining_commitment(active.commitment, inside, head, situation))
             }
+
+    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
+        self.apply(entry, builder)
+        situation = builder.situation()
+        if self.do == "form" and situation.stage and not situation.government.acting:
+            # Where no vote is to come, naming the cabinet is all that its head still had to do.
+            path = situation.procedure.path_to_government(situation.stage)[:-1]
+            if path and not any(situation.procedure.steps[name].ballots for name in path):
+                context, head = builder.context(entry.day), situation.government.head
+                builder.state = engine.install_government(builder.state, context, head)
+                builder.incoming = situation.cabinet_for(self.parties)
 
     def _change_standing(self, entry: Entry, builder: StateBuilder) -> None:
         """Record an exit as a setback; any other change of the parties supersedes that."""
@@ -341,11 +353,14 @@ class EarlyElection(EventBody):
             raise ModelError(
                 f"the election of {format_date(self.election)} would be before the dissolution"
             )
-        polity = builder.formation.polity
-        if polity and polity.has_only_leader(entry.day):
+        if builder.formation.record.has_only_leader(entry.day):
             return  # no election is on record that would end the dissolution
         builder.state = engine.dissolve(builder.state, builder.context(entry.day), self.election)
         builder.sittings = []
+        regular = builder.schedule.get(("election", None))
+        is_near = regular and (regular.what.polling_day or date.max) - entry.day < CAMPAIGN
+        if regular and not (is_near and self.election in (None, regular.what.polling_day)):
+            builder.schedule.pop(("election", None), None)
 
     def describe(self, situation: Situation) -> str:
         election = f" for an election on {format_date(self.election)}" if self.election else ""

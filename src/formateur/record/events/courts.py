@@ -237,7 +237,8 @@ class Ruling(EventBody):
             )
             return (amendment.says if amendment else None) or self.applies
         if self.annuls:
-            annulled_day = next(entry.day for entry in situation.entries if entry.id == self.annuls)
+            days = {entry.id: entry.day for entry in reversed(situation.entries)}
+            annulled_day = days[self.annuls]
             more = f"; {self.says}" if self.says else ""
             return f"what was done on {format_date(annulled_day)} is annulled{more}"
         if self.dismisses:

@@ -11,11 +11,14 @@ from formateur.constitution.state import HeadOfGovernment
 from formateur.formatting import format_date, title_in_sentence
 from formateur.record.builder import StateBuilder
 from formateur.record.commitment_terms import Actors
+from formateur.record.commitments import Opposition
 from formateur.record.descriptions import conjugate, describe_names, describe_person
 from formateur.record.event import Entry, EventBody, Subject, kind
+from formateur.record.events.cabinet import CabinetChange
 from formateur.record.fates import Gravity
 from formateur.record.schema import CabinetStatus
 from formateur.record.situation import Cabinet, Setback, Situation
+from formateur.record.skipping import require_election, skip_to_government
 from formateur.voting.references import ActorId, PartyId, PersonId
 from formateur.voting.scalars import Bool, Day, FrozenModel, Id, Int, Text, TextValue, parse_date
 
@@ -105,6 +108,9 @@ class GovernmentChange(EventBody):
         )
         if is_appointed and not self.cabinet:
             cabinet = replace(builder.cabinet, status=self.status)
+        if is_appointed and _is_only_elected(builder):
+            heads = (*state.heads[:-1], replace(incumbent, since=entry.day))
+            builder.state = replace(state, heads=heads, government_since=entry.day)
         if not is_appointed:
             if incumbent.who != self.head and (self.since or entry.event.observed):
                 since = self.since if isinstance(self.since, dt.date) else None
@@ -116,6 +122,46 @@ class GovernmentChange(EventBody):
         builder.outgoing, builder.cabinet, builder.incoming = builder.cabinet, cabinet, Cabinet()
         if builder.setback and not self._prolongs(builder.setback, entry):
             builder.setback = None
+
+    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
+        if self.status:
+            self.apply(entry, builder)
+            return
+        require_election(builder)
+        named = self._named_cabinet(builder)
+        if not builder.state.government_since:
+            skip_to_government(builder)
+        if self.head != builder.state.heads[0].who:  # who opposed the last need not oppose this one
+            builder.commitments = {
+                name: active
+                for name, active in builder.commitments.items()
+                if not isinstance(active.commitment, Opposition)
+                or active.latest.day >= (builder.state.formation_start or entry.day)
+            }
+        self.apply(entry, builder)
+        parties = builder.cabinet.parties or named.parties
+        support = builder.cabinet.support or tuple(p for p in named.support if p not in parties)
+        builder.cabinet = replace(builder.cabinet, parties=parties, support=support)
+        if not builder.state.government_since:  # its head was appointed, and steps were to follow
+            context = builder.context(entry.day)
+            builder.state = engine.install_government(builder.state, context, self.head)
+
+    def _named_cabinet(self, builder: StateBuilder) -> Cabinet:
+        """Return what has been said of this government while it was being formed."""
+        state = builder.state
+        if builder.incoming.parties and builder.incoming.under == self.head:
+            return builder.incoming
+        if state.government_since or state.heads[-1].who != self.head:
+            return Cabinet()
+        offered: set[str] = set()
+        for entry in builder.applied:
+            if isinstance(entry.what, CabinetChange) and entry.day > (
+                state.formation_start or entry.day
+            ):
+                offered.update(entry.what.parties)
+        return Cabinet(
+            support=tuple(party for party in builder.cabinet.support if party in offered)
+        )
 
     def _prolongs(self, setback: Setback, entry: Entry) -> bool:
         """True if no new cabinet comes: the fallen one stays on, or its successor is not known."""
@@ -146,6 +192,16 @@ class GovernmentChange(EventBody):
         if self.support:
             text += f", supported by {describe_names(self.support, situation)}"
         return text
+
+
+def _is_only_elected(builder: StateBuilder) -> bool:
+    """True if the head's first day is merely that of a vote which a user has added."""
+    state = builder.state
+    if Subject.GOVERNMENT in builder.basis or state.government_since != state.heads[-1].since:
+        return False
+    return any(
+        held.entry.overlay and held.day == state.government_since for held in builder.ballots
+    )
 
 
 @kind
@@ -255,6 +311,10 @@ class Scheduled(EventBody):
         return self.title or OCCASIONS[self.what]
 
     @property
+    def polling_day(self) -> dt.date | None:
+        return self.due.last_day if self.what == "election" and not self.latest else None
+
+    @property
     def when(self) -> str:
         """The date with its preposition: ``on 15 May 2030``, ``due by May 2030``, ``in 2030``."""
         preposition = "on" if self.due.precision == "day" else "in"
@@ -272,3 +332,25 @@ class Scheduled(EventBody):
 
     def describe(self, situation: Situation) -> str:
         return f"the date of {self.occasion}: {self.when.removeprefix('on ').removeprefix('in ')}"
+
+
+@kind
+class CompleteRecord(EventBody):
+    """Nothing else happened until this day, so deadlines that have passed were missed."""
+
+    KEY, PLAIN = "complete", "is_complete"
+
+    is_complete: Bool
+
+    @model_validator(mode="after")
+    def _check_true(self) -> "CompleteRecord":
+        if not self.is_complete:
+            raise ValueError("can only be true; if something is missing, leave this event out")
+        return self
+
+    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
+        require_election(builder)
+        builder.gap = builder.gap.closed_on(entry.day)
+
+    def describe(self, situation: Situation) -> str:
+        return "nothing else has happened"

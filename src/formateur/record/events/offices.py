@@ -4,6 +4,7 @@ from typing import TYPE_CHECKING, Annotated, ClassVar, Literal
 
 from formateur.constitution import engine
 from formateur.constitution.procedure import Procedure
+from formateur.constitution.state import State
 from formateur.constitution.step_text import acting_body, step_label, verb_phrase
 from formateur.formatting import format_date, join_list, past_tense, possessive
 from formateur.record.builder import StateBuilder
@@ -11,6 +12,7 @@ from formateur.record.commitment_terms import Holders
 from formateur.record.descriptions import describe_names, describe_person
 from formateur.record.event import Entry, EventBody, kind
 from formateur.record.situation import Cabinet, Situation
+from formateur.record.skipping import at_step, confirms_government, give_mandate
 from formateur.voting.references import (
     ActorId,
     OfficeId,
@@ -85,6 +87,25 @@ class Act(EventBody):
             self.step, self.whom, self.choice, self.names or None, self.outcome, self.until
         )
         builder.state = engine.apply_act(builder.state, builder.context(entry.day), act)
+
+    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
+        procedure = builder.procedure_on(entry.day)
+        if self.step not in procedure.steps or self._is_about_running_mandate(builder.state):
+            self.apply(entry, builder)
+            return
+        if self.whom and not self.outcome and confirms_government(builder, self.step, self.whom):
+            return
+        with at_step(builder, self.step, self.whom):
+            if self.outcome in ("returned", "lapsed"):
+                give_mandate(builder, self.step, self.whom)
+            self.apply(entry, builder)
+
+    def _is_about_running_mandate(self, state: State) -> bool:
+        if self.outcome not in ("returned", "lapsed"):
+            return self.outcome == "extended"  # which needs the day of the grant
+        if running := state.mandate:
+            return running.step == self.step and self.whom in (None, running.nominee)
+        return self.whom is None and any(track.nominee for track in state.tracks)
 
     def describe(self, situation: Situation) -> str:
         procedure = situation.procedure

@@ -311,9 +311,7 @@ class SeatsHeld(SeatList):
             return
         sides = [event for event in today if isinstance(event, CabinetChange | SideStated)]
         stated = {party for event in sides for party in event.parties}
-        is_shipped = (
-            formation.polity and is_library_polity(formation.polity.id) and not entry.overlay
-        )
+        is_shipped = is_library_polity(formation.record.id) and not entry.overlay
         for party in sorted({*self._splinters(inspection.builder.situation())} - stated):
             message = (
                 f"{party} is new, the governing parties lose seats, and its side is not stated; "

@@ -331,7 +331,7 @@ class Contact(EventBody):
     """Somebody meets somebody: a patron's envoy, a mediator."""
 
     KEY = "contact"
-    CHANGES_NO_ANSWER = True
+    CHANGES_NO_ANSWER = IS_NOTE = True
 
     who: Text
     """Who makes it, in words."""
@@ -356,7 +356,7 @@ class Incident(EventBody):
     """Something that happened outside the procedure, in words."""
 
     KEY, PLAIN = "incident", "text"
-    CHANGES_NO_ANSWER = True
+    CHANGES_NO_ANSWER = IS_NOTE = True
 
     text: Text
 

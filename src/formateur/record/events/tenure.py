@@ -10,6 +10,7 @@ from pydantic import model_validator
 
 from formateur.formatting import format_date, join_list, title_in_sentence
 from formateur.record.builder import StateBuilder
+from formateur.record.commitment_terms import Candidacy
 from formateur.record.descriptions import describe_office, describe_person
 from formateur.record.event import Entry, EventBody, Subject, kind
 from formateur.record.events.governments import GovernmentChange
@@ -74,8 +75,7 @@ class TenureEvent(EventBody):
 
     def _next_start(self, inspection: "Inspection") -> Entry | None:
         formation = inspection.formation
-        entries = formation.polity.history if formation.polity else formation.entries
-        for entry in entries:
+        for entry in (*formation.record.history, *formation.entries):
             is_theirs = isinstance(entry.what, GovernmentChange) and entry.what.head == self.who
             if is_theirs and entry.day >= inspection.day:
                 return entry
@@ -149,7 +149,7 @@ class ConfidenceVote(TenureEvent):
         if is_reversed.get((self.motion, self.outcome or "")):
             raise ValueError(
                 f"the government cannot have {self.outcome} with {ayes} votes for it and {noes} "
-                "against; exchange the figures, or correct the outcome"
+                "against; exchange the figures, or correct the outcome or the 'motion'"
             )
         return self
 
@@ -206,11 +206,34 @@ class OfficeExit(TenureEvent, OfficeChange):
     def check(self, inspection: "Inspection") -> None:
         if not self.offices:
             super().check(inspection)
+        if not (inspection.entry.overlay and self.who):
+            return
+        holders = inspection.builder.state.holders
+        for office in self.offices:
+            if holders.get(office, self.who) != self.who:
+                situation = inspection.builder.situation()
+                holder = situation.name(holders[office] or "nobody")
+                fault = f"on {inspection.day} {holder} is {describe_office(office, situation)}"
+                inspection.add("who", message=f"{fault}; correct the date or the name")
 
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
         if not self.offices or builder.procedure_on(entry.day).leading_office in self.offices:
             TenureEvent.apply(self, entry, builder)
         OfficeChange.apply(self, entry, builder)
+
+    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
+        if (
+            builder.procedure_on(entry.day).leading_office in self.offices
+            and builder.state.government_since
+        ):
+            # What was promised to a candidate in the last formation says nothing of the next.
+            builder.commitments = {
+                name: active
+                for name, active in builder.commitments.items()
+                if active.latest.day > builder.state.government_since
+                or not isinstance(active.commitment.subject, Candidacy)
+            }
+        self.apply(entry, builder)
 
 
 @kind
@@ -228,7 +251,7 @@ class Resignation(OfficeExit):
         offices = join_list(describe_office(office, situation) for office in self.offices)
         title = title_in_sentence(self.title) if self.title else offices
         text = f"{self._subject(situation)} resigns"
-        return f"{text} as {title}" if title else text
+        return f"{text} as {title}" if self.title or self.offices else text
 
 
 @kind

@@ -1,5 +1,6 @@
 """Votes: a sitting is called, a ballot is held, or too few come and none is."""
 
+from dataclasses import replace
 from typing import TYPE_CHECKING, Literal
 
 from formateur.constitution.ballots import (
@@ -7,6 +8,7 @@ from formateur.constitution.ballots import (
     apply_ballot,
     apply_inquorate_sitting,
     apply_motion,
+    ballot_position,
     check_motion_open,
     due_ballot,
 )
@@ -18,6 +20,7 @@ from formateur.record.builder import StateBuilder
 from formateur.record.descriptions import describe_person
 from formateur.record.event import Entry, EventBody, kind
 from formateur.record.situation import RecordedBallot, Sitting, Situation
+from formateur.record.skipping import at_step, confirms_government, require_election
 from formateur.voting.chamber import RecordedTally
 from formateur.voting.evaluation import BallotOutcome, evaluate_condition
 from formateur.voting.references import (
@@ -151,6 +154,43 @@ class HeldBallot(Tally, EventBody):
         if decided.outcome is BallotOutcome.PASSED:
             builder.candidates.pop(self.step, None)
         self._check_not_barred(entry, builder, context.procedure.steps[self.step].fills or "")
+
+    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
+        step = builder.procedure_on(entry.day).steps.get(self.step)
+        if step is None or not step.ballots:
+            require_election(builder)
+            self.apply(entry, builder)
+            return
+        person = self.candidate or self.elected
+        is_won = self.outcome == ("failed" if step.votes_on == "rejection" else "passed")
+        if is_won and confirms_government(builder, self.step, person):
+            self._record(entry, builder, step.ballots[self._round(entry, builder, 0)].id)
+            builder.close_sitting(self.step, entry.day)
+            return
+        with at_step(builder, self.step, person):
+            track = builder.state.require_track(builder.context(entry.day), self.step)
+            due, times_held = ballot_position(track, step, entry.day)
+            index = self._round(entry, builder, due)
+            track = replace(
+                track, ballot=index, times_held=times_held if index == due else 0, last_ballot=None
+            )
+            builder.state = builder.state.replace_track(track)
+            self.apply(entry, builder)
+
+    def _round(self, entry: Entry, builder: StateBuilder, due: int) -> int:
+        """Return the round that is named, else the first from the due one that fits the tally."""
+        context = builder.context(entry.day)
+        names = [ballot.id for ballot in context.procedure.steps[self.step].ballots]
+        if self.ballot in names:
+            return names.index(self.ballot)
+        chamber = context.composition_for(self.step)
+        for name in (*names[due:], *names[:due]):
+            rule = context.procedure.rule(self.step, name)
+            if RecordedBallot(
+                entry, self.step, name, self.outcome, rule, chamber, self.tally
+            ).agrees:
+                return names.index(name)
+        return due
 
     def _record(self, entry: Entry, builder: StateBuilder, ballot: str | None) -> RecordedBallot:
         context = builder.context(entry.day)
@@ -330,6 +370,10 @@ class LostSitting(EventBody):
                 )
             )
         builder.state = apply_inquorate_sitting(builder.state, context, self.step)
+
+    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
+        with at_step(builder, self.step, None):
+            self.apply(entry, builder)
 
     def describe(self, situation: Situation) -> str:
         attendance = "too few"

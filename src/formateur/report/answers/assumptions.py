@@ -35,7 +35,7 @@ class RouteScenario(Scenario):
 
 def assume(
     situation: Situation,
-    *assumptions: str | Commitment | Route | Mapping[str, Any],
+    *assumptions: str | Commitment | Route | Mapping[str, Any] | Callable[[Situation], Any],
     without: Sequence[str] = (),
     goal: Goal | str | None = None,
 ) -> Scenario:

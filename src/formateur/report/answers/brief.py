@@ -123,10 +123,11 @@ def background_sentences(outlook: Outlook) -> Iterator[Sentence]:
     elif outlook.assessment.phase is Phase.GOVERNMENT:
         yield from outlook.compose_after_lead(_tenure(outlook))
     yield from filter(None, [_precedent(outlook.assessment)])
+    since = situation.government.since or date.min  # an older remark is on another government
     incidents = [
         entry
         for entry in situation.entries
-        if entry.is_history and isinstance(entry.what, events.Incident)
+        if entry.is_history and isinstance(entry.what, events.Incident) and entry.day >= since
     ]
     if incidents and situation.day - incidents[-1].day <= timedelta(days=INCIDENT_DAYS):
         yield from compose(situation, [_quote_dated(incidents[-1], situation)])

@@ -30,7 +30,7 @@ from formateur.report.document.sections import (
 )
 from formateur.report.parts.crises import describe_crisis
 from formateur.report.parts.route_list import RouteText, describe_other_goal, listed_routes
-from formateur.report.wording.assemble import build_report, date_count, dateline
+from formateur.report.wording.assemble import build_report, date_count, dateline, marks_of
 from formateur.report.wording.drafts import compose
 from formateur.report.wording.naming import Names
 from formateur.scenarios.scenario import Scenario
@@ -154,7 +154,9 @@ def mark_as_scenario(report: Report, scenario: Scenario) -> Report:
     title, marked = report.title, dateline(scenario.after, is_scenario=True)
     if dateline(scenario.after) != marked:  # only a rule has changed, which no dateline shows
         title = phrase("scenario-title", title=title)
-    return replace(report, title=title, sections=(lead, list_assumptions(scenario), *sections))
+    sections = [lead, list_assumptions(scenario), *sections]
+    marks = marks_of(scenario.after, is_scenario=True)
+    return replace(report, title=title, sections=tuple(sections), marks=marks)
 
 
 def mark_own_rows(report: Report) -> Report:

@@ -69,7 +69,7 @@ def _game_report(
     if situation is None:
         return report
     title = phrase("power-dateline", dateline=dateline(situation), title=title)
-    place = (situation.formation.polity or situation.formation).id
+    place = situation.formation.record.id
     return replace(report, title=title, place=place, date=situation.day)
 
 

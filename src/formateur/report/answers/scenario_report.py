@@ -22,7 +22,7 @@ from formateur.formatting import capitalize
 from formateur.record.commitment_terms import Commitment
 from formateur.record.commitments import Abstains, Backs, Votes
 from formateur.record.event import EventBody
-from formateur.record.events import Agreement, CabinetChange, Election, Notice
+from formateur.record.events import Agreement, CabinetChange, ConfidenceVote, Election, Notice
 from formateur.record.fates import Gravity
 from formateur.record.party_sizes import largest_parties
 from formateur.record.situation import Situation
@@ -309,7 +309,8 @@ class Difference:
 
     @cached_property
     def _is_election(self) -> bool:
-        return any(isinstance(event, Election) for event in self.events)
+        is_new_range = self.new.formation.id != self.old.formation.id
+        return is_new_range or any(isinstance(event, Election) for event in self.events)
 
     @cached_property
     def commitments(self) -> list[Commitment]:
@@ -436,7 +437,8 @@ class Difference:
         elif old.state.government_since and not new.state.government_since:
             yield _change("scenario-falls", government=government)
         elif new.has_suffered(Gravity.FALLEN) and not old.has_suffered(Gravity.FALLEN):
-            yield _change("scenario-ends", government=government)
+            if not old.government.acting:  # else it has fallen already
+                yield _change("scenario-ends", government=government)
         elif new.cabinet != old.cabinet and not new.cabinet.parties:
             key = "scenario-no-party" if old.cabinet.parties else "scenario-no-cabinet"
             yield _change(key, government=government)
@@ -491,7 +493,8 @@ class Difference:
         old, new = self.old, self.new
         votes = [commitment for commitment in self.commitments if isinstance(commitment, Votes)]
         is_shaken = votes or new.cabinet != old.cabinet or new.seats != old.seats
-        if is_shaken and new.state.government_since and not called_vote(new):
+        is_countable = votes or new.cabinet.parties or new.government.head == old.government.head
+        if is_shaken and is_countable and new.state.government_since and not called_vote(new):
             for kind in dict.fromkeys(
                 [*(commitment.motion for commitment in votes if commitment.motion), "censure"]
             ):
@@ -515,8 +518,11 @@ class Difference:
     def _progress_changes(self) -> Iterator[Sentence]:
         """Say what a vote would leave behind, and where the procedure would have moved."""
         old, new, procedure = self.old, self.new, self.new.procedure
-        if any(event.KEY == "confidence_vote" and not event.fate for event in self.events):
+        outcomes = [event.outcome for event in self.events if isinstance(event, ConfidenceVote)]
+        if None in outcomes:
             yield _change("scenario-no-confidence-rule")
+        if "won" in outcomes:
+            yield _change("scenario-stays", government=name_government(self.names))
         is_unmoved = new.government == old.government and not (new.track or new.state.dissolution)
         for ballot in new.ballots[len(old.ballots) :]:
             if is_unmoved and new.state.government_since and ballot.step not in procedure.steps:

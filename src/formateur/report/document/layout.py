@@ -125,7 +125,7 @@ class Typesetter:
         marked = (item for item in self.report.sentences if item not in note.sentences)
         is_explained = any(item.tag is Tag.ASSUMED_MARK for item in self.report.sentences)
         if any(item.is_assumed for item in marked) and not is_explained:
-            groups.append([Span(phrase("layout-assumed", mark=ASSUMED))])
+            groups.append([Span(phrase("layout-assumed", mark=ASSUMED, marks=self.report.marks))])
         if not self.report.lists_sources:
             groups.append(self._publishers())
         return join_spans(filter(None, groups))

@@ -24,6 +24,8 @@ Side = Literal[
 
 UNPUBLISHED = ("display_rows", "tag")  # fields that JSON leaves out
 
+Marks = Literal["added", "assumed", "both"]
+
 
 class Tag(StrEnum):
     """What a sentence tells, where another part of a page may tell it instead."""
@@ -35,6 +37,8 @@ class Tag(StrEnum):
     ATTEMPTS = "attempts"  # that are left
     TYPED_POLL = "typed poll"
     CREDIT = "credit"
+    UNCONFIRMED = "unconfirmed"  # a state of play from before a gap
+    UNREPORTED = "unreported"  # a date that has passed without an outcome on record
     ASSUMED_MARK = "assumed mark"  # what it means
 
 
@@ -387,6 +391,8 @@ class Answer:
 
     ``required`` and ``at_most`` are numbers of what ``counts`` names; all three are None where no
     single number decides. ``obstacles`` are ids of commitments. People and parties are ids.
+    After ``complete_until`` only the user's events are known. They vouch for what ``set_after_gap``
+    names (``head``, ``cabinet``, ``seats``, ``stage``); the rest is as of that day.
     """
 
     status: str
@@ -411,6 +417,8 @@ class Answer:
     seats_as_of: dt.date | None = None
     is_count_current: bool = False
     fate: str | None = None
+    complete_until: dt.date | None = None
+    set_after_gap: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -440,6 +448,8 @@ class Report:
         Whether text lists the sources with their addresses, or only names their publishers.
     findings
         The findings of `assess` as plain data; empty unless it answers a question on one day.
+    marks
+        What its marks stand for: events ``added`` by the user, ``assumed`` ones, or ``both``.
 
     Examples
     --------
@@ -458,6 +468,7 @@ class Report:
     sources: tuple[Citation, ...] = field(default=(), repr=False)
     lists_sources: bool = field(default=True, repr=False)
     findings: tuple[FindingItem, ...] = field(default=(), repr=False)
+    marks: Marks = field(default="added", repr=False, kw_only=True)
 
     def find(self, kind: type[SectionT]) -> list[SectionT]:
         """Return the sections of one type, in reading order; an empty list if there is none.

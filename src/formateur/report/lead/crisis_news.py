@@ -45,13 +45,13 @@ def with_recent_crisis(today: Sequence[News], situation: Situation) -> list[News
 
 
 def _eventful_days(situation: Situation) -> list[date]:
-    polity = situation.formation.polity
+    polity = situation.formation.record
     since = max(
         situation.day - timedelta(days=RECENT_DAYS),
         situation.state.election_day or date.min,
-        (polity or situation.formation).begins,
+        polity.begins,
     )
-    entries = (*situation.valid_entries, *(polity.history if polity else ()))
+    entries = (*situation.valid_entries, *polity.log)
     recent = (entry for entry in entries if since <= entry.day <= situation.day)
     return sorted({entry.day for entry in recent if isinstance(entry.what, CRISIS_EVENTS)})
 

@@ -9,7 +9,7 @@ from typing import Literal, NamedTuple
 from formateur.analysis.agenda import is_vote_called
 from formateur.analysis.assessment import Assessment
 from formateur.analysis.findings.stakes import DissolutionAtStake, FurtherBallot, RetryPeriod
-from formateur.analysis.goals.pending_votes import called_vote, filling_step
+from formateur.analysis.goals.pending_votes import called_vote, filling_step, unreported_vote
 from formateur.constitution.deadlines import StartedDeadline
 from formateur.constitution.occasions import dissolution_at, is_formality
 from formateur.constitution.procedure import Procedure
@@ -17,6 +17,7 @@ from formateur.constitution.step_text import step_label
 from formateur.constitution.steps import NO_CONSEQUENCE
 from formateur.record import events
 from formateur.record.situation import Situation
+from formateur.report.document.sections import Tag
 from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.parts.news import describe_visit, vote_arguments
 from formateur.report.parts.upcoming import (
@@ -62,14 +63,21 @@ def select_ahead(assessment: Assessment) -> list[Ahead]:
 
 def _dissolution(stakes: DissolutionAtStake, assessment: Assessment) -> Ahead:
     """Say that failure forces an election; until the vote is called, a deadline that does."""
+    at_most = assessment.situation.gap.has_begun_by(assessment.situation.day)
     if assessment.vote and assessment.vote.day:
-        return Ahead(draft("next-tries", tries=stakes.defeats), "stakes", brings_election=True)
+        return Ahead(
+            draft("next-tries", tries=stakes.defeats, at_most=at_most),
+            "stakes",
+            brings_election=True,
+        )
     for deadline in _deadlines(assessment.situation, is_safe=False):
         if deadline.brings_election:
             return deadline
     vote = step_label(assessment.situation.procedure, stakes.step)
     return Ahead(
-        draft("next-tries-at", tries=stakes.defeats, vote=vote), "stakes", brings_election=True
+        draft("next-tries-at", tries=stakes.defeats, at_most=at_most, vote=vote),
+        "stakes",
+        brings_election=True,
     )
 
 
@@ -87,18 +95,19 @@ def _retry(retry: RetryPeriod, words: Words) -> Draft:
 def missed_outcome(situation: Situation) -> Draft | None:
     """Say that a scheduled vote, election or deadline has passed with no outcome on record."""
     today, names = situation.requested_day or situation.day, Names(situation)
-    called = called_vote(situation)
-    if called and called.day < today:
-        return draft("next-missed-vote", date=names.day(called.day))
+    if called := unreported_vote(situation, today):
+        return replace(draft("next-missed-vote", date=names.day(called.day)), tag=Tag.UNREPORTED)
     for due in scheduled_dates(situation):
         is_settled = any(
             later.day >= due.day - timedelta(days=OVERDUE_DAYS)
             and isinstance(later.what, events.Election | events.GovernmentChange)
             for later in situation.entries
         )
+        if due.kind == "first sitting" and any(held.day >= due.day for held in situation.ballots):
+            continue
         is_recent = (today - due.day).days <= OVERDUE_DAYS and not is_settled
         if due.day < today and (due.day >= situation.day or is_recent):
-            return replace(due.draft, key="next-missed-date")
+            return replace(due.draft, key="next-missed-date", tag=Tag.UNREPORTED)
     return None
 
 
@@ -153,7 +162,7 @@ def _deadlines(situation: Situation, *, is_safe: bool) -> Iterator[Ahead]:
 def _deadlines_by_weight(situation: Situation) -> Iterator[StartedDeadline]:
     """Yield the deadlines that matter: a mandate's, then those with a penalty, then the others."""
     running = [due for due in situation.deadlines if due.is_running_on(situation.day)]
-    ahead = [due for due in running if due.due >= situation.day]
+    ahead = [due for due in running if due.due >= situation.day or due.is_unseen]
     others = [due for due in ahead if not due.id.endswith(".mandate")]
     missed = [due for due in running if 0 < due.days_overdue(situation.day) <= OVERDUE_DAYS]
     if situation.government.acting and not is_vote_called(situation):

@@ -94,8 +94,8 @@ def _format_start(since: date | None, situation: Situation) -> str | None:
 
 def _has_changed_title(situation: Situation) -> bool:
     """Return whether the head of government began their tenure under another title."""
-    polity, since = situation.formation.polity, situation.government.since
-    if polity is None or since is None:
+    polity, since = situation.formation.record, situation.government.since
+    if since is None:
         return False
     office = polity.file.head_of_government
     return office.title_on(since) != office.title_on(situation.day)

@@ -141,7 +141,7 @@ class Outlook:
 
     @cached_property
     def _summary(self) -> Draft:
-        return self._word(self.assessment.standing)
+        return replace(self._word(self.assessment.standing), is_standing=True)
 
     def _news_drafts(self) -> Iterator[Draft | None]:
         situation = self.situation
@@ -234,7 +234,8 @@ class Outlook:
     def _news(self) -> list[News]:
         """The news of the day, and a crisis of the last week; none if a later day was asked for."""
         situation = self.situation
-        if situation.requested_day and situation.state.government_since:
+        has_own_vote = any(ballot.entry.overlay for ballot in situation.ballots_today)
+        if situation.requested_day and situation.state.government_since and not has_own_vote:
             return []
         today = select_news(situation)
         main = self._main_news(today)

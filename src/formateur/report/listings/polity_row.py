@@ -5,6 +5,7 @@ from datetime import timedelta
 
 from formateur.analysis.assessment import assess
 from formateur.analysis.stability import CabinetType
+from formateur.record.completeness import unconfirmed_since
 from formateur.record.countries import sovereign_of, world_regions
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
@@ -12,7 +13,7 @@ from formateur.report.document.messages import as_heading
 from formateur.report.document.sections import Row
 from formateur.report.parts.upcoming import upcoming_dates
 from formateur.report.wording.naming import Names
-from formateur.storage.files import load_polity
+from formateur.storage.files import load_or_library
 from formateur.storage.polities import library_polity
 
 STATE_OF_CABINET: Mapping[CabinetType | None, str] = {
@@ -55,7 +56,7 @@ def name_leader(situation: Situation) -> str | None:
     return names.head and str(names.head)
 
 
-def _row(polity: Polity, *, has_own_events: bool = False) -> Row:
+def _row(polity: Polity) -> Row:
     """Return a polity's row for its last day on record: state, leader, seats and next date."""
     situation = polity.on(polity.ends)
     region, subregion = world_regions().get(sovereign_of(polity.file.code), ("", ""))
@@ -78,14 +79,14 @@ def _row(polity: Polity, *, has_own_events: bool = False) -> Row:
         "next_precision": due and due.precision,
         "next_is_fixed": due and due.is_fixed,
         "begins": str(polity.begins),
-        "as_of": str(polity.ends),
+        "as_of": str(unconfirmed_since(situation) or polity.ends),
         "is_day_by_day": situation.formation.is_day_by_day,
-        "is_assumed": has_own_events,
+        "is_assumed": bool(polity.added),
         "cabinet_type": str(assessment.cabinet_type or "") or None,
     }
 
 
 def library_row(name: str, *, has_own_events: bool) -> Row:
     """Return the row of a polity of the library, with or without the user's own events."""
-    polity = load_polity(name) if has_own_events else library_polity(name)
-    return _row(polity, has_own_events=has_own_events)
+    polity = load_or_library(name) if has_own_events else library_polity(name)
+    return _row(polity)

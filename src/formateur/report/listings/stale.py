@@ -3,15 +3,17 @@
 from collections.abc import Iterable, Iterator
 from datetime import date, timedelta
 
-from formateur.analysis.goals.pending_votes import called_vote
+from formateur.analysis.goals.pending_votes import unreported_vote
 from formateur.formatting import capitalize
+from formateur.record.completeness import unconfirmed_since
 from formateur.record.event import Entry
-from formateur.record.events import Election, Scheduled, SeatsHeld
+from formateur.record.events import Election, GovernmentChange, HeldBallot, Scheduled, SeatsHeld
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
 from formateur.report.document.messages import format_day, phrase, say
 from formateur.report.document.sections import Report
 from formateur.report.document.tables import build_table, table_report
+from formateur.report.parts.upcoming import deadline_task, is_mandate
 
 UNREAD = timedelta(days=90)  # after which a polity's sources want reading again
 COLUMNS = ("name", "since", "to_do")
@@ -24,20 +26,29 @@ def passed_dates(latest: Situation, today: date) -> Tasks:
     for event in (entry.what for entry in latest.schedule):
         if isinstance(event, Scheduled) and last_event < (day := event.due.last_day) < today:
             yield day, phrase("stale-date", occasion=event.occasion)
-    if (called := called_vote(latest)) and called.day < today:
+    if called := unreported_vote(latest, today):
         yield called.day, phrase("stale-vote")
+    for deadline in latest.deadlines:
+        is_open = deadline.is_running_on(today) and not deadline.days_overdue(latest.day)
+        if is_open and deadline.due < today:
+            task = deadline_task(deadline, latest.procedure)
+            yield (
+                deadline.due,
+                phrase("stale-deadline", task=task, is_mandate=is_mandate(deadline, latest)),
+            )
 
 
 def open_formations(latest: Situation, today: date) -> Tasks:
     """Yield the last day on record, if a government was still awaited then."""
-    if not latest.state.government_since and latest.day < today:
-        yield latest.day, phrase("stale-open")
+    day = unconfirmed_since(latest) or latest.day
+    if not latest.state.government_since and day < today:
+        yield day, phrase("stale-open")
 
 
-def old_counts(latest: Situation, _today: date) -> Tasks:
+def old_counts(latest: Situation, today: date) -> Tasks:  # noqa: ARG001 - as the others
     """Yield each chamber whose seat count is missing, or older than the latest event."""
-    polity = latest.formation.polity
-    entries = {entry.key: entry for entry in (*(polity.history if polity else ()), *latest.entries)}
+    polity = latest.formation.record
+    entries = {entry.key: entry for entry in (*polity.log, *latest.entries)}
     by_chamber: dict[str, Entry] = {}
     for entry in sorted(entries.values(), key=lambda entry: entry.day):
         if isinstance(entry.what, Election | SeatsHeld):
@@ -59,12 +70,16 @@ def unread_sources(latest: Situation, today: date) -> Tasks:
 def _event_days(latest: Situation) -> Iterator[date]:
     """Yield the days on which something happened: not those of counts, or of dates to come."""
     for entry in latest.entries:
+        if entry.overlay and not isinstance(entry.what, GovernmentChange | HeldBallot):
+            continue  # a user's news on something else settles nothing
         if not (entry.event.observed or isinstance(entry.what, Scheduled | SeatsHeld)):
             yield entry.day
 
 
-def stale_report(polities: Iterable[Polity], today: date) -> Report:
+def stale_report(polities: Iterable[Polity], today: date, *, is_brief: bool = False) -> Report:
     """List what is overdue or old in some polities' records, the oldest first within each kind.
+
+    One that ``is_brief`` has only the dates that have passed and the open formations.
 
     Examples
     --------
@@ -73,9 +88,10 @@ def stale_report(polities: Iterable[Polity], today: date) -> Report:
     'The presidential election was due. What came of it?'
     """
     latest = {polity.name.removeprefix("the "): polity.on(polity.ends) for polity in polities}
-    kinds = {"passed": passed_dates, "open": open_formations, "counts": old_counts}
+    kinds = {"passed": passed_dates, "open": open_formations}
+    kinds |= {} if is_brief else {"counts": old_counts, "unread": unread_sources}
     tables = []
-    for kind, find in {**kinds, "unread": unread_sources}.items():
+    for kind, find in kinds.items():
         rows = []
         for name, situation in latest.items():
             for day, task in find(situation, today):

@@ -25,6 +25,7 @@ from formateur.analysis.vote_arithmetic import (
 )
 from formateur.record.party_sizes import is_chamber_pending, largest_parties, merge_blocs
 from formateur.record.situation import RecordedBallot, Situation
+from formateur.report.document.layout import ASSUMED
 from formateur.report.document.messages import as_heading, format_month, phrase, say
 from formateur.report.document.sections import (
     PartySeats,
@@ -35,7 +36,7 @@ from formateur.report.document.sections import (
     Tag,
     Threshold,
 )
-from formateur.report.wording.assemble import date_count, sources_of
+from formateur.report.wording.assemble import date_count, marks_of, sources_of
 from formateur.report.wording.naming import Names, color_of
 from formateur.voting.chamber import Composition
 from formateur.voting.evaluation import quotas_of
@@ -205,17 +206,23 @@ def _seat_count(
         composition.whole.members,
         tuple(rows),
         threshold,
-        (*_explain_marks(marked), *_age(situation, marked), *_non_voting(situation, composition)),
+        (
+            *_explain_marks(situation, marked),
+            *_age(situation, marked),
+            *_non_voting(situation, composition),
+        ),
     )
 
 
-def _explain_marks(parties: Sequence[PartySeats]) -> Iterator[Sentence]:
+def _explain_marks(situation: Situation, parties: Sequence[PartySeats]) -> Iterator[Sentence]:
     if any(party.is_inferred for party in parties):
         yield say("seats-inferred")
     if any(party.is_conditional for party in parties):
         yield say("seats-conditional")
     if any(party.is_assumed for party in parties):
-        yield say("seats-assumed").tagged(Tag.ASSUMED_MARK)
+        yield say("layout-assumed", mark=ASSUMED, marks=marks_of(situation)).tagged(
+            Tag.ASSUMED_MARK
+        )
 
 
 def _non_voting(situation: Situation, composition: Composition) -> Iterator[Sentence]:

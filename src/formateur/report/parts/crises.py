@@ -36,7 +36,7 @@ def describe_crisis(entry: Entry, situation: Situation) -> Draft:
 
 def _before(entry: Entry, situation: Situation) -> Situation:
     """Return the eve of an event: by its evening a successor may have another title or state."""
-    record = situation.formation.polity or situation.formation
+    record = situation.formation.record
     return situation.on(max(entry.day - timedelta(days=1), record.begins))
 
 
@@ -52,9 +52,9 @@ def _choose_message(event: TenureEvent, situation: Situation) -> tuple[str, dict
 
 
 def _vote_arguments(vote: ConfidenceVote, situation: Situation) -> dict[str, Argument]:
-    ayes, noes, polity = vote.for_government, vote.against_government, situation.formation.polity
+    ayes, noes, polity = vote.for_government, vote.against_government, situation.formation.record
     winners, losers = (ayes, noes) if vote.outcome == "won" else (noes, ayes)
-    has_two_houses = polity is not None and "upper" in polity.file.chambers
+    has_two_houses = "upper" in polity.file.chambers
     return {
         "outcome": vote.outcome,
         "motion": vote.motion,

@@ -137,8 +137,8 @@ def court_name(court: str) -> Name:
 
 def day_before(situation: Situation) -> Situation:
     """Return the evening before, also where it belongs to the formation before."""
-    polity = situation.formation.polity
-    if polity and polity.begins < situation.day <= situation.formation.begins:
+    polity = situation.formation.record
+    if polity.begins < situation.day <= situation.formation.begins:
         return polity.on(situation.day - timedelta(days=1))
     return situation.eve
 

@@ -220,9 +220,10 @@ def _describe_failure(situation: Situation, step: str) -> Iterator[Sentence]:
         is_final = dissolution_at(procedure, tries.then) is not None
         if left > 0 and (is_final or left < tries.at_most):
             cite = tries.cite or definition.cite
-            yield say("law-attempts", left=left, is_dissolved=is_final, cite=cite).tagged(
-                Tag.ATTEMPTS
-            )
+            at_most = situation.gap.has_begun_by(situation.day)
+            yield say(
+                "law-attempts", left=left, at_most=at_most, is_dissolved=is_final, cite=cite
+            ).tagged(Tag.ATTEMPTS)
             if is_final:
                 return
     is_near = called_vote(situation) or (situation.track and situation.track.nominee)

@@ -4,7 +4,7 @@ The lead, the law in `why`, the calendar and the timeline all take their dates f
 """
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 
 from formateur.constitution.deadlines import StartedDeadline
@@ -12,6 +12,7 @@ from formateur.constitution.occasions import dissolution_at
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import describe_task, verb_phrase
 from formateur.constitution.steps import NO_CONSEQUENCE, RequiredAct
+from formateur.record.completeness import unconfirmed_since
 from formateur.record.event import Subject
 from formateur.record.events import ConfidenceVote, Election, Scheduled
 from formateur.record.situation import Situation
@@ -20,7 +21,7 @@ from formateur.report.document.messages import (
     format_due,
     phrase,
 )
-from formateur.report.document.sections import DatedLine, Sentence
+from formateur.report.document.sections import DatedLine, Sentence, Tag
 from formateur.report.parts.news import vote_arguments
 from formateur.report.wording.drafts import Draft, compose_line, draft
 from formateur.report.wording.naming import Names
@@ -82,14 +83,16 @@ def upcoming_dates(situation: Situation) -> list[UpcomingDate]:
     """
     readers = (_votes, _deadlines, scheduled_dates, implied_dates)
     dates = [due for read in readers for due in read(situation)]
+    first_day = unconfirmed_since(situation) or situation.day
     distinct = {(due.kind, due.subject): due for due in reversed(dates)}
-    return sorted(due for due in distinct.values() if due.day >= situation.day)
+    return sorted(due for due in distinct.values() if due.day >= first_day)
 
 
 def _votes(situation: Situation) -> Iterator[UpcomingDate]:
     """Yield the votes that are called for a later day."""
     procedure = situation.procedure
-    for sitting in (sitting for sitting in situation.sittings if sitting.day > situation.day):
+    later = (sitting for sitting in situation.sittings if sitting.day > situation.day)
+    for sitting in (*situation.unreported_sittings, *later):
         person, step = (
             Names(situation).known_person(sitting.candidate),
             procedure.steps.get(sitting.step),
@@ -122,6 +125,12 @@ def is_mandate(deadline: StartedDeadline, situation: Situation) -> bool:
 
 def describe_deadline(deadline: StartedDeadline, situation: Situation) -> Draft:
     """Say when a mandate expires, or what a deadline is for and what missing it brings."""
+    message = _word_deadline(deadline, situation)
+    is_unreported = message.arguments["has_passed"] and not deadline.days_overdue(situation.day)
+    return replace(message, tag=Tag.UNREPORTED) if is_unreported else message
+
+
+def _word_deadline(deadline: StartedDeadline, situation: Situation) -> Draft:
     procedure, names, mandate = situation.procedure, Names(situation), situation.state.mandate
     late = deadline.late
     arguments: dict[str, Argument] = {"date": names.day(deadline.due), "cite": deadline.cite}

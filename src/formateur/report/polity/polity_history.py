@@ -9,7 +9,7 @@ from formateur.constitution.step_text import step_label
 from formateur.formatting import sentence, title_in_sentence
 from formateur.record.descriptions import describe_event
 from formateur.record.event import Subject
-from formateur.record.events import Contact
+from formateur.record.events import Contact, GovernmentChange
 from formateur.record.fates import Fate
 from formateur.record.formation import Formation
 from formateur.record.polity import Polity
@@ -148,14 +148,16 @@ def governments(situation: Situation) -> list[Row]:
     >>> str(last["head"]), last["parties"], last["wait"], last["last_day"]
     ('Olaf Scholz', 'SPD, Greens, FDP', 73, None)
     """
-    polity = situation.formation.polity
-    if polity is None:
-        return []
+    polity = situation.formation.record
     endings = cabinet_endings(polity, situation.day)
     cabinets = [cabinet for cabinet, _ in endings]
     rows: list[Row] = [
-        {**_government(cabinet, polity), **_end(end, polity)} for cabinet, end in endings
+        {**_government(cabinet, situation.formation), **_end(end, polity)}
+        for cabinet, end in endings
     ]
+    for cabinet in _added_cabinets(situation, cabinets):
+        cabinets.append(cabinet)
+        rows.append({**_government(cabinet, situation.formation, is_own=True), **NO_END})
     if cabinets and cabinets[-1].government.head != situation.government.head:
         rows += _unlisted_government(situation, cabinets[-1].event.day)
     return [
@@ -166,10 +168,21 @@ def governments(situation: Situation) -> list[Row]:
     ]
 
 
-def _government(cabinet: CabinetSpell, polity: Polity) -> Row:
+def _added_cabinets(situation: Situation, recorded: Sequence[CabinetSpell]) -> list[CabinetSpell]:
+    """Return the governments that users have added after the last on record."""
+    after = recorded[-1].event.day if recorded else date.max
+    return [
+        CabinetSpell(entry.event, entry.what, None, None)
+        for entry in situation.formation.record.added
+        if isinstance(entry.what, GovernmentChange) and after < entry.day <= situation.day
+    ]
+
+
+def _government(cabinet: CabinetSpell, formation: Formation, *, is_own: bool = False) -> Row:
     """Return a cabinet as a row of `governments`."""
-    government, event, parties = cabinet.government, cabinet.event, polity.file.parties
-    person = polity.file.people.get(government.head or "")
+    government, event, parties = cabinet.government, cabinet.event, formation.known_parties
+    people = formation.people if is_own else formation.record.file.people
+    person = people.get(government.head or "")
     party = parties.get(government.party or (person and person.party) or "")
     head = phrase(
         "page-head",
@@ -185,7 +198,7 @@ def _government(cabinet: CabinetSpell, polity: Polity) -> Row:
         "since": phrase("page-by", month=format_month(event.day))
         if event.observed
         else format_day(event.day),
-        "head": Sentence(head, "page-head", event.sources),
+        "head": Sentence(head, "page-head", event.sources, is_own),
         "surname": person and (person.surname or person.name.split(" (")[0].split()[-1]),
         "parties": ", ".join(party.on(event.day).label for party in members),
         "color": party and color_of(party),

@@ -128,7 +128,7 @@ def _answer_row(evening: Evening) -> Row:
         "date": str(evening.day),
         **answer,
         "events": " ".join(map(str, sentences)),
-        "is_assumed": any(entry.overlay for entry in situation.entries),
+        "is_assumed": bool(situation.added_entries),
     }
 
 

@@ -6,7 +6,6 @@ from datetime import date
 from functools import cached_property
 from itertools import chain
 
-from formateur.constitution import step_text
 from formateur.errors import FormateurError
 from formateur.formatting import format_date
 from formateur.record.countries import countries, country
@@ -19,7 +18,7 @@ from formateur.report.document.sections import Sentence
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.upcoming import UpcomingDate, upcoming_dates
 from formateur.report.timeline.event_lines import EventLine, event_lines
-from formateur.storage.files import load_polity
+from formateur.storage.files import load_or_library
 from formateur.storage.polities import library_polity
 
 
@@ -98,11 +97,7 @@ class FollowedCountry:
 
 def evenings_of(formation: Formation) -> Iterator[Evening]:
     """Yield the days on which an event became known, the opening election included."""
-    opening = (
-        Entry(-1 - index, event, event.day, is_history=True)
-        for index, event in enumerate(formation.file.earlier)
-        if event.day == formation.begins
-    )
+    opening = (entry for entry in formation.earlier if entry.day == formation.begins)
     days: dict[date, list[Entry]] = {}
     for entry in (*opening, *formation.entries):
         day = min(max(entry.day, entry.known, formation.begins), formation.file.until or date.max)
@@ -122,12 +117,9 @@ def follow(place: str | Polity | Formation, since: date, until: date) -> Followe
     """
     if since >= until:
         raise FormateurError(f"--since: {since} is not before {until}; give an earlier day")
-    if isinstance(place, Formation) and place.polity:
-        place = place.polity  # the news does not end with a range of days
     if isinstance(place, Formation):
-        name = step_text.country_label(place.constitution.base)
-        return FollowedCountry(place.id, name, (place,), since, until)
-    polity = place if isinstance(place, Polity) else load_polity(country(place).slug)
+        place = place.record  # the news does not end with a range of days
+    polity = place if isinstance(place, Polity) else load_or_library(country(place).slug)
     polity.range_on(until)  # raises if the record begins later
     return FollowedCountry(
         polity.id, polity.name, tuple(polity.formations(since, until)), since, until

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from datetime import date
+from pathlib import Path
 from typing import Any, Literal
 
 from formateur.analysis.assessment import Assessment, assess
@@ -9,10 +11,19 @@ from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.results import Analysis
 from formateur.analysis.stability import governing_parties
 from formateur.analysis.status import status_of
-from formateur.record.completeness import count_date, is_count_current, last_seen
+from formateur.formatting import join_list
+from formateur.record.completeness import (
+    LastSeen,
+    count_date,
+    is_count_current,
+    last_seen,
+    set_after_gap,
+    unconfirmed_since,
+)
 from formateur.record.event import Entry, Subject
-from formateur.record.events import Election, Incident
-from formateur.record.library import is_library_polity
+from formateur.record.events import Election
+from formateur.record.library import is_library_polity, user_record
+from formateur.record.merged_events import MergeStatus
 from formateur.record.situation import Situation
 from formateur.report.document.messages import (
     as_heading,
@@ -28,6 +39,7 @@ from formateur.report.document.sections import (
     EvidenceItem,
     FindingItem,
     Lead,
+    Marks,
     Obstacles,
     PartySeats,
     Passage,
@@ -37,11 +49,13 @@ from formateur.report.document.sections import (
     SeatCount,
     Section,
     Sentence,
+    Tag,
     walk,
 )
 from formateur.report.wording.naming import Names
 from formateur.voting.scalars import Source
 
+MAX_NOTICES = 2
 BRIEFS = ("brief", "page")  # the kinds of report that describe the record whatever they say
 
 
@@ -66,24 +80,27 @@ def build_report(
     if kept and isinstance(lead := kept[0], Lead):
         headline, *others = lead.sentences
         headline = date_conclusion(headline, situation) if is_conclusion else headline
+        headline = date_standing(headline, situation) if is_conclusion else headline
         kept[0] = Lead((mark_if_own(headline, situation), *others))
     counts = [part for part in walk(tuple(kept)) if isinstance(part, SeatCount)]
     is_counted = is_counted or bool(counts)
     is_described = is_counted or kind in BRIEFS
     notes = [*_describe_record(situation, counts, is_counted=is_counted)] if is_described else []
     notes += _describe_gaps(situation) if kind in BRIEFS else ()  # the others lead with a gap
+    notes += _describe_additions(situation)
     kept.append(RecordNote(tuple(notes)))
     formation = situation.formation
     return Report(
         kind,
         dateline(situation, is_scenario=kind == "scenario"),
         tuple(kept),
-        formation.polity.id if formation.polity else formation.id,
+        formation.record.id,
         situation.day,
         _answer(assessment or assess(situation), analysis),
         cite(situation, kept),
         lists_sources,
         _list_findings(assessment) if assessment else (),
+        marks=marks_of(situation, is_scenario=kind == "scenario"),
     )
 
 
@@ -100,11 +117,23 @@ def date_conclusion(conclusion: Sentence, situation: Situation) -> Sentence:
     """Begin a sentence with the month of the seats that it rests on, unless they are current."""
     if is_count_current(situation) or count_date(situation) is None:
         return conclusion
-    first, _, rest = conclusion.text.partition(" ")
+    return _introduce(conclusion, "record-on-seats", **date_count(situation))
+
+
+def date_standing(standing: Sentence, situation: Situation) -> Sentence:
+    """Make a sentence on the state of play conditional, if no event after a gap confirms it."""
+    day = unconfirmed_since(situation)
+    if day is None or standing.tag is Tag.UNCONFIRMED:
+        return standing
+    conditional = _introduce(standing, "record-unconfirmed", date=Names(situation).day(day))
+    return replace(conditional, tag=Tag.UNCONFIRMED, is_assumed=True)
+
+
+def _introduce(sentence: Sentence, key: str, **arguments: Any) -> Sentence:
+    first, _, rest = sentence.text.partition(" ")
     openers = phrase("record-openers").split()
     first = first.lower() if first in openers else first
-    text = phrase("record-on-seats", text=f"{first} {rest}", **date_count(situation))
-    return replace(conclusion, text=text)
+    return replace(sentence, text=phrase(key, text=f"{first} {rest}", **arguments))
 
 
 def _list_findings(assessment: Assessment) -> tuple[FindingItem, ...]:
@@ -113,6 +142,10 @@ def _list_findings(assessment: Assessment) -> tuple[FindingItem, ...]:
         entries = {entry.key: entry for entry in finding.evidence}.values()
         evidence = tuple(_evidence(assessment.situation, entry) for entry in entries)
         seen = finding.as_of(assessment.situation)
+        if (day := unconfirmed_since(assessment.situation)) and not any(
+            item.day > day for item in entries
+        ):
+            seen = LastSeen(is_current=False, day=min(day, seen.day or day))
         items.append(FindingItem(finding.kind, finding.facts, evidence, seen.day, seen.is_current))
     return tuple(items)
 
@@ -132,13 +165,17 @@ def _evidence(situation: Situation, entry: Entry) -> EvidenceItem:
 
 def has_own_events(situation: Situation) -> bool:
     """True if an event of the user's own, other than a mere note, has taken effect."""
-    own = (entry for entry in situation.entries if entry.overlay in situation.formation.overlays)
-    return any(not isinstance(entry.what, Incident) for entry in own)
+    own = (
+        entry for entry in situation.added_entries if entry.overlay in situation.formation.overlays
+    )
+    return any(not entry.what.IS_NOTE for entry in own)
 
 
 def mark_if_own(headline: Sentence, situation: Situation) -> Sentence:
     """Mark a conclusion drawn from a record with the user's events: headlines are quoted alone."""
-    is_own = not headline.sources and has_own_events(situation)
+    own_sources = sources_of(situation, *situation.added_entries)
+    cites_library = headline.sources and {*headline.sources}.isdisjoint(own_sources)
+    is_own = not cites_library and has_own_events(situation)
     return replace(headline, is_assumed=True) if is_own else headline
 
 
@@ -164,11 +201,19 @@ def dateline(situation: Situation, *, is_scenario: bool = False) -> str:
 
 def basis_of(situation: Situation) -> Literal["record", "latest", "own", "scenario"]:
     """Return what a situation rests on: the record, its last day, own events, or a scenario."""
-    overlays = {entry.overlay for entry in situation.entries} - {""}
+    is_note = situation.formation.is_own_note
+    overlays = {entry.overlay for entry in situation.added_entries if not is_note(entry)}
     if overlays:
         return "scenario" if overlays - {*situation.formation.overlays} else "own"
     is_last = situation.day >= situation.formation.ends and not situation.is_past
     return "latest" if situation.requested_day or is_last else "record"
+
+
+def marks_of(situation: Situation, *, is_scenario: bool = False) -> Marks:
+    """Return what the marked sentences of a report on a situation rest on."""
+    if not is_scenario and basis_of(situation) != "scenario":
+        return "added"
+    return "both" if has_own_events(situation) else "assumed"
 
 
 def provenance_of(situation: Situation) -> Literal["record", "file", "own", "scenario"]:
@@ -186,8 +231,7 @@ def cite(situation: Situation, sections: Iterable[Section]) -> tuple[Citation, .
 
 
 def _citations(situation: Situation, cited: Iterable[str]) -> tuple[Citation, ...]:
-    polity = situation.formation.polity
-    history = polity.sources if polity else {}
+    history = situation.formation.record.sources
     sources = {**history, **situation.formation.sources, **_rule_sources(situation)}
     return tuple(
         Citation(
@@ -247,6 +291,10 @@ def _answer(assessment: Assessment, analysis: Analysis | None) -> Answer:
         seats_as_of=last_seen(situation, Subject.SEATS).day if has_seats else None,
         is_count_current=has_seats and assessment.is_count_current,
     )
+    if situation.gap.has_begun_by(situation.day):
+        answer = replace(
+            answer, complete_until=situation.gap.after, set_after_gap=set_after_gap(situation)
+        )
     if analysis is None:
         return answer
     step, called = analysis.vote.step, called_vote(situation)
@@ -285,11 +333,14 @@ def _describe_record(
         )
     if is_counted and situation.state.government_since and not is_count_current(situation):
         yield say("record-incomplete")
+    overlays = situation.formation.overlays
+    if own := {key: entry for key, entry in basis.items() if entry.overlay in overlays}:
+        subjects = [phrase("record-subject", subject=key.name.lower()) for key in sorted(own)]
+        sources = sources_of(situation, *own.values())
+        yield say("record-own", subjects=join_list(subjects), sources=sources, is_assumed=True)
     for subject, entry in sorted(basis.items()):
         facts = subject.name.lower()
-        if entry.overlay in situation.formation.overlays:
-            yield say("record-own", subject=facts, is_assumed=True)
-        elif entry.event.unchecked and not entry.overlay:
+        if entry.event.unchecked and not entry.overlay:
             yield say("record-unchecked", subject=facts, is_partly=bool(entry.event.sources))
 
 
@@ -310,3 +361,28 @@ def _describe_gaps(situation: Situation) -> Iterator[Sentence]:
         yield say("record-not-followed")
     elif situation.state.government_since and is_partisan and not is_known:
         yield say("record-no-cabinet")
+
+
+def _describe_additions(situation: Situation) -> Iterator[Sentence]:
+    """Say where the user's events leave a gap, and which of them do not count as written."""
+    gap, polity, names = situation.gap, situation.formation.record, Names(situation)
+    if gap.has_begun_by(situation.day):
+        yield say("record-gap", date=names.day(gap.after), has_skipped=gap.has_skipped_steps)
+    last_day = situation.day if situation.is_past else date.max
+    merged = [event for event in polity.merged if event.day <= last_day]
+    if paired := sum(event.status is MergeStatus.PAIRED for event in merged):
+        yield say("record-paired", number=paired)
+    disputed = [event for event in merged if event.status.needs_review]
+    for event in disputed[-MAX_NOTICES:]:
+        text, status = event.text.removesuffix("."), event.status.name.lower()
+        yield say(
+            "record-set-aside",
+            date=names.day(event.day),
+            text=text,
+            status=status,
+            reason=event.reason,
+        )
+    if disputed:
+        files = {event.file for event in merged} - {str(user_record(polity.id))}
+        place = " --overlay ".join([polity.id, *sorted(Path(file).name for file in files)])
+        yield say("record-review", number=len(disputed[:-MAX_NOTICES]), place=place)

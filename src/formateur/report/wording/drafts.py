@@ -11,7 +11,7 @@ from formateur.record.event import Entry
 from formateur.record.situation import Situation
 from formateur.report.document.messages import Argument, Name, phrase, say
 from formateur.report.document.sections import Sentence, Tag
-from formateur.report.wording.assemble import sources_of
+from formateur.report.wording.assemble import date_standing, sources_of
 from formateur.report.wording.naming import Names
 
 
@@ -24,6 +24,7 @@ class Draft:
     entries: tuple[Entry, ...] = ()
     tag: Tag | None = None
     warns: bool = False  # True if even a lead says that it is unverified
+    is_standing: bool = False  # True if it tells the state of play, which a gap may have changed
 
     def __hash__(self) -> int:
         return hash(self.key)
@@ -73,7 +74,8 @@ def compose(situation: Situation, drafts: Iterable[Draft | None]) -> tuple[Sente
         sentence = say(message.key, sources=sources, is_assumed=is_assumed, **arguments)
         if message.warns and message.is_unchecked and not is_assumed:
             sentence = _mark_unverified(sentence)
-        sentences.append(sentence.tagged(message.tag))
+        sentence = sentence.tagged(message.tag)
+        sentences.append(date_standing(sentence, situation) if message.is_standing else sentence)
     return tuple(sentences)
 
 

@@ -5,7 +5,6 @@ Every check collects its problems instead of raising, so that a user sees all of
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
-from functools import lru_cache
 from typing import Any
 
 from pydantic import ValidationError
@@ -95,11 +94,6 @@ def record_problems(record: Formation, *, header: bool = True) -> list[Problem]:
     -----
     The events are replayed once.
     """
-    return list(_find_problems(record, header=header))
-
-
-@lru_cache(4)  # a writer asks for the warnings of the formation that it has just validated
-def _find_problems(record: Formation, *, header: bool) -> list[Problem]:
     findings = Findings(record)
     inspection = Inspection(record, findings, _explain_schema_error)
     if header:

@@ -242,7 +242,7 @@ class ForecastSection:
         """The track record and the caveats, less the credit that the figures have."""
         notes = [note for note in self._notes if note.tag is not Tag.CREDIT]
         if self.assumption or any(sentence.is_assumed for sentence in self.report.lead):
-            notes.append(Sentence(phrase("layout-assumed", mark=ASSUMED)))
+            notes.append(Sentence(phrase("layout-assumed", mark=ASSUMED, marks=self.report.marks)))
         return notes
 
 

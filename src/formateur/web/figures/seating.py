@@ -11,6 +11,7 @@ from formateur.record.situation import Situation
 from formateur.report.document.messages import format_month, format_short_day, phrase
 from formateur.report.document.sections import Answer, PartySeats, SeatCount, SeatRow, Side
 from formateur.report.polity.coalition_builder import CoalitionBuilder
+from formateur.report.wording.assemble import marks_of
 from formateur.web.figures.colors import NEUTRAL, ThemeColor, assign_colors
 from formateur.web.figures.hemicycle import STYLES, Kind, Slice, Topic, View
 
@@ -205,6 +206,6 @@ class Seating:
         marks = {
             "inferred": entry.is_inferred,
             "conditional": entry.is_conditional,
-            "assumed": entry.is_assumed,
+            marks_of(situation): entry.is_assumed,
         }
         yield from (phrase("page-mark", mark=mark) for mark, applies in marks.items() if applies)

@@ -24,6 +24,7 @@ from formateur.web.addresses import day_page, redirect_target
 from formateur.web.fingerprint import ALL, fingerprint
 from formateur.web.render import STATIC
 from formateur.web.server import paste, views
+from formateur.web.server.event_forms import PREFIX
 from formateur.web.server.forms import Day, Name, NewEvent, PageName, PageQuery, ScenarioQuery, Undo
 from formateur.web.server.replies import Reply, notice, page_address, redirect
 from formateur.web.server.routing import (
@@ -89,7 +90,11 @@ class Server:
     ) -> Reply:
         """Return the page of a place, or its twin in JSON."""
         valid_texts, path = self.files.valid_texts, target.file.path
-        view = views.PlaceView(target, query, today(), self.url, valid_texts.get(path))
+        sent = request.query_params
+        filled = {
+            key.removeprefix(PREFIX): sent.getlist(key) for key in sent if key.startswith(PREFIX)
+        }
+        view = views.PlaceView(target, query, today(), self.url, valid_texts.get(path), filled)
         scope = target.file.place if target.file.is_overlay else ALL
         key = fingerprint(scope, view, target.file.version(), as_json)
         reply = await self.workers.cached(request, key, view.json if as_json else view.html)

@@ -3,8 +3,10 @@
 import datetime as dt
 from typing import Annotated, Any
 
-from pydantic import BaseModel, Field, model_validator
+from pydantic import BaseModel, Field, TypeAdapter, ValidationError, model_validator
 
+from formateur.editing.typed_events import AnyEvent, TypedEvent
+from formateur.errors import FormateurError
 from formateur.web.server.routing import FIRST_DAY, LAST_DAY, MAX_NAME
 
 MAX_ASSUMPTIONS, MAX_SENTENCE, MAX_POLLED = 20, 500, 40
@@ -34,6 +36,7 @@ class PageQuery(ScenarioQuery):
     party: list[Name] = Field([], max_length=MAX_POLLED, description="The parties of a poll.")
     share: list[Name] = Field([], max_length=MAX_POLLED, description="The per cent of each.")
     event: Sentence = Field("", description="An event, whose effect is shown.")
+    form: Name = Field("", description="The kind of a typed event, whose fields begin with `e-`.")
     source: SourceAddress = ""
     day: Day | None = None
 
@@ -48,9 +51,18 @@ class NewEvent(BaseModel):
     """What happened, where it was read, and on which day."""
 
     page: PageName
-    event: Sentence
+    event: Sentence = ""
+    typed: str = Field("", description="In place of a sentence: a typed event, as JSON.")
     source: SourceAddress
     day: Day
+    objections: int = Field(0, description="How many objections the preview showed.")
+
+    def what(self) -> str | TypedEvent:
+        """Return the sentence or the typed event; raise `FormateurError` if that is malformed."""
+        try:
+            return TypeAdapter(AnyEvent).validate_json(self.typed) if self.typed else self.event
+        except ValidationError:
+            raise FormateurError("that is no event; fill in the form again") from None
 
 
 class Undo(BaseModel):
@@ -59,3 +71,4 @@ class Undo(BaseModel):
     page: PageName
     version: Name
     index: list[Annotated[int, Field(ge=0)]] = Field(min_length=1, max_length=100)
+    keep: bool | None = Field(None, description="If given, it is not deleted but counted, or not.")

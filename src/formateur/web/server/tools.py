@@ -6,16 +6,17 @@ from dataclasses import dataclass
 from datetime import date
 
 from formateur.editing.add import Proposal, propose_event
+from formateur.editing.typed_events import TypedEvent
 from formateur.editing.undo import UserEvent
-from formateur.errors import FormateurError, RecordError, SentenceError
+from formateur.errors import RecordError, SentenceError
 from formateur.forecasting.opportunity import known_parties
 from formateur.forecasting.poll_average import average_on
 from formateur.formatting import format_date, sentence
-from formateur.record.descriptions import describe_event
 from formateur.record.situation import Situation
 from formateur.report.answers.scenario_report import describe_effect
 from formateur.scenarios.scenario import electoral_system_of, polity_of
 from formateur.syntax.normalization import extract_date
+from formateur.web.server.event_forms import FORMS, EventForm
 from formateur.web.server.forms import MAX_SENTENCE, PageQuery
 from formateur.web.server.replies import page_address
 from formateur.web.server.user_files import UserFile
@@ -23,7 +24,8 @@ from formateur.web.server.user_files import UserFile
 # Messages are written for the command line; a page has other remedies.
 PAGE_WORDING = {
     r"'formateur list --sentences' lists what can be said": (
-        "say who does what: a party leaves the cabinet, stays away, or backs somebody"
+        "say who does what: a party leaves the cabinet, stays away, or backs somebody; "
+        "or begin with 'Note:'"
     ),
     r"^--source:": "The source",
     r"with --if": "under “What if”",
@@ -50,8 +52,10 @@ class Preview:
     """What an event would change, and how its sentence was understood."""
 
     effect: Sequence[str]
-    understood: Sequence[str]
+    understood: str
     day: date
+    objections: Sequence[str]
+    typed: str  # the event as JSON, unless it is a sentence
 
 
 @dataclass
@@ -92,6 +96,8 @@ class Tools:
     rejected_poll: Rejection | None = None
     preview: Preview | None = None
     rejected_event: Rejection | None = None
+    form: EventForm | None = None
+    form_kinds = FORMS
     max_sentence = MAX_SENTENCE
 
     @property
@@ -155,28 +161,23 @@ def polled_parties(situation: Situation) -> list[str]:
     return [parties[party].label for party in listed if not parties[party].independents]
 
 
-def propose(file: UserFile, text: str, source: str, day: date, today: date) -> Proposal:
-    """Validate an event for the user's file, with the errors of `propose_event`.
-
-    It is also refused if the record has it already, or has otherwise for a later day.
-    """
+def propose(
+    file: UserFile, event: str | TypedEvent, source: str, day: date, today: date
+) -> Proposal:
+    """Validate an event for the user's file, with the errors of `propose_event`."""
     draft = file.open()
-    proposal = propose_event(
-        draft.name, *extract_date(text, day), {"url": source}, today=today, overlay=draft.path
-    )
-    if proposal.objections:
-        remedy = "To add it all the same, use: formateur add --anyway"
-        raise FormateurError(" ".join([*proposal.objections, remedy]))
-    return proposal
+    if isinstance(event, str):
+        day, event = extract_date(event, day)
+    return propose_event(draft.name, day, event, {"url": source}, today=today, overlay=draft.path)
 
 
-def preview(proposal: Proposal) -> Preview:
+def preview(proposal: Proposal, event: str | TypedEvent) -> Preview:
     """Return what a proposed event changes, and how it was understood."""
     before, after = proposal.situation_before, proposal.situation_after
-    known = {entry.key for entry in before.entries}
-    added = [entry for entry in after.entries if entry.key not in known]
     return Preview(
         [*describe_effect(before, after).splitlines(), *proposal.hints],
-        [sentence(describe_event(entry, after)) for entry in added],
+        proposal.understood,
         after.day,
+        proposal.objections,
+        "" if isinstance(event, str) else event.model_dump_json(),
     )

@@ -2,24 +2,26 @@
 
 import json
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from http import HTTPStatus
 from pathlib import Path
 
-from formateur.editing.undo import delete_events, user_events
+from formateur.editing.undo import delete_events, overrule, user_events
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import format_date
 from formateur.record.formation import Formation
+from formateur.record.library import library_polities, user_record
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
 from formateur.report.answers.assumptions import assume
 from formateur.report.answers.forecast import PER_CENT
 from formateur.storage.checks.validation import record_problems
-from formateur.storage.files import load_polity
+from formateur.storage.files import load_polity, load_tolerantly
 from formateur.web.addresses import day_page
 from formateur.web.render import templates
+from formateur.web.server.event_forms import FORMS, OVERDUE, EventForm, Values, overdue_form
 from formateur.web.server.forms import NewEvent, PageQuery, Undo
 from formateur.web.server.replies import Reply, notice, page_address, redirect
 from formateur.web.server.routing import Target
@@ -36,15 +38,18 @@ from formateur.web.site.pages import Page
 from formateur.web.views.polity_page import PolityPage
 from formateur.web.views.poll_page import poll_address, poll_page, takes_polls
 
-Record = Polity | Formation
-
 
 def site_files(page: Page, url: str | None) -> dict[str, bytes]:
     """Return the files of a page of the site by their names."""
+    own = (name for name in library_polities() if user_record(name).is_file())
+    faults = [fault for _, fault in map(load_tolerantly, own) if fault]
+    templates().globals.update(is_served=True, own_faults=faults)
     try:
         return dict(page.files(url))
     except RecordError as error:  # it would not survive pickling
         raise FormateurError(" ".join(_describe_problems(error))) from None
+    finally:
+        templates().globals["is_served"] = False
 
 
 @dataclass(frozen=True)
@@ -57,6 +62,8 @@ class PlaceView:
         The address of the public site, if there is one.
     valid_text
         What the user's file held when it was last valid.
+    filled
+        The values of an event's form, by field.
     """
 
     target: Target
@@ -64,6 +71,7 @@ class PlaceView:
     today: date
     url: str | None = None
     valid_text: str | None = None
+    filled: Values = field(default_factory=dict)
 
     def json(self) -> Reply:
         """Return the page's report as JSON, or an ``error``."""
@@ -94,7 +102,7 @@ class PlaceView:
             reply = _refusal("This page cannot be worked out.", error, page)
         return replace(reply, valid_text=valid_text)
 
-    def _read_record(self, tools: Tools) -> tuple[Record, str | None]:
+    def _read_record(self, tools: Tools) -> tuple[Polity, str | None]:
         """Return the record and the text of the user's file; if that is invalid, as it last was."""
         file = self.target.file
         try:
@@ -106,17 +114,17 @@ class PlaceView:
                 raise
             name = file.place if file.is_overlay else str(file.path)
             record, tools.is_outdated = (
-                FileDraft(name, file.path, None, self.valid_text).load(),
+                FileDraft(name, file.path, None, self.valid_text).record,
                 True,
             )
             return record, None
-        tools.events = user_events(draft, record) if draft.old_text else ()
+        tools.events = user_events(draft) if draft.old_text else ()
         return record, draft.text
 
-    def _situation(self, record: Record) -> Situation:
+    def _situation(self, record: Polity) -> Situation:
         if self.target.day:
             return record.on(self.target.day)
-        if isinstance(record, Formation):
+        if record.is_single_file:
             return record.on(record.ends)
         if self.target.formation:
             return record.on(record.formation(self.target.formation).ends)
@@ -132,7 +140,8 @@ class PlaceView:
         if is_past:
             tools.day = target.day or situation.day
         tools.problems = tools.problems or _warnings(situation.formation, target.file.path)
-        if query.event:
+        tools.form = self._form(situation)
+        if query.event or (tools.form and query.source):
             self._preview_event(tools)
         if offers_poll:
             tools.polled = polled_parties(situation)
@@ -172,11 +181,21 @@ class PlaceView:
                 tools.rejected_assumption = Rejection.of(poll, error)
             return None
 
+    def _form(self, situation: Situation) -> EventForm | None:
+        if self.query.form == OVERDUE:
+            return overdue_form(situation, self.today)
+        return (
+            EventForm(self.query.form, situation, self.filled) if self.query.form in FORMS else None
+        )
+
     def _preview_event(self, tools: Tools) -> None:
         query = self.query
         try:
             day = query.day or tools.day
-            tools.preview = preview(propose(tools.file, query.event, query.source, day, self.today))
+            event = tools.form.event() if tools.form else query.event
+            tools.preview = preview(
+                propose(tools.file, event, query.source, day, self.today), event
+            )
         except (FormateurError, OSError) as error:
             tools.rejected_event = Rejection.of(query.event, error)
 
@@ -201,31 +220,40 @@ def _try_assumptions(situation: Situation, assumptions: Sequence[str], tools: To
 def keep_event(target: Target, form: NewEvent, today: date) -> Reply:
     """Write an event into the user's file, and lead to the page that shows it."""
     try:
-        proposal = propose(target.file, form.event, form.source, form.day, today)
+        proposal = propose(target.file, form.what(), form.source, form.day, today)
+        if len(proposal.objections) > form.objections:
+            return _refusal(
+                "The event was not added.",
+                FormateurError(" ".join(proposal.objections)),
+                target.name,
+            )
         proposal.write()
     except (FormateurError, OSError) as error:
         return _refusal("The event was not added.", error, target.name)
     place, after = target.file.place, proposal.situation_after
-    is_latest = after.day >= after.formation.kept_until
+    is_latest = after.day >= min(after.formation.kept_until, after.formation.gap.after)
     return redirect(page_address(place if is_latest else day_page(place, after.day)))
 
 
 def undo_event(target: Target, form: Undo) -> Reply:
-    """Delete an event from the user's file, and lead back to the page."""
-    title = "The event was not taken back."
+    """Delete or overrule an event of the user's file, and lead back to the page."""
+    title = "The event was not taken back." if form.keep is None else "Nothing was changed."
     try:
         draft = target.file.open()
         if form.version != target.file.version():
             error = FormateurError("your file has changed meanwhile; look at its events again")
             return _refusal(title, error, target.name)
-        delete_events(draft, form.index)
+        if form.keep is None:
+            delete_events(draft, form.index)
+        else:
+            overrule(draft, form.index, keep=form.keep)
     except (FormateurError, OSError) as error:
         return _refusal(title, error, target.name)
     return redirect(page_address(target.name))
 
 
-def _load(draft: FileDraft) -> Record:
-    return load_polity(draft.name) if draft.old_text is None else draft.load()
+def _load(draft: FileDraft) -> Polity:
+    return load_polity(draft.name) if draft.old_text is None else draft.record
 
 
 def _refusal(title: str, error: Exception, page: str) -> Reply:
@@ -233,8 +261,8 @@ def _refusal(title: str, error: Exception, page: str) -> Reply:
     return notice(HTTPStatus.UNPROCESSABLE_ENTITY, title, describe_error(error), exits=exits)
 
 
-def _too_early(record: Record, place: str) -> Reply:
-    name, first_day = record.name if isinstance(record, Polity) else record.id, record.begins
+def _too_early(record: Polity, place: str) -> Reply:
+    name, first_day = record.id if record.is_single_file else record.name, record.begins
     exits = {
         page_address(day_page(place, first_day)): "Its first day",
         page_address(place): "Its latest day",

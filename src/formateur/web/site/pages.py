@@ -26,7 +26,7 @@ from formateur.report.parts.constitution_report import constitution_data
 from formateur.report.timeline.follow import countries_on_record
 from formateur.storage.archive import ARCHIVE_NAME, Archive
 from formateur.storage.audit import library_audits
-from formateur.storage.files import load_constitution, load_formation, load_polity
+from formateur.storage.files import load_constitution, load_formation, load_or_library
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.lookup import formation_headers
 from formateur.web.addresses import FEED_PREFIX, POLL_SUFFIX, day_page, published_days
@@ -130,7 +130,7 @@ def _answer(report: Report) -> dict[str, Any]:
 
 
 def _polity(polity_id: str, today: date) -> Files:
-    page = PolityPage(load_polity(polity_id).on(today))
+    page = PolityPage(load_or_library(polity_id).on(today))
     yield from _polity_files(page, feed_links(polity_id, today))
     if takes_polls(page.situation):
         name = polity_id + POLL_SUFFIX

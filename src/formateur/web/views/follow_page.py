@@ -7,7 +7,7 @@ from itertools import islice
 
 from formateur.report.document.messages import phrase
 from formateur.report.timeline.follow import FollowedCountry, describe_coverage, follow, follow_all
-from formateur.storage.files import load_polity
+from formateur.storage.files import load_or_library
 from formateur.web.addresses import FEED_PREFIX
 from formateur.web.feeds import atom, ics, latest_news
 from formateur.web.render import render
@@ -52,7 +52,7 @@ def _links(country: FollowedCountry) -> list[FeedLink]:
 
 
 def _follow(polity_id: str, today: date) -> FollowedCountry:
-    return follow(load_polity(polity_id), today - ONE_DAY, today)
+    return follow(load_or_library(polity_id), today - ONE_DAY, today)
 
 
 def polity_feeds(polity_id: str, today: date, url: str | None = None) -> Iterator[tuple[str, str]]:

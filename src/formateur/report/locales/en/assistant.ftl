@@ -16,3 +16,9 @@ assistant-in-force = { $is_cut ->
     [yes] In force (the latest; narrow them with 'about')
    *[no] In force
 }
+assistant-previewed = Nothing is saved{ $may_write ->
+    [yes] {" "}yet. Show this to the user; if they agree, call save_events with this preview.
+   *[no] . For that the user must start the server as 'formateur mcp --allow-write'.
+}
+assistant-saved = Saved in { $path }, and marked as the user's. To take it back, call undo_events with { $preview }.
+assistant-undone = The events are deleted from { $path }.

@@ -30,7 +30,10 @@ candidate-secured = { $is_tolerated ->
     }
    *[no] { $opens ->
         [yes] { $who } { candidate-has } the votes to { candidate-aim }, with the backing of { candidate-lawmakers }.
-       *[no] { who-start } { candidate-has } a majority behind { him }: { candidate-lawmakers }.
+       *[no] { who-start } { candidate-has } { GENDER($who) ->
+            [they] the backing of a majority
+           *[other] a majority behind { him }
+        }: { candidate-lawmakers }.
     }
 }
 candidate-open = { $role ->

@@ -128,3 +128,8 @@ common-in-month = { $counted ->
     [none] { "" }
    *[other] { " " }in { $counted }
 }
+# After a gap, more attempts may have failed than are on record.
+common-at-most = { $at_most ->
+    [yes] {" "}at most
+   *[no] {""}
+}

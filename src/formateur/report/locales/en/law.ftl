@@ -61,7 +61,7 @@ law-rejection = A motion to reject the government needs { $needs }{ common-cite 
 
 law-attempts = { $left ->
     [one] One attempt is left
-   *[other] { SPELL($left) } attempts are left
+   *[other] { SPELL($left) } attempts{ common-at-most } are left
 }{ $is_dissolved ->
     [yes] { " " }before a new election must be called
    *[no] { "" }

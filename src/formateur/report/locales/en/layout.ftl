@@ -4,7 +4,11 @@ layout-sources = Sources
 layout-publishers = { AGREE($number, one: "Source", other: "Sources") }:
 layout-more-sources = and { SPELL($number) } more
 layout-later-source = { $source } (a later account)
-layout-assumed = { $mark } Assumed, not on record.
+layout-assumed = { $mark } { $marks ->
+    [added] Added by you.
+    [both] Assumed, or added by you.
+   *[assumed] Assumed, not on record.
+}
 layout-place = { $place }:
 layout-cell = { $head }: { $value }
 layout-flag = { $value ->

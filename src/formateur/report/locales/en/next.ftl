@@ -75,11 +75,11 @@ next-further-ballot = If the vote fails, { $is_next ->
 }
 next-tries = { $tries ->
     [1] Failure would force a new election.
-   *[other] { SPELL($tries) } more defeats, counting this vote, would force a new election.
+   *[other] { SPELL($tries) } more defeats{ common-at-most }, counting this vote, would force a new election.
 }
 next-tries-at = { $tries ->
     [1] If { $vote } fails, a new election follows.
-   *[other] If { $vote } fails { SPELL($tries) } more times, a new election follows.
+   *[other] If { $vote } fails { SPELL($tries) } more times{ common-at-most }, a new election follows.
 }
 next-retry = If the vote fails, parliament has { $period } to try again.
 next-mandate = { $who ->

@@ -55,6 +55,8 @@ page-key-others = the rest
 page-mark = { $mark ->
     [inferred] inferred
     [conditional] on conditions
+    [added] added by you
+    [both] assumed, or added by you
    *[assumed] not on record
 }
 page-source = { $publishers ->

@@ -19,7 +19,22 @@ record-unchecked = { $is_partly ->
     [yes] Published sources confirm the { record-facts } only in part.
    *[no] No published source has been found for the { record-facts }.
 }
-record-own = You supplied the { record-facts } yourself.
+record-own = You supplied the latest on { $subjects }.
+record-unconfirmed = If nothing else has changed since { $date }, { $text }
+record-gap = After { $date } only your events are known{ $has_skipped ->
+    [yes] ; the steps between them are not on record.
+   *[no] .
+}
+record-paired = { SPELL($number) } of your events { AGREE($number, one: "seems", other: "seem") } to be on record now, and { AGREE($number, one: "counts", other: "count") } once.
+record-set-aside = Your event of { $date }, “{ $text }”, { $status ->
+    [in_doubt] is in doubt
+    [differs] gives way
+   *[other] is set aside
+}. { $reason }
+record-review = { $number ->
+    [0] To overrule that
+   *[other] For { SPELL($number) } more, and to overrule them
+}: formateur check { $place }.
 record-subject = { $subject ->
     [government] who governs
     [cabinet] the cabinet's parties
@@ -33,7 +48,7 @@ record-incomplete = Defections and confidence votes of this period may be missin
 record-undated-succession = The record does not say how long { $who } stayed in office.
 record-on-seats = On the seats of { $counted }, { $text }
 # The first words of a sentence that lose their capital after that.
-record-openers = A An Even If In It No Nothing On Only That The There Unless With
+record-openers = A An Even He Her His If In It No Nothing On Only She That The There Unless With
 record-leader-only = For this period the record has little more than who led.
 record-no-seats = No breakdown of seats by party is available.
 record-no-cabinet = No list of the governing parties is available.

@@ -64,7 +64,6 @@ seats-threshold = { $kind ->
 seats-smaller = { SPELL($number) } smaller groups
 seats-inferred = * Inferred, not stated.
 seats-conditional = † On conditions.
-seats-assumed = ‡ Assumed, not on record.
 seats-title-outgoing = { $title }, until the new one sits
 seats-title-eve = { $title } before the vote
 seats-old = The positions of { $parties } date from { $month } or earlier.

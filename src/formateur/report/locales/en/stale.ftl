@@ -14,6 +14,10 @@ stale-kind = { $kind ->
 }
 stale-date = { $occasion } was due. What came of it?
 stale-vote = A vote was called. How did it go?
+stale-deadline = { $is_mandate ->
+    [yes] A mandate was due to expire. What came of it?
+   *[no] The deadline for { $task } has passed. Was it met?
+}
 stale-open = There was no government on that day. What has happened since?
 stale-chamber = { $chamber ->
     [upper] the second chamber
@@ -22,3 +26,22 @@ stale-chamber = { $chamber ->
 stale-no-seats = The seats of { stale-chamber } are not on record.
 stale-count = The seats of { stale-chamber } are older than the event of { $date }.
 stale-unread = Who governs, and with whom?
+
+## What became of the user's events.
+
+stale-merged-title = Your events on { $place }
+stale-merged = { $number ->
+    [0] You have added no event.
+   *[other] { $kept } kept, { $paired } paired with one on record, { $aside } set aside.
+}
+stale-merged-status = { $status ->
+    [kept] Kept
+    [in_doubt] Kept, but is it a further vote?
+    [paired] Paired: the one on record counts
+    [differs] Paired, with differences: the one on record counts
+    [set_aside] Set aside
+    [invalid] Set aside as impossible
+   *[dropped] Left out by you
+}
+stale-merged-event = No. { $number }, { $date }: { $text } ({ $file }, line { $line }) { $reason }
+stale-overrule = To overrule one, repeat this command with --keep NUMBER or --drop NUMBER.

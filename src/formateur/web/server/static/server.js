@@ -1,5 +1,5 @@
-/* The server's tools work without script. This adds two things: the page says that it is working,
-   and it reloads when the user's file is saved. */
+/* The server's tools work without script. This adds three things: the page says that it is working,
+   an election gets more rows, and the page reloads when the user's file is saved. */
 
 const POLL_MILLISECONDS = 700;
 const STOPPED = "Formateur is no longer running. Start it again: formateur serve";
@@ -14,7 +14,7 @@ function say(text) {
 }
 
 function isTyping() {
-  return document.hasFocus() && document.activeElement.matches("input, textarea");
+  return document.hasFocus() && document.activeElement.matches("input, select, textarea");
 }
 
 async function fetchVersion() {
@@ -29,6 +29,16 @@ async function followFile() {
   else setTimeout(followFile, POLL_MILLISECONDS);
 }
 
+function addPartyRow({ target }) {
+  const row = target.previousElementSibling.cloneNode(true);
+  for (const input of row.querySelectorAll("input")) input.value = "";
+  target.before(row);
+  row.querySelector("input").focus();
+}
+
+const moreParties = document.getElementById("server-more-parties");
+moreParties?.removeAttribute("hidden");
+moreParties?.addEventListener("click", addPartyRow);
 tools.addEventListener("submit", event => {
   isLeaving = true;
   event.target.after(status);

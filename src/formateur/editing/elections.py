@@ -1,0 +1,183 @@
+"""The event for an election's result, which may bring new parties and a new size."""
+
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from difflib import get_close_matches
+from typing import Any
+
+from formateur.editing.table_rows import VACANT
+from formateur.errors import ModelError
+from formateur.formatting import join_list
+from formateur.record.chambers import house_ids
+from formateur.record.events import Election
+from formateur.record.schema import Party, split_of
+from formateur.record.situation import Situation
+from formateur.storage.checks.header_checks import RESERVED_IDS
+from formateur.storage.event_log import unique_name, validate_event
+from formateur.syntax.name_slots import make_id
+from formateur.syntax.parser import ASSUMPTION, ParsedSentence
+from formateur.voting.chamber import Composition
+from formateur.voting.scalars import RESERVED_WORDS
+
+Data = dict[str, Any]
+INDEPENDENTS = re.compile(r"independents?|others?( parties)?", re.IGNORECASE)
+MISSPELT = 0.8  # the least difflib ratio at which a new party may be a known one
+
+
+def complete_election(parsed: ParsedSentence, situation: Situation) -> ParsedSentence:
+    """Return a sentence that lists seats as an election to record; any other as it is."""
+    event = parsed.events[0]
+    if "election" in event:
+        results = [*event["election"]["seats"].items()]
+    elif listed := event.get(ASSUMPTION, {}).get("seats"):
+        results = [(_name(contestant, situation), int(seats)) for contestant, seats in listed]
+    else:
+        return parsed
+    return replace(read_election(results, None, situation), unread=parsed.unread)
+
+
+def _name(contestant: Data, situation: Situation) -> str:
+    parties = contestant.get("parties") or [contestant.get("name", "Others")]
+    if len(parties) > 1:
+        raise ModelError(f"give the seats of each of {join_list(map(situation.name, parties))}")
+    return str(parties[0])
+
+
+def read_election(
+    results: Iterable[tuple[str, int]], members: int | None, situation: Situation
+) -> ParsedSentence:
+    """Return the election of the first chamber from the seats by name; an unknown name is new.
+
+    Without ``members``, a total that differs from the chamber's size is among the doubts. Where
+    the rules count by groups, a name may have its group behind it: ``PVDA (dutch)``.
+
+    Raises
+    ------
+    ModelError
+        If a name is a bloc's, is ambiguous or comes twice, or the seats are not ``members``.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> austria = fm.load("Austria").on("2020-06-01")
+    >>> read_election([("SPÖ", 100), ("Dawn", 83)], None, austria).notes
+    ('Dawn would be added as a new party.',)
+    """
+    new: dict[str, Party] = {}
+    seats = _seats_by_party(results, situation, new)
+    total = sum(sum(split_of(split).values()) for split in seats.values())
+    size = elected_chamber(situation).whole.members
+    if not total or members not in (None, total):
+        raise ModelError(
+            f"these are {total} seats, and the chamber has {members or size}; "
+            "correct a party's seats, or the size of the chamber"
+        )
+    doubts = [*filter(None, (doubt_name(party.name, situation) for party in new.values()))]
+    if members is None and total != size and elected_chamber(situation).parties:
+        doubts.append(
+            f"These are {total} seats, and the chamber has had {size}: its size would change."
+        )
+    result: Data = {"members": total, "seats": seats}
+    if next(iter(situation.procedure.chambers.values())).joins:
+        result = joint_seats(situation, {elected_chamber(situation).chamber: seats})
+    if vacant := result["seats"].pop(VACANT, 0):
+        result[VACANT] = vacant
+    event = {"election": with_aftermath(result, situation)}
+    validate_event({"date": situation.day, "unchecked": True, **event}, "the election")
+    return ParsedSentence((event,), parties=new, doubts=tuple(doubts))
+
+
+def _seats_by_party(
+    results: Iterable[tuple[str, int]], situation: Situation, new: dict[str, Party]
+) -> Data:
+    """Return the seats as a file has them: a number, or numbers by group."""
+    groups = elected_chamber(situation).groups
+    seats: dict[str, dict[str, int]] = {}
+    for written, number in results:
+        name, _, group = written.removesuffix(")").rpartition(" (")
+        name, group = (name, group.lower()) if group.lower() in groups else (written, "")
+        party = VACANT if name.lower() == VACANT else _find_party(name, situation, new)
+        if groups and not group and party != VACANT:
+            group = _usual_group(party, name, situation)
+        if (
+            group in seats.setdefault(party, {})
+            or "" in seats[party]
+            or (seats[party] and not group)
+        ):
+            raise ModelError(f"{name} stands twice; name each party once")
+        seats[party][group] = number
+    return {party: split.get("", split) for party, split in seats.items()}
+
+
+def _usual_group(party: str, name: str, situation: Situation) -> str:
+    """Return the group of a party's seats, unless the party has one; raise if that is a guess."""
+    if party in situation.parties and situation.parties[party].group:
+        return ""
+    groups = elected_chamber(situation).groups
+    held = [group for group in groups if situation.seats.get(party, {}).get(group)]
+    # A group of one is the chair.
+    possible = [group for group in held or groups if groups[group].members > 1] or held
+    if len(possible) != 1:
+        forms = join_list((f"'{name} ({group})'" for group in possible), "or")
+        raise ModelError(f"the rules count by groups; give the seats of {name} as {forms}")
+    return possible[0]
+
+
+def elected_chamber(situation: Situation) -> Composition:
+    """Return the first chamber; where two sit jointly, the lower."""
+    return situation.chamber(house_ids(situation.procedure)[0])
+
+
+def _find_party(name: str, situation: Situation, new: dict[str, Party]) -> str:
+    """Return the id of a party; an unknown one is put into ``new``."""
+    known = {**situation.formation.known_parties, **situation.parties}
+    found = name if name in known else situation.party_names.find_one(name)
+    if found and found in situation.blocs:
+        parts = join_list(map(situation.name, situation.parties_of([found])))
+        raise ModelError(f"{situation.name(found)} is not one party; name each of {parts}")
+    if found:
+        return found
+    party_id = new_id(name, {*known, *situation.blocs})
+    new[party_id] = Party(name=name, independents=bool(INDEPENDENTS.fullmatch(name)))
+    return party_id
+
+
+def doubt_name(name: str, situation: Situation) -> str | None:
+    """Return the doubt about a new party whose name may be a misspelling; None if there is none."""
+    similar = get_close_matches(name, [*map(situation.name, situation.parties)], 1, MISSPELT)
+    return f"{name} is taken for a new party, and not for {similar[0]}." if similar else None
+
+
+def with_aftermath(result: Data, situation: Situation) -> Data:
+    """Return an election's data, marked ``continues`` if no government formation follows."""
+    polity = situation.formation.record
+    is_formed = polity.is_single_file or polity.file.system in (
+        "parliamentary",
+        "semi-presidential",
+    )
+    if polity.file.system in ("monarchy", "supranational"):  # Spain is one, and so is Qatar
+        held = [entry.what for entry in polity.history if isinstance(entry.what, Election)]
+        is_formed = bool(held) and not held[-1].continues
+    return result if is_formed else {**result, "continues": True}
+
+
+def joint_seats(situation: Situation, houses: Mapping[str, Mapping[str, int]]) -> Data:
+    """Return the size and seats of a joint sitting; a house that is not given keeps its seats."""
+    splits = {**situation.seats, VACANT: situation.vacant}
+    for house, seats in houses.items():
+        splits = {
+            key: {**splits.get(key, {}), house: seats.get(key, 0)} for key in (*splits, *seats)
+        }
+    held = {key: _drop_zeros(split) for key, split in splits.items() if any(split.values())}
+    return {"members": sum(sum(split.values()) for split in held.values()), "seats": held}
+
+
+def _drop_zeros(split: Mapping[str, int]) -> dict[str, int]:
+    return {chamber: seats for chamber, seats in split.items() if seats}
+
+
+def new_id(name: str, used: Iterable[str]) -> str:
+    """Return an id for a new party or person that is neither used nor reserved."""
+    taken = {used_id.replace("_", "-") for used_id in (*used, *RESERVED_WORDS, *RESERVED_IDS)}
+    return unique_name(make_id(name).replace("_", "-"), taken).replace("-", "_")

@@ -1,0 +1,138 @@
+"""From the plain names of a typed event to the ids of the record: people, parties and votes."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from typing import cast
+
+from formateur.constitution.steps import Step, motion_key
+from formateur.editing.elections import new_id
+from formateur.errors import ModelError, UnknownNameError
+from formateur.formatting import fold_text
+from formateur.record.person_names import is_same_person
+from formateur.record.schema import Person
+from formateur.record.situation import Situation
+from formateur.syntax.cabinet_patterns import vote_without_rule
+from formateur.syntax.grammar import Data, TokenizedSentence
+from formateur.syntax.parser import ParsedSentence, drop_none
+from formateur.syntax.procedure_patterns import ballot_events
+from formateur.syntax.step_slots import (
+    confidence_votes,
+    no_confidence_motions,
+    require_pending,
+    voting_steps,
+    voting_steps_for_office,
+)
+
+OPPOSITE = {"passed": "failed", "failed": "passed", "in_favour": "against", "against": "in_favour"}
+
+
+@dataclass
+class NameResolver:
+    """Finds parties and people on a day, and collects the people who are new to it."""
+
+    situation: Situation
+    new_people: dict[str, Person] = field(default_factory=dict)
+
+    def party(self, name: str) -> str:
+        """Return the id of a party or bloc; raise `FormateurError` if there is none, or several."""
+        if found := self.situation.party_names.find_one(name):
+            return found
+        raise UnknownNameError("party", name, [*map(self.situation.name, self.situation.parties)])
+
+    def person(self, name: str, party: str | None = None) -> str:
+        """Return the id of a person, who is new if nobody has that name; raise if several do."""
+        formation, party_id = self.situation.formation, self.party(party) if party else None
+        if (found := self.situation.resolve_name(name)) in formation.people:
+            return found
+        present = [key for key, who in formation.people.items() if is_same_person(name, who.name)]
+        if known := self.situation.party_names.require_unique(name, present):
+            return known
+        for led, item in self.situation.parties.items():
+            if item.leader and is_same_person(name, item.leader):
+                name, party_id = max(name, item.leader, key=len), party_id or led
+        people = formation.known_people
+        former = (key for key, who in people.items() if fold_text(who.name) == fold_text(name))
+        person_id = next(former, None) or new_id(name, {*people, *formation.known_parties})
+        self.new_people[person_id] = people.get(person_id) or Person(name=name, party=party_id)
+        return person_id
+
+    def parsed(self, event: Data) -> ParsedSentence:
+        """Return an event without its empty fields, together with the new people."""
+        return ParsedSentence((drop_none(event),), self.new_people)
+
+
+def only_event(meanings: Iterable[Data | list[Data]], noun: str) -> Data:
+    """Return the meaning at the nearest step; raise `ModelError` if there is none."""
+    for meaning in meanings:
+        return cast("Data", meaning)
+    raise ModelError(
+        f"the rules on record have no such {noun}; record the government that came of it, or a note"
+    )
+
+
+def vote_event(
+    subject: str, outcome: str, candidate: str | None, counts: Data, situation: Situation
+) -> Data:
+    """Return the event for a vote on a government, a motion, an office, or at a step with that id.
+
+    Raises
+    ------
+    FormateurError
+        If the rules have no such vote, or it cannot be held on that day.
+    """
+    sentence, procedure = (
+        TokenizedSentence("", situation, lenient=True),
+        situation.procedure,
+    )
+    steps = require_pending(_voting_steps(subject, sentence), sentence)
+    if not steps and subject in ("confidence", "censure") and outcome != "no_quorum":
+        facts = {
+            "against": subject == "censure",
+            "stands": (outcome == "passed") == (subject == "confidence"),
+        }
+        slots = {key: True for key, holds in facts.items() if holds}
+        return {"confidence_vote": vote_without_rule({**slots, "counts": counts})}
+    element = procedure.elements[steps[0]] if steps else None
+    if element and element.votes_on == "rejection" and subject != steps[0]:
+        outcome = OPPOSITE.get(outcome, outcome)
+        counts = {OPPOSITE.get(cell, cell): number for cell, number in counts.items()}
+    if isinstance(element, Step) and outcome == "no_quorum" and counts.keys() <= {"present"}:
+        return {"lost_sitting": {"step": steps[0], **counts}}
+    ballots = ballot_events(steps, candidate, sentence, {"outcome": outcome, "counts": counts})
+    event = only_event(ballots, "vote")
+    if outcome == "passed" and getattr(element, "constructive", False):
+        if candidate is None:
+            raise ModelError(
+                "a government falls here only if a successor is elected; name the candidate"
+            )
+        event["ballot"]["elected"] = candidate
+    return event
+
+
+def in_round(event: Data, number: int, situation: Situation) -> Data:
+    """Return a ballot as the round with a number, from 1; raise `ModelError` if there is none."""
+    step = situation.procedure.steps.get(event.get("ballot", {}).get("step"))
+    rounds: list[str] = []
+    for ballot in getattr(step, "ballots", ()):
+        rounds += [ballot.id] * (ballot.times if isinstance(ballot.times, int) else number)
+    if number > max(len(rounds), 1):
+        raise ModelError(f"this vote has no round {number}; leave the round out")
+    return {"ballot": {**event["ballot"], "ballot": rounds[number - 1]}} if rounds else event
+
+
+def _voting_steps(subject: str, sentence: TokenizedSentence) -> list[str]:
+    procedure = sentence.situation.procedure
+    steps = {
+        name: [name] for name in (*voting_steps(procedure), *map(motion_key, procedure.motions))
+    }
+    steps |= {
+        office: found
+        for office in procedure.offices
+        if (found := voting_steps_for_office(office, procedure))
+    }
+    steps["government"] = voting_steps_for_office(procedure.leading_office, procedure)
+    steps["confidence"] = confidence_votes(sentence)
+    steps["censure"] = no_confidence_motions(procedure)
+    if (key := subject.lower().replace(" ", "_")) not in steps:
+        raise UnknownNameError("vote", subject, steps)
+    return steps[key]

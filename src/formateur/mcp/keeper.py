@@ -1,0 +1,113 @@
+"""The tools that keep the record. Only what was previewed can be saved, and it can be undone."""
+
+from dataclasses import dataclass, field
+from secrets import token_hex
+from typing import Annotated
+
+from pydantic import BaseModel, Field
+
+from formateur.editing.add import Proposal, propose_event
+from formateur.editing.undo import take_back
+from formateur.editing.writing import FileDraft
+from formateur.errors import FormateurError
+from formateur.mcp.assistant import polity_named, today
+from formateur.mcp.inputs import SourcedEvent
+from formateur.report.answers.brief import brief
+from formateur.report.document.messages import phrase
+from formateur.web.server.tools import describe_error
+
+MAX_EVENTS, MAX_PREVIEWS = 20, 50
+
+
+class EventsPreview(BaseModel):
+    """How events were understood, and what the brief would say."""
+
+    preview: str
+    understood: list[str]
+    notes: list[str]
+    objections: list[str]
+    brief: str
+    next: str
+
+
+@dataclass
+class Keeper:
+    """The MCP tools on the user's own record, with the drafts of one conversation by their ids."""
+
+    allow_write: bool
+    previewed: dict[str, tuple[FileDraft, list[str]]] = field(default_factory=dict)
+    saved: dict[str, FileDraft] = field(default_factory=dict)
+
+    def preview_events(
+        self,
+        place: str,
+        events: Annotated[list[SourcedEvent], Field(min_length=1, max_length=MAX_EVENTS)],
+    ) -> EventsPreview:
+        """Check dated, sourced news against the record, and see the brief with it. Writes nothing.
+
+        Give outcomes: steps between them may be left out, but no election. New names are allowed.
+        """
+        proposals = _propose(polity_named(place), events)
+        draft, key = proposals[-1].draft, token_hex(4)
+        objections = [text for item in proposals for text in item.objections]
+        self.previewed = dict([*self.previewed.items(), (key, (draft, objections))][-MAX_PREVIEWS:])
+        return EventsPreview(
+            preview=key,
+            understood=[f"{item.situation_after.day}: {item.understood}" for item in proposals],
+            notes=[text for item in proposals for text in item.hints],
+            objections=objections,
+            brief=brief(draft.record.on(draft.record.ends), routes=False).render("md"),
+            next=phrase("assistant-previewed", may_write=self.allow_write),
+        )
+
+    def save_events(self, preview: str, *, anyway: bool = False) -> str:
+        """Save exactly the events of a preview in the user's own record, once the user agrees.
+
+        anyway: the user has read its objections, and insists.
+        """
+        if preview not in self.previewed:
+            raise FormateurError("there is no such preview, or it is saved; call preview_events")
+        draft, objections = self.previewed[preview]
+        if objections and not anyway:
+            raise FormateurError(f"{' '.join(objections)} Ask the user; then give anyway: true.")
+
+        def as_previewed(current: FileDraft) -> FileDraft:
+            if current.old_text != draft.old_text:
+                raise FormateurError("the record has changed since; call preview_events again")
+            return draft
+
+        draft.write(as_previewed)
+        self.saved[preview] = self.previewed.pop(preview)[0]
+        return phrase("assistant-saved", path=str(draft.path), preview=preview)
+
+    def undo_events(self, preview: str) -> str:
+        """Take back the events that were saved from a preview in this conversation."""
+        if preview not in self.saved:
+            raise FormateurError(
+                "nothing was saved from it; the user can take back any event in 'formateur serve'"
+            )
+        take_back(self.saved[preview])
+        return phrase("assistant-undone", path=str(self.saved.pop(preview).path))
+
+
+def _propose(polity_id: str, events: list[SourcedEvent]) -> list[Proposal]:
+    """Propose events in the order of their days; raise `FormateurError` with all that fail."""
+    proposals: list[Proposal] = []
+    errors = []
+    for number, item in sorted(enumerate(events, start=1), key=lambda pair: pair[1].day):
+        source = {"url": item.source, "title": item.source_title}
+        previous = proposals[-1] if proposals else None
+        try:
+            proposals.append(
+                propose_event(
+                    polity_id, item.day, item.event, source, today=today(), previous=previous
+                )
+            )
+        except FormateurError as error:
+            choices = getattr(error, "choices", ())
+            errors.append(
+                " ".join([f"Event {number}, of {item.day}:", describe_error(error), *choices])
+            )
+    if errors:
+        raise FormateurError("\n".join(errors))
+    return proposals

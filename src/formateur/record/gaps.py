@@ -1,0 +1,73 @@
+"""The gap: the days after the library's record ends, of which only a user's events are known."""
+
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from typing import Self
+
+from formateur.constitution.deadlines import StartedDeadline
+
+
+@dataclass(frozen=True, slots=True)
+class RecordGap:
+    """Days on which steps may have been taken that are not on record; by default there are none.
+
+    Attributes
+    ----------
+    after, until
+        The last day up to which the record is complete, and the last day of the gap.
+    last_step
+        The day of the latest step of the procedure that a user has added.
+    has_skipped_steps
+        True if one of these was not the step that was pending.
+    earlier
+        Other such stretches, each as its ``after`` and ``until``.
+
+    Examples
+    --------
+    >>> gap = RecordGap(date(2020, 1, 1), date(2020, 1, 20))
+    >>> date(2020, 1, 1) in gap, date(2020, 1, 20) in gap
+    (False, True)
+    """
+
+    after: date = date.max
+    until: date = date.min
+    last_step: date | None = None
+    has_skipped_steps: bool = False
+    earlier: tuple[tuple[date, date], ...] = ()
+
+    def __contains__(self, day: date) -> bool:
+        return self.after < day <= self.until
+
+    def has_begun_by(self, day: date) -> bool:
+        """True if the record is incomplete on a day."""
+        return self.after < min(day, self.until)
+
+    def hides(self, deadline: StartedDeadline) -> bool:
+        """True if a deadline fell on a day on which it may have been met or extended unseen."""
+        last_day = deadline.effective_date - timedelta(days=1)
+        stretches = (*self.earlier, (self.after, self.until))
+        # A step that is reached only after its deadline may have had a later start.
+        return any(after < last_day <= until and deadline.due < until for after, until in stretches)
+
+    def with_step(self, day: date, *, is_skipping: bool) -> Self:
+        """Return the gap after a user's step; before the gap, what follows it is unseen too."""
+        unfollowed = () if day in self else ((day - timedelta(days=1), date.max),)
+        return replace(
+            self,
+            last_step=day,
+            has_skipped_steps=self.has_skipped_steps or is_skipping,
+            earlier=self.earlier + unfollowed,
+        )
+
+    def closed_on(self, day: date) -> Self:
+        """Return the gap once a user has said that nothing else happened until a day.
+
+        What was due before their last step stays unknown: that step has overtaken it.
+        """
+        last_step = self.last_step or date.min
+        stretches = (*self.earlier, (self.after, day))
+        earlier = tuple((after, min(until, last_step)) for after, until in stretches)
+        return replace(self, after=max(self.after, day), earlier=earlier)
+
+
+NO_GAP = RecordGap()

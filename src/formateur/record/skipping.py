@@ -1,0 +1,128 @@
+"""Bring the procedure to the step of an outcome that follows a gap. No event is made up.
+
+The offices that the skipped steps fill become unknown, and so does the last nominee on record.
+"""
+
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+
+from formateur.constitution.procedure import Procedure, shortest_paths
+from formateur.constitution.state import RunningMandate, State, Track
+from formateur.errors import ProcedureError
+from formateur.formatting import format_date
+from formateur.record.builder import StateBuilder
+from formateur.record.situation import Cabinet
+
+INVESTITURE_DAYS = 45  # in which a government that is sworn in may still await its vote
+
+
+@contextmanager
+def at_step(builder: StateBuilder, name: str, person: str | None) -> Iterator[None]:
+    """Make a step pending for an event about a person; if the event is refused, undo that.
+
+    Raises
+    ------
+    ProcedureError
+        If an election that is not on record must have come first.
+    """
+    require_election(builder, is_dissolved=builder.state.is_dissolved)
+    before = builder.state, builder.sittings, builder.incoming, builder.gap
+    procedure, track = builder.procedure_on(builder.day), builder.state.track_at(name)
+    is_about_head = _is_main(procedure, name) and procedure.steps[name].votes_on != "candidates"
+    nominee = person if is_about_head else None
+    is_skipping = track is None or bool(nominee and track.nominee not in (None, nominee))
+    if is_skipping:
+        builder.state = _jump(builder.state, procedure, Track(name, builder.day, nominee=nominee))
+        builder.sittings = [call for call in builder.sittings if call.day >= builder.day]
+    if is_skipping and nominee and builder.incoming.under not in (None, nominee):
+        builder.incoming = Cabinet()
+    builder.gap = builder.gap.with_step(builder.day, is_skipping=is_skipping)
+    try:
+        yield
+    except ProcedureError:
+        builder.state, builder.sittings, builder.incoming, builder.gap = before
+        raise
+
+
+def require_election(builder: StateBuilder, *, is_dissolved: bool = False) -> None:
+    """Raise `ProcedureError` if an election was due and is not on record, or ``is_dissolved``."""
+    situation = builder.situation()
+    if (day := situation.missed_election) and not situation.is_presidential:
+        raise ProcedureError(
+            f"the election that was due by {format_date(day)} has no result on record; "
+            "record that first, or its new date"
+        )
+    if is_dissolved:
+        raise ProcedureError("parliament is dissolved; record the election first")
+
+
+def confirms_government(builder: StateBuilder, name: str, person: str | None) -> bool:
+    """True if a step belongs to the government that has just taken office, and not to the next."""
+    state, head = builder.state, builder.state.heads[-1]
+    if not (state.government_since and head.since) or head.acting or builder.setback:
+        return False
+    is_new = (builder.day - head.since).days <= INVESTITURE_DAYS
+    is_theirs = person in (None, head.who)
+    return is_new and is_theirs and _is_main(builder.procedure_on(builder.day), name)
+
+
+def give_mandate(builder: StateBuilder, name: str, person: str | None) -> None:
+    """Let a mandate run whose grant is not on record, so that it can end."""
+    state, procedure = builder.state, builder.procedure_on(builder.day)
+    builder.state = state = state.replace_track(Track(name, builder.day, nominee=person))
+    builder.gap = builder.gap.with_step(builder.day, is_skipping=True)
+    if (index := state.next_mandate(procedure, name)) is None:
+        return
+    used = [*state.mandates_used(procedure, name)]
+    used[index] += 1
+    builder.state = replace(
+        state,
+        mandate=RunningMandate(name, index, person, builder.day),
+        mandate_uses={**state.mandate_uses, name: tuple(used)},
+    )
+
+
+def skip_to_government(builder: StateBuilder) -> None:
+    """Pass over the steps that are still to come before a government takes office."""
+    state, procedure = builder.state, builder.procedure_on(builder.day)
+    paths = [procedure.path_to_government(track.step)[:-1] for track in state.tracks]
+    skipped = [name for path in paths for name in path]
+    side_steps = [track.step for track in state.tracks if track.since <= builder.gap.after]
+    state = _forget_holders(state, procedure, [*skipped, *side_steps])
+    tracks = tuple(track for track in state.tracks if track.step not in side_steps)
+    builder.state, builder.sittings = replace(state, tracks=tracks), []
+    builder.gap = builder.gap.with_step(builder.day, is_skipping=len(skipped) > 1)
+
+
+def _is_main(procedure: Procedure, name: str) -> bool:
+    """True for a step towards a government, other than the election of a president or speaker."""
+    is_side_office = procedure.steps[name].fills not in (None, procedure.leading_office)
+    return procedure.leads_to_government[name] and not is_side_office
+
+
+def _jump(state: State, procedure: Procedure, track: Track) -> State:
+    """Put a track in the place of the one that could have reached its step, if there is one."""
+    is_main = _is_main(procedure, track.step)
+    if is_main and state.government_since:
+        state = state.begin_formation(track.since, "not on record")
+    pending = [other.step for other in state.tracks]
+    path = shortest_paths(procedure.successors, *pending).get(track.step, ())
+    state = _forget_holders(state, procedure, path[:-1])
+    if path and (origin := state.track_at(path[0])):
+        state = state.close_track(origin)
+    if is_main:
+        state = replace(state.close_government_tracks(procedure, None), mandate=None, owed=())
+        state = replace(state, filled=state.filled - {procedure.leading_office})
+    entered = {name: day for name, day in state.entered.items() if name not in path}
+    return replace(
+        state, tracks=(*state.tracks, track), entered=entered | {track.step: track.since}
+    )
+
+
+def _forget_holders(state: State, procedure: Procedure, skipped: Iterable[str]) -> State:
+    """Make the offices of skipped steps unknown, which is neither vacant nor as before."""
+    fills = (procedure.steps[name].fills for name in skipped if name in procedure.steps)
+    offices = {office for office in fills if office and office != procedure.leading_office}
+    holders = {office: who for office, who in state.holders.items() if office not in offices}
+    return replace(state, holders=holders, filled=state.filled | offices)

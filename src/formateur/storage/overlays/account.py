@@ -1,0 +1,69 @@
+"""The account of a merge: each event of a user in words, with the reason for its status."""
+
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import replace
+from datetime import date
+from functools import cache
+from pathlib import Path
+
+from formateur.formatting import format_date, sentence
+from formateur.record.descriptions import describe_event
+from formateur.record.event import Entry
+from formateur.record.merged_events import MergedEvent
+from formateur.record.polity import DayRange, Polity
+from formateur.record.situation import Situation
+from formateur.storage.formats.yaml_edit import to_yaml_line
+from formateur.storage.overlays.identities import Identities
+from formateur.storage.overlays.overlay import PendingEvent
+
+
+def describe_events(
+    events: Iterable[PendingEvent], polity: Polity, known: Identities
+) -> Iterator[MergedEvent]:
+    """Yield what became of each event, with the names that the merged ``polity`` has."""
+
+    @cache
+    def at_end_of(days: DayRange) -> Situation:
+        formation = polity.formation(days.id)
+        formation = replace(formation, people=known.people, sources=known.sources)
+        situation = formation.on(formation.ends, known=date.max)
+        return replace(situation, parties={**known.parties, **situation.parties})
+
+    for pending in events:
+        entry, document = pending.entry, pending.overlay.document
+        situation = at_end_of(polity.range_on(max(entry.day, polity.begins)))
+        quoted = _quote(pending.other, situation)
+        yield MergedEvent(
+            document.name,
+            pending.position,
+            document.place(("events", pending.position))[0],
+            entry.day,
+            entry.event.kind,
+            _describe(entry, situation),
+            entry.event.sources,
+            pending.status,
+            pending.reason and f"{sentence(pending.reason)} {quoted}".strip(),
+            tuple(
+                replace(problem, message=f"{problem.message}. {quoted}") if quoted else problem
+                for problem in pending.problems
+            ),
+        )
+
+
+def _describe(entry: Entry, situation: Situation) -> str:
+    with suppress(LookupError, ValueError):  # an invalid event may name what does not exist
+        return describe_event(entry, situation)
+    return to_yaml_line(entry.event.kind, entry.event.to_data()[entry.event.kind])
+
+
+def _quote(entry: Entry | None, situation: Situation) -> str:
+    """Say what the library or another file has; briefly, since a brief repeats it."""
+    if entry is None:
+        return ""
+    formation, text = situation.formation, _describe(entry, situation).removesuffix(".")
+    file = Path(formation.documents[entry.overlay].name).name if entry.overlay else None
+    sources = filter(None, map(formation.sources.get, entry.event.sources))
+    cited = next((source.publisher or source.title for source in sources), "unchecked")
+    holder = f"The file {file}" if file else "The library"
+    return f"{holder} has for {format_date(entry.day)}: {text} ({cited})."

@@ -1,0 +1,141 @@
+"""One id for each person, party and source, whatever the files that are merged call them."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from functools import reduce
+from operator import getitem
+from typing import Any
+
+from formateur.formatting import fold_text
+from formateur.record.event import Event
+from formateur.record.events import Act, GovernmentChange
+from formateur.record.events.parties import PartySwitch
+from formateur.record.formation import Formation
+from formateur.record.person_names import find_person, is_same_person
+from formateur.record.polity import Polity
+from formateur.record.schema import OverlayFile, Party, Person
+from formateur.storage.event_log import COMMITMENT_EVENTS, unique_name
+from formateur.voting.references import Reference, ReferenceKind, find_references
+
+PARTIES = (ReferenceKind.PARTY, ReferenceKind.BLOC, ReferenceKind.ACTOR, ReferenceKind.SEATED)
+PEOPLE = (ReferenceKind.PERSON, ReferenceKind.VOTED_FOR)
+ANYBODY = (ReferenceKind.SOMEBODY, ReferenceKind.HOLDER, ReferenceKind.MET)
+
+
+@dataclass
+class Renaming:
+    """The ids of one file that are others in the merged record."""
+
+    people: dict[str, str] = field(default_factory=dict)
+    parties: dict[str, str] = field(default_factory=dict)
+    sources: dict[str, str] = field(default_factory=dict)
+    events: dict[str, str] = field(default_factory=dict)  # and commitments
+
+    def apply(self, event: Event) -> Event:
+        """Return an event with the ids of the merged record."""
+        data = event.to_data()
+        # The deepest first, since a key that is renamed is part of their path.
+        for name, kind, path, is_key in sorted(find_references(event), key=_depth, reverse=True):
+            if (new := self._table(kind).get(name, name)) == name:
+                continue
+            parent: Any = reduce(getitem, path[:-1], data)  # type: ignore[arg-type]
+            if is_key:
+                parent[new] = parent.pop(name)
+            else:
+                parent[path[-1]] = new
+        body = data[event.kind]
+        if event.id:
+            data["id"] = self.events.get(event.id, event.id)
+        if event.kind in COMMITMENT_EVENTS:
+            body["id"] = self.events.get(body["id"], body["id"])
+        if isinstance(event.what, PartySwitch):
+            body["into"] = self.parties.get(body["into"], body["into"])
+        return Event.model_validate(data)
+
+    def _table(self, kind: ReferenceKind) -> Mapping[str, str]:
+        if kind in ANYBODY:
+            return self.people | self.parties
+        if kind in PARTIES:
+            return self.parties
+        if kind in PEOPLE:
+            return self.people
+        return {ReferenceKind.SOURCE: self.sources, ReferenceKind.EVENT: self.events}.get(kind, {})
+
+
+def _depth(reference: Reference) -> tuple[int, bool]:
+    return len(reference.path), not reference.is_key
+
+
+class Identities:
+    """The people, parties and sources of a polity and some of its formations, and then of files."""
+
+    def __init__(self, polity: Polity, formations: Iterable[Formation], seen: date) -> None:
+        # Whoever defined a namesake of a party that they had ``seen`` in parliament meant another.
+        lists = (getattr(entry.what, "seats", ()) for entry in polity.history if entry.day <= seen)
+        self.established = set[str]().union(*lists)
+        self.parties, self.sources = dict(polity.file.parties), dict(polity.sources)
+        self.contemporaries: dict[str, Person] = {}
+        for formation in formations:
+            self.parties = formation.file.parties | self.parties
+            self.sources |= formation.sources
+            self.contemporaries |= formation.people
+        self.people = polity.file.people | self.contemporaries
+
+    def adopt(self, file: OverlayFile) -> tuple[OverlayFile, Renaming]:
+        """Return a file's definitions under the merged record's ids, and how its ids change."""
+        renaming = Renaming()
+        known, contemporaries = dict(self.people), dict(self.contemporaries)
+        renaming.parties = {key: self._party_id(key, party) for key, party in file.parties.items()}
+        for key, party in file.parties.items():
+            self.parties.setdefault(renaming.parties[key], party)
+        for key, person in file.people.items():
+            found = _same_person(key, person, known) or find_person(person.name, contemporaries)
+            renaming.people[key] = found or unique_name(key, self.people, "_")
+            party_id = renaming.parties.get(person.party or "", person.party)
+            self.add_person(renaming.people[key], person.model_copy(update={"party": party_id}))
+        for key, source in file.sources.items():
+            is_free = self.sources.get(key, source) == source
+            renaming.sources[key] = key if is_free else unique_name(key, self.sources)
+            self.sources[renaming.sources[key]] = source
+        definitions = {
+            "parties": {key: self.parties[key] for key in renaming.parties.values()},
+            "people": {key: self.people[key] for key in renaming.people.values()},
+            "sources": {key: self.sources[key] for key in renaming.sources.values()},
+        }
+        return file.model_copy(update=definitions), renaming
+
+    def add_person(self, person_id: str, person: Person) -> None:
+        """Define a person, unless the id has a definition."""
+        self.contemporaries[person_id] = self.people.setdefault(person_id, person)
+
+    def complete(self, file: OverlayFile, event: Event) -> None:
+        """Define in a file whom and what an event names: its range may lack them."""
+        for name, kind, _, _ in find_references(event):
+            if kind is ReferenceKind.SOURCE and name in self.sources:
+                file.sources.setdefault(name, self.sources[name])
+            elif kind in (*PEOPLE, *ANYBODY) and name in self.people:
+                file.people.setdefault(name, self.people[name])
+        match event.what:
+            case GovernmentChange(head=who, party=party) | Act(whom=who, of=party):
+                if who in file.people and party in self.parties and not file.people[who].party:
+                    file.people[who] = file.people[who].model_copy(update={"party": party})
+
+    def _party_id(self, key: str, party: Party) -> str:
+        if key in self.parties:
+            return key
+        name = fold_text(party.name)
+        same = [other for other, known in self.parties.items() if name in _names(known)]
+        return same[0] if len(same) == 1 and same[0] not in self.established else key
+
+
+def _names(bearer: Party | Person) -> set[str]:
+    names = (bearer.name, bearer.native, getattr(bearer, "short", None), *bearer.aliases)
+    return {fold_text(name) for name in names if name}
+
+
+def _same_person(key: str, person: Person, people: Mapping[str, Person]) -> str | None:
+    if key in people and is_same_person(person.name, people[key].name):
+        return key
+    name = fold_text(person.name)
+    return next((other for other, known in people.items() if name in _names(known)), None)

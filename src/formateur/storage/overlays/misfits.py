@@ -1,0 +1,136 @@
+"""Find the user's event that is impossible in the merged log, or makes the library's impossible."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+from itertools import zip_longest
+
+from formateur.errors import Problem, RecordError
+from formateur.record.event import Entry, Subject
+from formateur.record.formation import Formation
+from formateur.record.merged_events import MergeStatus
+from formateur.record.opening import is_opening_event
+from formateur.record.polity import ONE_DAY, Polity
+from formateur.storage.checks.validation import raise_on_errors, record_problems
+from formateur.storage.overlays.overlay import PendingEvent
+from formateur.voting.references import find_references
+
+
+def reject_misfit(
+    polity: Polity, base: Polity, counted: Sequence[PendingEvent], *, is_strict: bool
+) -> bool:
+    """Make the first of the ``counted`` events that does not fit invalid; False if all fit.
+
+    Raises
+    ------
+    RecordError
+        If the record has errors for which no such event is to blame; if it ``is_strict``, any.
+    """
+    definitions: list[set[Problem]] = []
+    for formation in _changed_formations(polity, base):
+        errors = [problem for problem in record_problems(formation) if not problem.warning]
+        for entry in formation.entries:
+            if problems := _problems_of(entry, errors, formation):
+                raise_on_errors(errors if is_strict else ())
+                _blame(entry, problems, counted)
+                return True
+        names = {formation.documents[name].name for name in formation.overlays}
+        if broken := [problem for problem in errors if problem.file not in names]:
+            _last_before(formation.ends, counted, broken).reject(broken[0].message)
+            return True
+        if _reject_other_head(formation, base, counted) or _reject_fatal_doubt(formation, counted):
+            return True
+        definitions.append({*errors})
+    # A person's party need not exist in every range.
+    raise_on_errors(set.intersection(*definitions) if definitions else ())
+    return False
+
+
+def _changed_formations(polity: Polity, base: Polity) -> Iterator[Formation]:
+    """Yield each range that the users' events change, with the election that opens the next."""
+    first_day = polity.added[0].day - ONE_DAY if polity.added else date.max
+    for days, following in zip_longest(polity.ranges, polity.ranges[1:]):
+        if (days.until or date.max) < first_day:
+            continue
+        formation = polity.formation(days.id)
+        elections = [
+            item for item in polity.added if following and is_opening_event(item, following)
+        ]
+        formation = replace(formation, entries=(*formation.entries, *elections))
+        is_trusted = days in base.ranges and formation.documents[""].shipped
+        if not (is_trusted and formation == base.formation(days.id)):
+            yield formation
+
+
+def _problems_of(entry: Entry, errors: Sequence[Problem], formation: Formation) -> list[Problem]:
+    file, path = formation.documents[entry.origin].name, f"events[{entry.index}]"
+    return [error for error in errors if error.file == file and error.where.startswith(path)]
+
+
+def _blame(entry: Entry, problems: Sequence[Problem], counted: Sequence[PendingEvent]) -> None:
+    """Reject an invalid event; for one of the library, the user's last that bears on it."""
+    for pending in counted:
+        if pending.entry is entry:
+            faults = "; ".join(item.message.partition("; correct")[0] for item in problems)
+            pending.decide(
+                MergeStatus.INVALID, f"it does not fit the record of that day ({faults})"
+            )
+            pending.problems = tuple(problems)
+            return
+    earlier = [pending for pending in counted if pending.entry.order < entry.order]
+    related = [pending for pending in earlier if _subjects(pending.entry) & _subjects(entry)]
+    culprit = _last_before(entry.day, related or earlier, problems)
+    culprit.reject("a later event on record would be impossible; correct this one", entry)
+
+
+def _subjects(entry: Entry) -> set[str]:
+    """Return the commitment that an event is about, or else the ids that it names."""
+    if commitment := entry.what.ref or getattr(entry.what, "commitment_id", None):
+        return {commitment}
+    return {reference.name for reference in find_references(entry.what)}
+
+
+def _last_before(
+    day: date, events: Sequence[PendingEvent], problems: Sequence[Problem]
+) -> PendingEvent:
+    """Return the last event up to a day that changes the state, or else the last; or raise."""
+    earlier = [item for item in events if item.entry.day <= day]
+    if not earlier:
+        raise RecordError(problems)
+    acts = [
+        item for item in earlier if not (item.entry.what.CHANGES_NO_ANSWER or item.entry.what.ref)
+    ]
+    return (acts or earlier)[-1]
+
+
+def _reject_other_head(formation: Formation, base: Polity, counted: Sequence[PendingEvent]) -> bool:
+    """Reject a step that installs a head of government whom the newer library does not know."""
+    day = min(formation.ends, base.ends)
+    covered = [item for item in counted if formation.begins <= item.entry.day <= day]
+    if not covered:
+        return False
+    recorded, merged = base.on(day, known=date.max), formation.on(day, known=date.max)
+    if merged.government.head in (None, recorded.government.head):
+        return False
+    for item in reversed(covered):
+        is_step = item.entry.event.kind in ("act", "ballot", "office")
+        if is_step and item.entry.day == merged.government.appointed and not item.is_deliberate:
+            reason = "the library covers that day now, and has another head of government"
+            item.decide(MergeStatus.SET_ASIDE, reason, recorded.basis.get(Subject.GOVERNMENT))
+            return True
+    return False
+
+
+def _reject_fatal_doubt(formation: Formation, counted: Sequence[PendingEvent]) -> bool:
+    """Set aside a vote that may be no further one, if counting it would dissolve parliament."""
+    for item in (item for item in counted if item.status is MergeStatus.IN_DOUBT):
+        others = tuple(entry for entry in formation.entries if entry is not item.entry)
+        with_it, without = (
+            record.on(formation.ends, known=date.max).state.dissolution
+            for record in (formation, replace(formation, entries=others))
+        )
+        if with_it and not without:
+            reason = "it may be the vote on record; as a further one, it would force an election"
+            item.decide(MergeStatus.SET_ASIDE, reason, item.other)
+            return True
+    return False

@@ -1,0 +1,275 @@
+"""The forms that add an event: a typed event's fields, with the polity's names to choose."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any, NamedTuple
+
+from pydantic import ValidationError
+
+from formateur.analysis.goals.pending_votes import unreported_vote
+from formateur.constitution.step_text import step_label
+from formateur.editing import typed_events as typed
+from formateur.editing.elections import elected_chamber
+from formateur.errors import FormateurError
+from formateur.formatting import capitalize
+from formateur.record.events import Commit
+from formateur.record.situation import Situation
+from formateur.report.parts.upcoming import is_mandate, scheduled_dates
+from formateur.syntax.step_slots import voting_steps_for_office
+
+PREFIX = "e-"  # of an event's fields in the query of a page
+OVERDUE = "overdue"  # in place of a form's kind: the one for the outcome that is not on record
+NEW_PARTY_ROWS = 3
+Values = Mapping[str, Sequence[str]]
+
+
+class FormKind(NamedTuple):
+    """A form's name, its typed event, and the label of each field that it shows."""
+
+    title: str
+    model: type[typed.TypedEvent]
+    labels: Mapping[str, str]
+
+
+FORMS = {
+    "election": FormKind(
+        "An election",
+        typed.ElectionResult,
+        {"results": "Seats won", "members": "Size of the chamber"},
+    ),
+    "vote": FormKind(
+        "A vote",
+        typed.VoteResult,
+        {
+            "on": "On what",
+            "candidate": "Candidate, if any",
+            "outcome": "Outcome",
+            "in_favour": "Votes for",
+            "against": "Votes against",
+            "abstaining": "Abstentions",
+            "present": "Present",
+            "round": "Round, if there are several",
+        },
+    ),
+    "mandate": FormKind(
+        "A mandate",
+        typed.MandateChange,
+        {
+            "person": "Who",
+            "party": "Their party, if they are new",
+            "change": "What",
+            "until": "If extended, until",
+        },
+    ),
+    "government": FormKind(
+        "A new government",
+        typed.NewGovernment,
+        {
+            "head": "Who leads it",
+            "party": "Their party, if they are new",
+            "status": "If it is no regular one",
+            "cabinet": "In the cabinet",
+            "support": "Support from outside",
+        },
+    ),
+    "resigns": FormKind("A resignation", typed.ResignationInput, {"person": "Who resigns"}),
+    "cabinet": FormKind(
+        "A party joins or leaves", typed.CabinetMove, {"party": "Party", "move": "What it does"}
+    ),
+    "position": FormKind(
+        "A pledge",
+        typed.PartyPosition,
+        {
+            "party": "Party",
+            "position": "What it will do",
+            "candidate": "On which candidate",
+            "vote": "Or on which motion",
+            "partner": "Or with which party",
+        },
+    ),
+    "drop": FormKind("A pledge ends", typed.DroppedCommitment, {"id": "Which"}),
+    "talks": FormKind("Talks", typed.TalksInput, {"parties": "Between", "do": "The talks"}),
+    "dissolution": FormKind(
+        "An early election", typed.DissolutionInput, {"election": "Polling day, if it is set"}
+    ),
+    "seats": FormKind(
+        "A defection",
+        typed.SeatTransfer,
+        {"party": "From", "to": "To (empty: vacant)", "seats": "Seats"},
+    ),
+    "complete": FormKind("Nothing else happened", typed.NothingElse, {}),
+}
+# The values of the typed events that do not speak for themselves.
+CHOICE_LABELS = {
+    "passed": "Passed, or elected",
+    "failed": "Failed, or rejected",
+    "given": "Is nominated, or gets the mandate",
+    "exploratory": "Is only asked to sound out the parties",
+    "returned": "Returns the mandate",
+    "lapsed": "Lets the mandate run out",
+    "extended": "Gets more time",
+    "joins": "Joins the cabinet",
+    "leaves": "Leaves the cabinet",
+    "supports": "Supports it from outside",
+    "for": "Vote for",
+    "against": "Vote against",
+    "abstains": "Abstain",
+    "tolerates": "Not vote against",
+    "absent": "Be absent",
+    "boycotts": "Boycott",
+    "attends": "Attend",
+    "rules_out": "Not govern with",
+}
+PERSON_FIELDS = ("person", "head", "candidate")
+WIDGETS = {"integer": "number", "array": "checkboxes", "object": "seats"}
+
+
+class FormField(NamedTuple):
+    """A control: ``select``, ``checkboxes``, ``seats``, ``name``, ``number`` or ``date``."""
+
+    name: str
+    label: str
+    widget: str
+    choices: Mapping[str, str]
+    values: Sequence[str]
+    is_required: bool
+
+
+@dataclass(frozen=True)
+class EventForm:
+    """One of `FORMS`, with the names of a situation and the values that are filled in."""
+
+    kind: str
+    situation: Situation
+    values: Values = field(default_factory=dict)
+    day: date | None = None
+
+    def fields(self) -> Iterator[FormField]:
+        """Yield its controls, as the schema of its typed event gives them."""
+        schema = FORMS[self.kind].model.model_json_schema()
+        for name, label in FORMS[self.kind].labels.items():
+            definition = schema["properties"][name]
+            choices = self._choices(name, definition)
+            widget = definition.get("format") or WIDGETS.get(definition["type"], "select")
+            default = self._default(name) or definition.get("default") or ""
+            yield FormField(
+                PREFIX + name,
+                label,
+                "name" if name in (*PERSON_FIELDS, "to") else widget,
+                choices,
+                self.values.get(name, [default]),
+                name in schema["required"] or bool(definition.get("default")),
+            )
+
+    def _default(self, name: str) -> str | None:
+        situation = self.situation
+        if name == "members" and elected_chamber(situation).parties:
+            return str(elected_chamber(situation).whole.members)
+        return "censure" if name == "on" and situation.state.government_since else None
+
+    def _choices(self, name: str, definition: Mapping[str, Any]) -> Mapping[str, str]:
+        if values := definition.get("enum"):
+            return {
+                key: CHOICE_LABELS.get(key, capitalize(key.replace("_", " "))) for key in values
+            }
+        if name in PERSON_FIELDS:
+            people = [person.name for person in self.situation.formation.people.values()]
+            leaders = filter(None, (self.situation.parties[key].leader for key in self.parties))
+            return {person: person for person in sorted({*people, *leaders})}
+        if name == "to":
+            return {party: party for party in (*self.parties.values(), "independents")}
+        if name == "id":
+            pledges = self.situation.commitments.items()
+            return {
+                key: Commit(terms=active.commitment).describe(self.situation)
+                for key, active in pledges
+            }
+        return self._votes() if name == "on" else self.parties
+
+    @property
+    def parties(self) -> dict[str, str]:
+        """The names of the parties in the first chamber by id, the largest first."""
+        seats = elected_chamber(self.situation).parties or dict.fromkeys(self.situation.parties, 0)
+        return {key: self.situation.name(key) for key in sorted(seats, key=lambda key: -seats[key])}
+
+    def _votes(self) -> dict[str, str]:
+        procedure = self.situation.procedure
+        votes = {
+            "government": "A new government",
+            "confidence": "Confidence in the government",
+            "censure": "A motion of no confidence",
+        }
+        for key, office in procedure.offices.items():
+            if key != procedure.leading_office and voting_steps_for_office(key, procedure):
+                votes[key] = f"The election of the {office.name}"
+        called = (step for step in self.values.get("on", ()) if step in procedure.elements)
+        return {step: capitalize(step_label(procedure, step)) for step in called} | votes
+
+    @property
+    def seat_rows(self) -> list[tuple[str, str]]:
+        """The party and the seats in each row of an election that has either."""
+        rows = zip(self.values.get("list", ()), self.values.get("results", ()), strict=False)
+        return [(party.strip(), seats) for party, seats in rows if party or seats]
+
+    @property
+    def new_party_rows(self) -> list[tuple[str, str]]:
+        """Those of the `seat_rows` for parties without seats so far, and some empty ones."""
+        named = [row for row in self.seat_rows if row[0] not in self.parties]
+        return named + [("", "")] * NEW_PARTY_ROWS
+
+    def event(self) -> typed.TypedEvent:
+        """Return what was filled in; raise `FormateurError` with every field that is wrong."""
+        data: dict[str, Any] = {"kind": self.kind}
+        for control in self.fields():
+            name, given = (
+                control.name.removeprefix(PREFIX),
+                [*filter(None, map(str.strip, control.values))],
+            )
+            if control.widget == "seats":
+                data[name] = self._seats()
+            elif given:
+                data[name] = given if control.widget == "checkboxes" else given[0]
+        try:
+            return FORMS[self.kind].model.model_validate(data)
+        except ValidationError as error:
+            labels = FORMS[self.kind].labels
+            faults = (f"“{labels[str(item['loc'][0])]}”: {item['msg']}." for item in error.errors())
+            raise FormateurError(" ".join(faults)) from None
+
+    def _seats(self) -> dict[str, str]:
+        rows = [(party, seats) for party, seats in self.seat_rows if seats]
+        if not rows or "" in dict(rows) or len(dict(rows)) < len(rows):
+            raise FormateurError("name each party that has won seats once, with their number")
+        return dict(rows)
+
+
+def overdue_form(situation: Situation, today: date) -> EventForm:
+    """Return the form for the outcome that is not on record, filled in as far as is known."""
+    if called := unreported_vote(situation, today):
+        candidate = called.candidate or next(iter(situation.nominees_in_question()), None)
+        procedure = situation.procedure
+        is_investiture = [called.step] == voting_steps_for_office(
+            procedure.leading_office, procedure
+        )
+        values = {
+            "on": ["government" if is_investiture else called.step],
+            "candidate": _named(candidate, situation),
+        }
+        return EventForm("vote", situation, values, called.day)
+    for due in (due for due in scheduled_dates(situation) if due.day < today):
+        if due.kind == "election":
+            return EventForm("election", situation, day=due.day)
+        if due.kind == "confidence vote":
+            return EventForm("vote", situation, {"on": ["confidence"]}, due.day)
+    if situation.state.dissolution:
+        return EventForm("election", situation)
+    for deadline in situation.deadlines:
+        if (mandate := situation.state.mandate) and is_mandate(deadline, situation):
+            values = {"person": _named(mandate.nominee, situation), "change": [""]}
+            return EventForm("mandate", situation, values, min(deadline.due, today))
+    return EventForm("government", situation)
+
+
+def _named(person: str | None, situation: Situation) -> list[str]:
+    return [situation.name(person) if person else ""]

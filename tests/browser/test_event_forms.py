@@ -1,0 +1,69 @@
+"""A desk catches up through the forms of `formateur serve`."""
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import Browser, Locator, Page, expect
+from server_load import running
+
+from december import NEWS, SOURCE, assert_right_before_and_after_a_release
+from formateur.web.server.event_forms import FORMS
+
+pytestmark = pytest.mark.browser
+
+
+def fill(form: Locator, name: str, value: Any) -> None:
+    control = form.locator(f"[name=e-{name}]")
+    if isinstance(value, dict):
+        for party, seats in value.items():
+            field = form.get_by_role("spinbutton", name=party, exact=True)
+            if not field.count():
+                form.get_by_role("button", name="One more party").click()
+                form.get_by_label("Another party").last.fill(party)
+                field = form.get_by_label("Its seats").last
+            field.fill(str(seats))
+    elif isinstance(value, list):
+        for party in value:
+            control.and_(form.get_by_label(party, exact=True)).check()
+    elif control.evaluate("control => control.tagName") == "SELECT":
+        control.select_option(value)
+    else:
+        control.fill(str(value))
+
+
+def add(page: Page, day: str, event: dict[str, Any]) -> None:
+    form = page.locator("#server-add")
+    form.get_by_text("Add what happened").click()
+    with page.expect_navigation():
+        form.get_by_role("link", name=FORMS[event["kind"]].title, exact=True).click()
+    for name in event.keys() - {"kind"}:
+        fill(form, name, event[name])
+    form.get_by_label("Where you read it").fill(SOURCE)
+    form.get_by_label("Day", exact=True).fill(f"2026-{day}")
+    with page.expect_navigation():
+        form.get_by_role("button", name="See the effect").click()
+    assert form.locator(".server-wrong").all_inner_texts() == []
+    assert Axe().run(page, context="#server-tools").violations_count == 0
+    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    with page.expect_navigation():
+        form.get_by_role("button", name="Keep it").click()
+
+
+def test_six_countries_are_brought_up_to_date_and_survive_a_release(
+    browser: Browser, tmp_path: Path
+) -> None:
+    (home := tmp_path / "home").mkdir()
+    with running(home) as site, browser.new_page(viewport={"width": 390, "height": 800}) as page:
+        page.set_default_timeout(60_000)
+        page.goto(f"{site}sweden.html")
+        with page.expect_navigation():
+            page.get_by_role("link", name="is not on record").click()
+        expect(page.get_by_label("Candidate, if any")).to_have_value("Ulf Kristersson")
+        expect(page.get_by_label("Day", exact=True)).to_have_value("2026-11-30")
+        for place, news in NEWS.items():
+            page.goto(f"{site}{place}.html")
+            for day, event in news:
+                add(page, day, event)
+    assert_right_before_and_after_a_release(home, tmp_path)

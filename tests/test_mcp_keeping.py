@@ -1,0 +1,116 @@
+"""An assistant keeps the record, through the client of the protocol's own SDK."""
+
+import asyncio
+import os
+import sys
+from collections.abc import Awaitable, Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+from mcp import Client, StdioServerParameters
+
+import formateur as fm
+from december import NEWS, SOURCE, assert_right_before_and_after_a_release
+from formateur.mcp import build_server
+from formateur.record.library import user_record
+
+EXIT = {"kind": "cabinet", "party": "SPD", "move": "leaves"}
+
+
+@pytest.fixture(autouse=True)
+def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    monkeypatch.setenv("FORMATEUR_HOME", str(tmp_path / "home"))
+    return tmp_path / "home"
+
+
+def converse(script: Callable[[Client], Awaitable[Any]], server: Any = None) -> Any:
+    async def connect() -> Any:
+        async with Client(server or build_server(None, allow_write=True)) as client:
+            return await script(client)
+
+    return asyncio.run(connect())
+
+
+def call(tool: str, **arguments: Any) -> Any:
+    return converse(lambda client: client.call_tool(tool, arguments))
+
+
+async def preview(client: Client, place: str, *news: tuple[str, Any]) -> dict[str, str]:
+    events = [{"day": f"2026-{day}", "event": event, "source": SOURCE} for day, event in news]
+    result = await client.call_tool("preview_events", {"place": place, "events": events})
+    assert not result.is_error, result.content
+    return {"preview": result.structured_content["preview"]}
+
+
+def test_six_countries_are_brought_up_to_date_and_survive_a_release(
+    home: Path, tmp_path: Path
+) -> None:
+    async def script(client: Client) -> None:
+        for place, news in NEWS.items():
+            saved = await client.call_tool("save_events", await preview(client, place, *news))
+            assert not saved.is_error, saved.content
+
+    arguments = ["-m", "formateur", "mcp", "--allow-write"]
+    converse(
+        script, StdioServerParameters(command=sys.executable, args=arguments, env=dict(os.environ))
+    )
+    assert_right_before_and_after_a_release(home, tmp_path)
+
+
+def test_nothing_is_saved_without_leave() -> None:
+    async def script(client: Client) -> Any:
+        return await client.call_tool(
+            "save_events", await preview(client, "Germany", ("12-10", EXIT))
+        )
+
+    assert converse(script, build_server(None)).is_error
+    assert call("save_events", preview="guessed").is_error
+    assert not user_record("germany").exists()
+
+
+def test_a_preview_is_saved_once_on_the_record_that_it_saw_and_can_be_undone() -> None:
+    async def script(client: Client) -> list[bool]:
+        note = {"kind": "sentence", "text": "Note: snow"}
+        first = await preview(client, "Germany", ("12-10", EXIT))
+        stale = await preview(client, "Germany", ("12-11", note))
+        results = [await client.call_tool("save_events", key) for key in (first, first, stale)]
+        await client.call_tool("save_events", await preview(client, "Germany", ("12-11", note)))
+        results += [await client.call_tool("undo_events", first) for _ in range(2)]
+        return [result.is_error for result in results]
+
+    assert converse(script) == [False, True, True, False, True]
+    assert [entry.event.kind for entry in fm.load("Germany").added] == ["incident"]
+
+
+def test_what_contradicts_the_record_needs_the_user_to_insist() -> None:
+    async def script(client: Client) -> Any:
+        return await client.call_tool(
+            "save_events", await preview(client, "Germany", ("01-10", EXIT))
+        )
+
+    assert "On record for 6 May 2025" in converse(script).content[0].text
+    assert not user_record("germany").exists()
+
+
+def test_what_is_overdue_is_listed() -> None:
+    assert "A vote was called" in call("overdue", place="Sweden").content[0].text
+    assert "A mandate was due" in call("overdue", place="Israel").content[0].text
+
+
+@pytest.mark.parametrize("tool", ["brief", "why", "what_if", "coalitions", "forecast", "events"])
+def test_every_asking_tool_takes_assumptions_and_no_unknown_argument(tool: str) -> None:
+    report = call(tool, place="Germany", date="2026-02-01", assumptions=[EXIT]).structured_content
+    assert (report["date"], report["marks"]) == ("2026-02-01", "assumed")
+    refusal = call(tool, place="Germany", year=2020, assumptions=[EXIT])
+    assert refusal.is_error
+    assert "no argument 'year'" in refusal.content[0].text
+
+
+def test_an_assumption_after_the_record_ends_is_applied_on_its_day() -> None:
+    texts = [
+        "The mandate is extended until 20 December",
+        "Eisenkot returns the mandate on 20 December 2026",
+    ]
+    result = call("brief", place="Israel", day="2026-12-27", assumptions=texts)
+    assert result.structured_content["date"] == "2026-12-20"
