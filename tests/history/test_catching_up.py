@@ -1,0 +1,25 @@
+"""The experiments of ``catching_up.py``, over all formations."""
+
+from catching_up import gap_scores, repeat_scores, total, upgrade_scores
+
+
+def test_an_outcome_after_a_gap_is_accepted_and_little_that_is_false_is_told() -> None:
+    scores = total(gap_scores)
+    for form in ("keys", "sentence"):
+        assert (tried := scores[f"{form} tried"]) > 400
+        assert scores[f"{form} accepted"] >= 0.95 * tried
+        assert scores[f"{form} false"] <= 0.03 * tried
+        assert scores[f"{form} falsely missed"] == 0
+
+
+def test_a_file_survives_the_library_catching_up() -> None:
+    scores = total(upgrade_scores)
+    assert scores["runs"] > 290
+    assert scores["equal"] >= 0.95 * scores["runs"]
+    assert scores["unnoticed"] == 0
+
+
+def test_a_ballot_that_may_be_a_repeat_is_never_paired_unasked() -> None:
+    scores = total(repeat_scores)
+    assert scores["asked"] > 30
+    assert scores["paired"] == 0
