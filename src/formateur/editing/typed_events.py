@@ -152,7 +152,10 @@ class PartyPosition(TypedEvent):
 
 
 class SeatTransfer(TypedEvent):
-    """Seats go to another party, a new one or "independents"; without `to` they fall vacant."""
+    """Seats go from one party to another; without `to` they fall vacant.
+
+    In preview_events, `to` may be a new party or "independents".
+    """
 
     kind: Literal["seats"]
     party: Name
