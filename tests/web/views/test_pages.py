@@ -78,9 +78,10 @@ def test_the_title_of_a_later_source_does_not_give_away_what_came() -> None:
 
 
 def test_the_key_has_the_order_of_the_seats() -> None:
-    unfolded, _ = seating_of("israel-2026", "2026-11-27").key
-    styles = [style for style, _ in groupby(entry.style for entry in unfolded)]
-    assert styles == ["solid", "faded", "hollow"]
+    seating = seating_of("israel-2026", "2026-11-27")
+    unfolded, _ = seating.key
+    styles = [style for style, _ in groupby(seating.view.styles[entry.side] for entry in unfolded)]
+    assert styles == ["solid", "dashed", "hollow"]  # only those in favour are filled
 
 
 def test_a_party_on_which_an_ally_will_not_rely_keeps_its_own_position() -> None:

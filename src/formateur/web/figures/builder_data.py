@@ -72,6 +72,7 @@ def builder_data(builder: CoalitionBuilder, seating: Seating) -> dict[str, Any]:
             }
             for group, color in seated
         ],
+        "styles": view.styles,
         "offered": CHOICES[builder.mode],
         "choices": {
             choice: {

@@ -71,6 +71,11 @@ class View:
     dated_caption: str = ""
 
     @property
+    def styles(self) -> tuple[str, ...]:
+        """The style of each side. Only the dots that the number in the middle counts are filled."""
+        return STYLES if self.counts_pale else ("solid", "dashed", "hollow")
+
+    @property
     def total(self) -> int:
         """The number in the middle."""
         if self.held is not None:
@@ -133,7 +138,7 @@ def _seats(view: View, outline: float, paint: Paint) -> Iterator[Markup]:
         yield Markup('<path class="recorded" d="{}"/>').format("".join(islice(dots, view.held)))
     for part in sorted(view.slices, key=lambda part: part.side):
         yield Markup('<path class="p {}" {} d="{}"><title>{}: {}</title></path>').format(
-            STYLES[part.side],
+            view.styles[part.side],
             paint(part.color),
             "".join(islice(dots, part.seats)),
             part.name,

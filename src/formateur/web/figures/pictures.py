@@ -24,7 +24,7 @@ from formateur.report.parts.counts import chamber_count
 from formateur.report.wording.assemble import date_count, provenance_of
 from formateur.storage.formats.atomic_write import save
 from formateur.web.figures.colors import ThemeColor
-from formateur.web.figures.hemicycle import FRAME, STYLES, View, draw
+from formateur.web.figures.hemicycle import FRAME, View, draw
 from formateur.web.figures.seating import Seating
 from formateur.web.render import HERE, STATIC, templates, typeset
 
@@ -152,7 +152,7 @@ def _key(view: View) -> Iterator[tuple[str | None, str]]:
             rest = sum(seats for _, seats in groups[MAX_NAMED:])
             groups[MAX_NAMED:] = [(phrase("page-key-others"), rest)]
         if groups:
-            yield STYLES[side], f"{label.capitalize()}: {_list_groups(groups)}"
+            yield view.styles[side], f"{label.capitalize()}: {_list_groups(groups)}"
     if rest := view.members - (view.held or 0) - sum(part.seats for part in view.slices):
         yield "remaining", phrase("page-key-rest", seats=rest)
 

@@ -13,7 +13,7 @@ from formateur.report.document.sections import Answer, PartySeats, SeatCount, Se
 from formateur.report.polity.coalition_builder import CoalitionBuilder
 from formateur.report.wording.assemble import marks_of
 from formateur.web.figures.colors import NEUTRAL, ThemeColor, assign_colors
-from formateur.web.figures.hemicycle import STYLES, Kind, Slice, Topic, View
+from formateur.web.figures.hemicycle import Kind, Slice, Topic, View
 
 MAX_COLORS = 12  # more cannot be told apart; the smallest groups are grey
 MAX_LEADERS = 2
@@ -42,11 +42,6 @@ class KeyEntry:
     side: int
     color: ThemeColor
     note: str
-
-    @property
-    def style(self) -> str:
-        """The class of its dots."""
-        return STYLES[self.side]
 
 
 @dataclass(frozen=True, eq=False)

@@ -14,7 +14,6 @@
   const rows = new Map(all("[data-group]", figure).map(row => [row.dataset.group, row]));
   const pledges = new Map(all("[data-pledge]", figure).map(item => [item.dataset.pledge, item]));
   const groups = new Map(model.groups.map(group => [group.id, group]));
-  const STYLES = ["solid", "faded", "hollow"];
   let scenario, notices;
 
   const fill = (template, values) => template.replace(/\[(\w+)\]/g, (_, name) => values[name]);
@@ -148,7 +147,7 @@
       if (name) element.appendChild(document.createElementNS(svg.namespaceURI, "title")).append(`${name}: ${seats}`);
       if (seats) paths.push(element);
     };
-    STYLES.forEach((style, side) => {
+    model.styles.forEach((style, side) => {
       for (const group of model.groups) {
         const here = group.units.flatMap(unit => Object.entries(assignment[unit]))
           .filter(([choice]) => model.choices[choice].side === side);
@@ -216,7 +215,7 @@
     group.shown = state;
     row.hidden = !seatsOf(group);
     row.classList.toggle("assumed", scenario.settings.has(group.id));
-    row.querySelector(".dot").className = isChanged ? `p dot ${STYLES[side]}` : group.dotClass;
+    row.querySelector(".dot").className = isChanged ? `p dot ${model.styles[side]}` : group.dotClass;
     row.querySelector(".n").textContent = seatsOf(group) + (rebels ? ` − ${rebels}` : "");
     row.querySelector(".state").textContent = position;
     row.querySelector("button").ariaPressed = helps;

@@ -56,7 +56,8 @@ const trace = (() => {
   function dot({ x, y, width }, style) {
     const stroke = paint(style.borderTopColor), edge = stroke === "none" ? 0 : parseFloat(style.borderTopWidth);
     const circle = { cx: x + width / 2, cy: y + width / 2, r: (width - edge) / 2 };
-    return tag("circle", { ...circle, fill: paint(style.backgroundColor), stroke, "stroke-width": edge });
+    const dashes = style.borderTopStyle === "dotted" ? edge : null;
+    return tag("circle", { ...circle, fill: paint(style.backgroundColor), stroke, "stroke-width": edge, "stroke-dasharray": dashes });
   }
 
   function lines(node) {
