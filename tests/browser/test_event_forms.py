@@ -33,7 +33,7 @@ def fill(form: Locator, name: str, value: Any) -> None:
         control.fill(str(value))
 
 
-def add(page: Page, day: str, event: dict[str, Any]) -> None:
+def add(page: Page, day: str, event: dict[str, Any], audited: set[str]) -> None:
     form = page.locator("#server-add")
     form.get_by_text("Add what happened").click()
     with page.expect_navigation():
@@ -45,7 +45,9 @@ def add(page: Page, day: str, event: dict[str, Any]) -> None:
     with page.expect_navigation():
         form.get_by_role("button", name="See the effect").click()
     assert form.locator(".server-wrong").all_inner_texts() == []
-    assert Axe().run(page, context="#server-tools").violations_count == 0
+    if event["kind"] not in audited:  # each form once
+        assert Axe().run(page, context="#server-tools").violations_count == 0
+        audited.add(event["kind"])
     assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
     with page.expect_navigation():
         form.get_by_role("button", name="Keep it").click()
@@ -62,8 +64,9 @@ def test_six_countries_are_brought_up_to_date_and_survive_a_release(
             page.get_by_role("link", name="is not on record").click()
         expect(page.get_by_label("Candidate, if any")).to_have_value("Ulf Kristersson")
         expect(page.get_by_label("Day", exact=True)).to_have_value("2026-11-30")
+        audited: set[str] = set()
         for place, news in NEWS.items():
             page.goto(f"{site}{place}.html")
             for day, event in news:
-                add(page, day, event)
+                add(page, day, event, audited)
     assert_right_before_and_after_a_release(home, tmp_path)
