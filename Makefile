@@ -89,7 +89,6 @@ forecast: .venv/ready  ## refit and rescore the forecast (POLLS="FILE …" resco
 
 dist: .venv/ready  ## build the wheels in dist/, with a filled cache
 	@rm -rf dist
-	@$(BIN)/python tools/fill_cache.py
 	@$(BIN)/python -m pip wheel -qq --disable-pip-version-check --no-deps --wheel-dir dist . ./packages/votegames
 
 wheel: dist  ## try the wheel on every supported Python on the PATH (or PYTHONS="…")

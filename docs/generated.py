@@ -16,9 +16,10 @@ from typer.main import get_command
 
 from formateur.cli import run
 from formateur.cli.commands import app
-from formateur.export.data_package import load_codebook, render_codebook
+from formateur.export.data_package import render_codebook
 from formateur.formatting import with_article
 from formateur.record.release import PACKAGED
+from formateur.report.document.codebook import load_codebook
 from formateur.report.document.layout import Typesetter
 from formateur.report.document.markdown import escape_markdown
 from formateur.report.document.sections import Passage, Table

@@ -35,6 +35,7 @@ SCRIPT: dict[str, Call] = {
     "Who is Eisenkot?": ("find", {"name": "Eisenkot"}, "israel"),
     "Where is there a Fianna Fail?": ("find", {"name": "Fianna Fail"}, "ireland.html"),
     "Have you anything on Germny?": ("find", {"name": "Germny"}, "germany.html"),
+    "What is the Framework?": ("find", {"name": "Coordination Framework"}, "Bloc"),
     "Who governs Holland?": ("brief", {"place": "Holland"}, "Rob Jetten"),
     "When does Germany vote?": ("brief", {"place": "Deutschland"}, "30 January 2027"),
     "Has Israel a government yet?": ("brief", {"place": "Israel"}, "latest day on record"),
@@ -233,3 +234,11 @@ def test_the_list_for_language_models_leads_to_every_country() -> None:
     known = pages(date(2026, 12, 25))
     linked = {*re.findall(r"\]\((\S+)\.html\)", dict(known["llms"].files())["llms.txt"].decode())}
     assert {"netherlands", "tuvalu", "iraq-2021"} <= linked <= published_names()
+
+
+def test_a_comparison_counts_all_rows_and_gives_the_first() -> None:
+    arguments = {"table": "leaders", "places": ["Frankreich"], "since": "2022", "date": "2025"}
+    result = asyncio.run(build_server(None).call_tool("compare", arguments | {"limit": 2}))
+    table = next(part for part in result.structured_content["sections"] if part["type"] == "table")
+    assert "Six terms" in result.content[0].text
+    assert [row["leader"] for row in table["rows"]] == ["Jean Castex", "Élisabeth Borne"]

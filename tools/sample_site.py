@@ -18,7 +18,8 @@ from formateur.web.views.polity_page import PolityPage
 
 # The slowest come first, so that the workers finish together.
 SAMPLE = (
-    *("index", "names", "formations", "coverage", "follow", "germany", "denmark", "saudi-arabia"),
+    *("index", "names", "compare", "formations", "coverage", "follow"),
+    *("germany", "denmark", "saudi-arabia"),
     *("laws", "law-iraq-2005", "reports", "newarab-2022-02-07"),
     *("since-1945", "track-record", "method", "corrections", "record", "404"),
 )

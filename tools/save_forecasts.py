@@ -16,7 +16,7 @@ from formateur.forecasting.saved import (
     saved_forecasts,
 )
 from formateur.storage.formats.atomic_write import save
-from formateur.storage.summary import polities
+from formateur.storage.succession import polities
 
 
 def subject(forecast: SavedForecast) -> tuple[object, ...]:

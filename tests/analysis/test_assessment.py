@@ -11,8 +11,9 @@ import pytest
 import formateur as fm
 from formateur.record.cache import PACKAGE
 from formateur.report.answers.coalition_report import routes_report
-from formateur.report.listings.overview import overview
-from formateur.report.listings.polity_row import state_of
+from formateur.report.world.country_row import state_of
+from formateur.report.world.list_report import list_report
+from formateur.report.world.query import Query
 from small import IN_FAVOUR, situation_on, small_constitution, vouched_for
 
 PEOPLE = {"ann": {"name": "Ann Red", "party": "reds"}}
@@ -82,7 +83,7 @@ def test_a_supported_minority_is_one_in_the_brief_and_keeps_its_state() -> None:
 
 
 def test_the_list_prints_the_type_of_cabinet() -> None:
-    table = overview(date(2026, 1, 1), "majority").table("polities")
+    table = list_report(Query(state="majority"), date(2026, 1, 1)).table("polities")
     assert [row["state"] for row in table.display_rows] == [
         row["cabinet_type"] for row in table.rows
     ]

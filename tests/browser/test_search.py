@@ -108,8 +108,8 @@ def test_search_needs_only_the_keyboard(page: Page) -> None:
 
 def test_a_slash_in_another_field_is_typed(page: Page) -> None:
     page.goto(f"{HOST}formations.html")
-    page.locator("#find").press_sequentially("a/b")
-    expect(page.locator("#find")).to_have_value("a/b")
+    page.locator("#view [name=q]").press_sequentially("a/b")
+    expect(page.locator("#view [name=q]")).to_have_value("a/b")
 
 
 def test_the_header_is_compact_on_a_phone(page: Page) -> None:

@@ -56,7 +56,7 @@ def test_every_successor_exists(name: str, capsys: Capture) -> None:
         ("list Iraq --sentences", "a place does not go with --sentences"),
         ("timeline Iraq --upcoming --since 2022-01-01", "--since goes with the news"),
         ("timeline Iraq --since 2022-01-01 --workers 2", "--workers goes with the timeline of one"),
-        ("list Iraq --state forming", "--state filters the table of all polities"),
+        ("list Iraq --formations --state forming", "--state does not go with --formations"),
         ("export Iraq --world -o tables", "a place does not go with --world"),
         ("new schema --election 2030-01-01", "--election goes with a new formation"),
         ("coalitions --quota 2 --weights 1,2 --date today", "--date needs a country"),

@@ -77,7 +77,9 @@ def test_the_governments_since_1945_are_as_their_package_says(tmp_path: Path) ->
 @pytest.mark.parametrize("name", world.TABLES)
 def test_no_column_of_the_codebook_is_always_empty(name: str) -> None:
     table = world.world_table(name)
-    assert [c for c in table.columns if all(row[c] is None for row in table.rows)] == []
+    empty = {c for c in table.columns if all(row[c] is None for row in table.rows)}
+    # No far-left party need be in office today; the table of cabinets has the same column.
+    assert empty <= ({"far_left_parties"} if name == "countries" else set())
 
 
 def test_a_brief_has_the_seats_of_the_tables() -> None:

@@ -1,11 +1,14 @@
 """The tables of the whole library agree with published figures and with the polities' own logs."""
 
+import sqlite3
 from collections import Counter
+from contextlib import closing
+from pathlib import Path
 
 import pytest
 
 import formateur as fm
-from formateur.export.world import world_table
+from formateur.export.world import export_database, world_table
 from formateur.report.document.sections import Row
 
 
@@ -19,6 +22,7 @@ def test_seats_add_up_to_the_chamber_where_none_is_vacant() -> None:
         seats[row["formation"]] += row["seats"] or 0
     assert all(seats[row["formation"]] <= (row["members"] or 0) for row in rows("formations"))
     vacant = Counter({"GBR:2019-07-24": 1, "FRA:2022-05-20": 8, "ITA:2021-02-13": 1})
+    vacant["ESP:2016-10-29"] = 1  # Sánchez gave up his seat that morning
     for row in rows("formations", source="ParlGov"):
         assert seats[row["formation"]] + vacant[row["formation"]] == row["members"]
 
@@ -77,3 +81,74 @@ def test_a_table_of_the_world_becomes_a_data_frame() -> None:
     cabinets = fm.world_table("formations").to_frame()
     assert len(cabinets) == len(rows("formations"))
     assert {"country", "election", "days", "source"} <= {*cabinets.columns}
+
+
+@pytest.mark.parametrize(
+    ("code", "day", "leader"),
+    [
+        ("BGR", "2024-04-09", "Dimitar Glavchev"),
+        ("BEL", "2019-10-27", "Sophie Wilmès"),
+        ("FRA", "2024-09-05", "Michel Barnier"),
+        ("NPL", "2025-09-12", "Sushila Karki"),
+    ],
+)
+def test_a_head_whom_only_a_formations_file_names_has_a_term(
+    code: str, day: str, leader: str
+) -> None:
+    assert [row["leader"] for row in rows("leaders", country=code, **{"from": day})] == [leader]
+
+
+def test_every_member_of_the_eu_has_its_rules() -> None:
+    assert {row["country"] for row in rows("memberships")} <= {
+        row["country"] for row in rows("rules")
+    }
+    constructive = {row["country"] for row in rows("rules", constructive=1)}
+    assert {"BEL", "DEU", "ESP", "HUN", "POL", "SVN"} <= constructive
+    assert constructive == {row["country"] for row in rows("countries", constructive=True)}
+
+
+def test_a_sitting_cabinet_has_the_seats_of_its_country() -> None:
+    sitting = rows("cabinets", in_office=True)
+    seats = {row["country"]: row["seats"] for row in sitting}
+    assert len(seats) == len(sitting)
+    assert all(row["seats"] == seats[row["country"]] for row in rows("countries") if row["seats"])
+
+
+def test_a_single_party_cabinet_has_one_party() -> None:
+    parties = {row["party"] for row in rows("parties", is_party=1)}
+    sizes = Counter(
+        row["formation"] for row in rows("chambers", in_cabinet=1) if row["party"] in parties
+    )
+    assert {
+        sizes[row["formation"]] for row in rows("formations") if "single" in str(row["type"])
+    } == {1}
+
+
+def test_both_lengths_of_a_formation_are_given() -> None:
+    (row,) = rows("elections", country="CZE", formed="2025-12-09")
+    (followed,) = fm.tables(fm.load("czechia-2025"))["formations"].rows
+    assert (row["days_to_form"], row["days_to_confidence"]) == (66, followed["days"])
+
+
+def test_the_database_has_every_row_and_its_keys_hold(tmp_path: Path) -> None:
+    path = tmp_path / "world.sqlite"
+    for _ in range(2):  # an earlier export is replaced
+        export_database(path)
+    with closing(sqlite3.connect(path)) as database:
+        assert database.execute("PRAGMA foreign_key_check").fetchall() == []
+        stored = database.execute("SELECT * FROM cabinets").fetchall()
+        cited = database.execute(
+            "SELECT title FROM cabinets_sources JOIN sources USING (source) WHERE formation = 'BGR:2024-04-09'"
+        ).fetchall()
+    assert stored == [tuple(row.values()) for row in rows("cabinets")]
+    assert cited
+
+
+def test_somebody_elses_database_is_not_replaced(tmp_path: Path) -> None:
+    path = tmp_path / "notes.db"
+    with closing(sqlite3.connect(path)) as database:
+        database.execute("CREATE TABLE notes (text)")
+    before = path.read_bytes()
+    with pytest.raises(fm.FormateurError, match="name another file"):
+        export_database(path)
+    assert path.read_bytes() == before

@@ -11,7 +11,7 @@ from formateur.record.fates import Gravity
 from formateur.record.library import library_polities
 from formateur.report.document.sections import Routes, SeatCount
 from formateur.report.lead.outlook import Outlook
-from formateur.storage.summary import polities
+from formateur.storage.succession import polities
 from sweeps import sweep
 
 UNHARMED = re.compile(

@@ -82,7 +82,7 @@ def test_a_cached_timeline_is_the_one_worked_out(folder: Path) -> None:
         for use_cache in (True, True, False)
     ]
     assert texts[0] == texts[1] == texts[2]
-    assert (folder / "greece-2025.timeline.json").is_file()
+    assert (folder / "greece.greece-2025.timeline.json").is_file()
 
 
 def test_a_brief_reads_no_other_polity() -> None:

@@ -14,7 +14,7 @@ from december import served
 from formateur.cli import run
 from formateur.record.library import LIBRARY, RECORD_DATE, releases_folder
 from formateur.storage.archive import Archive
-from formateur.storage.summary import polities
+from formateur.storage.succession import polities
 from sweeps import sweep
 
 DAY = RECORD_DATE + timedelta(1)

@@ -15,6 +15,7 @@ from formateur.analysis.goals.candidates import Candidate, party_of
 from formateur.analysis.goals.question import build_question, majority_question
 from formateur.analysis.results import Analysis
 from formateur.record.commitments import Opposition
+from formateur.record.completeness import is_count_current
 from formateur.record.situation import Situation
 from formateur.voting.chamber import Composition
 from formateur.voting.tally import Action
@@ -110,6 +111,28 @@ class Stability:
         return CabinetType.MAJORITY if self.cabinet >= self.majority else CabinetType.SUPPORTED
 
     @property
+    def traits(self) -> tuple[str, ...] | None:
+        """Its `cabinet_type` as words to select by, such as supported, minority, coalition.
+
+        A surplus coalition has a majority without its smallest party. None if the majority turns
+        on members whose side is not known or, between counts, on seats that are not listed.
+        """
+        situation, kind = self.situation, self.cabinet_type
+        if kind is None:
+            return None
+        if not is_count_current(situation):
+            unlisted = self.composition.parties.get("others", 0)
+            if self.supported < self.majority <= self.supported + unlisted:
+                return None
+        parties = organized_parties(situation, situation.cabinet.parties)
+        if len(parties) < 2:
+            return ("single-party",) * len(parties) + tuple(kind.split())
+        smallest = min(filter(None, map(self.composition.seats_of, parties)), default=self.cabinet)
+        if self.cabinet - smallest >= self.majority:
+            return "surplus", "majority", "coalition"
+        return *kind.split(), "coalition"
+
+    @property
     def survives(self) -> bool:
         """True if it wins the vote while everybody keeps their position, whatever the others do."""
         return self.count.passes_if((), Action.FOR)
@@ -141,6 +164,13 @@ class Stability:
         own = head if head in cabinet else max(cabinet, key=self.composition.seats_of)
         partners = (parties & helping) - {own}
         return self.count.smallest_groups(partners, Action.NO_SUPPORT, passes=False)
+
+
+def organized_parties(situation: Situation, actors: Iterable[str]) -> list[str]:
+    """Return the parties among some parties and blocs, without independents."""
+    return [
+        name for name in situation.parties_of(actors) if not situation.parties[name].independents
+    ]
 
 
 def governing_parties(situation: Situation) -> tuple[str, ...]:

@@ -1,4 +1,4 @@
-"""The commands ``brief``, ``why``, ``forecast`` and ``list``."""
+"""The commands ``brief``, ``why`` and ``forecast``."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -12,13 +12,11 @@ from formateur.cli.options import (
     Date,
     Overlay,
     Place,
-    Places,
     ReportFormat,
     TableFormat,
     Today,
     Vote,
     complete_sentence_argument,
-    formation_ids,
     load_formation,
     load_situation,
     print_report,
@@ -188,69 +186,6 @@ def forecast(
     situation = formation.on(day or _default_day(formation))
     report = resolve_ambiguity(assumptions or (), partial(build_forecast, situation))
     print_report(report, output_format)
-
-
-def list_library(
-    places: Places = None,
-    state: Annotated[
-        str | None,
-        typer.Option(
-            "--state",
-            metavar="STATE",
-            help="Filter: forming, caretaker, election, minority, majority or uncounted.",
-        ),
-    ] = None,
-    region: Annotated[
-        str | None,
-        typer.Option(
-            "--region", metavar="REGION", help="Filter: Europe, 'Western Asia' and so on."
-        ),
-    ] = None,
-    followed: Annotated[
-        bool, typer.Option("--formations", help="List the formations that are followed day by day.")
-    ] = False,
-    coverage: Annotated[
-        bool,
-        typer.Option("--coverage", help="List the start, detail and age of each record."),
-    ] = False,
-    sentences: Annotated[
-        bool,
-        typer.Option("--sentences", help="List the sentences that files, add and --if understand."),
-    ] = False,
-    output_format: TableFormat = "text",
-) -> None:
-    """Who governs where; a country's formations; or the --sentences."""
-    filters = {"--state": state, "--region": region}
-    if coverage:
-        from formateur.report.listings.coverage import coverage_report
-
-        others = {"a place": places, "--formations": followed, "--sentences": sentences}
-        reject_options({**others, **filters}, "does not go with --coverage: it lists all polities")
-        print_report(coverage_report(today()), output_format)
-    elif sentences:
-        from formateur.report.listings.sentence_list import sentence_list
-
-        reject_options(
-            {"a place": places, "--formations": followed, **filters},
-            "does not go with --sentences: they are the same for all",
-        )
-        print_report(sentence_list(), output_format)
-    elif places or followed:
-        from formateur.report.listings.formations import formations_report
-        from formateur.storage.files import load_formation as load_by_name
-
-        reject_options(
-            filters, "filters the table of all polities; give it without a place or --formations"
-        )
-        formations = [load_by_name(name) for name in formation_ids(places)]
-        polities = {item.record.id: item.record for item in formations}.values()
-        if not followed:
-            formations = [item for polity in polities for item in polity.formations()]
-        print_report(formations_report(formations), output_format)
-    else:
-        from formateur.report.listings.overview import overview
-
-        print_report(overview(today(), state, region), output_format)
 
 
 def _default_day(formation: "Formation") -> "dt.date":

@@ -8,7 +8,7 @@ from typing import Annotated, Any
 import typer
 from typer.core import TyperCommand, TyperGroup
 
-from formateur.cli import ask, coalitions, export, history, read, records, research, show
+from formateur.cli import ask, coalitions, export, history, listing, read, records, research, show
 from formateur.version import __version__
 
 COMMANDS: Mapping[str, Mapping[str, Callable[..., None]]] = {
@@ -18,7 +18,7 @@ COMMANDS: Mapping[str, Mapping[str, Callable[..., None]]] = {
         "coalitions": coalitions.coalitions,
         "forecast": ask.forecast,
         "timeline": history.timeline,
-        "list": ask.list_library,
+        "list": listing.list_library,
     },
     "Show": {"serve": show.serve, "page": show.page, "mcp": show.mcp},
     "Keep the record": {
@@ -31,12 +31,14 @@ COMMANDS: Mapping[str, Mapping[str, Callable[..., None]]] = {
     },
     "Research": {"reform": research.reform},
 }
+EPILOGS = {"list": listing.EXAMPLES}
 REMOVED_COMMANDS = {
     "attendance": "is gone, with no successor; in Python, votegames still computes it",
     "cases": "is now 'formateur list'",
     "chances": "is now 'formateur forecast'",
     "changed": "is now 'formateur timeline --since DATE'",
-    "compare": "is gone, with no successor; a page still sets two scenarios side by side",
+    "compare": "is gone; 'formateur list --table' compares countries, "
+    "and a page still sets two scenarios side by side",
     "grid": "is now an example notebook: notebooks/rule-grid.ipynb",
     "more": "is gone; 'formateur --help' lists every command",
     "open": "is now 'formateur serve'",
@@ -201,4 +203,4 @@ def _main_options(
 
 for group in COMMANDS.values():
     for command_name, function in group.items():
-        app.command(command_name, cls=Command)(function)
+        app.command(command_name, cls=Command, epilog=EPILOGS.get(command_name))(function)

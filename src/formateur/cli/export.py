@@ -13,6 +13,7 @@ from formateur.cli.options import (
     load_formation,
     load_situation,
     print_report,
+    progress_line,
     reject_options,
 )
 
@@ -56,7 +57,7 @@ def export(
         bool,
         typer.Option(
             "--world",
-            help="With -o: the governments, seats and parties of every polity instead.",
+            help="With -o FOLDER or -o FILE.sqlite: the governments, seats and parties of all.",
         ),
     ] = False,
     output_format: TableFormat = "text",
@@ -66,18 +67,12 @@ def export(
     from formateur.errors import FormateurError
     from formateur.export.dataset import export as write_tables
     from formateur.export.dataset import record_report, situation_report
-    from formateur.export.world import export as write_world
-    from formateur.record.library import library_polities, user_record
     from formateur.storage.formats.atomic_write import save
 
     if world:
         unused = {"a place": places, "--table": table != "all", "--date": date}
         reject_options(unused, "does not go with --world, which writes all tables of all polities")
-        if not output:
-            raise FormateurError("--world needs a folder: formateur export --world -o FOLDER")
-        typer.echo(f"{len(write_world(output))} files written to {output}", err=True)
-        if own := [*filter(Path.is_file, map(user_record, library_polities())), *(overlay or ())]:
-            typer.echo(f"Your own events are left out: {', '.join(map(str, own))}", err=True)
+        _export_world(output, overlay or [])
         return
     is_csv = output_format == "csv" or (output is not None and output.suffix == ".csv")
     if is_csv and table == "all":
@@ -91,7 +86,10 @@ def export(
     formations = [load_formation([name], None, overlay)[0] for name in formation_ids(places)]
     if output and output.suffix:
         if output.suffix not in (".csv", ".json", ".md", ".txt"):
-            raise FormateurError(f"{output}: write .csv, which Excel opens, or .json, .md or .txt")
+            raise FormateurError(
+                f"{output}: write .csv, which Excel opens, or .json, .md or .txt; "
+                ".sqlite goes with --world"
+            )
         save(output, record_report(formations, table).render(output.suffix[1:]))
         typer.echo(f"{output} written", err=True)
         return
@@ -102,3 +100,25 @@ def export(
     print_report(record_report(formations, table), output_format)
     if table == "all":
         typer.echo("\nAs files, which Excel opens: add --output FOLDER", err=True)
+
+
+def _export_world(output: Path | None, overlays: list[Path]) -> None:
+    from formateur.errors import FormateurError
+    from formateur.export import world
+    from formateur.export.sqlite import SUFFIXES
+    from formateur.record.library import library_polities, user_record
+    from formateur.report.world.polity_tables import world_tables
+
+    if not output:
+        raise FormateurError(
+            "--world needs a folder or a file: formateur export --world -o FOLDER or FILE.sqlite"
+        )
+    with progress_line("reading") as progress:
+        world_tables(progress=progress, with_own=False)  # the long part, if the cache is empty
+    if output.suffix.lower() in SUFFIXES:
+        world.export_database(output)
+        typer.echo(f"{output} written", err=True)
+    else:
+        typer.echo(f"{len(world.export(output))} files written to {output}", err=True)
+    if own := [*filter(Path.is_file, map(user_record, library_polities())), *overlays]:
+        typer.echo(f"Your own events are left out: {', '.join(map(str, own))}", err=True)

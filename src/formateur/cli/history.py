@@ -2,6 +2,7 @@
 
 import datetime as dt
 import os
+import re
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Literal
@@ -75,7 +76,7 @@ def timeline(
     if upcoming or output_format == "ics":
         unused = {"--since": since, "--format atom": output_format == "atom"}
         reject_options(unused, "goes with the news, not with the dates to come; ask for each apart")
-    countries = _follow(words, parse_date_option(since, "--since"), until, overlay or [])
+    countries = _follow(words, _evening_before(since), until, overlay or [])
     if output_format in ("atom", "ics"):
         from formateur.web.feeds import atom, ics
 
@@ -85,6 +86,15 @@ def timeline(
     from formateur.report.timeline.chronology import news_report, upcoming_report
 
     print_report(upcoming_report(countries) if upcoming else news_report(countries), output_format)
+
+
+def _evening_before(since: str | None) -> dt.date | None:
+    """Return the day after which the news begins; a year or a month is included whole."""
+    day = parse_date_option(since, "--since")
+    if not (day and since and re.fullmatch(r"\d{4}(-\d\d)?", since)):
+        return day
+    first = day.replace(month=1 if since.isdigit() else day.month, day=1)
+    return dt.date.fromordinal(max(first.toordinal() - 1, 1))
 
 
 def _is_one_place(words: Sequence[str]) -> bool:

@@ -347,6 +347,19 @@ def progress_line(activity: str) -> Iterator[Callable[[str], None]]:
 
 
 @contextmanager
+def progress_bar() -> Iterator[Callable[[str, float], None]]:
+    """Like `progress_line`, for a callback that gets a step and how much is done, from 0 to 1."""
+    from rich.console import Console
+    from rich.progress import BarColumn, Progress, TaskProgressColumn, TextColumn
+
+    columns = BarColumn(), TaskProgressColumn(), TextColumn("{task.description}", markup=False)
+    is_hidden = not sys.stderr.isatty()
+    with Progress(*columns, console=Console(stderr=True), transient=True, disable=is_hidden) as bar:
+        task = bar.add_task("", total=1)
+        yield lambda step, done: bar.update(task, description=step, completed=done)
+
+
+@contextmanager
 def job_runner(activity: str, workers: int | None, scheduler: str | None) -> "Iterator[JobRunner]":
     """Provide the runner for ``--workers`` and ``--scheduler``, with progress and checkpoints."""
     from formateur.parallel import JobRunner

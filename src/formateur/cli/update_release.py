@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import typer
 
-from formateur.cli.options import confirm, print_text, progress_line, today
+from formateur.cli.options import confirm, print_text, progress_bar, today
 
 if TYPE_CHECKING:
     from formateur.record.release import Release
@@ -75,7 +75,7 @@ def _install(store: "Store", source: str, ask: "Callable[[Release], None]") -> "
         )
     if address := source if "://" in source else "":
         typer.echo(f"asking {archive_address(address)} …", err=True)
-    with progress_line("checking") as progress:
+    with progress_bar() as progress:
         candidate = prepare(store, fetch_archive(source), today(), progress)
     for polity_id, lines in candidate.changes.items():
         print_text("\n  ".join(lines))

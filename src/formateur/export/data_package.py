@@ -5,37 +5,26 @@ codebook in the library.
 """
 
 import json
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from datetime import date
-from functools import cache
 from pathlib import Path
 from typing import Any
 
 from formateur.errors import FormateurError
 from formateur.record.library import RECORD_DATE, version_note
-from formateur.record.release import PACKAGED
+from formateur.report.document.codebook import Codebook, columns_of
 from formateur.storage.formats.atomic_write import save, working_files
-from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.version import __version__
 
 CODEBOOK, PACKAGE = "codebook.md", "datapackage.json"
 FILE_MANAGER_FILES = {".DS_Store", "Thumbs.db", "desktop.ini"}  # left by looking at a folder
-Codebook = Mapping[str, Any]
-
-
-@cache
-def load_codebook(name: str) -> Codebook:
-    """Return one of the library's codebooks: ``codebook`` or ``world-codebook``."""
-    codebook: Codebook = read_yaml(PACKAGED / f"{name}.yaml").data
-    return codebook
 
 
 def _fields(codebook: Codebook, table: str) -> Iterator[dict[str, str]]:
     """Yield name, type and description of every column of a table."""
-    for name, own in codebook["tables"][table]["columns"].items():
-        meaning = own or codebook["everywhere"][name]
-        ((kind, text),) = (meaning if isinstance(meaning, Mapping) else {"string": meaning}).items()
-        yield {"name": name, "type": kind, "description": text}
+    for name, kind, meaning in columns_of(codebook, table).values():
+        is_text = kind in ("list", "partial date")
+        yield {"name": name, "type": "string" if is_text else kind, "description": meaning}
 
 
 def write_package(
@@ -79,7 +68,7 @@ def render_codebook(codebook: Codebook, about: str = "") -> str:
     """Return a codebook as Markdown: what every column of every table means."""
     blocks = [
         f"# {codebook['title']}",
-        f"{codebook['about']}\nTo cite: {_citation(codebook)}.",
+        f"{codebook['about']}\nTo cite: {citation(codebook)}.",
         about,
     ]
     for name, table in codebook["tables"].items():
@@ -100,14 +89,15 @@ def _package(codebook: Codebook) -> dict[str, Any]:
         "version": __version__,
         "record_date": str(RECORD_DATE),
         "created": f"{date.today()}T00:00:00Z",  # noqa: DTZ011 - with a time, by the standard
-        "bibliographicCitation": _citation(codebook),
+        "bibliographicCitation": citation(codebook),
         "licenses": codebook["licenses"],
         "sources": codebook["sources"],
         "resources": [_resource(codebook, name) for name in codebook["tables"]],
     }
 
 
-def _citation(codebook: Codebook) -> str:
+def citation(codebook: Codebook) -> str:
+    """Say how to cite a data set, with the version and the record's date."""
     return f"{codebook['cite']} {version_note()}"
 
 

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from formateur.constitution.step_text import describe_consequence, step_label
 from formateur.errors import UnknownNameError
-from formateur.export.data_package import load_codebook, write_package
+from formateur.export.data_package import write_package
 from formateur.formatting import iso_date, join_list
 from formateur.record.builder import StateBuilder
 from formateur.record.commitment_terms import Commitment
@@ -22,6 +22,7 @@ from formateur.record.event import Entry, earliest_source_date
 from formateur.record.events import DeadlineSet
 from formateur.record.formation import Formation
 from formateur.record.situation import Situation
+from formateur.report.document.codebook import load_codebook
 from formateur.report.document.markdown import escape_markdown
 from formateur.report.document.sections import Report, Row, Table
 from formateur.report.document.tables import build_table

@@ -2,46 +2,45 @@
 
 from collections.abc import Callable, Iterator, Mapping
 from datetime import date
-from functools import cache
-from itertools import groupby, zip_longest
+from functools import cache, partial
+from itertools import zip_longest
 from pathlib import Path
-from typing import cast
 
+from formateur.analysis.formation_rules import FormationRules
+from formateur.constitution.procedure import Procedure
 from formateur.errors import UnknownNameError
-from formateur.export.data_package import load_codebook, write_package
+from formateur.export.data_package import write_package
+from formateur.export.sqlite import write_database
+from formateur.record.countries import eu_memberships
 from formateur.record.event import Event
 from formateur.record.events import (
     EarlyElection,
     Election,
-    GovernmentChange,
     HeadOfStateChange,
     Scheduled,
     SeatsHeld,
     TenureEvent,
 )
-from formateur.record.library import LIBRARY
+from formateur.record.library import LIBRARY, RECORD_DATE, constitution_files
+from formateur.record.party_classes import classification
 from formateur.record.polity import Polity
+from formateur.report.document.codebook import WORLD, load_codebook
 from formateur.report.document.sections import Row, Table
 from formateur.report.document.tables import build_table
-from formateur.storage.endings import Ending, cabinet_endings
+from formateur.report.world.history_rows import cause_cells, library_key
+from formateur.report.world.polity_tables import polity_tables, world_columns
+from formateur.report.world.rows import plain_cells
+from formateur.storage.endings import cabinet_endings
 from formateur.storage.polities import PolityFolder
-from formateur.storage.summary import (
+from formateur.storage.succession import (
     CabinetSpell,
     cabinets,
-    distinct_cabinets,
     first_chamber_of,
+    person_of,
     polities,
 )
 
-CODEBOOK = "world-codebook"
 OTHER_ACTS = {"confidence_vote": "won vote", "dissolves": "dissolution"}  # by the kind of event
-# Provisional cabinets of Israel and Portugal, whose parties ParlGov leaves out.
-UNLISTED = ("1084", "1477", "1067")
-
-
-def _key(polity: Polity, name: object) -> str | None:
-    """Return the id of a party, cabinet or source that is unique in the library."""
-    return f"{polity.file.code}:{name}" if name else None
 
 
 def _person(polity: Polity, person_id: str | None) -> str | None:
@@ -49,16 +48,21 @@ def _person(polity: Polity, person_id: str | None) -> str | None:
 
 
 def _provenance(polity: Polity, event: Event) -> Row:
-    sources = [_key(polity, name) for name in event.all_sources]
+    sources = [library_key(polity, name) for name in event.all_sources]
     return {"sources": sources, "unchecked": int(event.unchecked)}
+
+
+def _compared(table: str, polity: Polity) -> Iterator[Row]:
+    """Yield a polity's rows of one of the tables that ``list`` shows."""
+    for row in polity_tables(polity.id, with_own=False).rows(table, RECORD_DATE):
+        yield plain_cells(row.cells)
 
 
 def _dated_cabinets(polity: Polity) -> Iterator[tuple[CabinetSpell, CabinetSpell | None]]:
     """Yield each cabinet whose first day is on record, with its successor."""
-    ordered = distinct_cabinets(polity)
+    ordered = cabinets(polity)
     for cabinet, successor in zip_longest(ordered, ordered[1:]):
-        is_known = cabinet.government.model_fields_set and not cabinet.event.observed
-        if is_known and not polity.has_only_leader(cabinet.event.day):
+        if not (cabinet.is_vacancy or cabinet.is_observed or polity.has_only_leader(cabinet.began)):
             yield cabinet, successor
 
 
@@ -69,43 +73,35 @@ def _formations(polity: Polity) -> Iterator[Row]:
         for entry in polity.history
         if isinstance(entry.what, Election) and entry.what.continues
     }
-    endings = {cabinet.event.day: ending for cabinet, ending in cabinet_endings(polity)}
+    endings = {cabinet.began: ending for cabinet, ending in cabinet_endings(polity)}
     for cabinet, successor in _dated_cabinets(polity):
-        government, chamber, started = cabinet.government, cabinet.chamber, cabinet.event.day
-        ended = successor.event.day if successor and not successor.event.observed else None
+        head, chamber, started = person_of(polity, cabinet), cabinet.chamber, cabinet.began
+        ended = successor.began if successor and not successor.is_observed else None
         yield {
-            "formation": _key(polity, started),
+            "formation": library_key(polity, started),
             "election": cabinet.election,
             "members": chamber and chamber.members,
             "started": started,
             "days": cabinet.election and (started - cabinet.election).days,
-            "cabinet": government.name or _person(polity, government.head),
-            "leader": _person(polity, government.head),
-            "caretaker": int(government.status in ("acting", "caretaker")),
+            "cabinet": cabinet.name or (head and head.name),
+            "leader": head and head.name,
+            "caretaker": int(cabinet.is_interim),
             "first": int(cabinet.is_first),
-            "pm_party": _key(polity, government.party),
+            "pm_party": library_key(polity, cabinet.party),
             "hung": chamber and int(chamber.is_hung),
             "parliamentary": cabinet.election and int(cabinet.election not in continuing),
-            "how": government.how,
+            "how": cabinet.how,
             "type": _cabinet_type(polity, cabinet),
             "ended": ended,
             "duration": ended and (ended - started).days,
             "end": successor and ended and _end(cabinet, successor),
-            "source": "ParlGov" if "parlgov" in government.ids else "Formateur",
-            "parlgov": government.ids.get("parlgov"),
-            **_provenance(polity, cabinet.event),
-            **_cause(endings[started]),
+            "source": "ParlGov" if cabinet.parlgov else "Formateur",
+            "parlgov": cabinet.parlgov,
+            "sources": [library_key(polity, name) for name in cabinet.sources],
+            "unchecked": int(cabinet.is_unchecked),
+            "in_office": successor is None,
+            **cause_cells(endings[started]),
         }
-
-
-def _cause(ending: Ending | None) -> Row:
-    if ending is None:
-        return {}
-    return {
-        "cause": str(ending.cause) if ending.is_explained else "unknown",
-        "cause_date": ending.entry.day,
-        "cause_unchecked": int(ending.entry.event.unchecked),
-    }
 
 
 def _crises(polity: Polity) -> Iterator[Row]:
@@ -119,89 +115,55 @@ def _crises(polity: Polity) -> Iterator[Row]:
             "act": str(event.fate or facts.get("change") or OTHER_ACTS[event.KEY]),
             "leader": _person(polity, facts.get("who")),
             "by": facts.get("by") or facts.get("group"),
-            "parties": [_key(polity, party) for party in facts.get("parties", ())],
+            "parties": [library_key(polity, party) for party in facts.get("parties", ())],
             **_provenance(polity, entry.event),
         }
 
 
 def _cabinet_type(polity: Polity, cabinet: CabinetSpell) -> str | None:
     """Return a cabinet's type; None if its majority depends on unlisted seats or independents."""
-    government, chamber = cabinet.government, cabinet.chamber
-    parties = [party for party in government.cabinet if not polity.file.parties[party].independents]
+    chamber = cabinet.chamber
+    parties = [party for party in cabinet.parties if not polity.file.parties[party].independents]
     if not parties:
-        is_listed = government.cabinet or government.ids.get("parlgov") not in (None, *UNLISTED)
+        is_listed = cabinet.parties or cabinet.lists_parties
         return "non-partisan" if is_listed else None
     if not chamber or not (seats := [chamber.seats[p] for p in parties if p in chamber.seats]):
         return None
     half = chamber.members / 2
     if sum(seats) <= half:
-        inside = (*government.cabinet, "others")
+        inside = (*cabinet.parties, "others")
         if sum(number for party, number in chamber.seats.items() if party not in inside) < half:
             return None
-        return "single-party minority" if len(seats) == 1 else "minority coalition"
+        return "single-party minority" if len(parties) == 1 else "minority coalition"
     if len(seats) == 1:
-        return "single-party majority"
+        return "single-party majority" if len(parties) == 1 else None
     return "surplus coalition" if sum(seats) - min(seats) > half else "minimal winning coalition"
 
 
 def _end(cabinet: CabinetSpell, successor: CabinetSpell) -> str | None:
     """Return the first thing that sets a cabinet's successor apart from it."""
-    old, new = cabinet.government, successor.government
     if cabinet.election != successor.election:
         return "election"
-    if old.head != new.head:
-        return "leader" if old.head and new.head else None
-    if not old.cabinet or not new.cabinet:
+    if cabinet.head != successor.head:
+        return "leader" if cabinet.head and successor.head else None
+    if not cabinet.parties or not successor.parties:
         return None
-    return "parties" if {*old.cabinet} != {*new.cabinet} else "other"
-
-
-def _leaders(polity: Polity) -> Iterator[Row]:
-    """Yield each unbroken term of a head of government, or of whoever led in their place."""
-    events = (e.event for e in polity.history if isinstance(e.what, GovernmentChange))
-    firsts = [next(same) for _, same in groupby(events, lambda event: _government(event).head)]
-    endings = cabinet_endings(polity)
-    for event, successor in zip_longest(firsts, firsts[1:]):
-        government, office = _government(event), polity.file.head_of_government
-        if government.head:
-            yield {
-                "leader": _person(polity, government.head),
-                "title": government.title or office.title_on(event.day),
-                "state": government.state,
-                "from": event.day,
-                "until": successor and successor.day,
-                "observed": int(event.observed),
-                **_provenance(polity, event),
-                **_cause(_end_of_term(endings, event.day, successor.day) if successor else None),
-            }
-
-
-def _end_of_term(
-    endings: list[tuple[CabinetSpell, Ending | None]], first: date, last: date
-) -> Ending | None:
-    """Return the end of a leader's last cabinet with full powers, or else of their last."""
-    own = [pair for pair in endings if first <= pair[0].event.day < last]
-    regular = [pair for pair in own if pair[0].government.status != "caretaker"]
-    return (regular or own)[-1][1] if own else None
-
-
-def _government(event: Event) -> GovernmentChange:
-    return cast("GovernmentChange", event.what)
+    return "parties" if {*cabinet.parties} != {*successor.parties} else "other"
 
 
 def _chambers(polity: Polity) -> Iterator[Row]:
     """Yield a row for each party in the chamber behind each cabinet."""
     for cabinet, _ in _dated_cabinets(polity):
-        government, seats = cabinet.government, cabinet.chamber.seats if cabinet.chamber else {}
-        is_listed = bool(government.cabinet) or _cabinet_type(polity, cabinet) is not None
-        for party in dict.fromkeys([*seats, *government.cabinet, *government.support]):
+        seats = cabinet.chamber.seats if cabinet.chamber else {}
+        is_listed = bool(cabinet.parties) or _cabinet_type(polity, cabinet) is not None
+        for party in dict.fromkeys([*seats, *cabinet.parties, *cabinet.support]):
             yield {
-                "formation": _key(polity, cabinet.event.day),
-                "party": _key(polity, party),
+                "formation": library_key(polity, cabinet.began),
+                "party": library_key(polity, party),
                 "seats": seats.get(party, 0) if seats else None,
-                "in_cabinet": int(party in government.cabinet) if is_listed else None,
-                "supports": int(party in government.support),
-                "pm": int(party == government.party),
+                "in_cabinet": int(party in cabinet.parties) if is_listed else None,
+                "supports": int(party in cabinet.support),
+                "pm": int(party == cabinet.party),
             }
 
 
@@ -216,7 +178,7 @@ def _seats(polity: Polity) -> Iterator[Row]:
                     "kind": event.kind,
                     "chamber": getattr(event.what, "chamber", "lower"),
                     "members": chamber.members,
-                    "party": _key(polity, party),
+                    "party": library_key(polity, party),
                     "seats": seats,
                     **_provenance(polity, event),
                 }
@@ -228,12 +190,12 @@ def _parties(polity: Polity) -> Iterator[Row]:
         yield {
             **party.model_dump(include={"name", "native", "family", "colour"}),
             **party.ids,
-            "party": _key(polity, party_id),
+            "party": library_key(polity, party_id),
             "short": party.label,
             "is_party": int(not party.independents),
             "left_right": party.left_right,
             "position_from": position and position.source,
-            "predecessors": [_key(polity, name) for name in party.predecessors],
+            "predecessors": [library_key(polity, name) for name in party.predecessors],
         }
 
 
@@ -241,7 +203,7 @@ def _names(polity: Polity) -> Iterator[Row]:
     """Yield the former names of a polity's parties."""
     for party_id, party in polity.file.parties.items():
         for name in party.former_names:
-            yield {"party": _key(polity, party_id), **name.model_dump()}
+            yield {"party": library_key(polity, party_id), **name.model_dump()}
 
 
 def _links(polity: Polity) -> Iterator[Row]:
@@ -249,12 +211,17 @@ def _links(polity: Polity) -> Iterator[Row]:
     for party_id, party in polity.file.parties.items():
         for dataset in ("manifesto", "ches"):
             for number in filter(None, party.ids.get(dataset, "").split(";")):
-                yield {"party": _key(polity, party_id), "dataset": dataset, "id": int(number)}
+                yield {
+                    "party": library_key(polity, party_id),
+                    "dataset": dataset,
+                    "id": int(number),
+                }
 
 
 def _polities(polity: Polity) -> Iterator[Row]:
     """Yield the one row of a polity, as it last stood."""
-    file, government = polity.file, [*cabinets(polity)][-1].government
+    file, latest = polity.file, polity.on(polity.ends)
+    head, cabinet = latest.government.head, latest.cabinet
     head_of_state = last_election = next_election = None
     for entry in polity.history:
         match entry.what:
@@ -267,9 +234,9 @@ def _polities(polity: Polity) -> Iterator[Row]:
     yield {
         **file.model_dump(include={"name", "system", "term_years", "as_of"}),
         "office": file.head_of_government.title,
-        "leader": _person(polity, government.head),
-        "cabinet": [_key(polity, party) for party in government.cabinet],
-        "support": [_key(polity, party) for party in government.support],
+        "leader": head and latest.name(head),
+        "cabinet": [library_key(polity, party) for party in latest.parties_of(cabinet.parties)],
+        "support": [library_key(polity, party) for party in latest.parties_of(cabinet.support)],
         "head_of_state": _person(polity, head_of_state),
         "head_of_state_leads": file.head_of_state and int(file.head_of_state.leads),
         "last_election": last_election,
@@ -286,6 +253,48 @@ def _rules(polity: Polity) -> Iterator[Row]:
             "unchecked": int(not outline.is_checked),
             "sources": [source.describe().replace(";", ",") for source in outline.sources],
         }
+    elif constitution_files(LIBRARY / polity.id):
+        yield _outline_of(polity.on(polity.ends).procedure)
+
+
+def _outline_of(procedure: Procedure) -> Row:
+    """Return the votes of investiture and censure of a full constitution as an outline."""
+    rules = FormationRules.of(procedure)
+    row: dict[str, object] = {
+        "way": rules.investiture,
+        "cite": [rule.cite for rule in (rules.vote, rules.censure) if rule and rule.cite],
+        "says": f"in full: formateur list {procedure.country}",
+        "unchecked": int(rules.is_unchecked),
+        "sources": [
+            source.describe().replace(";", ",") for source in procedure.base_sources.values()
+        ],
+    }
+    if vote := rules.vote:
+        row["way"] = "election" if vote.votes_on == "candidates" else "vote"
+        row["needs"] = [str(ballot.needs) for ballot in vote.ballots]
+    if motion := rules.censure:
+        row |= {"censure": str(motion.needs), "constructive": int(motion.constructive)}
+    return row
+
+
+def _classes(polity: Polity) -> Iterator[Row]:
+    for party, classes in classification().parties.get(polity.id, {}).items():
+        if classes == "unjudged":
+            continue
+        for name, years in classes.items():
+            first, last = years.split("-")
+            yield {
+                "party": library_key(polity, party),
+                "class": name.removesuffix("_borderline"),
+                "borderline": name.endswith("_borderline"),
+                "first_year": int(first),
+                "last_year": int(last) if last else None,
+            }
+
+
+def _memberships(polity: Polity) -> Iterator[Row]:
+    if days := eu_memberships().get(polity.file.code):
+        yield {"from": days[0], "until": None if days[1] == date.max else days[1]}
 
 
 def _systems(polity: Polity) -> Iterator[Row]:
@@ -295,18 +304,30 @@ def _systems(polity: Polity) -> Iterator[Row]:
 
 
 def _sources(polity: Polity) -> Iterator[Row]:
-    for name, source in polity.sources.items():
-        yield {"source": _key(polity, name), **source.model_dump()}
+    """Yield the history's sources, and those of formations' files that a row cites."""
+    sources = dict(polity.sources)
+    for row in (*_compared("leaders", polity), *_compared("cabinets", polity)):
+        for key in row["sources"]:
+            formation, _, name = key.partition(":")[2].rpartition("/")
+            if formation:
+                sources[f"{formation}/{name}"] = polity.formation(formation).sources[name]
+    for name, source in sources.items():
+        yield {"source": library_key(polity, name), **source.model_dump()}
 
 
 TABLES: Mapping[str, Callable[[Polity], Iterator[Row]]] = {
+    "countries": partial(_compared, "countries"),
+    "cabinets": partial(_compared, "cabinets"),
+    "elections": partial(_compared, "elections"),
     "polities": _polities,
     "formations": _formations,
-    "leaders": _leaders,
+    "leaders": partial(_compared, "leaders"),
     "crises": _crises,
     "chambers": _chambers,
     "seats": _seats,
     "parties": _parties,
+    "classes": _classes,
+    "memberships": _memberships,
     "names": _names,
     "links": _links,
     "rules": _rules,
@@ -322,10 +343,11 @@ def world_table(name: str) -> Table:
     Parameters
     ----------
     name
-        ``formations`` (a row for each cabinet), ``chambers`` (each party's seats behind each
-        cabinet), ``seats`` (in each election or count), ``leaders``, ``crises`` (votes,
-        resignations and other acts), ``polities``, ``parties``,
-        their earlier ``names``, their ``links`` to other data sets, ``rules``, electoral
+        ``countries``, ``leaders``, ``cabinets`` or ``elections``, which ``formateur list`` shows
+        too. Or one with ids to join by: ``formations`` (a row for each dated cabinet), ``chambers``
+        (each party's seats behind it), ``seats`` (in each election or count), ``crises`` (votes,
+        resignations and other acts), ``polities``, their EU ``memberships``, ``parties``, their
+        ``classes``, earlier ``names`` and ``links`` to other data sets, ``rules``, electoral
         ``systems`` or ``sources``.
 
     Returns
@@ -347,7 +369,7 @@ def world_table(name: str) -> Table:
     """
     if name not in TABLES:
         raise UnknownNameError("table", name, TABLES)
-    columns = tuple(load_codebook(CODEBOOK)["tables"][name]["columns"])
+    columns = tuple(world_columns(name))
     rows = []
     for polity in polities():
         for row in TABLES[name](polity):
@@ -365,4 +387,9 @@ def _cell(value: object) -> object:
 def export(folder: Path) -> tuple[Path, ...]:
     """Write the tables and their codebook into a folder, and return the files written."""
     texts = ((name, world_table(name).to_csv()) for name in TABLES)
-    return write_package(folder, load_codebook(CODEBOOK), texts)
+    return write_package(folder, load_codebook(WORLD), texts)
+
+
+def export_database(path: Path) -> None:
+    """Write the tables, their keys and their codebook into one SQLite file."""
+    write_database(path, load_codebook(WORLD), ((name, world_table(name)) for name in TABLES))

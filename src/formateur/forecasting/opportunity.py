@@ -16,6 +16,7 @@ from formateur.errors import FormateurError
 from formateur.forecasting.precedents import Floats, Precedents
 from formateur.record.commitments import Together
 from formateur.record.countries import country, sovereign_of
+from formateur.record.party_classes import modelled_family
 from formateur.record.polity import Polity
 from formateur.record.schema import Party
 from formateur.record.situation import Situation
@@ -223,4 +224,5 @@ def _contender(
     place = sum(places) / len(places) if places else None
     is_known = actor in situation.blocs or actor in situation.parties
     name = situation.name(actor) if is_known else definitions[actor].on(situation.day).label
-    return Contender(actor, name.split(" (")[0], frozenset(lineage), place, own[0].family)
+    family = modelled_family(_required_polity(situation), parties[0], own[0].family, situation.day)
+    return Contender(actor, name.split(" (")[0], frozenset(lineage), place, family)

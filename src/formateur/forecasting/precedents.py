@@ -14,10 +14,9 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from formateur.record.events import Election
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
-from formateur.storage.summary import cabinets
+from formateur.storage.succession import cabinets, elections_of
 
 Floats = NDArray[np.floating]
 HALF = 0.5 + 1e-6  # of the seats; exactly half is no majority, however it is rounded
@@ -109,34 +108,25 @@ def past_cabinets(polity: Polity) -> tuple[PastCabinet, ...]:
     >>> sorted(scholz.parties), str(scholz.ended)
     (['fdp', 'gruene', 'spd'], '2024-11-07')
     """
-    distinct = []
-    previous = None
-    for cabinet in cabinets(polity):
-        identity = cabinet.government.head, {*cabinet.government.cabinet}, cabinet.government.status
-        is_restated = cabinet.event.kind == "cabinet" or cabinet.event.observed
-        if cabinet.is_first or identity != previous or not is_restated:
-            distinct.append(cabinet)
-        previous = identity
-    elections = [entry.day for entry in polity.history if isinstance(entry.what, Election)]
+    distinct = cabinets(polity)
+    elections = [entry.day for entry, _ in elections_of(polity)]
+    independents = {name for name, party in polity.file.parties.items() if party.independents}
     past = []
     for cabinet, successor in zip_longest(distinct, distinct[1:]):
-        government, chamber, began = cabinet.government, cabinet.chamber, cabinet.event.day
-        parties = {
-            party for party in government.cabinet if not polity.file.parties[party].independents
-        }
-        if government.status or not parties:
+        chamber, began, parties = cabinet.chamber, cabinet.began, {*cabinet.parties} - independents
+        if cabinet.status or not parties:
             continue
         ends = [day for day in elections if day > began]
-        ends += [successor.event.day] if successor else []
+        ends += [successor.began] if successor else []
         seats = chamber.seats if chamber else {}
         past.append(
             PastCabinet(
                 began,
                 min(ends, default=None),
                 cabinet.election,
-                government.head,
+                cabinet.head,
                 frozenset(parties),
-                government.party,
+                cabinet.party,
                 {party: number / chamber.members for party, number in seats.items() if chamber},
                 cabinet.is_first,
                 is_hung=bool(chamber and chamber.is_hung),

@@ -31,7 +31,7 @@ from formateur.record.events import Scheduled
 from formateur.record.polls import MIN_TOTAL, Poll, PollAverage
 from formateur.record.situation import Situation
 from formateur.scenarios.scenario import chamber_size, electoral_system_of, polity_of
-from formateur.storage.summary import SMALL_PARTY, Wait, all_waits
+from formateur.storage.waits import SMALL_PARTY, Wait, all_waits
 
 IMMINENT_DAYS = 90  # so shortly before an election, it decides who governs next
 TYPED_POLL_AGE = timedelta(days=7)  # a single poll errs no less than an average of the usual age

@@ -46,7 +46,7 @@ tables:
       ends: {date: the last day of the record}
       grade: "how well the formation is known: A, B or C"
       governed: {boolean: whether a government with full powers is in office on the last day}
-      days: {integer: "how long a government was waited for, the longest time if there were several; empty: none came"}
+      days: {integer: "how long a government was waited for, the longest time if there were several; empty: none came. It runs to the last step, as `days_to_confidence` in the world's table of elections; `days_to_form` there ends on taking office"}
   cabinets:
     row: a government that came into office in a formation, or that was to stay until the next
     key: [formation, number]

@@ -2,19 +2,20 @@
 name: governments-since-1945
 title: Governments since 1945
 about: |
-  The history of 217 polities as tables in UTF-8. An empty field is not known; a list has semicolons between its entries.
+  The history of every polity as tables in UTF-8. Start with countries, leaders, cabinets and elections, which `formateur list --table` shows too.
+  An empty field is not known or does not apply, and is never zero; a list has semicolons between its entries.
   The cabinets formed on a parliament elected since 1945 in 37 countries come from ParlGov, up to June 2023 (`source`: ParlGov).
   Since then the library has the governments of every polity, and before it some of some: take no rates from those.
   They were read in late 2026 from official results, news reports, the United Nations' list of heads of state and government, the CIA World Factbook and Wikipedia.
 
   Known faults: ParlGov's seats at an election are those behind its first cabinet, and seats that it does not list are counted as `others`.
   A party in a cabinet has no seats where its members were elected on another's list.
-  CDU and CSU are one party in ParlGov's rows and two in the others. ParlGov does not mark support from outside.
-  What happened within a formation that is followed day by day is in that formation's own export: acting heads and caretakers (16 of ParlGov's), and parties or seats that changed sides.
-  The cabinet before it here lasts until the one that came of it.
+  CDU and CSU are one party in ParlGov's rows and two in the others. ParlGov does not mark support from outside, and names no head of Switzerland's cabinets.
+  Far right, far left and populist are the judgements of The PopuList (https://popu-list.org), for 31 European countries since 1989.
 cite: >-
   Döring, Quaas, Hesse and Manow (2023), Parliaments and governments database (ParlGov), development version of 4
-  November 2023; Döring and Regel (2019), Party Facts, Party Politics 25(2), 97-109; and the library of
+  November 2023; Döring and Regel (2019), Party Facts, Party Politics 25(2), 97-109; Rooduijn and others (2024),
+  The PopuList, British Journal of Political Science 54(3), 969-978; and the library of
 licenses:
   - name: CC-BY-4.0
     title: Creative Commons Attribution 4.0; what comes from ParlGov and Wikidata is under CC0 1.0
@@ -24,6 +25,8 @@ sources:
     path: https://www.parlgov.org
   - title: Party Facts
     path: https://partyfacts.herokuapp.com
+  - title: The PopuList
+    path: https://popu-list.org
   - title: Official results, reports and data sets, each named in the table of sources
     path: sources.csv
 everywhere:
@@ -31,10 +34,216 @@ everywhere:
   party: "the party: its polity's code and its id there, such as DEU:spd"
   name: its name in English
   native: its name in its own language
-  leader: the head of government; nobody leads Switzerland's cabinets in ParlGov
-  sources: see the table of sources
+  leader: the head of government
+  sources: {list: see the table of sources}
   unchecked: {integer: 1 if all or part of it has not been checked against a source}
+  region: its continent, by the United Nations' standard M49
+  subregion: its part of that continent, such as Northern Europe
+  sovereign: {boolean: "a state, and not a part of one or the EU"}
+  eu: {boolean: a member of the European Union or Community at the time}
+  is_assumed: {boolean: it rests on events that you have added; never in an export}
+  person: "the head of government: their polity's code and their id there"
+  woman: {boolean: the leader is a woman}
+  leader_party: the party of the leader on taking office, or independent
+  leader_family: "the family of that party in ParlGov, whose right-wing does not mean far right"
+  started: {date: "the first day in office; many sources give that of the vote or the appointment, before the oath"}
+  ended: {date: "the day on which it was replaced or its head was gone, not that of a resignation"}
+  days_in_office: {integer: "without a break, caretaking included; if it has not ended, until the record's last day or the day asked"}
+  in_office: {boolean: it had not ended on the record's last day}
+  caretaker: {boolean: "it began as an acting, caretaker or non-partisan government; most that only stay on after an election or a fall are not marked"}
+  how: "how it came: elected (by parliament), confidence, appointed, people, acting, coup or succession. It is rarely on record: for coups, see cause"
+  cause: >-
+    what ended it: election, dissolution, lost vote, resigned, gave notice, partner left, deposed (by the own party),
+    dismissed, suspended, removed, coup, overthrown, died or killed. Of several acts the gravest counts, so
+    one who resigns after a revolt or a walkout is under resigned (see partner_left); election means that no earlier act is known
+  cause_date: {date: the day of the act that ended it}
+  cause_unchecked: {integer: 1 if that act rests on general knowledge}
+  lost_vote: {date: "the last day on which it lost a vote of confidence or censure, or one that it took as such; some are not on record"}
+  parties: {list: "the parties in the cabinet, under their names of that time"}
+  party_count: {integer: "the number of parties in the cabinet; a joint list may count as one"}
+  support: {list: "the parties that are on record as supporting it from outside; before 2023 most are missing"}
+  families: {list: "the families of the cabinet's parties in ParlGov, such as green, liberal or social democratic"}
+  type:
+    list: >-
+      majority or minority, by the seats of the cabinet's own parties; supported, if outside support on record gives a
+      minority a majority; single-party or coalition; surplus, if it has a party to spare; or non-partisan
+  seats: {integer: the seats of the cabinet's parties and of its outside support}
+  cabinet_seats: {integer: the seats of the cabinet's parties alone}
+  members: {integer: the seats in the chamber}
+  seat_share: {number: "the seats of the cabinet and its outside support, in per cent"}
+  margin: {integer: "the seats that it can lose and keep a majority of all members, with outside support; below zero, those that it lacks"}
+  seats_as_of: {date: the day of the election or count that the seats are from}
+  largest_in: {boolean: the party with most seats is in the cabinet}
+  far_right: {boolean: a far-right party is in the cabinet; outside support does not count}
+  far_right_parties: {list: the far-right parties in the cabinet}
+  far_left: {boolean: a far-left party is in the cabinet; outside support does not count}
+  far_left_parties: {list: the far-left parties in the cabinet}
+  populist: {boolean: a populist party is in the cabinet; outside support does not count}
+  populist_parties: {list: the populist parties in the cabinet}
+  fragmentation: {number: "the effective number of parties by seats (Laakso and Taagepera 1979), each independent counted as one"}
 tables:
+  countries:
+    row: a country, a part of one with its own government, or the EU, on the last day of its record
+    key: [country]
+    columns:
+      polity: its id
+      name:
+      name_in_sentence: its name with any article
+      region:
+      subregion:
+      state: "the first that holds of forming, caretaker, election (called), minority, majority (with outside support) and uncounted"
+      leader: the head of government, or a head of state who rules over them
+      seats:
+      members:
+      next_date: {date: "the next date of any kind; the last day of its month or year, if no more is known"}
+      next_kind: "what is due then, such as election, vote or deadline"
+      next_precision: "day, month or year"
+      next_is_fixed: {boolean: "that date is set, and not only the last that the law allows"}
+      begins: {date: the first day of its record}
+      as_of: {date: the day of which the row is true}
+      is_day_by_day: {boolean: that day is in a formation that is followed day by day}
+      is_assumed:
+      cabinet_type: "majority, supported minority or minority, as in the brief"
+      country:
+      sovereign:
+      eu:
+      age_days: {integer: "the days from as_of until today; in an export, until the record's date"}
+      system: "today's: parliamentary, semi-presidential, presidential, monarchy, one-party, transitional or supranational"
+      head: the head of government
+      caretaker: {boolean: "the government is acting, or only stays on until the next is formed"}
+      woman:
+      leader_party:
+      leader_family:
+      started: {date: the first day of the leader's unbroken term as head of government}
+      days_in_office:
+      days_waited: {integer: "the days since the election or the fall, while a government is being formed"}
+      parties:
+      party_count:
+      support:
+      families:
+      type:
+      cabinet_seats:
+      seat_share:
+      margin:
+      seats_as_of:
+      largest_in:
+      far_right:
+      far_right_parties:
+      far_left:
+      far_left_parties:
+      populist:
+      populist_parties:
+      fragmentation:
+      risk: >-
+        the forecast's band for a change of leader or parties, or an election, within a year: high (over 40%), medium or
+        low (20% or less). It rests on seats and the past, not the news, and is not given within 18 months of an election
+      last_election: {date: the last election of the first chamber}
+      next_election: {partial date: "that of the first chamber: the day, month or year that is set, or else the last that the law allows"}
+      election_is_set: {boolean: that date is set}
+      term_years: {integer: the most years between two elections today}
+      electoral_system: "today's: nationwide, levelled, districts (three kinds of lists), mixed, single seats or transferable vote"
+      threshold: {number: "the share of votes, in per cent, that a party needs for seats today; mostly unchecked"}
+      dissolvable: {boolean: "parliament can be dissolved early, by the rules on record or as it was in the last ten years"}
+      investiture: "vote (a new government must win one), negative (it takes office unless voted down), appointment (no vote) or people (they elect its head)"
+      investiture_needs: {list: "what that vote needs, ballot by ballot"}
+      censure: "what a motion of no confidence needs, or none"
+      constructive: {boolean: a motion of no confidence must elect a successor}
+      rules_unchecked: {boolean: the rules of these votes were not read in the text}
+  cabinets:
+    row: a cabinet, with the parties and seats of its first day, or the latest if it is in office
+    key: [formation]
+    refers: {countries: {country: country}}
+    columns:
+      formation: "its polity's code and its first day on record, as in formations"
+      country:
+      name:
+      region:
+      subregion:
+      sovereign:
+      eu:
+      cabinet: "its name in ParlGov, such as Merkel III"
+      leader:
+      person:
+      woman:
+      leader_party:
+      leader_family:
+      started:
+      ended:
+      days_in_office:
+      in_office:
+      caretaker:
+      how:
+      election: {date: the last election on record before it}
+      as_of: {date: the day from which it had these parties and seats}
+      partner_left: {boolean: "a party is on record as leaving it, whatever followed"}
+      left_parties: {list: the parties that are on record as leaving it}
+      first_after_election: {boolean: it is the first cabinet after that election that is no caretaker}
+      seats:
+      members:
+      parties:
+      party_count:
+      support:
+      families:
+      type:
+      cabinet_seats:
+      seat_share:
+      margin:
+      seats_as_of:
+      largest_in:
+      far_right:
+      far_right_parties:
+      far_left:
+      far_left_parties:
+      populist:
+      populist_parties:
+      cause:
+      cause_date:
+      cause_unchecked:
+      lost_vote:
+      sources:
+      unchecked:
+      is_assumed:
+  elections:
+    row: an election of the first chamber, with the government that came of it
+    key: [country, election]
+    refers: {countries: {country: country}}
+    columns:
+      country:
+      name:
+      region:
+      subregion:
+      sovereign:
+      eu:
+      election: {date: polling day}
+      latest: {boolean: it is the polity's last on record}
+      days_since_previous: {integer: the days since the election before it on record}
+      early: {boolean: "it came more than half a year before the end of a term of today's length"}
+      seated: {list: the parties and lists on record as winning seats}
+      result: {list: each of them with its seats}
+      loser: the party that lost most seats
+      seats_lost: {integer: "the most seats that a party lost, also by a change of alliances or of the chamber's size; not known if it has none left, since it may have a new name"}
+      gainer: the party that gained most seats
+      seats_gained: {integer: "the most seats that a party gained, also by a change of alliances or of the chamber's size; not known if it had none, since it may have a new name"}
+      largest: {list: "the party or list with most seats, or those that are tied"}
+      largest_seats: {integer: the seats of the largest party}
+      largest_share: {number: "the seats of the largest party, in per cent"}
+      members:
+      hung: {boolean: no party or list won more than half of the seats}
+      seated_parties: {integer: "the parties or lists on record as winning seats; small ones may be missing"}
+      fragmentation:
+      outcome: "government; another election (only caretakers until then); open; or no formation (under a president)"
+      days_waited: {integer: "the days from polling day until a government, another election or the record's last day"}
+      days_to_form: {integer: "the days from polling day until a government that is no caretaker took office, which may be before its vote of confidence; 0 for many that simply stayed on"}
+      days_to_confidence: {integer: "the days until the last step of the procedure, such as that vote, in formations that are followed day by day"}
+      formed: {date: the day on which that government took office}
+      leader:
+      new_leader: {boolean: its head is not the one of the day before the election}
+      parties:
+      largest_in:
+      largest_leads: {boolean: its head is of the party with most seats}
+      sources:
+      unchecked:
+      is_assumed:
   polities:
     row: a country, or a part of one with its own government, as it last stood
     key: [country]
@@ -72,11 +281,11 @@ tables:
       parliamentary: {integer: "0 if no formation followed `election`, as under a president, or none is on record"}
       how: "elected: by parliament; confidence: parliament voted on the government; appointed: without a vote; people: elected by the people; acting; coup; succession: by law, after a death or a resignation"
       type: >-
-        on its first day, by its parties that have seats: single-party majority, minimal winning coalition, surplus
+        on its first day: single-party majority, minimal winning coalition, surplus
         coalition (a majority without its smallest party too), single-party minority, minority coalition (half of
         `members` or less), or non-partisan (no party is listed in it). Empty if its parties are not on record, or if its majority hangs on
-        independents or on seats that are not listed
-      ended: {date: "the day on which the next cabinet started, not that of a resignation; empty for the last of a polity"}
+        independents or on seats that are not listed, or if its parties have a majority on one list
+      ended: {date: "the day on which the next cabinet started, not that of a resignation; empty for the last of a polity, and if that day is not on record"}
       duration: {integer: days from `started` to `ended`}
       end: >-
         the first of these that sets the next cabinet apart: election (a new chamber, early or not), leader, parties,
@@ -87,10 +296,11 @@ tables:
       unchecked:
       cause: >-
         what ended it: election, dissolution, lost vote, resigned, gave notice, partner left, deposed (by the own party),
-        dismissed, impeached, suspended, removed, coup, overthrown, died, killed, or unknown (early, for a cause that is
+        dismissed, suspended, removed, coup, overthrown, died, killed, or unknown (early, for a cause that is
         not on record). Empty if nothing is on record. Of several acts the gravest counts; election means that no earlier one is known
       cause_date: {date: the day of that act}
       cause_unchecked: {integer: 1 if that act rests on general knowledge}
+      in_office:
   leaders:
     row: an unbroken term of a head of government; before a polity's cabinets are on record, of whoever led it
     key: [country, from]
@@ -105,16 +315,38 @@ tables:
       observed: {integer: 1 if the term began on an earlier day that is not on record}
       sources:
       unchecked:
-      cause: what ended their last cabinet with full powers, as in `formations`
-      cause_date: {date: the day of that act}
-      cause_unchecked: {integer: 1 if that act rests on general knowledge}
+      cause: >-
+        what ended their last cabinet with full powers: election, dissolution, lost vote, resigned, gave notice, partner
+        left, deposed (by the own party), dismissed, suspended, removed, coup, overthrown, died or killed. Of
+        several acts the gravest counts, so one who resigns after a revolt may be under resigned
+      cause_date:
+      cause_unchecked:
+      name:
+      region:
+      subregion:
+      sovereign:
+      eu:
+      person:
+      woman:
+      leader_party:
+      leader_family:
+      started:
+      ended:
+      days_in_office:
+      in_office:
+      caretaker:
+      how:
+      lost_vote:
+      other_office: {boolean: "they led from another office than today's head of government, such as the presidency"}
+      term: {integer: "1 for their first term on record, 2 after a comeback, and so on"}
+      is_assumed:
   crises:
     row: an act by which a government or leader fell or survived, outside the formations that are followed day by day
     refers: {polities: {country: country}}
     columns:
       country:
       date: {date: "its day; the earliest, where sources differ"}
-      act: a `cause` of `formations` (ended for unknown), won vote, stays, acquitted or reinstated
+      act: a `cause` of `formations` (ended for unknown), impeached, won vote, stays, acquitted or reinstated
       leader:
       title: their office, if they were not the head of government on record
       by: who did it, or a partner that left and whose seats are not on record
@@ -169,6 +401,24 @@ tables:
       parlgov: its number in ParlGov
       partyfacts: its number in Party Facts
       wikidata: its item in Wikidata
+  classes:
+    row: the years in which The PopuList calls a party far right, far left or populist
+    key: [party, class, borderline]
+    refers: {parties: {party: party}}
+    columns:
+      party:
+      class: far_right, far_left or populist
+      borderline: {boolean: it is only a borderline case}
+      first_year: {integer: "1989 at the earliest"}
+      last_year: {integer: empty if it still was when the classification ended}
+  memberships:
+    row: a member of the European Union or Community
+    key: [country]
+    refers: {countries: {country: country}}
+    columns:
+      country:
+      from: {date: its first day as a member}
+      until: {date: its last; empty if it still is one}
   names:
     row: an earlier name of a party
     key: [party, until]
@@ -188,7 +438,7 @@ tables:
       dataset: manifesto (Manifesto Project) or ches (Chapel Hill Expert Survey)
       id: {integer: "`party` in the Manifesto Project, `party_id` in the Chapel Hill survey"}
   rules:
-    row: the outline of how a government is made, in a polity whose constitution the library does not have in full
+    row: the outline of how a government is made; where the library has the constitution in full, only its votes of investiture and censure
     key: [country]
     columns:
       country:
@@ -229,7 +479,7 @@ tables:
       confidence: "medium: read in an account of the law; low: general knowledge, and neither the law nor its latest changes were read"
       source: where it was read
   sources:
-    row: a source that a polity's history cites
+    row: a source that a polity's history or one of these rows cites
     key: [source]
     columns:
       source: its polity's code and its id there

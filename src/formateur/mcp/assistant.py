@@ -37,6 +37,8 @@ from formateur.report.document.sections import Chronology, DatedLine, Lead, Repo
 from formateur.report.listings.stale import stale_report
 from formateur.report.parts.counts import chamber_count
 from formateur.report.wording.assemble import build_report, dateline, sources_of
+from formateur.report.world.list_report import columns_report, list_report
+from formateur.report.world.query import Query
 from formateur.scenarios.scenario import Scenario
 from formateur.storage.files import load_formation, load_or_library
 from formateur.storage.lookup import find_formation, is_formation_id
@@ -49,7 +51,7 @@ from formateur.web.search import (
     other_entries,
 )
 
-MAX_LINES, MAX_ROUTES = 10, 5
+MAX_LINES, MAX_ROUTES, MAX_ROWS = 10, 5, 250
 
 
 class ReportData(BaseModel):
@@ -229,6 +231,35 @@ class Assistant:
         )
         sections = (Lead(tuple(lead)), Chronology("events", "", tuple(lines[:MAX_LINES])), in_force)
         return self._answer_under(build_report("record", situation, sections), scenario)
+
+    def compare(
+        self,
+        table: str = "countries",
+        places: Sequence[str] = (),
+        region: str = "",
+        since: str = "",
+        day: str = "",
+        where: Sequence[str] = (),
+        sort: str = "",
+        limit: Annotated[int, Field(ge=1, le=MAX_ROWS)] = MAX_LINES,
+        columns: bool = False,
+    ) -> Result:
+        """Count, filter and sort countries, leaders, cabinets or elections.
+
+        Like since 2024, region EU, where type=minority, sort -margin. columns: list them.
+        """
+        query = Query.parse(
+            table,
+            places=places,
+            region=region or None,
+            since=since or None,
+            day=day or None,
+            where=where,
+            sort=sort or None,
+        )
+        if columns:
+            return _result(columns_report(query.table))
+        return _result(list_report(query, today(), limit))
 
     def overdue(self, place: str = "") -> Result:
         """Votes, elections and deadlines that have passed with no outcome on record.

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from functools import wraps
+from inspect import getdoc
 from itertools import chain
 from typing import Any
 
@@ -80,6 +81,7 @@ def build_server(url: str | None, *, allow_write: bool = False) -> MCPServer:
         assistant.what_if,
         assistant.coalitions,
         assistant.forecast,
+        assistant.compare,
         assistant.events,
         assistant.overdue,
     ):
@@ -114,6 +116,7 @@ def _as_tool(method: Callable[..., Any]) -> Callable[..., Any]:
         except (FormateurError, OSError) as error:
             raise ToolError(str(error)) from None
 
+    tool.__doc__ = getdoc(method)  # without its indentation, which an assistant would pay for
     return tool
 
 

@@ -2,7 +2,7 @@
 
 Entries are JSON, so reading one cannot run code. Each is headed by a digest of the files and the
 code that it was computed from, and is used only while these are unchanged. The cache can be deleted
-at any time. A wheel comes with it filled (``tools/fill_cache.py``). An installed record uses those
+at any time. A wheel comes with it filled (``releases/prefill.py``). An installed record uses those
 entries where its files are the same, and keeps the others in its own folder.
 """
 
@@ -24,6 +24,7 @@ from formateur.version import __version__
 PACKAGE = PACKAGED.parent
 CACHE_FOLDER = PACKAGE / CACHE_NAME
 DERIVED = ("__pycache__", CACHE_FOLDER.name)  # folders of what is made from the other files
+SHARED_FILES = ("party-classes.yaml", "world-regions.yaml")
 READING_PACKAGES = ("voting", "constitution", "record", "syntax", "storage")
 
 
@@ -42,14 +43,26 @@ def cached(name: str, sources: Iterable[Path], compute: Callable[[], Any]) -> An
     return _cached(name, f"{_reading_code_digest()} {digest(sources)}\n", compute)
 
 
-def cached_row(table: str, polity_id: str, compute: Callable[[str], Any]) -> Any:
-    """Cache ``compute(polity_id)``, which depends on the program, that polity and its region.
+def cached_row(
+    table: str,
+    polity_id: str,
+    compute: Callable[[], Any],
+    also: Iterable[Path] = (),
+    own_file: Path | None = None,
+) -> Any:
+    """Cache what depends on the program, one polity, the `SHARED_FILES` and those ``also`` given.
 
-    So after a change to the record, a table of all polities needs only the rows that differ.
+    So after a change to the record, a table of all polities needs only the rows that differ. What
+    rests on a user's ``own_file`` is kept in their own folder.
     """
-    sources = (*files_in(LIBRARY / polity_id), LIBRARY / "world-regions.yaml")
-    heading = f"{_installed_digests()[0]} {digest(sources)}\n"
-    return _cached(f"{polity_id}.{table}", heading, lambda: compute(polity_id))
+    sources = [*files_in(LIBRARY / polity_id), *(LIBRARY / name for name in SHARED_FILES), *also]
+    folders = []
+    if own_file:
+        sources.append(own_file)
+        folders.append(cache_folder() / "merged")
+    language = os.environ.get("FORMATEUR_LANGUAGE", "")
+    heading = f"{_program_digest()} {digest(sources)} {language}\n"
+    return _cached(f"{polity_id}.{table}", heading, compute, folders)
 
 
 def cached_for_user(polity_id: str, own_files: Sequence[Path], compute: Callable[[], Any]) -> Any:
@@ -142,9 +155,14 @@ class CacheKey(NamedTuple):
 def cache_key() -> CacheKey:
     """Return the key of this installation, with the user's own records and polls as they are."""
     own_files = [*user_folder().glob("records/*.yaml"), *user_folder().glob("polls/*.csv")]
-    return CacheKey(__version__, *_installed_digests(), digest(sorted(own_files)))
+    return CacheKey(__version__, _program_digest(), _library_digest(), digest(sorted(own_files)))
 
 
 @cache
-def _installed_digests() -> tuple[str, str]:
-    return digest(program_files()), digest(files_in(LIBRARY))
+def _program_digest() -> str:
+    return digest(program_files())
+
+
+@cache
+def _library_digest() -> str:
+    return digest(files_in(LIBRARY))

@@ -7,6 +7,7 @@ Unicode's CLDR.
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from datetime import date
 from difflib import get_close_matches
 from functools import cache
 from typing import Any
@@ -230,3 +231,23 @@ def world_regions() -> Mapping[str, tuple[str, str]]:
         for subregion, codes in subregions.items():
             regions |= dict.fromkeys(codes, (region, subregion))
     return regions
+
+
+@cache
+def eu_memberships() -> Mapping[str, tuple[date, date]]:
+    """Return each member's first and last day in the EU, by its code; ``date.max`` if it still is.
+
+    >>> [str(day) for day in eu_memberships()["GBR"]]
+    ['1973-01-01', '2020-01-31']
+    """
+    return {
+        code: (date.fromisoformat(first), date.fromisoformat(last[0]) if last else date.max)
+        for code, (first, *last) in read_data(LIBRARY / "world-regions.yaml")["eu"].items()
+    }
+
+
+@cache
+def country_groups() -> Mapping[str, frozenset[str]]:
+    """Return the codes of the members of the G7 and other groups, by the group's name."""
+    groups = read_data(LIBRARY / "world-regions.yaml")["groups"]
+    return {name: frozenset(codes) for name, codes in groups.items()}

@@ -17,6 +17,7 @@ SHARED_TOPICS = {
     "*.txt": "the notes on licences and credits",
     "audits/*": "the checked reports",
     "front.yaml": "the site's example",
+    "party-classes.yaml": "the classification of parties",
     "places.yaml": "the names of places",
     "world-regions.yaml": "the regions of the world",
 }

@@ -26,7 +26,7 @@ from formateur.storage.archive import (
 
 # Users' files and links name polities, formations and constitutions, so these may not vanish.
 OPTIONAL_FILE = re.compile(r"audits/.*|.*(\.csv|\.examples\.yaml|/constitution\.yaml)")
-Progress = Callable[[str], None]
+Progress = Callable[[str, float], None]  # a step, and how much of its stage is then done, of 1
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,7 +75,7 @@ def fetch_archive(source: str) -> Archive:
 
 
 def prepare(
-    store: Store, archive: Archive, today: date, progress: Progress = lambda _: None
+    store: Store, archive: Archive, today: date, progress: Progress = lambda *_: None
 ) -> Candidate:
     """Unpack and check an archive; `Store.switch` then installs the candidate's release.
 
@@ -126,8 +126,8 @@ def _inspect(old: Path, new: Path, progress: Progress) -> dict[str, list[str]]:
     ) as process:
         for line in process.stdout or ():
             match json.loads(line):
-                case {"step": step}:
-                    progress(step)
+                case {"step": step, "done": done}:
+                    progress(step, done)
                 case {"problem": problem}:
                     problems.append(printable(problem))
                 case {"polity": polity_id, "lines": lines}:

@@ -17,7 +17,14 @@ from typing import Literal
 
 from formateur.errors import FormateurError
 from formateur.news.reading import read_report
-from formateur.record.countries import PLACES, countries, sovereign_of, world_regions
+from formateur.record.countries import (
+    PLACES,
+    countries,
+    country_groups,
+    eu_memberships,
+    sovereign_of,
+    world_regions,
+)
 from formateur.record.library import (
     LIBRARY,
     POLITY_FILE,
@@ -26,19 +33,18 @@ from formateur.record.library import (
     library_polities,
     read_data,
 )
+from formateur.record.party_classes import classification
 from formateur.record.polls import Poll
 from formateur.releases.changes import describe_polity, describe_shared
+from formateur.releases.prefill import fill_polity, fill_shared
 from formateur.report.answers.brief import brief
-from formateur.report.listings.polity_row import library_row
 from formateur.storage.archive import Archive
 from formateur.storage.audit import library_audits
 from formateur.storage.file_checks import check_file
 from formateur.storage.files import load_formation
 from formateur.storage.formats.yaml_reader import read_yaml
-from formateur.storage.lookup import actor_names, formation_headers
 from formateur.storage.polities import library_polity
 from formateur.storage.poll_files import LICENCES, shipped_averages, shipped_polls
-from formateur.storage.summary import all_waits
 from formateur.voting.scalars import FrozenModel, Text
 from formateur.web.views.polity_page import PolityPage
 
@@ -69,6 +75,8 @@ def inspect(old: Path) -> None:
         [(f"the polls of {name}", partial(_poll_problems, name)) for name in changed],
         [("what all countries share", _shared_problems)],
         [(f"the answers for {name}", partial(_try, name, changed[name], old)) for name in changed],
+        [(f"the tables of {name}", partial(fill_polity, name)) for name in library_polities()],
+        [("the tables of the world", fill_shared)],
     ]
     if all(map(_passes, stages)) and shared:
         _send(polity=SHARED, lines=describe_shared(shared))
@@ -77,7 +85,7 @@ def inspect(old: Path) -> None:
 def _passes(steps: Sequence[Step]) -> bool:
     problems: list[str] = []
     for number, (name, find_problems) in enumerate(steps, 1):
-        _send(step=f"{name} ({number} of {len(steps)})")
+        _send(step=name, done=number / len(steps))
         faulthandler.dump_traceback_later(STEP_SECONDS, exit=True)
         try:
             problems += find_problems() or ()
@@ -148,8 +156,12 @@ def _poll_problems(polity_id: str) -> Iterator[str]:
 
 
 def _shared_problems() -> Iterator[str]:
-    for fill_cache in (actor_names, formation_headers, all_waits):
-        fill_cache()
+    for read in (eu_memberships, country_groups):
+        read()
+    for polity_id, parties in classification().parties.items():
+        known = library_polity(polity_id).file.parties if polity_id in library_polities() else {}
+        for party in sorted(parties.keys() - known.keys()):
+            yield f"party-classes.yaml names the unknown party {party!r} of {polity_id}"
     for name in library_audits():
         read_report(name)
     lead = read_yaml(LIBRARY / "front.yaml").data["lead"]
@@ -160,10 +172,9 @@ def _shared_problems() -> Iterator[str]:
 
 
 def _try(polity_id: str, files: Sequence[str], old: Path) -> None:
-    """Work out a polity's row, page and brief for its last day, and say what has changed."""
+    """Work out a polity's page and brief for its last day, and say what has changed."""
     polity = library_polity(polity_id)
     situation = polity.on(polity.ends)
-    library_row(polity_id, has_own_events=False)
     PolityPage(situation).html()
     lines = describe_polity(polity, old / polity_id, files, brief(situation).headline)
     _send(polity=polity_id, lines=lines)

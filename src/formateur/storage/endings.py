@@ -12,15 +12,16 @@ from formateur.record import events
 from formateur.record.event import Entry
 from formateur.record.fates import Fate, Gravity
 from formateur.record.polity import Polity
-from formateur.storage.summary import CabinetSpell, distinct_cabinets
+from formateur.storage.succession import CabinetSpell, cabinets
 
 ELECTION, DISSOLUTION, RECOVERY = "election", "dissolution", "recovery"
 # Of several acts that ended one cabinet, the first in this order is told.
 CAUSES = (
     *(fate for fate in Fate if fate.gravity is Gravity.GONE),
     *(Fate.LOST_VOTE, Fate.DISMISSED, Fate.SUSPENDED, Fate.DEPOSED, Fate.RESIGNED, Fate.NOTICE),
-    *(Fate.IMPEACHED, DISSOLUTION, Fate.PARTNER_LEFT, Fate.ENDED),
+    *(DISSOLUTION, Fate.PARTNER_LEFT, Fate.ENDED),
 )
+COUP_DAYS = 7  # a cabinet that ends so soon after a coup against the head of state fell with them
 EXIT_DAYS = 90  # a cabinet that outlives a partner's exit for longer has not ended by it
 
 
@@ -35,6 +36,11 @@ class Ending(NamedTuple):
         """False if only its day is known."""
         return self.cause != Fate.ENDED
 
+    @property
+    def is_fall(self) -> bool:
+        """True unless it ended by an election, or by a partner's exit that its head survived."""
+        return isinstance(self.cause, Fate) and self.cause.gravity > Gravity.WEAKENED
+
 
 def cabinet_endings(
     polity: Polity, day: date = date.max
@@ -45,30 +51,29 @@ def cabinet_endings(
     --------
     >>> import formateur as fm
     >>> cabinet, end = cabinet_endings(fm.load("Britain"), date(1979, 4, 30))[-1]
-    >>> cabinet.government.name, str(end.cause), str(end.entry.day)
+    >>> cabinet.name, str(end.cause), str(end.entry.day)
     ('Callaghan', 'lost vote', '1979-03-28')
     """
-    cabinets = [
-        cabinet
-        for cabinet in distinct_cabinets(polity)
-        if max(cabinet.event.day, cabinet.event.known or date.min) <= day
-    ]
+    known = [cabinet for cabinet in cabinets(polity) if cabinet.known <= day]
     acts = [act for act in _acts(polity) if act.entry.known <= day]
     return [
         (cabinet, _ending(cabinet, successor, acts))
-        for cabinet, successor in zip_longest(cabinets, cabinets[1:])
+        for cabinet, successor in zip_longest(known, known[1:])
     ]
 
 
 def _ending(
     cabinet: CabinetSpell, successor: CabinetSpell | None, acts: Sequence[Ending]
 ) -> Ending | None:
-    last_day = successor.event.day if successor else date.max
+    last_day = successor.began if successor else date.max
     own: list[Ending] = []
     for act in acts:
-        is_theirs = getattr(act.entry.what, "who", None) in (None, cabinet.government.head)
-        if is_theirs and cabinet.event.day < act.entry.day <= last_day:
-            own = [] if act.cause == RECOVERY else [*own, act]
+        if not _concerns(act, cabinet, last_day):
+            continue
+        if act.cause != RECOVERY:
+            own.append(act)
+        elif act.entry.day < last_day:  # on that day, the head returns with a new cabinet
+            own.clear()
     # What follows an election, such as a formal resignation, is no cause.
     early = [*takewhile(lambda act: act.cause != ELECTION, own)]
     election = next(iter(own[len(early) :]), None)
@@ -79,30 +84,49 @@ def _ending(
 
 def _is_terminal(act: Ending, end: date) -> bool:
     """False for what a cabinet has outlived, or may yet outlive."""
+    if act.cause == Fate.IMPEACHED:  # only a conviction or a resignation ends a term
+        return False
     if act.cause == Fate.PARTNER_LEFT:
         return (end - act.entry.day).days <= EXIT_DAYS
     is_threat = isinstance(act.cause, Fate) and act.cause.gravity is Gravity.THREATENED
     return not is_threat or end < date.max
 
 
+def lost_votes(polity: Polity, since: CabinetSpell, last_day: date) -> list[Entry]:
+    """Return the confidence votes that a cabinet's head lost until a day, whatever followed."""
+    lost = (act for act in _acts(polity) if act.cause == Fate.LOST_VOTE)
+    return [act.entry for act in lost if _concerns(act, since, last_day)]
+
+
+def _concerns(act: Ending, cabinet: CabinetSpell, last_day: date) -> bool:
+    is_theirs = getattr(act.entry.what, "who", None) in (None, cabinet.head)
+    if act.cause in (Fate.COUP, Fate.OVERTHROWN) and (last_day - act.entry.day).days <= COUP_DAYS:
+        is_theirs = True
+    return is_theirs and cabinet.began < act.entry.day <= last_day
+
+
 @lru_cache(4)  # the pages of all its days share them
 def _acts(polity: Polity) -> list[Ending]:
     """Return every act of a polity that may end a cabinet or save it, in order."""
-    causes = [(entry, _cause_of(entry, polity)) for entry in polity.history]
-    causes += _followed_causes(polity)
-    return sorted(
-        (Ending(cause, entry) for entry, cause in causes if cause), key=lambda act: act.entry.order
-    )
+    causes = ((entry, _cause_of(entry, polity)) for entry in polity.log)
+    acts = [Ending(cause, entry) for entry, cause in causes if cause]
+    return sorted([*acts, *_procedural_acts(polity)], key=lambda act: act.entry.order)
 
 
-def _followed_causes(polity: Polity) -> Iterator[tuple[Entry, str | None]]:
-    for days in (days for days in polity.ranges if days.is_day_by_day):
+def _procedural_acts(polity: Polity) -> Iterator[Ending]:
+    """Yield the acts in formations' own files, and those that only the procedure explains."""
+    steps = [
+        entry for entry in polity.log if isinstance(entry.what, events.HeldBallot | events.Act)
+    ]
+    for days in polity.ranges:
+        if not (days.is_day_by_day or any(entry.day in days for entry in steps)):
+            continue
         formation = polity.formation(days.id)
         annulled = {entry.what.annulled_id for entry in formation.entries}
         for entry in formation.entries:
-            if not entry.origin and entry.id not in annulled:
-                cause = _cause_of(entry, polity) or _cause_in(entry, formation.constitution.base)
-                yield entry, cause
+            cause = _cause_of(entry, polity) or _cause_in(entry, formation.constitution.base)
+            if cause and entry.id not in annulled and (not entry.origin or entry in steps):
+                yield Ending(cause, entry)
 
 
 def _cause_of(entry: Entry, polity: Polity) -> str | None:

@@ -20,7 +20,7 @@ from formateur.report.timeline.follow import (
     Evening,
     FollowedCountry,
     describe_coverage,
-    evenings_of,
+    evenings_backwards,
 )
 from formateur.web.addresses import FEED_PREFIX, day_address
 from formateur.web.render import templates
@@ -61,13 +61,8 @@ def latest_news(followed: Sequence[FollowedCountry]) -> Iterator[NewsItem]:
 
 
 def _evenings_backwards(country: FollowedCountry) -> Iterator[NewsItem]:
-    polity = country.latest.formation.record
-    ranges = (days for days in reversed(polity.ranges) if days.begins <= country.until)
-    for formation in (polity.formation(days.id) for days in ranges):
-        evenings = reversed(list(evenings_of(formation)))
-        yield from (
-            NewsItem(country, evening) for evening in evenings if evening.day <= country.until
-        )
+    for evening in evenings_backwards(country.latest.formation.record, country.until):
+        yield NewsItem(country, evening)
 
 
 def _day_of(item: NewsItem) -> date:

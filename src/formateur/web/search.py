@@ -11,7 +11,6 @@ from typing import Any
 
 from formateur.formatting import ASCII_LETTERS, capitalize
 from formateur.record.countries import countries, country, places
-from formateur.record.events import GovernmentChange
 from formateur.record.library import (
     library_constitutions,
     library_formations,
@@ -25,9 +24,10 @@ from formateur.storage.audit import library_audits
 from formateur.storage.files import load_or_library
 from formateur.storage.lookup import formation_headers
 from formateur.storage.polities import library_polity
-from formateur.storage.summary import polities
+from formateur.storage.succession import cabinets, person_of, polities
 
 PAGES = {
+    "compare": "Compare countries, leaders, cabinets and elections",
     "formations": "Past formations",
     "follow": "Feeds and calendars",
     "laws": "The rules, country by country",
@@ -226,10 +226,11 @@ def _parties() -> Iterator[SearchEntry]:
 
 def _past_leaders() -> Iterator[SearchEntry]:
     for polity in map(library_polity, _latest_situations()):
-        for entry in polity.history:
-            if isinstance(entry.what, GovernmentChange) and entry.what.head:
-                name = polity.file.people[entry.what.head].name
-                yield SearchEntry(polity.id, "Past leader", (name,), since=str(entry.day))
+        for cabinet in cabinets(polity):
+            if person := person_of(polity, cabinet):
+                yield SearchEntry(
+                    polity.id, "Past leader", (person.name,), since=str(cabinet.began)
+                )
 
 
 def _formation_actors() -> Iterator[SearchEntry]:

@@ -1,7 +1,8 @@
 """The timeline of a formation, the news between two evenings, and the dates to come."""
 
 import json
-from datetime import date
+from dataclasses import replace
+from datetime import date, timedelta
 from functools import cache
 from pathlib import Path
 from shutil import copytree
@@ -9,9 +10,11 @@ from shutil import copytree
 import pytest
 from icalendar import Calendar
 
+import formateur as fm
+from formateur.cli import run
 from formateur.errors import FormateurError
 from formateur.record.formation import Formation
-from formateur.record.library import LIBRARY, library_formations
+from formateur.record.library import LIBRARY, RECORD_DATE, library_formations
 from formateur.report.document.sections import Chronology, DatedLine, Report
 from formateur.report.parts.news import Weight
 from formateur.report.parts.upcoming import upcoming_dates
@@ -234,3 +237,29 @@ def test_a_statement_is_no_event_of_the_timeline() -> None:
 def test_no_day_of_a_timeline_says_anything_twice(name: str) -> None:
     dated_lines = lines(timeline_report(load(name)))
     assert len({(line.date, line.sentences[0].text) for line in dated_lines}) == len(dated_lines)
+
+
+def test_the_worlds_news_has_every_fall_and_counts_what_it_leaves_out() -> None:
+    followed = follow_all(date(2025, 1, 1), date(2025, 12, 31))
+    report = news_report(followed)
+    lines = report.find(Chronology)[0].lines
+    falls = {
+        (row["name"], row["cause_date"])
+        for row in fm.world_table("cabinets").rows
+        if row["cause"] not in (None, "election", "dissolution") and row["cause_date"][:4] == "2025"
+    }
+    assert ("France", "2025-09-08") in falls
+    assert falls - {(line.place, str(line.date)) for line in lines} == set()
+    omitted = sum(len(country.lines) for country in followed) - len(lines)
+    assert f" {omitted} lesser events" in report.lead[-1].text
+
+
+def test_the_index_of_news_changes_no_answer() -> None:
+    followed = follow_all(RECORD_DATE - timedelta(days=30), RECORD_DATE + timedelta(days=30))
+    assert all(country.index for country in followed)
+    assert news_report(followed) == news_report([replace(item, index=None) for item in followed])
+
+
+def test_news_since_a_year_includes_that_year(capsys: pytest.CaptureFixture[str]) -> None:
+    assert run(["timeline", "France", "--since", "2024", "--date", "2024-12-05"]) == 0
+    assert "Barnier" in capsys.readouterr().out

@@ -2,6 +2,7 @@
 
 import gzip
 from datetime import date
+from itertools import pairwise
 
 import pytest
 from bs4 import BeautifulSoup
@@ -13,18 +14,19 @@ from formateur.storage.files import load
 from formateur.storage.lookup import find_formation
 from formateur.web.render import FONT, STATIC
 from formateur.web.views.home_page import home_data, home_page
+from formateur.web.views.tiles import world_tiles
 
 TODAY = date(2026, 12, 25)
 
 
 @pytest.fixture(scope="module")
 def html() -> str:
-    return home_page(TODAY)
+    return home_page(world_tiles(TODAY), TODAY)
 
 
 def test_the_state_of_each_country_is_that_of_its_brief() -> None:
-    for row in home_data(TODAY):
-        report = brief(load(find_formation(row["name"])[0]).on(TODAY))
+    for row in home_data(world_tiles(TODAY)):
+        report = brief(load(find_formation(row["name"])[0]).on(row["as_of"]))
         assert row["headline"] == report.headline
         bars = [count for count in report.find(SeatCount) if count.topic == "government"]
         if row["state"] in ("majority", "minority") and bars:
@@ -48,14 +50,16 @@ def test_every_country_is_on_the_map_and_in_one_list(html: str) -> None:
     mapped = {item["href"] for item in page.select(".world a")}
     assert sovereign - mapped == {"european-union.html"}
     assert mapped <= {*pages}
-    assert sorted(item["href"] for item in page.select(".summaries a, .roll a")) == pages
+    assert (
+        sorted(item["href"] for item in page.select(".waiting a, .summaries a, .roll a")) == pages
+    )
 
 
 def test_it_begins_with_what_is_open_and_says_what_is_old(html: str) -> None:
     page = BeautifulSoup(html, "html.parser")
     assert (
         page.select("h1")[0].text
-        == "At the last count, nine countries and regions were waiting for a government."
+        == "At the last count, five countries and four regions were waiting for a government."
     )
     sweden = next(item.text for item in page.select("section li") if "Sweden" in item.text)
     assert all(
@@ -67,14 +71,14 @@ def test_it_begins_with_what_is_open_and_says_what_is_old(html: str) -> None:
 def test_what_is_open_due_and_changed_comes_first_and_nothing_twice(html: str) -> None:
     page = BeautifulSoup(html, "html.parser")
     sections = [section["id"] for section in page.select("main section")]
-    assert sections == ["forming", "due", "changed", "countries"]
+    assert sections == ["forming", "regions", "due", "changed", "countries"]
     due, changed = (
         [time["datetime"] for time in page.select(f"#{name} time")] for name in ("due", "changed")
     )
     assert str(TODAY) <= due[0] <= due[-1]
     assert str(TODAY) >= changed[0] >= changed[-1]
     waiting = {link.text for link in page.select("#forming a")}
-    assert waiting.isdisjoint(link.text for link in page.select(".agenda li a"))
+    assert waiting.isdisjoint(link.text for link in page.select("#due li a"))
 
 
 def test_it_is_sent_in_less_than_100_kb(html: str) -> None:
@@ -84,3 +88,20 @@ def test_it_is_sent_in_less_than_100_kb(html: str) -> None:
         for name in (FONT, *(item.get("href") or item["src"] for item in linked))
     ]
     assert sum(len(gzip.compress(item)) for item in (html.encode(), *files)) < 100_000
+
+
+def test_countries_come_before_regions_and_each_has_its_bar(html: str) -> None:
+    page, tiles = BeautifulSoup(html, "html.parser"), {t.polity: t for t in world_tiles(TODAY)}
+    rows = page.select("li[data-row]")
+    shown = [tiles[row.select("a")[0]["href"].removesuffix(".html")] for row in rows]
+    for row, tile in zip(rows, shown, strict=True):
+        assert bool(row.select(".seat-bar")) == bool(tile.bar or tile.seats), tile.name
+    for before, after in pairwise(shown):
+        assert before.state != after.state or before.sovereign >= after.sovereign
+
+
+def test_the_page_of_an_earlier_day_has_its_falls_and_nothing_later() -> None:
+    day = date(2025, 9, 8)
+    page = BeautifulSoup(home_page(world_tiles(day), day), "html.parser")
+    assert "Bayrou" in page.select("#changed li")[0].text
+    assert "Lecornu" not in page.text

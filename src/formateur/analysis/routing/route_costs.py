@@ -19,6 +19,7 @@ from formateur.deprecation import Deprecation
 from formateur.errors import ModelError
 from formateur.record.commitment_terms import Candidacy, Commitment, Firmness, Holding
 from formateur.record.commitments import Custom, NeverWith, StaysAway
+from formateur.record.party_classes import modelled_family
 from formateur.record.situation import Situation
 from formateur.voting.tally import Action
 
@@ -257,8 +258,11 @@ class Pricing:
 
     def crosses_cordon(self, party: str) -> bool:
         """True if a party is radical right and the anchor not on the right, or the reverse."""
-        definitions = filter(None, map(self.situation.parties.get, (party, self.anchor or "")))
-        families = {definition.family for definition in definitions}
+        polity, parties = self.situation.formation.record, self.situation.parties
+        families = {
+            modelled_family(polity, name, parties[name].family, self.situation.day)
+            for name in parties.keys() & {party, self.anchor}
+        }
         return "right" in families and not families <= {"right", "con", None}
 
     def _comes_anyway(self, members: MemberRange) -> bool:

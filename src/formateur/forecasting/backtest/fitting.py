@@ -18,7 +18,7 @@ from formateur.forecasting.survival import QUARTER
 from formateur.forecasting.talks import SPREAD, log_days, wait_features
 from formateur.forecasting.weights import Weights
 from formateur.storage.polities import library_polity
-from formateur.storage.summary import all_waits
+from formateur.storage.waits import all_waits
 
 Model = dict[str, float]
 VINTAGES = (1980, 1990, 2000, 2004, 2008, 2012, 2016, 2020, 2023, 2026)

@@ -19,7 +19,8 @@ from formateur.forecasting.survival import Tenure
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
 from formateur.storage.polities import library_polity
-from formateur.storage.summary import Wait, all_waits, polities
+from formateur.storage.succession import polities
+from formateur.storage.waits import Wait, all_waits
 
 DAYS_PER_FORMATION = 8
 PARLIAMENTARY = ("parliamentary", "semi-presidential", "monarchy")

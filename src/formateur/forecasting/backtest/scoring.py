@@ -20,7 +20,7 @@ from formateur.forecasting.talks import TalksForecast, own_waits
 from formateur.forecasting.weights import Weights, weights_on
 from formateur.record.commitment_terms import Firmness
 from formateur.storage.polities import library_polity
-from formateur.storage.summary import all_waits
+from formateur.storage.waits import all_waits
 
 Row = dict[str, Any]  # plain data, as it travels from a worker
 DECIMALS = 4

@@ -420,7 +420,7 @@ events:
     government: {head: stefano_palmieri, title: Joint Captain Regent}
     sources: [reign]
   - date: 2018-10-01
-    government: {head: mirco_tomassoni, title: Joint Captain Regent}
+    government: {head: mirko_tomassoni, title: Joint Captain Regent}
     sources: [reign]
   - date: 2019-04-01
     government: {head: nicola_selva, title: Joint Captain Regent}

@@ -109,7 +109,6 @@ people:
   mimma_zavoli: {name: Mimma Zavoli}
   matteo_fiorini: {name: Matteo Fiorini}
   stefano_palmieri: {name: Stefano Palmieri}
-  mirco_tomassoni: {name: Mirco Tomassoni}
   nicola_selva: {name: Nicola Selva}
   luca_boschi: {name: Luca Boschi}
   beccari: {name: Luca Beccari, pronoun: he, party: pdcs}
@@ -124,5 +123,5 @@ people:
   giovanni_lonfernini: {name: Giovanni Lonfernini}
   claudio_muccioli: {name: Claudio Muccioli}
   antonio_carattoni: {name: Antonio Carattoni}
-  mirko_tomassoni: {name: Mirko Tomassoni}
+  mirko_tomassoni: {name: Mirko Tomassoni, aliases: [Mirco Tomassoni]}
   ernesto_benedettini: {name: Ernesto Benedettini}

@@ -1,6 +1,6 @@
 format: 2
 outline: slovenia
-since: 2022-04-22
+since: 2022-04-24
 named_by: president
 way: election
 needs: [more than 1/2 of members, more than 1/2 of cast]

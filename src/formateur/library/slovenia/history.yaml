@@ -161,9 +161,10 @@ events:
   - date: 2021-02-15
     confidence_vote: {who: jansa, outcome: won, motion: censure, chamber: lower, against_government: 40}
     sources: [parlgov]
-  - date: 2022-04-22
+  - date: 2022-04-24
     election: {members: 90, seats: {gs: 41, sds: 27, nsi: 8, sd: 7, levica: 5, mad: 1, ita: 1}}
     sources: [parlgov]
+    unchecked: true
   - date: 2022-06-01
     government: {head: golob, party: gs, cabinet: [gs, sd, levica], name: Golob, ids: {parlgov: 1674}}
     sources: [parlgov]

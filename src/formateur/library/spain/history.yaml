@@ -139,6 +139,11 @@ events:
     government: {head: rajoy, party: pp, cabinet: [pp], support: [cs, cc], name: Rajoy IV, ids: {parlgov: 1494}}
     sources: [parlgov]
     unchecked: true
+  - date: 2016-12-31
+    seats: {psoe: 1, vacant: -1}
+    observed: true
+    note: The seat that Sánchez gave up has gone to the next on his list.
+    unchecked: true
   - date: 2017-06-14
     confidence_vote: {who: rajoy, outcome: won, motion: censure, chamber: lower}
     sources: [wikipedia-events-2017-06-14]

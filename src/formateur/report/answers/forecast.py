@@ -44,7 +44,7 @@ from formateur.report.wording.naming import Names
 from formateur.scenarios.scenario import Scenario, electoral_system_of
 from formateur.scenarios.typed_poll import parse_poll
 from formateur.storage.poll_files import public_source
-from formateur.storage.summary import all_waits
+from formateur.storage.waits import all_waits
 
 CLEAR_FAVORITE = 0.325  # from here a cabinet is the headline; below, the party that may lead
 NAMED = 0.225  # below this, to name the likeliest cabinet would make too much of it
@@ -269,7 +269,10 @@ def _without_numbers(reason: Unavailable, prediction: Prediction) -> Iterator[Se
     """Say why there is no forecast, and give the brief's summary and routes instead."""
     situation = prediction.situation
     outlook = Outlook(situation)
-    yield Lead((*compose(situation, [_describe_unavailable(reason, prediction)]), outlook.summary))
+    drafts = [_describe_unavailable(reason, prediction)]
+    if situation.formation.record.file.system == "supranational":
+        drafts.append(draft("forecast-members"))
+    yield Lead((*compose(situation, drafts), outlook.summary))
     yield explained_routes(outlook.assessment.open_routes, names_leader=True)
 
 

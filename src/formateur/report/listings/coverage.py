@@ -56,7 +56,7 @@ def _row(polity: Polity) -> Row:
     procedure, seats = latest.procedure, latest.basis.get(Subject.SEATS)
     checked = [sources for event, sources in events if not event.unchecked]
     ended = cabinet_endings(polity)[:-1]
-    ends = [end for cabinet, end in ended if cabinet.government.head or cabinet.government.cabinet]
+    ends = [end for cabinet, end in ended if cabinet.head or cabinet.parties]
     if procedure.constitution != polity.id:
         rules = "full"
     else:
@@ -79,7 +79,7 @@ def _row(polity: Polity) -> Row:
 
 
 def _cached_row(polity_id: str) -> object:
-    return cached_row("coverage", polity_id, lambda name: _row(library_polity(name)))
+    return cached_row("coverage", polity_id, lambda: _row(library_polity(polity_id)))
 
 
 def _has_address(sources: list[Source]) -> bool:

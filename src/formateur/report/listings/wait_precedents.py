@@ -12,7 +12,7 @@ from formateur.report.listings.formations import formation_waits
 from formateur.report.parts.news import LONG_WAIT
 from formateur.report.wording.naming import Names
 from formateur.storage.polities import library_polity
-from formateur.storage.summary import Wait, all_waits, polity_waits
+from formateur.storage.waits import Wait, all_waits, library_waits
 
 NOTABLE = 90  # days below which an earlier wait is no precedent
 # Governments were provisional until the constitution stood.
@@ -48,7 +48,7 @@ def longest_wait(situation: Situation) -> Sentence | None:
     if not is_awaiting_government(situation) or days < LONG_WAIT:
         return None
     code = country_of(situation.formation.file.constitution)
-    recorded = polity_waits(library_polity(country(code).slug)) if code else ()
+    recorded = library_waits(country(code).slug) if code else ()
     own = [wait for wait in recorded if _is_precedent(wait) and wait.end_day <= situation.day]
     longest = max((wait for wait in own if wait.is_governed), key=attrgetter("days"), default=None)
     if longest is None or longest.days < NOTABLE:

@@ -14,7 +14,7 @@ from formateur.report.document.sections import Report, Row, Sentence
 from formateur.report.document.tables import build_table, table_report
 from formateur.report.listings.wait_precedents import hung_parliament_waits
 from formateur.storage.files import load_constitution
-from formateur.storage.summary import Wait
+from formateur.storage.waits import Wait
 
 FEWEST = 5  # parliaments below which a group says nothing
 MANY, SOME = 7, 5  # parties

@@ -8,7 +8,6 @@ from formateur.analysis.goals.candidates import party_of
 from formateur.constitution.step_text import step_label
 from formateur.formatting import title_in_sentence
 from formateur.record.event import Subject
-from formateur.record.events import GovernmentChange
 from formateur.record.fates import Fate
 from formateur.record.formation import Formation
 from formateur.record.polity import Polity
@@ -23,7 +22,7 @@ from formateur.report.wording.assemble import has_own_events, sources_of
 from formateur.report.wording.drafts import compose_line
 from formateur.report.wording.naming import Names, color_of
 from formateur.storage.endings import Ending, cabinet_endings
-from formateur.storage.summary import CabinetSpell
+from formateur.storage.succession import CabinetSpell, person_of
 
 MAX_EVENTS, MAX_VISITS = 20, 6
 NO_END: Row = {"cause": None, "end": None, "has_fallen": False}
@@ -149,17 +148,14 @@ def governments(situation: Situation) -> list[Row]:
     ('Olaf Scholz', 'SPD, Greens, FDP', 73, None)
     """
     polity = situation.formation.record
-    endings = cabinet_endings(polity, situation.day)
+    endings = [] if polity.is_single_file else cabinet_endings(polity, situation.day)
     cabinets = [cabinet for cabinet, _ in endings]
     rows: list[Row] = [
         {**_government(cabinet, situation.formation), **_end(end, polity)}
         for cabinet, end in endings
     ]
-    for cabinet in _added_cabinets(situation, cabinets):
-        cabinets.append(cabinet)
-        rows.append({**_government(cabinet, situation.formation, is_own=True), **NO_END})
-    if cabinets and cabinets[-1].government.head != situation.government.head:
-        rows += _unlisted_government(situation, cabinets[-1].event.day)
+    if cabinets and cabinets[-1].head != situation.government.head:
+        rows += _unlisted_government(situation, cabinets[-1].began)
     return [
         {**row, "last_day": successor and successor["first_day"]}
         for row, successor in zip_longest(rows, rows[1:])
@@ -168,41 +164,32 @@ def governments(situation: Situation) -> list[Row]:
     ]
 
 
-def _added_cabinets(situation: Situation, recorded: Sequence[CabinetSpell]) -> list[CabinetSpell]:
-    """Return the governments that users have added after the last on record."""
-    after = recorded[-1].event.day if recorded else date.max
-    return [
-        CabinetSpell(entry.event, entry.what, None, None)
-        for entry in situation.formation.record.added
-        if isinstance(entry.what, GovernmentChange) and after < entry.day <= situation.day
-    ]
-
-
-def _government(cabinet: CabinetSpell, formation: Formation, *, is_own: bool = False) -> Row:
+def _government(cabinet: CabinetSpell, formation: Formation) -> Row:
     """Return a cabinet as a row of `governments`."""
-    government, event, parties = cabinet.government, cabinet.event, formation.known_parties
-    people = formation.people if is_own else formation.record.file.people
-    person = people.get(government.head or "")
-    party = parties.get(government.party or (person and person.party) or "")
+    parties, polity = formation.known_parties, formation.record
+    person = person_of(polity, cabinet)
+    party = parties.get(cabinet.party or (person and person.party) or "")
     head = phrase(
         "page-head",
         who=person.name.split(" (")[0] if person else None,
-        title=government.title and title_in_sentence(government.title),
-        status=government.status,
-        is_unchecked=event.unchecked,
+        title=cabinet.title and title_in_sentence(cabinet.title),
+        status=cabinet.status,
+        is_unchecked=cabinet.is_unchecked,
     )
-    members = [parties[key] for key in government.cabinet if key in parties]
-    is_waited = cabinet.is_first and cabinet.election and not event.observed
+    members = [parties[key] for key in cabinet.parties if key in parties]
+    is_waited = cabinet.is_first and cabinet.election and not cabinet.is_observed
+    cited = (name.removeprefix(f"{formation.id}/") for name in cabinet.sources)
+    sources = tuple(name for name in cited if name in polity.sources or name in formation.sources)
     return {
-        "first_day": event.day,
-        "since": phrase("page-by", month=format_month(event.day))
-        if event.observed
-        else format_day(event.day),
-        "head": Sentence(head, "page-head", event.sources, is_own),
+        "first_day": cabinet.began,
+        "since": phrase("page-by", month=format_month(cabinet.began))
+        if cabinet.is_observed
+        else format_day(cabinet.began),
+        "head": Sentence(head, "page-head", sources, cabinet.is_own),
         "surname": person and (person.surname or person.name.split(" (")[0].split()[-1]),
-        "parties": ", ".join(party.on(event.day).label for party in members),
+        "parties": ", ".join(party.on(cabinet.began).label for party in members),
         "color": party and color_of(party),
-        "wait": (event.day - cabinet.election).days if is_waited and cabinet.election else None,
+        "wait": (cabinet.began - cabinet.election).days if is_waited and cabinet.election else None,
     }
 
 

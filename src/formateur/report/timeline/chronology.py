@@ -1,5 +1,6 @@
 """The reports of ``timeline``: a formation's events, the news since a day, the dates to come."""
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import Executor
 from dataclasses import asdict, replace
@@ -10,10 +11,9 @@ from typing import Any
 from formateur.analysis.queries import analyze
 from formateur.formatting import capitalize
 from formateur.parallel import JobRunner
-from formateur.record.cache import cached, files_in, program_files
+from formateur.record.cache import cached_row
 from formateur.record.events import Election
 from formateur.record.formation import Formation
-from formateur.record.library import LIBRARY
 from formateur.report.document.messages import format_day, format_short_day, join, phrase, say
 from formateur.report.document.sections import (
     Chronology,
@@ -28,6 +28,7 @@ from formateur.report.document.sections import (
     Table,
 )
 from formateur.report.parts.news import Weight
+from formateur.report.parts.upcoming import UpcomingDate
 from formateur.report.timeline.event_lines import EventLine
 from formateur.report.timeline.follow import (
     Evening,
@@ -38,7 +39,7 @@ from formateur.report.timeline.follow import (
 from formateur.report.wording.assemble import build_report, cite
 
 DAYS_PER_JOB = 12
-MAX_LINES = 3  # of one country, where there are several
+MIN_LINES = 3  # of one country, where there are several
 MAX_NAMED = 5
 WEEK = timedelta(days=7)
 
@@ -79,8 +80,7 @@ def timeline_report(
         return list(chain.from_iterable(JobRunner.wrap(executor).map(_timeline_job, jobs)))
 
     if use_cache and formation.polity:
-        files = (*program_files(), *files_in(LIBRARY / formation.polity.id))
-        results = cached(f"{formation.id}.timeline", files, compute)
+        results = cached_row(f"{formation.id}.timeline", formation.polity.id, compute)
     else:
         results = compute()
     lines = [_load_line(line) for result in results for line in result["lines"]]
@@ -143,27 +143,59 @@ def news_report(followed: Sequence[FollowedCountry]) -> Report:
     """
     digest, first = NewsDigest(followed), followed[0]
     news, ahead = list[DatedLine](), list[DatedLine]()
+    omitted = Counter[str]()
     for country in sorted(followed, key=_weigh, reverse=True):
-        pairs = [(evening, line) for evening in country.evenings for line in evening.lines]
-        weightiest = sorted(pairs, key=lambda pair: pair[1].weight)[-MAX_LINES:]
-        for evening, line in pairs:
-            if len(followed) == 1 or (evening, line) in weightiest:
-                when = format_short_day(evening.day, first.until)
+        shown = country.lines if len(followed) == 1 else _main_lines(country.lines)
+        omitted[country.title] = len(country.lines) - len(shown)
+        for evening in country.evenings:
+            when = format_short_day(evening.day, first.until)
+            for line in filter(shown.__contains__, evening.lines):
                 news.append(
                     digest.add(DatedLine(evening.day, when, line.sentences), country, evening)
                 )
-        coming = [due for due in country.dates if due.day >= first.until]
-        near = [due for due in coming if due.day <= first.until + WEEK]
-        shown = near or (coming[:1] if len(followed) == 1 else [])
-        ahead += (digest.add(due.to_line(first.until), country) for due in shown)
+        near = _dates_ahead(country, is_alone=len(followed) == 1)
+        ahead += (digest.add(due.to_line(first.until), country) for due in near)
     since = format_day(first.since, first.until)
     sections: list[Lead | Chronology] = [
-        Lead((*_summarize(followed, since), *_describe_overdue(followed))),
+        Lead(
+            (
+                *_summarize(followed, since),
+                *_describe_overdue(followed),
+                *_describe_omitted(+omitted, first.since),
+            )
+        ),
         Chronology("events", phrase("timeline-news"), tuple(news)),
         digest.list_overdue(first.until),
         Chronology("upcoming", phrase("timeline-ahead"), _by_date(ahead)),
     ]
     return digest.report("news", "timeline-title-since", sections, since=since)
+
+
+def _main_lines(lines: Sequence[EventLine]) -> list[EventLine]:
+    """Return every line on a government's fate or an election; if these are few, the next too."""
+    grave = [line for line in lines if line.weight >= Weight.GOVERNMENT or line.entry.what.fate]
+    ranked = sorted(lines, key=lambda line: (line in grave, line.weight))
+    return ranked[-max(len(grave), MIN_LINES) :]
+
+
+def _describe_omitted(omitted: Counter[str], since: date) -> Iterator[Sentence]:
+    if omitted:
+        most = omitted.most_common(1)[0][0]
+        yield say(
+            "timeline-omitted",
+            number=omitted.total(),
+            places=len(omitted),
+            most=most,
+            since=str(since),
+        )
+
+
+def _dates_ahead(country: FollowedCountry, *, is_alone: bool) -> list[UpcomingDate]:
+    """Return the dates of the coming week; of a country that is followed alone, at least one."""
+    near = [due for due in country.dates_by(country.until + WEEK) if due.day >= country.until]
+    if near or not is_alone:
+        return near
+    return [due for due in country.dates if due.day >= country.until][:1]
 
 
 def upcoming_report(followed: Sequence[FollowedCountry]) -> Report:
@@ -228,7 +260,7 @@ class NewsDigest:
         notes = describe_coverage(self.followed)
         if is_single and kind == "news" and first.since < (begins := first.records[0].begins):
             notes.append(say("timeline-begins", place=first.name, date=format_day(begins)))
-        if not all(country.latest.formation.is_day_by_day for country in self.followed):
+        if not all(country.is_day_by_day for country in self.followed):
             notes += [say("timeline-only")] if kind == "news" else []
         kept = [item for item in sections if isinstance(item, Lead) or item.lines]
         title = phrase(title, place=capitalize(place), date=format_day(first.until), **arguments)
@@ -262,9 +294,11 @@ def _summarize(followed: Sequence[FollowedCountry], since: str) -> list[Sentence
         return [*quiet, replace(followed[0].latest.outlook.summary, sources=())]
     groups: dict[str, list[FollowedCountry]] = {"formed": [], "fallen": [], "elected": []}
     for country in with_news:
-        changes = [line.weight for line in country.lines if line.weight >= Weight.FALL]
-        if changes:
-            groups["formed" if changes[-1] is Weight.FORMATION else "fallen"].append(country)
+        weights = {line.weight for line in country.lines}
+        if Weight.FORMATION in weights:
+            groups["formed"].append(country)
+        if Weight.FALL in weights:
+            groups["fallen"].append(country)
         if any(isinstance(line.entry.what, Election) for line in country.lines):
             groups["elected"].append(country)
     groups = {key: group for key, group in groups.items() if group} or {"no-change": with_news}

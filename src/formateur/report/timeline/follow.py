@@ -3,23 +3,27 @@
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import chain
+from typing import NamedTuple
 
 from formateur.errors import FormateurError
 from formateur.formatting import format_date
 from formateur.record.countries import countries, country
 from formateur.record.event import Entry
 from formateur.record.formation import Formation
+from formateur.record.library import RECORD_DATE
 from formateur.record.polity import Polity
 from formateur.record.situation import Situation
-from formateur.report.document.messages import as_heading, format_day, say
+from formateur.report.document.messages import as_heading
 from formateur.report.document.sections import Sentence
 from formateur.report.lead.outlook import Outlook
+from formateur.report.listings.record_ends import describe_record_ends
 from formateur.report.parts.upcoming import UpcomingDate, upcoming_dates
 from formateur.report.timeline.event_lines import EventLine, event_lines
 from formateur.storage.files import load_or_library
 from formateur.storage.polities import library_polity
+from formateur.storage.polity_cache import cached_for_polity
 
 
 @dataclass(frozen=True, eq=False)
@@ -46,15 +50,39 @@ class Evening:
         return Outlook(self.situation)
 
 
+class NewsIndex(NamedTuple):
+    """What is cached of a polity's record, so that one without news need not be loaded."""
+
+    begins: date
+    kept_until: date
+    last_news: date
+    next_date: date
+    is_day_by_day: bool
+
+
 @dataclass(frozen=True, eq=False)
 class FollowedCountry:
-    """A country's record from ``since`` to ``until``, as the formations that cover those days."""
+    """A country's record from ``since`` to ``until``; ``load`` is called when it is needed.
+
+    An ``index`` is given only if these days reach the end of the record.
+    """
 
     id: str
     name: str
-    records: tuple[Formation, ...]
     since: date
     until: date
+    load: Callable[[], Polity]
+    index: NewsIndex | None = None
+
+    @cached_property
+    def records(self) -> tuple[Formation, ...]:
+        """The formations that cover those days."""
+        return tuple(self.load().formations(self.since, self.until))
+
+    @property
+    def is_day_by_day(self) -> bool:
+        """True if the last of them is followed day by day."""
+        return (self.index or self.latest.formation).is_day_by_day
 
     @property
     def title(self) -> str:
@@ -69,11 +97,13 @@ class FollowedCountry:
     @property
     def last_covered_day(self) -> date:
         """The last day of the period that the record covers."""
-        return min(self.latest.formation.kept_until, self.until)
+        return min((self.index or self.latest.formation).kept_until, self.until)
 
     @cached_property
     def evenings(self) -> tuple[Evening, ...]:
         """The evenings with news, the oldest first."""
+        if self.index and self.index.last_news <= self.since:
+            return ()
         evenings = chain.from_iterable(map(evenings_of, self.records))
         return tuple(
             item for item in evenings if self.since < item.day <= self.until and item.lines
@@ -89,10 +119,16 @@ class FollowedCountry:
         """What was to come on the last day that is known; some of it may have passed since."""
         return upcoming_dates(self.latest.situation)
 
+    def dates_by(self, day: date) -> list[UpcomingDate]:
+        """Return the `dates` up to a day."""
+        if self.index and day < self.index.next_date:
+            return []
+        return [due for due in self.dates if due.day <= day]
+
     @property
     def overdue(self) -> list[UpcomingDate]:
         """The dates that have passed since the record ends."""
-        return [due for due in self.dates if due.day < self.until]
+        return [due for due in self.dates_by(self.until) if due.day < self.until]
 
 
 def evenings_of(formation: Formation) -> Iterator[Evening]:
@@ -115,19 +151,52 @@ def follow(place: str | Polity | Formation, since: date, until: date) -> Followe
     FormateurError
         If the days are not in order, or no record had begun.
     """
-    if since >= until:
-        raise FormateurError(f"--since: {since} is not before {until}; give an earlier day")
+    _require_order(since, until)
     if isinstance(place, Formation):
         place = place.record  # the news does not end with a range of days
     polity = place if isinstance(place, Polity) else load_or_library(country(place).slug)
     polity.range_on(until)  # raises if the record begins later
-    return FollowedCountry(
-        polity.id, polity.name, tuple(polity.formations(since, until)), since, until
+    return FollowedCountry(polity.id, polity.name, since, until, lambda: polity)
+
+
+def _require_order(since: date, until: date) -> None:
+    if since >= until:
+        raise FormateurError(f"--since: {since} is not before {until}; give an earlier day")
+
+
+def evenings_backwards(polity: Polity, until: date = date.max) -> Iterator[Evening]:
+    """Yield a polity's evenings up to a day, the latest first; formations are built on the way."""
+    for days in reversed(polity.ranges):
+        if days.begins <= until:
+            evenings = reversed([*evenings_of(polity.formation(days.id))])
+            yield from (evening for evening in evenings if evening.day <= until)
+
+
+def news_index(polity_id: str, *, with_own: bool = True) -> NewsIndex:
+    """Return the index of a polity's record; ``with_own`` events of the user, if there are any."""
+    *days, is_day_by_day = cached_for_polity("news", polity_id, _index, with_own=with_own)
+    begins, kept_until, last_news, next_date = map(date.fromisoformat, days)
+    return NewsIndex(begins, kept_until, last_news, next_date, is_day_by_day)
+
+
+def _index(polity: Polity) -> NewsIndex:
+    formation = polity.formation_on(date.max)
+    news = (evening.day for evening in evenings_backwards(polity) if evening.lines)
+    latest = formation.on(max(formation.ends, formation.known))
+    dates = (due.day for due in upcoming_dates(latest))
+    return NewsIndex(
+        polity.begins,
+        formation.kept_until,
+        next(news, date.min),
+        next(dates, date.max),
+        formation.is_day_by_day,
     )
 
 
 def countries_on_record(day: date) -> list[str]:
     """Return the codes of the countries whose record had begun by a day."""
+    if day >= RECORD_DATE:
+        return [*countries()]
     return [code for code, place in countries().items() if library_polity(place.slug).begins <= day]
 
 
@@ -135,11 +204,15 @@ def follow_all(
     since: date, until: date, progress: Callable[[str], None] | None = None
 ) -> list[FollowedCountry]:
     """Follow every country whose record had begun; ``progress`` is called with each name."""
+    _require_order(since, until)
     followed = []
-    for code in countries_on_record(until):
+    for place in countries().values():
         if progress:
-            progress(country(code).name)
-        followed.append(follow(code, since, until))
+            progress(place.name)
+        index, load = news_index(place.slug), partial(load_or_library, place.slug)
+        if index.begins <= until:
+            valid = index if index.kept_until <= until else None
+            followed.append(FollowedCountry(place.slug, place.name, since, until, load, valid))
     if not followed:
         raise FormateurError(f"no record had begun by {format_date(until)}; name a later day")
     return sorted(followed, key=lambda item: item.id)
@@ -147,9 +220,4 @@ def follow_all(
 
 def describe_coverage(followed: Sequence[FollowedCountry]) -> list[Sentence]:
     """Say where the records end; nothing if all reach the day that is asked for."""
-    days = sorted(item.last_covered_day for item in followed if item.last_covered_day < item.until)
-    if not days:
-        return []
-    first, last = (format_day(day, followed[0].until) for day in (days[0], days[-1]))
-    number = len(days) if len(days) < len(followed) else "all"
-    return [say("timeline-coverage", first=first, last=last, is_same=first == last, number=number)]
+    return describe_record_ends([item.last_covered_day for item in followed], followed[0].until)

@@ -6,7 +6,6 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from functools import lru_cache
-from threading import Lock
 
 from formateur.errors import FormateurError, nearest
 from formateur.record.countries import country, find_place
@@ -21,9 +20,9 @@ MAX_NAME = 100  # characters
 # The files of the site. The group that matches names the page that writes the file.
 SITE_FILE = re.compile(
     r"(.+)\.(?:html|json)|(names)(?:-latin|-other)?\.js|(llms)\.txt|(follow.*)\.(?:atom|ics)"
-    r"|(record)\.zip"
+    r"|(record)\.zip|(compare)-[a-z]+\.js"
 )
-_page_table, _PAGE_TABLE_LOCK = lru_cache(maxsize=1)(pages), Lock()
+_page_table = lru_cache(maxsize=1)(pages)
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,9 +70,8 @@ def page_of_file(file: str) -> str | None:
 
 
 def site_pages(url: str | None) -> Mapping[str, Page]:
-    """Return today's table of pages. The first call takes seconds, and is made at the start."""
-    with _PAGE_TABLE_LOCK:
-        return _page_table(today(), url)
+    """Return today's table of pages."""
+    return _page_table(today(), url)
 
 
 def nearest_page(name: str) -> str | None:

@@ -4,7 +4,6 @@ import socket
 from collections.abc import Callable
 from datetime import date
 from pathlib import Path
-from threading import Thread
 
 import uvicorn
 
@@ -15,7 +14,6 @@ from formateur.storage.polities import library_polity
 from formateur.web.addresses import day_page
 from formateur.web.server import LOOPBACK, PORT
 from formateur.web.server.app import application
-from formateur.web.server.routing import site_pages
 from formateur.web.server.user_files import UserFile, UserFiles
 from formateur.web.site.build import site_address
 
@@ -60,7 +58,6 @@ def serve(
         listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         path = f"{name}.html" if name else ""
         announce(f"http://{LOOPBACK}:{listener.getsockname()[1]}/{path}")
-        Thread(target=site_pages, args=[url], daemon=True).start()
         uvicorn.Server(config).run([listener])
 
 

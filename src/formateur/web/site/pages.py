@@ -4,9 +4,8 @@ The static site and the server both use it.
 """
 
 import json
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date
-from functools import cache
 from operator import itemgetter
 from typing import Any
 
@@ -35,18 +34,15 @@ from formateur.web.fingerprint import ALL, fingerprint
 from formateur.web.render import templates
 from formateur.web.search import index_scripts
 from formateur.web.views.about import corrections_page, coverage_page, llms_text, method_page
+from formateur.web.views.compare_page import compare_page, formation_row, table_scripts
+from formateur.web.views.constitution_page import constitution_page, list_page
 from formateur.web.views.follow_page import FeedLink, feed_links, polity_feeds, world_files
-from formateur.web.views.formations_page import (
-    constitution_page,
-    formation_row,
-    formations_page,
-    list_page,
-)
 from formateur.web.views.home_page import home_data, home_page
 from formateur.web.views.missing_page import missing_page
 from formateur.web.views.polity_page import PolityPage
 from formateur.web.views.poll_page import poll_page, takes_polls
 from formateur.web.views.report_page import report_page
+from formateur.web.views.tiles import world_tiles
 from formateur.web.views.track_record_page import track_record_page
 from formateur.web.views.waits_page import waits_page
 
@@ -95,6 +91,7 @@ def pages(today: date, url: str | None = None) -> dict[str, Page]:
         Page("record", ALL, _archive),
         Page("corrections", ALL, _corrections),
         Page("404", ALL, _missing),
+        Page("compare", ALL, _compare, today),
         Page("formations", ALL, _formations, today),
         Page("follow", ALL, world_files, today, url),
         Page("llms", ALL, _llms_file),
@@ -163,8 +160,9 @@ def _report(name: str) -> Files:
 
 
 def _home(today: date) -> Files:
-    yield ".html", home_page(today)
-    yield ".json", _json(home_data(today))
+    tiles = world_tiles(today)
+    yield ".html", home_page(tiles, today)
+    yield ".json", _json(home_data(tiles))
 
 
 def _method() -> Files:
@@ -189,14 +187,22 @@ def _missing() -> Files:
     yield ".html", missing_page()
 
 
+def _compare(today: date) -> Files:
+    formations = [*map(load_formation, library_formations())]
+    yield ".html", compare_page("countries", formations, _example_day(), today)
+    yield from table_scripts(formations, today)
+
+
 def _formations(today: date) -> Files:
-    formations = [
-        row for name in library_formations() if (row := formation_row(load_formation(name)))
-    ]
-    lead = _front_page_settings()["lead"]
-    page = PolityPage(load_formation(lead["formation"]).on(str(lead["date"])))
-    yield ".html", formations_page(formations, page, today)
-    yield ".json", _json(formations)
+    """Yield "Compare" under the address of the list that it took over, whose links still hold."""
+    formations = [*map(load_formation, library_formations())]
+    yield ".html", compare_page("formations", formations, _example_day(), today)
+    yield ".json", _json([*filter(None, map(formation_row, formations))])
+
+
+def _example_day() -> PolityPage:
+    lead = read_yaml(LIBRARY / "front.yaml").data["lead"]
+    return PolityPage(load_formation(lead["formation"]).on(str(lead["date"])))
 
 
 def _llms_file() -> Files:
@@ -235,11 +241,6 @@ def _waits_since_1945() -> Files:
 def _track_record() -> Files:
     yield ".html", track_record_page()
     yield ".json", track_record_report().render("json")
-
-
-@cache
-def _front_page_settings() -> Mapping[str, Any]:
-    return read_yaml(LIBRARY / "front.yaml").data
 
 
 def _json(data: object) -> str:

@@ -2,7 +2,7 @@
 /* Export a figure: as a picture, a table, an embed or a citation.
    A figure is a <figure id> whose rows carry JSON in data-row. The body says where and when: data-place, data-dated,
    and data-hash, the address of what is shown. A page that changes its figures fires "shown" on the document. */
-(() => {
+const Export = (() => {
   const LICENCE = "https://creativecommons.org/licenses/by/4.0/";
   const $ = query => document.querySelector(query), all = (query, root = document) => [...root.querySelectorAll(query)];
   const page = document.body.dataset, isSite = !!document.currentScript.src, isServed = /^http/.test(location.protocol);
@@ -127,7 +127,10 @@
     const { assumption } = metadata(figure);
     const rows = rowsOf(figure).map(row => ({ ...row, ...assumption && { assumption }, source: sourceLine(figure) }));
     const columns = [...new Set(rows.flatMap(Object.keys))];
-    const lines = [columns, ...rows.map(row => columns.map(column => row[column]))];
+    return csvOf([columns, ...rows.map(row => columns.map(column => row[column]))]);
+  }
+
+  function csvOf(lines) {
     return new Blob(["\ufeff", ...lines.map(line => `${line.map(cell).join(",")}\r\n`)], { type: "text/csv" });
   }
 
@@ -150,11 +153,15 @@
 
   async function save(figure, format) {
     const name = joined(" ", page.place, page.dated, figure.id, metadata(figure).assumption && "assumed");
-    const download = `${name.toLowerCase().replace(/[^\p{L}\d]+/gu, "-")}.${format.name}`;
-    const href = URL.createObjectURL(await format(figure));
-    create("a", { href, download }).click();
+    const file = `${name.toLowerCase().replace(/[^\p{L}\d]+/gu, "-")}.${format.name}`;
+    download(await format(figure), file);
+    return [`Saved as ${file}`];
+  }
+
+  function download(blob, name) {
+    const href = URL.createObjectURL(blob);
+    create("a", { href, download: name }).click();
     setTimeout(URL.revokeObjectURL, 60_000, href);
-    return [`Saved as ${download}`];
   }
 
   async function copyPicture(figure) {
@@ -246,4 +253,5 @@
   if (embeddedId) joinHost();
   document.addEventListener("shown", update);
   update();
+  return { csvOf, download };
 })();

@@ -5,7 +5,7 @@ from formateur.report.document.layout import Typesetter
 from formateur.report.document.sections import Passage, Report, Table
 from formateur.report.lead.outlook import Outlook
 from formateur.storage.lookup import formation_headers
-from formateur.storage.summary import polities
+from formateur.storage.succession import polities
 from formateur.web.render import render, templates
 
 

@@ -12,6 +12,7 @@ from formateur.web.addresses import FEED_PREFIX
 from formateur.web.feeds import atom, ics, latest_news
 from formateur.web.render import render
 from formateur.web.views.home_page import next_dates
+from formateur.web.views.tiles import world_tiles
 
 WORLD = "follow"
 ONE_DAY = timedelta(days=1)
@@ -77,7 +78,7 @@ def world_files(today: date, url: str | None = None) -> Iterator[tuple[str, str]
         about="The world",
         as_of=today,
         countries=[(country, _links(country)) for country in followed],
-        dates=next_dates(followed, today)[:MAX_ENTRIES],
+        dates=next_dates(world_tiles(today), today)[:MAX_ENTRIES],
         news=news[:MAX_ENTRIES],
         only=phrase("timeline-only"),
     )

@@ -18,7 +18,7 @@ from formateur.report.listings.wait_statistics import (
     describe_trend,
     wait_groups,
 )
-from formateur.storage.summary import Wait, all_waits
+from formateur.storage.waits import Wait, all_waits
 from formateur.web.addresses import year_address
 from formateur.web.render import EXPORT_SCRIPTS, render
 

@@ -102,6 +102,7 @@ forecast-unchanged = Unchanged means the same { $office }, the same parties and 
 ## Why there is no number
 
 forecast-untested = There is no forecast for { $country }, because the model has not been tested there.
+forecast-members = This answer is about the Commission; for the governments of Europe, ask 'formateur list --region Europe --sort=-risk'.
 forecast-presidential = There is no forecast for { $country }: its government does not come from a coalition in parliament.
 forecast-no-seats = There is no forecast for { $country } on this day, because the seats are not on record{ $has_remedy ->
     [yes] ; name a later day with --date.

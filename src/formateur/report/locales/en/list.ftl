@@ -1,9 +1,5 @@
 ### The tables of polities, of formations and of sentences.
 
-list-title = { $region ->
-    [none] Governments of the world
-   *[other] Governments: { $region }
-}
 list-subject = { $number ->
     [0] None of the { $total } polities
    *[other] { SPELL($number) } of { SPELL($total) } polities
@@ -20,7 +16,7 @@ list-has = { $number ->
 }
 list-headline = { $state ->
     [forming] { list-subject } { list-is } waiting for a government, at the last count.
-    [caretaker] { list-subject } { list-has } an acting or caretaker government, at the last count.
+    [caretaker] { list-subject } { list-has } an acting or caretaker government while no new one is being formed, at the last count.
     [election] { list-subject } { list-is } heading for an election, at the last count.
     [minority] { list-subject } { list-has } a government without a majority, at the last count.
     [majority] { list-subject } { list-has } a government with a majority, counting outside support, at the last count.
@@ -47,7 +43,7 @@ list-next = { $is_fixed ->
     [yes] { " " }(no result yet)
    *[no] { "" }
 }
-list-note = Each row is as of the last day of its record. Seats are those of the government and its outside support; a majority says nothing of how freely it was elected.
+list-note = Seats are those of the government and its outside support; a majority says nothing of how freely it was elected.
 list-own = ‡ With events of your own.
 
 ## Formations
@@ -102,5 +98,3 @@ list-next-kind = { $kind ->
     [term] term ends
    *[other] scheduled event
 }
-
-list-preparing = Reading the whole library. This takes up to half a minute, and only the first time.

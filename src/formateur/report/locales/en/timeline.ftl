@@ -28,7 +28,7 @@ timeline-formed = { $number ->
    *[other] New governments have taken office in { $places } since { $since }.
 }
 timeline-fallen = { $number ->
-    [1] The government has fallen in { $places }.
+    [1] A government has fallen in { $places }.
    *[other] Governments have fallen in { $places }.
 }
 timeline-elected = { $number ->
@@ -36,6 +36,7 @@ timeline-elected = { $number ->
    *[other] New parliaments have been elected in { $places }.
 }
 timeline-no-change = No change of government is on record since { $since }; there is other news from { $places }.
+timeline-omitted = Every fall on record after that day is listed, but { SPELL($number) } lesser { AGREE($number, one: "event", other: "events") } in { SPELL($places) } { AGREE($places, one: "country", other: "countries") } { AGREE($number, one: "is", other: "are") } left out; name one to see them all: formateur timeline { $most } --since { $since }
 timeline-quiet = Nothing new is on record since { $since }.
 timeline-unrecorded = What has happened since { $since } is not on record.
 timeline-passed = { $dates ->

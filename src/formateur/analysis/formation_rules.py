@@ -1,0 +1,54 @@
+"""The rules of investiture and censure in a few values, so that constitutions can be compared."""
+
+from dataclasses import dataclass
+
+from formateur.analysis.goals.required_votes import formation_path
+from formateur.constitution.procedure import Procedure
+from formateur.constitution.steps import Motion, Step
+
+INVESTITURES = {"positive": "vote", "plurality": "vote", "negative": "negative"}
+
+
+@dataclass(frozen=True, slots=True)
+class FormationRules:
+    """How a government is made and removed; None is not on record.
+
+    Attributes
+    ----------
+    investiture
+        ``vote``: it must win one; ``negative``: it takes office unless it is voted down;
+        ``appointment``: no vote is held; ``people``: they elect its head. See Rasch, Martin and
+        Cheibub (2015), *Parliaments and Government Formation*.
+    vote, censure
+        The step of that vote, and the motion of no confidence.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> rules = FormationRules.of(fm.load("Spain").on("2024-01-01").procedure)
+    >>> rules.investiture, rules.censure.constructive
+    ('vote', True)
+    """
+
+    investiture: str | None
+    vote: Step | None = None
+    censure: Motion | None = None
+
+    @classmethod
+    def of(cls, procedure: Procedure) -> "FormationRules":
+        """Return the rules of a procedure."""
+        if "the_people" in procedure.steps:
+            return cls("people")
+        motions = (motion for motion in procedure.motions.values() if motion.kind == "censure")
+        censure = next(motions, None)
+        if procedure.start_steps("election") == ("succession",):  # an outline that is silent
+            return cls(None, censure=censure)
+        vote = formation_path(procedure).government_vote
+        if vote is None or vote.kind not in INVESTITURES:
+            return cls("appointment", None, censure)
+        return cls(INVESTITURES[vote.kind], procedure.steps[vote.step], censure)
+
+    @property
+    def is_unchecked(self) -> bool:
+        """True if one of the two votes was not read in the text of the law."""
+        return any(rule.unchecked for rule in (self.vote, self.censure) if rule)

@@ -1,0 +1,51 @@
+"""Fill the cache, so that the first answers are quick: for a wheel, or after a newer record."""
+
+import gc
+import os
+from concurrent.futures import ProcessPoolExecutor
+
+from formateur.record.countries import places
+from formateur.record.library import RECORD_DATE, library_polities
+from formateur.report.listings.coverage import coverage_report
+from formateur.report.timeline.chronology import timeline_report
+from formateur.report.timeline.follow import news_index
+from formateur.report.world.polity_tables import polity_tables
+from formateur.storage.lookup import actor_names, formation_headers
+from formateur.storage.polities import library_polity
+from formateur.storage.waits import all_waits
+from formateur.web.views.tiles import latest_tile
+
+MAX_WORKERS = 8
+
+
+def fill_polity(polity_id: str) -> None:
+    """Cache a polity's ranges of days, and its part of every answer on the world."""
+    for fill in (polity_tables, news_index, latest_tile):
+        fill(polity_id, with_own=False)
+
+
+def fill_shared() -> None:
+    """Cache what is derived from all polities."""
+    for fill in (places, actor_names, formation_headers, all_waits):
+        fill()
+    coverage_report(RECORD_DATE)
+
+
+def _fill_with_timelines(polity_id: str) -> None:
+    gc.set_threshold(500_000)  # as the command line does
+    fill_polity(polity_id)
+    for formation in library_polity(polity_id).formations():
+        if formation.is_day_by_day:
+            timeline_report(formation, use_cache=True)
+
+
+def fill_all() -> None:
+    """Fill the whole cache, with a process for each core."""
+    with ProcessPoolExecutor(min(os.cpu_count() or 1, MAX_WORKERS)) as pool:
+        list(pool.map(_fill_with_timelines, library_polities()))
+    gc.set_threshold(500_000)
+    fill_shared()
+
+
+if __name__ == "__main__":
+    fill_all()

@@ -1,0 +1,159 @@
+"""The cells that several tables share: on the place, the leader, the cabinet and the chamber."""
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+
+from formateur.analysis.assessment import assess
+from formateur.analysis.stability import Stability, organized_parties
+from formateur.record.completeness import has_uncounted_exit, last_seen
+from formateur.record.countries import sovereign_of, world_regions
+from formateur.record.event import Subject
+from formateur.record.fates import Gravity
+from formateur.record.party_classes import CLASSES, Judgement, classify
+from formateur.record.party_sizes import largest_parties, sort_by_size
+from formateur.record.polity import Polity
+from formateur.record.schema import Party, Person
+from formateur.record.situation import Situation
+from formateur.report.document.messages import as_heading
+from formateur.report.world.rows import NOT_APPLICABLE, Cells
+from formateur.storage.succession import CabinetSpell, person_of
+
+INDEPENDENT = "independent"
+IS_WOMAN = {"she": True, "he": False}
+MAX_UNORGANIZED = 0.25  # of the seats: with more independents, parties do not describe a chamber
+FAMILIES = {
+    "com": "communist or socialist",
+    "eco": "green",
+    "soc": "social democratic",
+    "lib": "liberal",
+    "chr": "Christian democratic",
+    "agr": "agrarian",
+    "con": "conservative",
+    "right": "right-wing",
+    "spec": "special issue",
+}
+
+
+def place_cells(polity: Polity) -> Cells:
+    """Return the cells that all rows of a polity share."""
+    code = polity.file.code
+    region, subregion = world_regions().get(sovereign_of(code), ("", ""))
+    return {
+        "country": code,
+        "name": as_heading(polity.name),
+        "region": region,
+        "subregion": subregion,
+        "sovereign": sovereign_of(code) == code and polity.file.system != "supranational",
+    }
+
+
+def parties_by_id(polity: Polity) -> Mapping[str, Party]:
+    """Return the parties of a polity, with those that a user has added."""
+    return polity.formation_on(date.max).known_parties
+
+
+def leader_cells(polity: Polity, spell: CabinetSpell) -> Cells:
+    """Return the name and party of a government's head."""
+    person, party = person_of(polity, spell), parties_by_id(polity).get(spell.party or "")
+    cells = {"leader": person and person.name, "woman": is_woman(person)}
+    # ParlGov marks the party of every prime minister who had one.
+    if party.independents if party else (person and spell.lists_parties):
+        return cells | {"leader_party": INDEPENDENT, "leader_family": NOT_APPLICABLE}
+    if party is None:
+        return cells
+    return cells | {
+        "leader_party": party.on(spell.began).label,
+        "leader_family": FAMILIES.get(party.family or ""),
+    }
+
+
+def is_woman(person: Person | None) -> bool | None:
+    """True or False by somebody's pronoun; None if none is on record."""
+    return IS_WOMAN.get(person.pronoun) if person else None
+
+
+def cabinet_cells(situation: Situation, *, is_non_partisan: bool = False) -> Cells:
+    """Return the parties, seats and type of the cabinet of a day, as its brief has them."""
+    cabinet = situation.cabinet
+    if not cabinet.parties and is_non_partisan:
+        no_seats = dict.fromkeys(("seats", "seat_share", "margin"), NOT_APPLICABLE)
+        return _party_cells(situation) | no_seats | {"type": ["non-partisan"], "largest_in": False}
+    cells = _party_cells(situation) if cabinet.parties else {}
+    stability = assess(situation).stability if _has_seats(situation) else None
+    if stability:
+        cells |= _seat_cells(stability)
+    if cabinet.parties and not cells["party_count"]:
+        cells["type"] = ["non-partisan"]
+    return cells
+
+
+def _has_seats(situation: Situation) -> bool:
+    """False without a head, after an uncounted exit, and once the chamber has been replaced."""
+    state = situation.state
+    if has_uncounted_exit(situation) or situation.has_suffered(Gravity.GONE):
+        return False
+    appointed = situation.government.appointed or date.min
+    return bool(state.government_since) or appointed >= (state.election_day or date.min)
+
+
+def _party_cells(situation: Situation) -> Cells:
+    cabinet = situation.cabinet
+    organized = organized_parties(situation, cabinet.parties)
+    families = [FAMILIES.get(situation.parties[party].family or "") for party in organized]
+    cells = {
+        "parties": _labels(situation, cabinet.parties),
+        "support": _labels(situation, cabinet.support),
+        "party_count": len(organized),
+        "families": sorted({family or "unknown" for family in families}),
+    }
+    for party_class in CLASSES:
+        cells |= _class_cells(situation, organized, party_class)
+    return cells
+
+
+def _labels(situation: Situation, actors: Sequence[str]) -> list[str]:
+    return [*map(situation.name, sort_by_size(situation, situation.parties_of(actors)))]
+
+
+def _class_cells(situation: Situation, parties: Sequence[str], party_class: str) -> Cells:
+    """One clear case makes it true; it is false only if every party is clearly none."""
+    polity = situation.formation.record
+    judged = {party: classify(polity, party, party_class, situation.day) for party in parties}
+    members = [party for party in parties if judged[party] is Judgement.YES]
+    if members or {*judged.values()} <= {Judgement.NO}:
+        return {party_class: bool(members), f"{party_class}_parties": _labels(situation, members)}
+    return {}
+
+
+def _seat_cells(stability: Stability) -> Cells:
+    situation, members = stability.situation, stability.composition.whole.members
+    largest = largest_parties(situation)
+    return {
+        "type": stability.traits,
+        "seats": stability.supported,
+        "cabinet_seats": stability.cabinet,
+        "members": members,
+        "seat_share": round(100 * stability.supported / members, 1),
+        "margin": stability.supported - stability.majority,
+        "seats_as_of": last_seen(situation, Subject.SEATS).day,
+        "largest_in": "cabinet" in map(situation.side_of, largest) if largest else None,
+    }
+
+
+def fragmentation(seats: Mapping[str, int], parties: Mapping[str, Party]) -> float | None:
+    """Return the effective number of parties; None if too many seats belong to no listed party.
+
+    Independents count as parties of one seat. Laakso and Taagepera (1979), Comparative Political
+    Studies 12(1).
+
+    Examples
+    --------
+    >>> fragmentation({"a": 50, "b": 25, "c": 25}, dict.fromkeys("abc", Party(name="A")))
+    2.7
+    """
+    sizes = [number for party, number in seats.items() if not parties[party].independents]
+    total = sum(seats.values())
+    unorganized = total - sum(sizes)
+    if not total or unorganized > MAX_UNORGANIZED * total:
+        return None
+    return round(total**2 / (sum(size**2 for size in sizes) + unorganized), 1)

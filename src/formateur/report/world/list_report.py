@@ -1,0 +1,455 @@
+"""The answer of ``list``: the count, what was counted, what could not be judged, and the rows."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date
+from statistics import mean, median
+from typing import Any
+
+from formateur.record.countries import country_groups, country_in_sentence
+from formateur.record.library import LIBRARY, read_data
+from formateur.report.document.codebook import Column
+from formateur.report.document.layout import ASSUMED
+from formateur.report.document.messages import (
+    format_day,
+    format_due,
+    format_short_day,
+    join,
+    phrase,
+    say,
+)
+from formateur.report.document.sections import Lead, Passage, Report, Row, Sentence, Table
+from formateur.report.document.tables import build_table, table_report
+from formateur.report.listings.record_ends import describe_record_ends
+from formateur.report.world.conditions import DATES, UNKNOWN, days_of
+from formateur.report.world.polity_tables import PolityTables, Progress, world_columns
+from formateur.report.world.query import EU, Query, Selection, is_blank, select
+from formateur.report.world.rows import NOT_APPLICABLE, Cells, plain_cells
+
+YEAR_DAYS = 365.25
+MAX_NAMED, MAX_RANKED = 12, 5
+SHOWN = {
+    "countries": ("name", "region", "state", "leader", "seats", "next_date", "as_of"),
+    "leaders": ("name", "leader", "leader_party", "started", "ended", "days_in_office", "cause"),
+    "cabinets": ("name", "leader", "started", "ended", "parties", "type", "seats", "cause"),
+    "elections": (
+        "name",
+        "election",
+        "largest",
+        "largest_seats",
+        "outcome",
+        "days_waited",
+        "leader",
+    ),
+}
+# The usual columns that make room for one that is asked for; for any other, it is the type.
+REPLACES = {
+    "days_to_form": ("days_waited",),
+    "days_waited": ("seats",),
+    "result": ("largest", "largest_seats", "outcome", "days_waited"),
+    "cause": ("type", "seats"),  # those of its first day would mislead beside its fall
+    "lost_vote": ("type", "seats"),
+}
+CLASS_COLUMNS = ("far_right", "far_left", "populist")
+# The column that is shown with another, to say who is meant.
+DETAILS = {
+    "partner_left": "left_parties",
+    "seated": "result",
+    "seats_lost": "loser",
+    "seats_gained": "gainer",
+    **{name: f"{name}_parties" for name in CLASS_COLUMNS},
+}
+RULE_COLUMNS = ("investiture", "investiture_needs", "censure", "constructive", "dissolvable")
+PRECISIONS = {4: "year", 7: "month", 10: "day"}  # by the length of a date
+
+
+def list_report(
+    query: Query, today: date, limit: int | None = None, progress: Progress = lambda _: None
+) -> Report:
+    """Return the rows that a query selects, with the errors of `select`.
+
+    Parameters
+    ----------
+    today
+        The reader's day. Dates before it are marked as passed.
+    limit
+        The most rows to give; the count is of all.
+
+    Returns
+    -------
+    Report
+        Its first table has the rows (that of countries has the topic ``polities``), and the table
+        ``unjudged`` every place that could not be judged in full.
+
+    Examples
+    --------
+    >>> report = list_report(Query.parse(region="Australasia"), date(2026, 12, 1))
+    >>> [row["name"] for row in report.table("polities").rows]
+    ['Australia', 'New Zealand']
+    """
+    selection = select(query, today, progress)
+    rows = selection.rows[:limit]
+    lead = [
+        *_count(selection),
+        *_summarize(selection),
+        *_describe_states(selection),
+        *_describe_unjudged(selection),
+    ]
+    notes = [*_notes(selection, rows, today)]
+    if len(rows) < len(selection.rows):
+        notes.insert(0, say("compare-limit", number=len(rows), total=_number(len(selection.rows))))
+    sections = (
+        Lead(tuple(lead)),
+        Passage("definition", "", tuple(_define(query))),
+        _table(selection, rows, today),
+        Passage("notes", "", tuple(notes)),
+        build_table("unjudged", [*_unjudged_rows(selection)]),
+    )
+    where = _name_places(selection.polities) if query.places else query.region
+    return Report("list", phrase("compare-title", table=query.table, where=where), sections)
+
+
+def columns_report(table: str) -> Report:
+    """Return the columns of a table, with their types and meanings."""
+    rows = [column._asdict() for column in world_columns(table).values()]
+    lead = [say("compare-definition", table=table)]
+    title = phrase("compare-columns", table=table)
+    return table_report("columns", title, lead, [build_table("columns", rows, Column._fields)])
+
+
+# --- the lead -------------------------------------------------------------------------------------
+
+
+def _count(selection: Selection) -> Iterator[Sentence]:
+    query, rows = selection.query, selection.rows
+    if query.table == "countries" and not (query.columns or query.day or query.places):
+        yield from _count_state(selection)
+        return
+    conditions = [*map(str, query.all_conditions)]
+    yield say(
+        "compare-count" if conditions and selection.total else "compare-total",
+        table=query.table,
+        number=len(rows),
+        total=selection.total,
+        period=_describe_period(query),
+        conditions=join(conditions),
+    )
+    if not rows:
+        yield say("compare-empty", is_covered=selection.is_complete)
+
+
+def _count_state(selection: Selection) -> Iterator[Sentence]:
+    query = selection.query
+    counted = query.state or "forming"
+    chosen = [row["name_in_sentence"] for row in selection.rows if row["state"] == counted]
+    yield say("list-headline", state=counted, number=len(chosen), total=selection.total)
+    if not query.state and 0 < len(chosen) <= MAX_NAMED:
+        yield say("list-named", number=len(chosen), places=join(chosen))
+
+
+def _describe_period(query: Query) -> str:
+    if query.first_day is None:
+        return ""
+    first = format_day(query.first_day)
+    last = format_day(query.last_day) if query.last_day else None
+    if query.day:
+        return " " + phrase("compare-day", table=query.table, date=first)
+    return " " + phrase("compare-period", first=first, last=last)
+
+
+def _summarize(selection: Selection) -> Iterator[Sentence]:
+    """Say how many people the rows are, which places have most, and what is typical."""
+    query, rows = selection.query, selection.rows
+    counted = [*{row["person"]: row for row in rows}.values()] if query.table == "leaders" else rows
+    if len(counted) < len(rows):
+        yield say("compare-people", number=len(counted))
+    if query.sort and query.sort.type in ("integer", "number"):
+        yield from _describe_numbers(rows, query.sort.name)
+    if len(selection.polities) > 1 and (query.conditions or query.table != "countries"):
+        yield from _describe_places(counted, query.table)
+    if later := _changed_rows(selection):
+        yield say("compare-later-makeup", number=len(later))
+    waits = [
+        phrase("compare-wait", place=country_in_sentence(row["country"]), days=row["days_waited"])
+        for row in rows
+        if row.get("outcome") == "open"
+    ]
+    if waits:
+        yield say("compare-open", places=_some(waits))
+
+
+def _describe_numbers(rows: Sequence[Cells], column: str) -> Iterator[Sentence]:
+    """Say who is first by the sorted column, what is typical, and how a few places compare."""
+    known = [row for row in rows if not is_blank(row[column])]
+    values = [row[column] for row in known]
+    if len(values) < 3:
+        return
+    first = [row for row in known if row[column] == values[0]]
+    is_open = any(row.get("in_office") or row.get("outcome") == "open" for row in first)
+    yield say(
+        "compare-first",
+        rows=_name_rows(first),
+        value=_number(values[0]),
+        is_most=values[0] >= values[-1],
+        is_running=is_open and column.startswith("days"),
+    )
+    middle, average = _number(median(values)), _number(mean(values))
+    yield say("compare-average", column=column, median=middle, mean=average, number=len(values))
+    by_place = defaultdict(list)
+    for row in known:
+        by_place[country_in_sentence(row["country"])].append(row[column])
+    if len(by_place) > MAX_NAMED or len(by_place) == len(known):
+        return
+    if len(by_place) > 1:
+        means = (f"{place} {_number(mean(own))}" for place, own in by_place.items())
+        yield say("compare-means", places=join(means))
+    if column == "days_in_office":
+        sums = (f"{place} {_number(sum(own) / YEAR_DAYS)}" for place, own in by_place.items())
+        yield say("compare-years", places=join(sums))
+
+
+def _describe_places(rows: Sequence[Cells], table: str) -> Iterator[Sentence]:
+    """Name the places of some rows if they are few, or else those with most rows."""
+    counts = Counter(country_in_sentence(row["country"]) for row in rows).most_common()
+    if not counts:
+        return
+    if len(counts) <= MAX_NAMED:
+        names = (
+            f"{name} ({number})" if len(counts) < len(rows) else name for name, number in counts
+        )
+        yield say(
+            "compare-places", places=join(names), table=table if len(counts) < len(rows) else None
+        )
+    elif len(counts) < len(rows):
+        least = max(counts[MAX_RANKED - 1][1], 2)
+        most = [f"{name} ({number})" for name, number in counts if number >= least]
+        yield say("compare-most", table=table, number=len(counts), places=_some(most))
+    if others := sum(not row["sovereign"] for row in rows):
+        yield say("compare-regions", number=others)
+
+
+def _describe_unjudged(selection: Selection) -> Iterator[Sentence]:
+    query = selection.query
+    if rows := selection.unjudged:
+        yield say("compare-unjudged", number=len(rows), places=_name_rows(rows))
+    if rows := _unsorted(selection):
+        yield say("compare-unsorted", number=len(rows), places=_name_rows(rows))
+    if selection.missing:
+        yield say("compare-missing", table=query.table, places=_name_places(selection.missing))
+    if selection.late:
+        late = sorted(selection.late.items(), key=lambda pair: not pair[0].place["sovereign"])
+        names = (f"{polity.latest['name_in_sentence']} ({day[:4]})" for polity, day in late)
+        yield say("compare-late", table=query.table, places=_some(names))
+    if selection.interrupted:
+        yield say("compare-interrupted", places=_name_places(selection.interrupted))
+    if selection.ruled:
+        yield say("compare-ruled", places=_name_places(selection.ruled))
+
+
+def _describe_states(selection: Selection) -> Iterator[Sentence]:
+    """Say what a filter by state leaves out, since each polity has only the first that holds."""
+    query, states = selection.query, set[str]()
+    for condition in query.all_conditions:
+        if condition.column.name == "state":
+            states.update(condition.values)
+    if states & {"majority", "minority"}:
+        yield say("compare-other-states")
+    forming = [polity for polity in selection.polities if polity.latest.get("state") == "forming"]
+    if forming and states & {"caretaker", "forming"} == {"caretaker"}:
+        yield say("compare-outgoing", places=_name_places(forming))
+    if query.table == "countries" and query.day:
+        yield say("compare-past-day")
+
+
+def _unsorted(selection: Selection) -> list[Cells]:
+    sort = selection.query.sort
+    return [row for row in selection.rows if sort and row[sort.name] in (None, UNKNOWN)]
+
+
+def _unjudged_rows(selection: Selection) -> Iterator[Row]:
+    """Yield for each place what `_describe_unjudged` has room to say only of the first."""
+    lacking = Counter(row["country"] for row in (*selection.unjudged, *_unsorted(selection)))
+    for polity in selection.polities:
+        gaps = {
+            "rows": lacking[polity.place["country"]],
+            "is_missing": polity in selection.missing,
+            "on_record_from": selection.late.get(polity),
+            "is_interrupted": polity in selection.interrupted,
+            "has_other_offices": polity in selection.ruled,
+        }
+        if any(gaps.values()):
+            yield {"country": polity.place["country"], "name": polity.place["name"], **gaps}
+
+
+def _name_rows(rows: Sequence[Cells]) -> str:
+    """Name some rows; if they are many and of several places, only those."""
+    states_first = sorted(rows, key=lambda row: not row["sovereign"])
+    codes = dict.fromkeys(row["country"] for row in states_first)
+    if "polity" in rows[0] or (len(rows) > MAX_NAMED and len(codes) > 3):
+        return _some(map(country_in_sentence, codes))
+    details = defaultdict[str, dict[str, None]](dict)
+    for row in states_first:
+        year = (row.get("started", row.get("election")) or "")[:4]
+        detail = year if "outcome" in row else f"{row['leader'] or '?'} {year}".strip()
+        details[country_in_sentence(row["country"])][detail] = None
+    return join(f"{place} ({_some(own)})" for place, own in details.items())
+
+
+def _name_places(polities: Iterable[PolityTables]) -> str:
+    return _some(polity.latest["name_in_sentence"] for polity in polities)
+
+
+def _some(names: Iterable[str]) -> str:
+    listed = [*names]
+    if len(listed) > MAX_NAMED + 1:
+        listed[MAX_NAMED:] = [phrase("compare-more", number=len(listed) - MAX_NAMED)]
+    return join(listed)
+
+
+def _number(value: float) -> str:
+    return f"{value:,.1f}".removesuffix(".0")
+
+
+# --- definitions and notes ------------------------------------------------------------------------
+
+
+def _define(query: Query) -> Iterator[Sentence]:
+    yield say("compare-definition", table=query.table)
+    if query.table == "cabinets" or (query.table == "leaders" and query.day):
+        yield say("compare-counted", is_day=query.day is not None)
+    if query.last_day and not query.day and query.table != "elections":
+        yield say("compare-later-ends")
+    if query.region and query.region not in country_groups():
+        yield say("compare-region", region=query.region if query.region in (EU, "Europe") else None)
+    for column in query.columns:
+        yield say("compare-meaning", column=column.name, meaning=column.meaning)
+    if any(column.name.startswith(CLASS_COLUMNS) for column in query.columns):
+        yield describe_classification()
+
+
+def describe_classification() -> Sentence:
+    """Say who calls parties far right, far left or populist, where and for which years."""
+    about = read_data(LIBRARY / "party-classes.yaml", before="parties")
+    return say(
+        "compare-classes",
+        title=about["source"]["title"],
+        url=about["source"].get("url"),
+        number=len(about["countries"]),
+        since=about["since"][:4],
+        until=format_due(date.fromisoformat(about["until"]), "month"),
+    )
+
+
+def _notes(selection: Selection, shown: Sequence[Cells], today: date) -> Iterator[Sentence]:
+    query, names = selection.query, _shown_columns(selection)
+    if any(row[name] in (None, UNKNOWN) for row in shown for name in names):
+        yield say("compare-unknown")
+    if query.table == "countries":
+        yield say("list-note")
+    else:
+        ends = [date.fromisoformat(item.latest["as_of"]) for item in selection.polities]
+        yield from describe_record_ends(ends, query.last_day or today)
+    if any(column.name in RULE_COLUMNS for column in query.columns):
+        yield say("compare-rules")
+    if any(_is_unchecked(row, query) for row in shown):
+        yield say("compare-unchecked")
+    if any(row["is_assumed"] for row in shown):
+        yield say("list-own")
+
+
+def _is_unchecked(row: Cells, query: Query) -> bool:
+    if any(column.name in RULE_COLUMNS for column in query.columns):
+        return bool(row["rules_unchecked"])
+    return bool(row.get("unchecked") or row.get("cause_unchecked"))
+
+
+# --- the table ------------------------------------------------------------------------------------
+
+
+def _table(selection: Selection, rows: Sequence[Cells], today: date) -> Table:
+    query = selection.query
+    topic = "polities" if query.table == "countries" else query.table
+    if not rows:  # CSV still has its heads
+        return Table("", [], {name: name for name in world_columns(query.table)}, topic=topic)
+    names, columns = _shown_columns(selection), world_columns(query.table)
+    shown = []
+    for row in rows:
+        cells = {name: _format(row, columns[name]) for name in names}
+        if query.table == "countries":
+            cells |= _country_cells(row, query.day or today)
+        cells[names[0]] += "*" * _is_unchecked(row, query) + ASSUMED * row["is_assumed"]
+        shown.append(cells)
+    return build_table(topic, [*map(plain_cells, rows)], names, "", shown)
+
+
+def _shown_columns(selection: Selection) -> list[str]:
+    """Return a table's usual columns, and those of the query that have something to show."""
+    query, usual = selection.query, SHOWN[selection.query.table]
+    asked = ["days_waited"] if query.state == "forming" else []
+    for column in query.columns:
+        if column.name in DETAILS:
+            asked.append(DETAILS[column.name])
+        if column.name != "seated" and (column.type != "boolean" or column == query.sort):
+            asked.append(column.name)
+    omitted = {"region", "next_date"} if query.columns else set()
+    for name in asked:
+        omitted.update(REPLACES.get(name, () if name in usual else ("type",)))
+    if len(selection.polities) == 1 and query.table != "countries":
+        omitted.add("name")
+    if query.day:  # neither was known then
+        omitted |= {"ended", "cause"}
+    if _changed_rows(selection):
+        asked.append("as_of")
+    return [
+        name for name in dict.fromkeys((*usual, *asked)) if name in asked or name not in omitted
+    ]
+
+
+def _changed_rows(selection: Selection) -> list[Cells]:
+    """Return the past cabinets that are shown with other parties or seats than they began with."""
+    if selection.query.table != "cabinets":
+        return []
+    past = (row for row in selection.rows if not row["in_office"])
+    return [row for row in past if row["started"] not in (None, row["as_of"])]
+
+
+def _format(row: Cells, column: Column) -> Any:
+    cell = row[column.name]
+    if column.name == "ended" and row["in_office"]:
+        return phrase("compare-in-office")
+    if column.name == "cause" and cell == NOT_APPLICABLE and not row["in_office"]:
+        return phrase("compare-later")
+    if is_blank(cell):
+        return "" if cell == NOT_APPLICABLE else "?"
+    if column.name in ("seats", "largest_seats"):
+        return f"{cell}/{row['members']}"
+    if column.name == "leader" and row.get("other_office"):
+        return f"{cell} ({row['title']})"
+    if column.name == "leader" and row.get("caretaker"):
+        return phrase("compare-caretaker", who=cell)
+    if column.type in DATES:
+        day = format_due(days_of(cell)[1], PRECISIONS[len(cell)], date.min, is_short=True)
+        is_latest = column.name == "next_election" and not row["election_is_set"]
+        return phrase("compare-by", date=day) if is_latest else day
+    if column.type == "list":
+        return (" " if column.name == "type" else ", ").join(cell)
+    return phrase("compare-truth", is_true=cell) if column.type == "boolean" else cell
+
+
+def _country_cells(row: Cells, today: date) -> Cells:
+    is_supported = row["cabinet_type"] == "supported minority"
+    cells = {
+        "state": phrase("list-state", state=row["state"], is_supported=is_supported),
+        "leader": row["leader"] and phrase("list-leader", who=row["leader"], state=row["state"]),
+        "as_of": format_short_day(date.fromisoformat(row["as_of"]), today),
+    }
+    if row["next_date"]:
+        day = date.fromisoformat(row["next_date"])
+        cells["next_date"] = phrase(
+            "list-next",
+            what=phrase("list-next-kind", kind=row["next_kind"].replace(" ", "_")),
+            date=format_due(day, row["next_precision"], today, is_short=True),
+            is_fixed=row["next_is_fixed"] or row["next_kind"] in ("deadline", "mandate"),
+            has_passed=day < today,
+        )
+    return cells

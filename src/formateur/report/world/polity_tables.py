@@ -1,0 +1,127 @@
+"""The rows of all polities, from the cache; reading them needs neither record nor analysis."""
+
+import json
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from datetime import date
+from functools import cache
+from typing import TYPE_CHECKING, Any
+
+from formateur.record.countries import eu_memberships
+from formateur.record.library import library_polities
+from formateur.report.document.codebook import WORLD, Column, columns_of, load_codebook
+from formateur.report.world.rows import Cells, WorldRow
+from formateur.storage.polity_cache import cached_for_polity
+
+if TYPE_CHECKING:
+    from formateur.record.polity import Polity
+
+TABLES = ("countries", "leaders", "cabinets", "elections")
+Progress = Callable[[str], None]
+
+
+@cache
+def world_columns(table: str) -> Mapping[str, Column]:
+    """Return the columns of a table of the world, in order."""
+    return columns_of(load_codebook(WORLD), table)
+
+
+@dataclass(frozen=True, eq=False)
+class PolityTables:
+    """One polity's part of the four tables.
+
+    Attributes
+    ----------
+    place
+        The cells that all its rows share.
+    stored
+        By table, the fields of each `WorldRow`, without those cells and without unknown ones.
+    spellings
+        See `party_spellings`.
+    """
+
+    place: Cells
+    stored: Mapping[str, list[Any]]
+    spellings: Mapping[str, list[str]]
+
+    @property
+    def latest(self) -> Cells:
+        """The known cells of its row in the table of countries."""
+        cells: Cells = self.stored["countries"][0][0]
+        return cells
+
+    def rows(self, table: str, today: date) -> Iterator[WorldRow]:
+        """Yield its rows of a table, oldest first, each with every column."""
+        empty: Cells = dict.fromkeys(world_columns(table))
+        for fields in self.stored[table]:
+            row = WorldRow(*fields)
+            cells = empty | self.place | row.cells
+            if table == "countries":
+                cells["age_days"] = max((today - date.fromisoformat(cells["as_of"])).days, 0)
+                cells["eu"] = self.is_in_eu(cells["as_of"], cells["as_of"])
+            else:
+                cells["eu"] = self.is_in_eu(*row.days(table))
+            yield row._replace(cells=cells)
+
+    def is_in_eu(self, first_day: str, last_day: str) -> bool:
+        """True if it was a member on any day of a period."""
+        days = eu_memberships().get(self.place["country"])
+        return days is not None and str(days[0]) <= last_day and first_day <= str(days[1])
+
+    def on(self, day: date) -> "PolityTables":
+        """Return it with the country's row of an earlier day, which is worked out now."""
+        if not self.latest["begins"] <= str(day) < self.latest["as_of"]:
+            return self
+        from formateur.report.world.country_row import country_cells
+        from formateur.storage.files import load_tolerantly
+
+        polity, _ = load_tolerantly(self.latest["polity"])
+        cells = json.loads(json.dumps(country_cells(polity.on(day)), default=str))
+        return PolityTables(self.place, {"countries": [[cells, cells["begins"]]]}, self.spellings)
+
+
+def polity_tables(polity_id: str, *, with_own: bool = True) -> PolityTables:
+    """Return a polity's part of the tables; ``with_own`` events of the user, if there are any.
+
+    Examples
+    --------
+    >>> rows = polity_tables("bulgaria").rows("leaders", date(2026, 1, 1))
+    >>> [row.cells["leader"] for row in rows if row.first_day <= "2025-01-01" < row.next_day]
+    ['Dimitar Glavchev']
+    """
+    return PolityTables(**cached_for_polity("tables", polity_id, _work_out, with_own=with_own))
+
+
+def world_tables(
+    polity_ids: Iterable[str] = (), progress: Progress = lambda _: None, *, with_own: bool = True
+) -> list[PolityTables]:
+    """Return the parts of some polities, by default of all; ``progress`` gets each one's id."""
+    tables = []
+    for polity_id in polity_ids or library_polities():
+        progress(polity_id)
+        tables.append(polity_tables(polity_id, with_own=with_own))
+    return tables
+
+
+def _work_out(polity: "Polity") -> dict[str, Any]:
+    from formateur.report.world import history_rows
+    from formateur.report.world.cells import place_cells
+    from formateur.report.world.country_row import country_cells
+    from formateur.storage.succession import eventful_days
+
+    days = [*eventful_days(polity)]
+    tables: dict[str, Iterable[WorldRow]] = {
+        "countries": [WorldRow(country_cells(polity.on(polity.ends)), str(polity.begins))],
+        "leaders": history_rows.leader_rows(polity),
+        "cabinets": history_rows.cabinet_rows(polity, days),
+        "elections": history_rows.election_rows(polity, days),
+    }
+    return {
+        "place": place_cells(polity),
+        "stored": {name: [*map(_without_unknown, rows)] for name, rows in tables.items()},
+        "spellings": history_rows.party_spellings(polity),
+    }
+
+
+def _without_unknown(row: WorldRow) -> WorldRow:
+    return row._replace(cells={name: cell for name, cell in row.cells.items() if cell is not None})

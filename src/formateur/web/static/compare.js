@@ -1,0 +1,318 @@
+"use strict";
+/* The page "Compare". The address holds the view; select.js chooses the rows, and this draws them. */
+const Compare = (() => {
+  const { Problem, isText, isDate, isBlank, isUnknown } = Select;
+  const PAGE_ROWS = 50, MAX_BARS = 12;
+  const SIGNS = { "=": "is", "!=": "is not", "~": "contains", ">": "is over", ">=": "is at least", "<": "is under", "<=": "is at most" };
+  const DATE_SIGNS = { "=": "is in", "!=": "is not in", ">": "is after", ">=": "is in or after", "<": "is before", "<=": "is in or before" };
+  const NOUNS = {
+    countries: ["polity", "polities"],
+    leaders: ["term of office", "terms of office"],
+    cabinets: ["cabinet", "cabinets"],
+    elections: ["election", "elections"],
+    formations: ["formation", "formations"],
+  };
+  const LATER_KNOWLEDGE = ["ended", "cause", "failed_votes", "lost_quorums"];
+  const $ = query => document.querySelector(query), all = query => [...document.querySelectorAll(query)];
+  const filter = $("#filter").elements, chart = $(".chart"), tables = {}, today = document.body.dataset.dated;
+  let view, found, limit;
+
+  function create(tag, fields, ...children) {
+    const element = Object.assign(document.createElement(tag), fields);
+    element.append(...children);
+    return element;
+  }
+
+  // --- the view and its address --------------------------------------------------------------------------------------
+
+  function readAddress() {
+    const old = location.hash.match(/^#(\d{4}-\d\d-\d\d)(?:\/(days|from|name)\/(.*))?$/);  // of the list of formations
+    const oldSort = { from: "-started", name: "name" }[old?.[2]] ?? "";
+    const fields = new URLSearchParams(old ? `date=${old[1]}&sort=${oldSort}&q=${old[3] ?? ""}` : location.hash.slice(1));
+    if (view && location.hash === "#answer") return history.replaceState(null, "", address());  // the skip link
+    view = { table: fields.get("table") ?? $("#compare").dataset.table, where: fields.getAll("where") };
+    for (const name of ["q", "region", "since", "date", "sort"]) view[name] = fields.get(name) ?? "";
+    show();
+  }
+
+  function address() {
+    const fields = Object.entries(view).flatMap(([name, value]) => [value].flat().map(item => [name, item]));
+    return `#${new URLSearchParams(fields.filter(([, value]) => value))}`;
+  }
+
+  function change(fields) {
+    const isTyping = "q" in fields || (fields.date && view.date);
+    Object.assign(view, fields);
+    show();
+    history[isTyping ? "replaceState" : "pushState"](null, "", address());
+  }
+
+  function changeTable(table) {
+    const where = view.where.filter(text => /^name\W/.test(text));  // the other columns differ
+    change({ table, where, sort: "", ...table === "countries" && { since: "", date: "" } });
+  }
+
+  function removeCondition(text) {
+    change({ where: view.where.filter(other => other !== text) });
+    filter.column.focus();
+  }
+
+  function sortBy(name) {
+    const isDescending = found?.query.sort.name === name ? !found.query.isDescending : !isText(Select.columnOf(tables[view.table], name));
+    change({ sort: isDescending ? `-${name}` : name });
+  }
+
+  // --- words ---------------------------------------------------------------------------------------------------------
+
+  const headOf = name => name === "eu" ? "EU" : name[0].toUpperCase() + name.slice(1).replaceAll("_", " ");
+  const signsOf = column => isDate(column) ? DATE_SIGNS : SIGNS;
+  const counted = (number, [one, many]) => `${number.toLocaleString("en")} ${number === 1 ? one : many}`;
+
+  function formatDate(text, month = "short") {
+    const parts = { year: "numeric", ...text.length > 4 && { month }, ...text.length > 7 && { day: "numeric" } };
+    return new Date(text).toLocaleDateString("en-GB", { ...parts, timeZone: "UTC" });
+  }
+
+  function formatCell(cells, column) {
+    const { name, type } = column, cell = cells[name];
+    if (name === "ended" && cells.in_office) return "in office";
+    if (isBlank(cell)) return cell === "" ? "" : "?";
+    if (["seats", "largest_seats"].includes(name)) return `${cell}/${cells.members}`;
+    if (name === "state" && cell === "uncounted") return "no count";
+    if (name === "state" && cell === "election") return "election called";
+    if (name === "state" && cell === "majority") return cells.cabinet_type;
+    if (name === "leader" && cells.state === "forming") return `${cell} (outgoing)`;
+    if (name === "leader" && cells.other_office) return `${cell} (${cells.title})`;
+    if (name === "leader" && cells.caretaker) return `${cell} (interim)`;
+    if (name === "next_election" && !cells.election_is_set) return `by ${formatDate(cell)}`;
+    if (type === "boolean") return cell ? "yes" : "no";
+    if (type === "list") return cell.join(name === "type" ? " " : ", ");
+    return isDate(column) ? formatDate(cell) : cell.toLocaleString("en");
+  }
+
+  function describePeriod({ day, since, until, table }) {
+    if (day) return `${table.name === "elections" ? "as the last by" : "for"} ${formatDate(day, "long")}`;
+    if (view.date) return `from ${formatDate(since, "long")} to ${formatDate(until, "long")}`;
+    return view.since && `since ${formatDate(view.since, "long")}`;
+  }
+
+  function describeCount({ query, rows, total }) {
+    const tests = query.conditions.map(({ column, sign, value }) => `${column.name.replaceAll("_", " ")} ${signsOf(column)[sign]} ${value}`);
+    if (query.words.length) tests.push(`the row has “${view.q}”`);
+    return [
+      rows.length < total && `${rows.length ? rows.length.toLocaleString("en") : "None"} of`,
+      `${counted(total, NOUNS[view.table])} on record`,
+      view.region && `in ${view.region.replace(/^(EU|Americas|Caribbean)$/, "the $1")}`,
+      describePeriod(query),
+      tests.length && `where ${tests.join(" and ")}`,
+    ].filter(Boolean).join(" ");
+  }
+
+  /** Return what could not be judged: pairs of a sentence and the places. */
+  function gapsOf({ query, rows, unjudged, missing, late, interrupted, ruled }) {
+    const placesOf = some => [...new Set(some.map(row => row.place.name))];
+    const unsorted = rows.filter(row => isUnknown(row.cells[query.sort.name]));
+    return [
+      [`${counted(unjudged.length, ["row", "rows"])} could not be judged, as a value is not known.`, placesOf(unjudged)],
+      [`${counted(unsorted.length, ["row has", "rows have"])} no known value to sort by.`, placesOf(unsorted)],
+      [`Nothing of that time is on record for ${counted(missing.length, NOUNS.countries)}.`, missing.map(place => place.name)],
+      [`Earlier rows may be missing for ${counted(late.length, NOUNS.countries)}.`,
+        late.map(place => `${place.name} (from ${place.rows[0].first.slice(0, 4)})`)],
+      [`For months, no government is on record in ${counted(interrupted.length, NOUNS.countries)}.`, interrupted.map(place => place.name)],
+      [`For some years, only who ruled is on record in ${counted(ruled.length, NOUNS.countries)}.`, ruled.map(place => place.name)],
+    ].filter(([, places]) => places.length);
+  }
+
+  function drawSummary() {
+    const { query, rows, places } = found, { table } = query, gaps = gapsOf(found);
+    const columns = [...new Set([...query.conditions.map(condition => condition.column), query.sort])];
+    const lastDay = places.map(place => place.asOf).sort().at(-1);
+    const isCovered = !gaps.length && table.name !== "formations" && !query.words.length
+      && places.every(place => place.asOf >= query.earliest) && query.conditions.every(({ column }) => column.isComplete);
+    $("#count").textContent = describeCount(found);
+    $("#definition").textContent = [
+      !rows.length && (isCovered ? "The record covers this question, up to its last day." : "That does not show that there was none: not everything is on record."),
+      table.definition,
+      table.name === "cabinets" && table.counted[query.day ? 1 : 0],
+      ...columns.filter(({ name }) => name !== "name").map(({ name, meaning }) => `${headOf(name)}: ${meaning}.`),
+      lastDay < query.until && `Nothing after ${formatDate(lastDay, "long")} is on record.`,
+      columns.find(column => column.credit)?.credit,
+    ].filter(Boolean).join(" ");
+    $("#credit").textContent = columns.find(column => column.credit)?.credit.split(", ")[0].concat(".") ?? "";
+    $("#gaps").replaceChildren(...gaps.map(([text, names]) => create("details", {}, create("summary", {}, text), names.join(", "))));
+    chart.dataset.key = [`${describeCount(found)}.`, ...gaps.map(([text]) => text)].join(" ");
+    chart.dataset.assumption = rows.some(row => row.cells.is_assumed) ? "With events of your own." : "";
+  }
+
+  // --- the chart: numbers as they are; of anything else, how many rows have each value --------------------------------
+
+  function labelOf({ cells, first }) {
+    if (view.table === "countries") return cells.name;
+    const who = "person" in cells && cells.leader ? `${cells.leader}, ` : "";
+    const isRunning = !found.query.day && (cells.outcome === "open" || cells.in_office) && found.query.sort.name.startsWith("days");
+    return `${who}${cells.name} ${first.slice(0, 4)}${isRunning ? " (so far)" : ""}`;
+  }
+
+  function tally(labels) {
+    const counts = new Map();
+    for (const label of labels) counts.set(label, (counts.get(label) ?? 0) + 1);
+    return [...counts];
+  }
+
+  /** Return the chart's title, and its bars as pairs of label and number. */
+  function barsOf({ query: { sort }, rows }) {
+    const known = rows.filter(row => !isBlank(row.cells[sort.name])), cells = known.map(row => row.cells[sort.name]);
+    if (["integer", "number"].includes(sort.type)) return [headOf(sort.name), known.map((row, index) => [labelOf(row), cells[index]])];
+    const title = `${headOf(sort.name)}: number of ${NOUNS[view.table][1]}`;
+    if (isDate(sort)) {
+      const years = tally(cells.map(cell => cell.slice(0, 4)));
+      return [title, years.length <= MAX_BARS ? years : tally(cells.map(cell => `${cell.slice(0, 3)}0s`))];
+    }
+    const labels = sort.type === "list" ? cells.flat() : known.map(row => formatCell(row.cells, sort));
+    return [title, tally(labels).sort((a, b) => b[1] - a[1])];
+  }
+
+  function drawChart() {
+    const [title, every] = barsOf(found), bars = every.slice(0, MAX_BARS), values = bars.map(bar => bar[1]);
+    const low = Math.min(0, ...values), span = Math.max(0, ...values) - low || 1;
+    chart.hidden = !bars.length;
+    chart.dataset.title = every.length > MAX_BARS ? `${title}, the first ${MAX_BARS} of ${every.length.toLocaleString("en")}` : title;
+    chart.querySelector("p").textContent = chart.dataset.title;
+    chart.querySelector("ol").replaceChildren(...bars.map(([label, value]) => {
+      const bar = create("div", {}, create("i"), create("b", {}, value.toLocaleString("en")));
+      const item = create("li", { className: value < 0 ? "negative" : "" }, create("span", {}, label), bar);
+      item.style.setProperty("--x", (Math.min(value, 0) - low) / span);
+      item.style.setProperty("--w", Math.abs(value) / span);
+      item.dataset.row = JSON.stringify({ label, value });
+      return item;
+    }));
+  }
+
+  // --- the table -----------------------------------------------------------------------------------------------------
+
+  function shownColumns({ table, conditions, sort, day }) {
+    const asked = [...conditions.map(({ column }) => column.detail), sort.detail];
+    if (table.name === "cabinets" && !day && conditions.length) asked.push("as_of");
+    const usual = table.shown.filter(name => !(day && LATER_KNOWLEDGE.includes(name)));
+    return [...new Set([...usual, ...asked, sort.name])].map(name => Select.columnOf(table, name));
+  }
+
+  function linkOf({ place, cells, first }) {
+    if (view.table === "formations") return `${cells.formation}.html`;
+    return view.table === "countries" ? `${place.id}.html` : `${place.id}.html#governments-${first.slice(0, 4)}`;
+  }
+
+  function drawTable() {
+    const { query, rows } = found, columns = shownColumns(query), focused = document.activeElement.closest("th button")?.value;
+    const head = column => create("th", {
+      scope: "col", className: column.type, ...column === query.sort && { ariaSort: query.isDescending ? "descending" : "ascending" },
+    }, create("button", { value: column.name, title: column.meaning, onclick: () => sortBy(column.name) }, headOf(column.name)));
+    const marks = cells => (cells.unchecked || cells.cause_unchecked ? "*" : "") + (cells.is_assumed ? "‡" : "");
+    const line = row => create("tr", {},
+      create("th", { scope: "row" }, create("a", { href: linkOf(row) }, row.cells.name), marks(row.cells)),
+      ...columns.slice(1).map(column => create("td", { className: column.type }, formatCell(row.cells, column))));
+    $("#rows thead").replaceChildren(create("tr", {}, ...columns.map(head)));
+    $("#rows tbody").replaceChildren(...rows.slice(0, limit).map(line));
+    $(`#rows button[value="${focused}"]`)?.focus();
+    Object.assign($("#more"), { hidden: rows.length <= limit, textContent: `Show all ${rows.length.toLocaleString("en")} rows` });
+  }
+
+  function saveCsv() {
+    const names = found.query.table.columns.map(column => column.name);
+    const lines = found.rows.map(({ cells }) => names.map(name => cells[name]?.join?.(";") ?? cells[name]));
+    Export.download(Export.csvOf([names, ...lines]), `formateur-${view.table}.csv`);
+  }
+
+  // --- the controls --------------------------------------------------------------------------------------------------
+
+  function offerValues() {
+    const table = tables[view.table], column = Select.columnOf(table, filter.column.value);
+    const values = isText(column) ? Select.valuesOf(table, column) : { boolean: ["yes", "no"] }[column.type] ?? [];
+    filter.sign.replaceChildren(...column.signs.map(sign => new Option(signsOf(column)[sign], sign)));
+    filter.value.value = "";
+    filter.value.placeholder = isDate(column) ? "2024 or 2024-06-30" : values.slice(0, 2).join(", ") || "a number";
+    $("#values").replaceChildren(...values.map(value => new Option(value)));
+  }
+
+  function drawControls(table) {
+    if ($("#filter").dataset.table !== table.name) {
+      const names = table.columns.map(column => column.name).sort();
+      for (const list of [filter.column, $("[name=sort]")]) list.replaceChildren(...names.map(name => new Option(headOf(name), name)));
+      $("#filter").dataset.table = table.name;
+      filter.column.value = "name";
+      offerValues();
+    }
+    for (const tab of all(".tabs button")) tab.ariaPressed = tab.value === table.name;
+    for (const field of all("#view [name]")) if (field.value !== view[field.name]) field.value = view[field.name];
+    $("[name=sort]").value = (view.sort || table.sort).replace(/^-/, "");
+    $("#date-label").textContent = view.since ? "Until" : "On a day";
+    $("#conditions").replaceChildren(...view.where.map(text => create("li", {}, create("button", {
+      ariaLabel: `Remove the filter ${text}`, onclick: () => removeCondition(text),
+    }, `${text} ×`))));
+  }
+
+  function draw() {
+    if (view.table === "countries" && (view.since || view.date)) {  // how countries stood earlier is told by their cabinets
+      const where = view.where.map(text => text.replace(/^state(?=!?=m..ority$)/, "type"));
+      Object.assign(view, { table: "cabinets", sort: "", where });
+    }
+    if (!Object.hasOwn(NOUNS, view.table)) throw Select.unknownName("table", view.table, Object.keys(NOUNS));
+    const table = tables[view.table], regions = all("[name=region] option").map(option => option.value);
+    if (!table) {
+      const onerror = () => $("#problem").textContent = "The table could not be loaded. Reload the page.";
+      if (!$(`script[src="compare-${view.table}.js"]`)) document.head.append(create("script", { src: `compare-${view.table}.js`, onerror }));
+      return false;
+    }
+    drawControls(table);
+    if (!regions.includes(view.region)) throw Select.unknownName("region", view.region, regions.slice(1));
+    found = Select.select(table, view);
+    limit = PAGE_ROWS;
+    drawSummary();
+    drawChart();
+    drawTable();
+    document.body.dataset.dated = view.date ? formatDate(view.date, "long") : today;
+    return true;
+  }
+
+  function show() {
+    $("#problem").textContent = "";
+    try {
+      $("#result").hidden = !draw();
+    } catch (error) {
+      if (!(error instanceof Problem)) throw error;
+      $("#problem").textContent = error.message;
+      $("#result").hidden = true;
+    }
+    document.body.dataset.hash = address();
+    document.dispatchEvent(new Event("shown"));
+  }
+
+  for (const tab of all(".tabs button")) tab.onclick = () => changeTable(tab.value);
+  for (const field of all("#view [name]")) {
+    const apply = () => field.name === "sort" ? sortBy(field.value) : change({ [field.name]: field.value });
+    field.addEventListener(field.name === "q" ? "input" : "change", apply);
+  }
+  filter.column.onchange = offerValues;
+  $("#filter").onsubmit = event => {
+    event.preventDefault();
+    change({ where: [...view.where, filter.column.value + filter.sign.value + filter.value.value.trim()] });
+    filter.value.value = "";
+  };
+  $("#more").onclick = () => {
+    limit = Infinity;
+    drawTable();
+    all("#rows tbody a")[PAGE_ROWS].focus();
+  };
+  $("#csv").onclick = saveCsv;
+  addEventListener("hashchange", readAddress);
+  document.documentElement.classList.add("js");
+  readAddress();
+
+  /** Take a table from its script. */
+  function add(table) {
+    tables[table.name] = Select.unpack(table);
+    show();
+  }
+
+  return { add };
+})();

@@ -1,0 +1,240 @@
+"""The page "Compare": the four tables of ``list``, and the formations that are followed daily."""
+
+import json
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date
+from typing import Any
+from urllib.parse import urlencode
+
+from formateur.constitution.step_text import country_label
+from formateur.formatting import ASCII_LETTERS, format_date
+from formateur.record.countries import country, eu_memberships, normalize_name
+from formateur.record.formation import Formation
+from formateur.record.library import polity_id_of
+from formateur.report.document.codebook import Column
+from formateur.report.document.messages import phrase
+from formateur.report.listings.formations import GOVERNMENT, formation_waits, longest_wait_row
+from formateur.report.world.conditions import PARTY_COLUMNS, signs_of
+from formateur.report.world.list_report import (
+    CLASS_COLUMNS,
+    DETAILS,
+    SHOWN,
+    describe_classification,
+)
+from formateur.report.world.polity_tables import TABLES, PolityTables, world_columns, world_tables
+from formateur.report.world.query import (
+    MAX_VACANCY_DAYS,
+    NEVER_COMPLETE,
+    OWN_DATES,
+    POSTWAR,
+    VALUES,
+    region_names,
+    regions_of,
+)
+from formateur.report.world.rows import (
+    NOT_APPLICABLE,
+    NOT_ENDED,
+    OPEN_END,
+    WITHOUT_GOVERNMENT,
+    WorldRow,
+)
+from formateur.web.addresses import day_address
+from formateur.web.figures.hemicycle import BOX
+from formateur.web.figures.seat_bar import seat_bar
+from formateur.web.render import EXPORT_SCRIPTS, render
+from formateur.web.views.polity_page import PolityPage
+
+FORMATIONS = "formations"
+FORMATION_COLUMNS = (
+    Column("name", "string", "the country or region"),
+    Column("waited_for", "string", "a government, or an office that parliament fills"),
+    Column("started", "date", "the election, the fall of the old government, or the vacancy"),
+    Column("ended", "date", "the day of the last step"),
+    Column("days_waited", "integer", "the days from the first of these to the last"),
+    Column("outcome", "string", "formed, none (the formation ended without) or open"),
+    Column("failed_votes", "integer", "the ballots on record that were lost"),
+    Column("lost_quorums", "integer", "the sittings on record that too few attended"),
+    Column("formation", "string", "its id"),
+)
+PAGE_COLUMNS = SHOWN | {
+    "countries": ("name", "state", "leader", "parties", "seats", "next_election", "as_of")
+}
+DEFAULT_SORTS = {
+    "countries": "-fragmentation",
+    "leaders": "-started",
+    "cabinets": "-started",
+    "elections": "-days_to_form",
+    FORMATIONS: "-days_waited",
+}
+QUESTIONS: Mapping[str, Mapping[str, str]] = {
+    "France's prime ministers since 2022": {
+        "table": "leaders",
+        "since": "2022",
+        "where": "name=France",
+        "sort": "-days_in_office",
+    },
+    "Governments that lost a vote": {
+        "table": "cabinets",
+        "where": "lost_vote>=2020",
+        "sort": "-lost_vote",
+    },
+    "Sweden's longest waits": {
+        "table": "elections",
+        "where": "name=Sweden",
+        "sort": "-days_waited",
+    },
+    "The far right in office": {
+        "region": "Europe",
+        "where": "far_right=yes",
+        "sort": "-seat_share",
+    },
+}
+
+
+def compare_page(table: str, formations: Iterable[Formation], lead: PolityPage, today: date) -> str:
+    """Render the page, which opens with a ``table``; ``lead`` is a day that is drawn in full."""
+    return render(
+        "compare.html.j2",
+        "select.js",
+        "compare.js",
+        *EXPORT_SCRIPTS,
+        in_site=True,
+        title="Compare countries, leaders, cabinets and elections",
+        description="Who has governed where and for how long, what ended it, and the wait for it.",
+        here="compare.html",
+        about="The world",
+        as_of=today,
+        table=table,
+        tables=DEFAULT_SORTS,
+        regions=region_names(),
+        questions={text: urlencode(view) for text, view in QUESTIONS.items()},
+        formations=formations,
+        lead=lead,
+        lead_address=day_address(lead.situation.formation, lead.situation.day),
+        where=f"{country_label(lead.situation.procedure)}, {format_date(lead.situation.day)}",
+        box=BOX,
+    )
+
+
+def table_scripts(formations: Sequence[Formation], today: date) -> Iterator[tuple[str, str]]:
+    """Yield each table as a script, by the ending of its name: a page on a disk reads no JSON."""
+    polities = world_tables()
+    for table in TABLES:
+        rows = {polity: [*polity.rows(table, today)] for polity in polities}
+        yield (
+            f"-{table}.js",
+            _script(table, [*world_columns(table).values()], PAGE_COLUMNS[table], rows),
+        )
+    by_id, rows = {polity.latest["polity"]: polity for polity in polities}, {}
+    for formation in formations:
+        polity = by_id[polity_id_of(formation.id)]
+        rows.setdefault(polity, []).extend(_wait_rows(formation, polity.place["name"]))
+    shown = [column.name for column in FORMATION_COLUMNS[:-1]]
+    yield f"-{FORMATIONS}.js", _script(FORMATIONS, FORMATION_COLUMNS, shown, rows)
+
+
+def _script(
+    table: str,
+    columns: Sequence[Column],
+    shown: Sequence[str],
+    rows: Mapping[PolityTables, list[WorldRow]],
+) -> str:
+    data = {
+        "name": table,
+        "definition": phrase("compare-definition", table=table),
+        "counted": [phrase("compare-counted", is_day=is_day) for is_day in (False, True)],
+        "sort": DEFAULT_SORTS[table],
+        "shown": shown,
+        "postwar": POSTWAR,
+        "maxVacancy": MAX_VACANCY_DAYS,
+        "notEnded": NOT_ENDED,
+        "withoutGovernment": WITHOUT_GOVERNMENT,
+        "letters": {chr(letter): chr(letter).translate(ASCII_LETTERS) for letter in ASCII_LETTERS},
+        "columns": [*map(_column, columns)],
+        "places": [_place(polity, columns, own) for polity, own in rows.items()],
+    }
+    return f"Compare.add({json.dumps(data, ensure_ascii=False, separators=(',', ':'))});\n"
+
+
+def _column(column: Column) -> dict[str, Any]:
+    return column._asdict() | {
+        "signs": signs_of(column),
+        "values": VALUES.get(column.name, ()),
+        "detail": DETAILS.get(column.name, column.name),
+        "isComplete": column.name not in NEVER_COMPLETE,
+        "isParty": column.name in PARTY_COLUMNS,
+        "isOwnDate": column.name in OWN_DATES,
+        "credit": describe_classification().text if column.name.startswith(CLASS_COLUMNS) else "",
+    }
+
+
+def _place(
+    polity: PolityTables, columns: Sequence[Column], rows: Sequence[WorldRow]
+) -> dict[str, Any]:
+    code, names = polity.place["country"], [column.name for column in columns]
+    return {
+        "id": polity.latest["polity"],
+        "name": polity.place["name"],
+        "aliases": [*map(normalize_name, filter(str.isascii, country(code).aliases))],
+        "cells": polity.place,
+        "asOf": polity.latest["as_of"],
+        "regions": sorted(regions_of(code)),
+        "eu": [*map(str, eu_memberships().get(code, ()))],
+        "spellings": polity.spellings if {*names} & {*PARTY_COLUMNS} else {},
+        "rows": [[[*map(row.cells.get, names)], *row[1:]] for row in rows],
+    }
+
+
+def _wait_rows(formation: Formation, name: str) -> Iterator[WorldRow]:
+    """Yield a formation's longest wait, if it had one."""
+    wait = longest_wait_row(formation_waits(formation))
+    if wait is None:
+        return
+    office = formation.constitution.base.offices.get(wait["waited_for"])
+    outcome, last_day = "formed", wait["to"]
+    if last_day is None:
+        outcome, last_day = (
+            ("open", OPEN_END) if formation.file.as_of else ("none", str(formation.ends))
+        )
+    cells = {
+        "name": name,
+        "waited_for": office.plain if office else GOVERNMENT,
+        "started": wait["from"],
+        "ended": NOT_APPLICABLE if outcome == "open" else last_day,
+        "days_waited": wait["days"],
+        "outcome": outcome,
+        "failed_votes": wait["failed"],
+        "lost_quorums": wait["lost"],
+        "formation": formation.id,
+    }
+    yield WorldRow(cells, wait["from"], last_day)
+
+
+def formation_row(formation: Formation) -> dict[str, Any] | None:
+    """Return a row of ``formations.json``: the longest wait, the failed votes, the parties."""
+    wait = longest_wait_row(formation_waits(formation))
+    if wait is None:
+        return None
+    office = ""
+    if wait["waited_for"] != GOVERNMENT:
+        office = f", for a {formation.constitution.base.offices[wait['waited_for']].plain}"
+    failures = []
+    if wait["lost"]:
+        failures.append(f"{wait['lost']} without quorum")
+    if wait["failed"]:
+        failures.append(f"{wait['failed']} lost")
+    began = date.fromisoformat(wait["from"])
+    name = country_label(formation.constitution.base)
+    return {
+        "id": formation.id,
+        "country": name,
+        "when": f"{began:%b %Y}{office}",
+        "name": f"{name} {began.year}{office}".lower(),
+        "from": wait["from"],
+        "to": wait["to"] or formation.ends.isoformat(),
+        "days": wait["days"],
+        "ended": wait["to"] is not None,
+        "open": wait["to"] is None and formation.file.as_of is not None,
+        "votes": ", ".join(failures),
+        "seats": [*seat_bar(formation.on(formation.begins))],
+    }

@@ -1,0 +1,137 @@
+"""What the home page shows of each polity. It is cached, so the page needs no record."""
+
+from datetime import date, timedelta
+from typing import Any
+
+from pydantic import BaseModel
+
+from formateur.record.countries import country
+from formateur.record.polity import Polity
+from formateur.record.situation import Situation
+from formateur.report.document.messages import format_day
+from formateur.report.lead.outlook import Outlook
+from formateur.report.parts.upcoming import UpcomingDate, upcoming_dates
+from formateur.report.timeline.follow import countries_on_record, evenings_of
+from formateur.report.world.cells import place_cells
+from formateur.report.world.country_row import country_cells
+from formateur.report.world.rows import plain_cells
+from formateur.storage.endings import cabinet_endings
+from formateur.storage.files import load_or_library
+from formateur.storage.polity_cache import cached_for_polity
+from formateur.web.addresses import day_address
+from formateur.web.figures.seat_bar import seat_bar
+
+RECENT = timedelta(days=730)  # an older fall is never among the world's latest
+
+
+class Item(BaseModel, frozen=True):
+    """Something that is due or has happened: its day, that day in words, a sentence and a page."""
+
+    day: date
+    when: str
+    text: str
+    is_assumed: bool
+    address: str
+
+
+class Tile(BaseModel, frozen=True):
+    """A polity as of a day: cells of its row in the table of countries, and its brief's headline.
+
+    ``due`` is the first of its ``dates`` that is more than the legal end of a term. ``bar`` has its
+    parties while it waits for a government, and ``majority`` the seats that one would need.
+    """
+
+    country: str
+    polity: str
+    name: str
+    sovereign: bool
+    state: str
+    leader: str | None
+    seats: int | None = None
+    members: int | None = None
+    days_waited: int | None
+    as_of: date
+    is_assumed: bool
+    is_junta: bool
+    headline: str
+    majority: int
+    bar: list[dict[str, Any]]
+    due: Item | None
+    dates: list[Item]
+    falls: list[Item]
+
+    @property
+    def is_due_in_headline(self) -> bool:
+        """True if the headline already names the day that is next."""
+        return (
+            self.due is not None and f" {format_day(self.due.day, self.due.day)}" in self.headline
+        )
+
+
+def latest_tile(polity_id: str, *, with_own: bool = True) -> Tile:
+    """Return a polity's tile for the last day of its record, from the cache."""
+
+    def compute(polity: Polity) -> object:
+        return _tile(polity.on(polity.ends)).model_dump()
+
+    return Tile.model_validate(cached_for_polity("tile", polity_id, compute, with_own=with_own))
+
+
+def world_tiles(today: date) -> list[Tile]:
+    """Return the tile of every polity whose record had begun, the countries before the regions."""
+    tiles = []
+    for code in countries_on_record(today):
+        tile = latest_tile(country(code).slug)
+        tiles.append(tile if tile.as_of <= today else _tile(load_or_library(tile.polity).on(today)))
+    return sorted(tiles, key=lambda tile: not tile.sovereign)
+
+
+def _tile(situation: Situation) -> Tile:
+    polity = situation.formation.record
+    cells = plain_cells(place_cells(polity) | country_cells(situation))
+    dates = {due: _due(due, polity) for due in upcoming_dates(situation)}
+    return Tile(
+        **cells,
+        is_junta=situation.cabinet.status == "junta",
+        headline=Outlook(situation).lead[0].text,
+        majority=situation.composition().majority,
+        bar=[*seat_bar(situation)] if cells["state"] == "forming" else [],
+        due=next((dates[due] for due in dates if due.is_fixed or due.kind != "election"), None),
+        dates=[*dates.values()],
+        falls=_falls(polity, situation.day),
+    )
+
+
+def _due(due: UpcomingDate, polity: Polity) -> Item:
+    line = due.to_line()
+    (sentence,) = line.sentences
+    return Item(
+        day=due.day,
+        when=line.when,
+        text=sentence.text,
+        is_assumed=sentence.is_assumed,
+        address=f"{polity.id}.html",
+    )
+
+
+def _falls(polity: Polity, day: date) -> list[Item]:
+    """Return the timeline's line on each recent act by which a cabinet fell."""
+    falls = []
+    for _, ending in cabinet_endings(polity, day):
+        if not (ending and ending.is_fall and day - ending.entry.day <= RECENT):
+            continue
+        for evening in evenings_of(polity.formation_on(ending.entry.day)):
+            if evening.day == max(ending.entry.day, ending.entry.known) and evening.lines:
+                own = (line for line in evening.lines if line.entry.event == ending.entry.event)
+                sentence = next(own, evening.lines[-1]).sentences[0]
+                address = day_address(evening.formation, evening.day)
+                falls.append(
+                    Item(
+                        day=evening.day,
+                        when=format_day(evening.day),
+                        text=sentence.text,
+                        is_assumed=sentence.is_assumed,
+                        address=address,
+                    )
+                )
+    return falls

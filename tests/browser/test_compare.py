@@ -1,0 +1,115 @@
+"""The page "Compare" selects as `list` does, from a disk; the home page opens with its graphics."""
+
+import csv
+import os
+from collections.abc import Iterator
+from datetime import date
+from pathlib import Path
+from urllib.parse import parse_qs
+
+import pytest
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import Browser, Page, expect
+
+from formateur.report.world.query import Query, select
+
+pytestmark = pytest.mark.browser
+
+SITE = Path(__file__).parents[2] / os.environ.get("FORMATEUR_SITE", "build/sample-site")
+VIEWS = (
+    "table=countries&region=EU&sort=-risk",
+    "table=countries&where=next_election<=2027-06-15&sort=next_election",
+    "table=countries&where=far_right=no&where=families!=green&sort=leader",
+    "table=leaders&region=EU&date=2020-01-31&sort=-days_in_office",
+    "table=leaders&region=Africa&since=1990&date=2021&where=cause=coup,killed&sort=started",
+    "table=cabinets&date=2019-09-05&where=type=minority&sort=margin",
+    "table=cabinets&where=lost_vote>=2020&sort=-lost_vote",
+    "table=cabinets&where=parties=CDU&where=parties~green&sort=name",
+    "table=elections&region=EU&since=2000&where=hung=yes&sort=-days_waited",
+    "table=cabinets&since=2015&date=2022&where=type=minority&where=sovereign=yes&sort=margin",
+    "table=countries&where=state=minority&where=name=USA,Holland,China&sort=name",
+    "table=elections&date=2011-01-01&sort=fragmentation",
+)
+
+
+@pytest.fixture
+def page(browser: Browser) -> Iterator[Page]:
+    page, errors = browser.new_page(), []
+    page.on("pageerror", lambda error: errors.append(str(error)))
+    yield page
+    page.close()
+    assert errors == []
+
+
+def visit(page: Page, address: str) -> None:
+    page.goto(f"{SITE.as_uri()}/{address}")
+
+
+@pytest.mark.parametrize("view", VIEWS)
+def test_the_rows_and_the_gaps_are_those_of_the_command(page: Page, view: str) -> None:
+    fields = parse_qs(view.replace("date=", "day="))
+    where = fields.pop("where", [])
+    query = Query.parse(where=where, **{name: value for name, (value,) in fields.items()})
+    expected = select(query, date(2999, 1, 1))
+    visit(page, f"compare.html#{view}")
+    with page.expect_download() as download:
+        page.click("#csv")
+    rows = [*csv.DictReader(download.value.path().read_text("utf-8-sig").splitlines())]
+    assert rows
+    for name in {"name", "leader", "days_in_office", "margin", "cause"} & {*rows[0]}:
+        cells = ["" if row[name] is None else str(row[name]) for row in expected.rows]
+        assert [row[name] for row in rows] == cells
+    gaps = " ".join(page.locator("#gaps summary").all_inner_texts()).split()
+    for gap in (
+        expected.unjudged,
+        expected.missing,
+        expected.late,
+        expected.interrupted,
+        expected.ruled,
+    ):
+        assert not gap or f"{len(gap):,}" in gaps
+
+
+def test_the_address_keeps_what_the_controls_have_set(page: Page) -> None:
+    visit(page, "compare.html")
+    expect(page.locator("#rows")).to_be_visible()
+    page.fill("[name=date]", "2025-01-01")  # which only the cabinets have
+    expect(page.locator("#count")).to_contain_text("cabinets")
+    page.select_option("[name=region]", "EU")
+    page.select_option("[name=column]", "name")
+    page.fill("[name=value]", "France,Portugal")
+    page.click("text=Add filter")
+    page.click("#rows button[value=seats]")
+    page.reload()
+    expect(page.locator(".chart b")).to_have_text(["210", "80"])
+    page.fill("#view [name=q]", "luis")
+    expect(page.locator("#rows tbody a")).to_have_text(["Portugal"])
+    page.go_back()
+    expect(page.locator("#rows tbody a")).to_have_count(2)
+
+
+@pytest.mark.parametrize(
+    ("view", "nearest"),
+    [
+        ("table=cabinet", "cabinets"),
+        ("sort=margn", "margin"),
+        ("where=type=minorty", "minority"),
+        ("region=Eurpe", "Europe"),
+    ],
+)
+def test_a_wrong_address_gets_the_nearest_and_no_rows(page: Page, view: str, nearest: str) -> None:
+    visit(page, f"compare.html#{view}")
+    expect(page.locator("#problem")).to_contain_text(f"The nearest: {nearest}")
+    expect(page.locator("#rows")).to_be_hidden()
+
+
+@pytest.mark.parametrize("width", [1280, 390])
+def test_both_pages_fit_and_the_graphics_are_on_the_first_screen(page: Page, width: int) -> None:
+    page.set_viewport_size({"width": width, "height": 800})
+    visit(page, "index.html")
+    for graphic in (".world", ".waiting .seat-bar"):
+        expect(page.locator(graphic).first).to_be_in_viewport(ratio=1)
+    visit(page, f"compare.html#{VIEWS[5]}")
+    expect(page.locator("#rows")).to_be_visible()
+    assert page.evaluate("document.documentElement.scrollWidth") == width
+    assert Axe().run(page).response["violations"] == []
