@@ -110,6 +110,7 @@ def test_every_polity_lies_in_a_region_of_the_world() -> None:
         ("cabinets", "Germany", "2020 2024-11-07", ["cause=partner left"], "Scholz"),
         ("cabinets", "Holland", "2024 2025", ["left_parties=PVV"], "Schoof"),
         ("cabinets", "Germany", "1950 2025", ["type=minority"], "Adenauer Erhard Schmidt Scholz"),
+        ("cabinets", "Spain", "2020-02 2023-11-16", ["largest_in=no"], ""),
         ("cabinets", "Canada", "2025-07 2025-07", ["type=minority"], "Carney"),
         ("cabinets", "Germany", "2024-11 2024-11", ["lost_vote=2024"], ""),
         ("leaders", "Germany", "2010-01-01 2010-01-01", ["in_office=yes"], "Merkel"),

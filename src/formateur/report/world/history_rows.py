@@ -175,6 +175,14 @@ def _changes(cabinet: CabinetSpell, days: Sequence[Situation]) -> Iterator[tuple
     """Yield a cabinet's parties and seats on its first day, and whenever they differ after it."""
     before = None
     for situation in days:
+        start, appointed = situation.state.formation_start, situation.government.appointed
+        if (
+            start
+            and appointed
+            and cabinet.began < start <= appointed
+            and not situation.government.acting
+        ):
+            return  # its head is appointed anew, and the parties are already the next cabinet's
         cells = cabinet_cells(situation, is_non_partisan=cabinet.lists_parties)
         if cells != before:
             yield str(situation.day), cells | {"as_of": situation.day}

@@ -26,6 +26,7 @@ from formateur.report.world.polity_tables import PolityTables, Progress, world_c
 from formateur.report.world.query import EU, Query, Selection, is_blank, select
 from formateur.report.world.rows import NOT_APPLICABLE, Cells, plain_cells
 
+MIN_PER_DECADE = 5
 YEAR_DAYS = 365.25
 MAX_NAMED, MAX_RANKED = 12, 5
 SHOWN = {
@@ -195,6 +196,7 @@ def _describe_numbers(rows: Sequence[Cells], column: str) -> Iterator[Sentence]:
     )
     middle, average = _number(median(values)), _number(mean(values))
     yield say("compare-average", column=column, median=middle, mean=average, number=len(values))
+    yield from _describe_decades(known, column)
     by_place = defaultdict(list)
     for row in known:
         by_place[country_in_sentence(row["country"])].append(row[column])
@@ -206,6 +208,17 @@ def _describe_numbers(rows: Sequence[Cells], column: str) -> Iterator[Sentence]:
     if column == "days_in_office":
         sums = (f"{place} {_number(sum(own) / YEAR_DAYS)}" for place, own in by_place.items())
         yield say("compare-years", places=join(sums))
+
+
+def _describe_decades(rows: Sequence[Cells], column: str) -> Iterator[Sentence]:
+    """Give the trend of elections. Of terms, the latest would seem short as they still run."""
+    by_decade = defaultdict(list)
+    for row in rows:
+        if "outcome" in row:
+            by_decade[row["election"][:3]].append(row[column])
+    if len(by_decade) > 1 and len(rows) >= MIN_PER_DECADE * len(by_decade):
+        means = (f"{decade}0s {_number(mean(own))}" for decade, own in sorted(by_decade.items()))
+        yield say("compare-decades", decades=join(means))
 
 
 def _describe_places(rows: Sequence[Cells], table: str) -> Iterator[Sentence]:

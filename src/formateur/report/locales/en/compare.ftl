@@ -54,7 +54,7 @@ compare-places = { $table ->
 }
 compare-regions = { SPELL($number) } { AGREE($number, one: "row is", other: "rows are") } of a region or the EU; --where sovereign=yes keeps only states.
 compare-most = They are in { SPELL($number) } polities; the highest numbers of { compare-plural } are in { $places }.
-compare-later-makeup = { SPELL($number) } had these parties and seats only from the day under “As of”; days in office are those of the whole cabinet.
+compare-later-makeup = For { SPELL($number) } of them, the parties and seats are not those it began with, but those of the day under “As of”.
 compare-first = { $is_most ->
     [yes] Highest
    *[no] Lowest
@@ -63,6 +63,7 @@ compare-first = { $is_most ->
    *[no] { "." }
 }
 compare-average = The median of { $column } is { $median } and the mean { $mean }, over { SPELL($number) } rows.
+compare-decades = The mean by decade: { $decades }.
 compare-means = The mean by place: { $places }.
 compare-years = Added up, in years: { $places }.
 compare-wait = { $place } (day { $days })
@@ -87,7 +88,7 @@ compare-more = { $number } more
 ## Definitions and notes
 
 compare-definition = { $table ->
-    [leaders] A row is an unbroken term as head of government, acting ones included. Presidents and monarchs beside them are not listed, but one whose title is shown stands in their place.
+    [leaders] A row is an unbroken term as head of government, acting ones included. A country has one at a time: a president beside a prime minister is not listed, nor is a prime minister where the president heads the government.
     [cabinets] A new cabinet begins with each new government, also under the same head, and when a party joins or leaves, unless that ends it; so there are more than in official counts.
     [elections] A row is an election of the first chamber; the wait runs until a government takes office that is no caretaker, and is not voted down within 30 days.
     [formations] A row is the longest wait of a formation that is followed day by day. These were chosen, mostly for their length: take no rates from them.
