@@ -150,7 +150,8 @@ const Compare = (() => {
     if (view.table === "countries") return cells.name;
     const who = "person" in cells && cells.leader ? `${cells.leader}, ` : "";
     const isRunning = !found.query.day && (cells.outcome === "open" || cells.in_office) && found.query.sort.name.startsWith("days");
-    return `${who}${cells.name} ${first.slice(0, 4)}${isRunning ? " (so far)" : ""}`;
+    const office = cells.waited_for && cells.waited_for !== "government" ? `, for a ${cells.waited_for}` : "";
+    return `${who}${cells.name} ${first.slice(0, 4)}${office}${isRunning ? " (so far)" : ""}`;
   }
 
   function tally(labels) {

@@ -50,7 +50,7 @@ FORMATION_COLUMNS = (
     Column("waited_for", "string", "a government, or an office that parliament fills"),
     Column("started", "date", "the election, the fall of the old government, or the vacancy"),
     Column("ended", "date", "the day of the last step"),
-    Column("days_waited", "integer", "the days from the first of these to the last"),
+    Column("days_waited", "integer", "from the election, fall or vacancy to the last vote or act"),
     Column("outcome", "string", "formed, none (the formation ended without) or open"),
     Column("failed_votes", "integer", "the ballots on record that were lost"),
     Column("lost_quorums", "integer", "the sittings on record that too few attended"),
