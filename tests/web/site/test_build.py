@@ -40,7 +40,7 @@ def test_a_fact_changes_the_pages_of_its_country_and_those_of_the_world(tmp_path
         "angola/polity.yaml": ("MPLA", "M.P.L.A."),
         "iraq/constitution-2005.yaml": ("Iraq", "Irak"),
     }
-    own = {name for name in pages(TODAY) if "angola" in name or "iraq" in name}
+    own = {name for name in pages(TODAY) if "angola" in name or "iraq" in name.split("-")}
     assert outdated_pages(tmp_path, edits) == own | {
         name for name, page in pages(TODAY).items() if page.scope == ALL
     }
