@@ -16,6 +16,7 @@ from formateur.analysis.goals.question import build_question, majority_question
 from formateur.analysis.results import Analysis
 from formateur.record.commitments import Opposition
 from formateur.record.completeness import is_count_current
+from formateur.record.fates import Fate
 from formateur.record.situation import Situation
 from formateur.voting.chamber import Composition
 from formateur.voting.tally import Action
@@ -115,12 +116,15 @@ class Stability:
         """Its `cabinet_type` as words to select by, such as supported, minority, coalition.
 
         A surplus coalition has a majority without its smallest party. None if the majority turns
-        on members whose side is not known or, between counts, on seats that are not listed.
+        on members whose side is not known or, between counts, on seats that are not listed;
+        and for a majority by an old count that has since lost a vote.
         """
         situation, kind = self.situation, self.cabinet_type
         if kind is None:
             return None
         if not is_count_current(situation):
+            if self.has_majority and situation.setback and situation.setback.fate is Fate.LOST_VOTE:
+                return None
             unlisted = self.composition.parties.get("others", 0)
             if self.supported < self.majority <= self.supported + unlisted:
                 return None

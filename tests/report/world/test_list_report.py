@@ -319,3 +319,10 @@ def test_sister_parties_are_one_list_in_every_year_and_a_vanished_party_is_not_j
 
 def test_an_alliance_of_one_election_joins_no_later_results() -> None:
     assert column(ask("elections", places=["Belgium"], day="2010"), "largest") == [["N-VA"]]
+
+
+def test_the_morning_after_a_fall_shows_the_fall_and_no_majority() -> None:
+    table = ask("cabinets", places=["UK"], day="1979-03-29").table("cabinets")
+    (row,) = table.rows
+    assert (row["type"], row["cause"], row["seats_as_of"]) == (None, "lost vote", "1974-10-10")
+    assert {"cause", "seats_as_of"} <= table.columns.keys()

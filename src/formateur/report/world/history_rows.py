@@ -150,13 +150,31 @@ def cabinet_rows(polity: Polity, days: Sequence[Situation]) -> Iterator[WorldRow
             "election": cabinet.election,
             "first_after_election": cabinet.election and cabinet.is_first,
         }
-        cells["left_parties"] = left = _left_parties(cabinet, next_day, days)
-        is_explained = cells.get("cause") not in (None, "unknown")
-        cells["partner_left"] = bool(left) if left or is_explained else None
+        cells |= _exit_cells(_left_parties(cabinet, next_day, days), cells.get("cause"))
         cells["is_assumed"] |= any(str(entry.day) in dict(changes) for entry in polity.added)
-        counted = [makeup for _, makeup in changes if makeup.get("seats")] or [changes[-1][1]]
-        cells |= changes[0][1] if successor else counted[-1]
+        cells |= changes[0][1] if successor else _last_counted(changes)
         yield WorldRow(cells, str(cabinet.began), str(next_day), changes if changes[1:] else ())
+
+
+def _last_counted(changes: Sequence[tuple[str, Cells]]) -> Cells:
+    """Return the latest make-up that has seats; an outgoing cabinet has none in the new chamber."""
+    counted = (makeup for _, makeup in reversed(changes) if makeup.get("seats"))
+    return next(counted, changes[-1][1])
+
+
+def _exit_cells(left: list[str], cause: str | None) -> Cells:
+    """Say whether a partner left; that is open if nothing explains the cabinet's end."""
+    if not left and cause in (None, "unknown"):
+        return {"left_parties": left}
+    return {"left_parties": left, "partner_left": bool(left)}
+
+
+def _is_reappointed(cabinet: CabinetSpell, situation: Situation) -> bool:
+    """True if its head has been appointed anew, so that the parties are the next cabinet's."""
+    start, government = situation.state.formation_start, situation.government
+    if start is None or government.appointed is None or government.acting:
+        return False
+    return cabinet.began < start <= government.appointed
 
 
 def _left_parties(cabinet: CabinetSpell, last_day: date, days: Sequence[Situation]) -> list[str]:
@@ -175,14 +193,8 @@ def _changes(cabinet: CabinetSpell, days: Sequence[Situation]) -> Iterator[tuple
     """Yield a cabinet's parties and seats on its first day, and whenever they differ after it."""
     before = None
     for situation in days:
-        start, appointed = situation.state.formation_start, situation.government.appointed
-        if (
-            start
-            and appointed
-            and cabinet.began < start <= appointed
-            and not situation.government.acting
-        ):
-            return  # its head is appointed anew, and the parties are already the next cabinet's
+        if _is_reappointed(cabinet, situation):
+            return
         cells = cabinet_cells(situation, is_non_partisan=cabinet.lists_parties)
         if cells != before:
             yield str(situation.day), cells | {"as_of": situation.day}

@@ -176,7 +176,7 @@ def _summarize(selection: Selection) -> Iterator[Sentence]:
         if row.get("outcome") == "open"
     ]
     if waits:
-        yield say("compare-open", places=_some(waits))
+        yield say("compare-open", places=_join_first(waits))
 
 
 def _describe_numbers(rows: Sequence[Cells], column: str) -> Iterator[Sentence]:
@@ -236,7 +236,7 @@ def _describe_places(rows: Sequence[Cells], table: str) -> Iterator[Sentence]:
     elif len(counts) < len(rows):
         least = max(counts[MAX_RANKED - 1][1], 2)
         most = [f"{name} ({number})" for name, number in counts if number >= least]
-        yield say("compare-most", table=table, number=len(counts), places=_some(most))
+        yield say("compare-most", table=table, number=len(counts), places=_join_first(most))
     if others := sum(not row["sovereign"] for row in rows):
         yield say("compare-regions", number=others)
 
@@ -247,12 +247,15 @@ def _describe_unjudged(selection: Selection) -> Iterator[Sentence]:
         yield say("compare-unjudged", number=len(rows), places=_name_rows(rows))
     if rows := _unsorted(selection):
         yield say("compare-unsorted", number=len(rows), places=_name_rows(rows))
+    ends = [date.fromisoformat(polity.latest["as_of"]) for polity in selection.polities]
+    if query.day and min(ends) < query.day:
+        yield say("compare-beyond")
     if selection.missing:
         yield say("compare-missing", table=query.table, places=_name_places(selection.missing))
     if selection.late:
         late = sorted(selection.late.items(), key=lambda pair: not pair[0].place["sovereign"])
         names = (f"{polity.latest['name_in_sentence']} ({day[:4]})" for polity, day in late)
-        yield say("compare-late", table=query.table, places=_some(names))
+        yield say("compare-late", table=query.table, places=_join_first(names))
     if selection.interrupted:
         yield say("compare-interrupted", places=_name_places(selection.interrupted))
     if selection.ruled:
@@ -299,20 +302,21 @@ def _name_rows(rows: Sequence[Cells]) -> str:
     states_first = sorted(rows, key=lambda row: not row["sovereign"])
     codes = dict.fromkeys(row["country"] for row in states_first)
     if "polity" in rows[0] or (len(rows) > MAX_NAMED and len(codes) > 3):
-        return _some(map(country_in_sentence, codes))
+        return _join_first(map(country_in_sentence, codes))
     details = defaultdict[str, dict[str, None]](dict)
     for row in states_first:
         year = (row.get("started", row.get("election")) or "")[:4]
         detail = year if "outcome" in row else f"{row['leader'] or '?'} {year}".strip()
         details[country_in_sentence(row["country"])][detail] = None
-    return join(f"{place} ({_some(own)})" for place, own in details.items())
+    return join(f"{place} ({_join_first(own)})" for place, own in details.items())
 
 
 def _name_places(polities: Iterable[PolityTables]) -> str:
-    return _some(polity.latest["name_in_sentence"] for polity in polities)
+    return _join_first(polity.latest["name_in_sentence"] for polity in polities)
 
 
-def _some(names: Iterable[str]) -> str:
+def _join_first(names: Iterable[str]) -> str:
+    """Join the first of some names, and count the rest."""
     listed = [*names]
     if len(listed) > MAX_NAMED + 1:
         listed[MAX_NAMED:] = [phrase("compare-more", number=len(listed) - MAX_NAMED)]
@@ -409,8 +413,10 @@ def _shown_columns(selection: Selection) -> list[str]:
         omitted.update(REPLACES.get(name, () if name in usual else ("type",)))
     if len(selection.polities) == 1 and query.table != "countries":
         omitted.add("name")
-    if query.day:  # neither was known then
-        omitted |= {"ended", "cause"}
+    if query.day:
+        omitted.add("ended")
+    if query.day and query.table == "cabinets":
+        asked.append("seats_as_of")
     if _changed_rows(selection):
         asked.append("as_of")
     return [

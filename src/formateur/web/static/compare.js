@@ -12,7 +12,7 @@ const Compare = (() => {
     elections: ["election", "elections"],
     formations: ["formation", "formations"],
   };
-  const LATER_KNOWLEDGE = ["ended", "cause", "failed_votes", "lost_quorums"];
+  const LATER_KNOWLEDGE = ["ended", "failed_votes", "lost_quorums"];
   const $ = query => document.querySelector(query), all = query => [...document.querySelectorAll(query)];
   const filter = $("#filter").elements, chart = $(".chart"), tables = {}, today = document.body.dataset.dated;
   let view, found, limit;
@@ -194,6 +194,7 @@ const Compare = (() => {
   function shownColumns({ table, conditions, sort, day }) {
     const asked = [...conditions.map(({ column }) => column.detail), sort.detail];
     if (table.name === "cabinets" && !day && conditions.length) asked.push("as_of");
+    if (table.name === "cabinets" && day) asked.push("seats_as_of");
     const usual = table.shown.filter(name => !(day && LATER_KNOWLEDGE.includes(name)));
     return [...new Set([...usual, ...asked, sort.name])].map(name => Select.columnOf(table, name));
   }

@@ -73,6 +73,7 @@ compare-open = Still without a new government at the last count: { $places }.
 
 compare-unjudged = { SPELL($number) } { AGREE($number, one: "row", other: "rows") } could not be judged, as a value is not known: { $places }.
 compare-unsorted = { SPELL($number) } { AGREE($number, one: "row comes", other: "rows come") } last, as the value to sort by is not known: { $places }.
+compare-beyond = Where the record ends before that day, the row is its last and may no longer hold.
 compare-missing = { $table ->
     [countries] The record does not reach that day
    *[other] No { $table } of that time are on record
