@@ -23,11 +23,12 @@ from importlib import import_module
 from importlib.util import find_spec
 from typing import Any
 
-from checkouts import HEADER, checkouts_of, make_parser, run_script, show
+from checkouts import HEADER, Checkout, checkouts_of, make_parser, run_script, show
 
 TODAY = date(2026, 12, 26)
 FORMATION = "iraq-2021"
 SEED = 39
+PAIRS = 5  # single runs differ by a tenth
 
 # Up to main, these run in a child process, which imports formateur from one of the checkouts.
 
@@ -86,6 +87,20 @@ def show_pages(title: str, results: list[dict[str, Any]], redirects: list[float]
         )
 
 
+def median_pair(samples: dict[Checkout, list[str]]) -> list[dict[str, Any]]:
+    """Time the checkouts' pages in turn, several times; return the pair with the median ratio."""
+
+    def ratio(pair: list[dict[str, Any]]) -> float:
+        old, new = (sum(result["seconds"].values()) for result in pair)
+        return new / old
+
+    pairs = []
+    for _ in range(PAIRS):
+        pairs.append([checkout.run_task(time_pages, names) for checkout, names in samples.items()])
+        print(f"  new against old: {ratio(pairs[-1]):.2f}", flush=True)
+    return sorted(pairs, key=ratio)[PAIRS // 2]
+
+
 def main() -> None:
     parser = make_parser(__doc__)
     parser.add_argument("--polities", type=int, default=20, help="size of the sample (20)")
@@ -104,8 +119,8 @@ def main() -> None:
         checkout.run_task(time_pages, sorted({*names, *formations}))
         checkout.run_task(time_redirects, polities)
 
+    results = median_pair(samples)
     print(HEADER)
-    results = [checkout.run_task(time_pages, names) for checkout, names in samples.items()]
     redirects = [checkout.run_task(time_redirects, polities) for checkout in checkouts]
     show_pages(f"all pages of {len(polities)} polities", results, redirects)
     if formations:

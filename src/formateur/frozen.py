@@ -1,7 +1,8 @@
 """Frozen dataclasses that are quick to define.
 
 ``dataclass`` compiles six methods for each class, at every start: a fifth of the time of a brief.
-Three of them are the same for all classes, and are written here once.
+Three of them are the same for all classes, and are written here once. A class that
+is to be sorted uses ``dataclass`` itself.
 """
 
 from collections.abc import Callable
@@ -14,7 +15,9 @@ T = TypeVar("T")
 
 
 @dataclass_transform(frozen_default=True, field_specifiers=(field,))
-def frozen_dataclass(*, slots: bool = False, eq: bool = True) -> Callable[[type[T]], type[T]]:
+def frozen_dataclass(
+    *, slots: bool = False, eq: bool = True, kw_only: bool = False
+) -> Callable[[type[T]], type[T]]:
     """Return a decorator like ``dataclass(frozen=True)``; a class keeps the methods that it has.
 
     Examples
@@ -28,7 +31,7 @@ def frozen_dataclass(*, slots: bool = False, eq: bool = True) -> Callable[[type[
     """
 
     def decorate(plain: type[T]) -> type[T]:
-        cls = dataclass(frozen=True, slots=slots, eq=False, repr=False)(plain)
+        cls = dataclass(frozen=True, slots=slots, kw_only=kw_only, eq=False, repr=False)(plain)
         methods = {"__repr__": _represent, **(_comparisons(cls) if eq else {})}
         for name, method in methods.items():
             if vars(cls).get(name) is None:

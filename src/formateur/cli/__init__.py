@@ -55,7 +55,7 @@ def run(argv: Sequence[str]) -> int:
     0
     """
     _replace_closed_streams()
-    from formateur.cli.commands import app, removal_notice
+    from formateur.cli.commands import create_app, removal_notice
     from formateur.deprecation import redirect_warnings
     from formateur.errors import FormateurError, NoFormationError, ProcedureError, RecordError
     from votegames import VotingError
@@ -70,6 +70,7 @@ def run(argv: Sequence[str]) -> int:
         _warn_of_outdated_files()
     try:
         with redirect_warnings(_print_warning):
+            app = create_app(argv[0] if argv else None)
             app(argv, prog_name="formateur")
     except SystemExit as exit_request:
         if isinstance(exit_request.__context__, BrokenPipeError):  # Typer would exit with 1

@@ -1,7 +1,7 @@
 """The command ``coalitions``: routes, minimal winning and blocking coalitions, and voting power."""
 
 import re
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Literal
@@ -21,6 +21,7 @@ from formateur.cli.options import (
     reject_options,
     resolve_ambiguity,
 )
+from formateur.frozen import frozen_dataclass
 
 if TYPE_CHECKING:
     from fractions import Fraction
@@ -148,7 +149,7 @@ def coalitions(
     print_report(report, output_format)
 
 
-@dataclass(frozen=True, kw_only=True)
+@frozen_dataclass(kw_only=True)
 class CoalitionOptions:
     """The options that say what to list: routes, coalitions by seats, or voting power."""
 

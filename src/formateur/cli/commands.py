@@ -7,6 +7,7 @@ from typing import Annotated, Any
 
 import typer
 from typer.core import TyperCommand, TyperGroup
+from typer.main import get_group
 
 from formateur.cli import ask, coalitions, export, history, listing, read, records, research, show
 from formateur.version import __version__
@@ -107,7 +108,7 @@ class Command(TyperCommand):
         try:
             return super().parse_args(ctx, _join_dates(args))
         except Exception as error:
-            if message := self._explain_option(ctx, getattr(error, "option_name", None)):
+            if message := self._explain_option(getattr(error, "option_name", None)):
                 vars(error)["message"] = message
             raise
 
@@ -119,13 +120,13 @@ class Command(TyperCommand):
                 problem = f"{option.opts[0]} takes one value, and only the last counts"
                 typer.echo(f"warning: {problem}; repeat the command for the others", err=True)
 
-    def _explain_option(self, ctx: Any, option: str | None) -> str | None:
+    def _explain_option(self, option: str | None) -> str | None:
         """Say that an option lacks its value, or which other commands have it."""
         for parameter in self.params:
             if option in parameter.opts:
                 return f"{option} needs a value: {option} {parameter.metavar}"
         owners = []
-        for name, command in ctx.parent.command.commands.items():
+        for name, command in get_group(app).commands.items():
             if any(option in parameter.opts for parameter in command.params):
                 owners.append(name)
         if not owners:
@@ -176,17 +177,6 @@ def _write_parameters(command: Any, ctx: Any, formatter: Any) -> None:
                 formatter.write_dl([(PYTHON_TYPE.sub("", name), text) for name, text in rows])
 
 
-app = typer.Typer(
-    name="formateur",
-    cls=CommandGroup,
-    no_args_is_help=True,
-    pretty_exceptions_enable=False,
-    rich_markup_mode=None,
-    context_settings={"help_option_names": ["-h", "--help"]},
-    epilog="Begin with: formateur brief Iraq. For more on a command, add --help.",
-)
-
-
 def _print_version(requested: bool) -> None:
     if requested:
         from formateur.record.library import RECORD_DATE
@@ -195,7 +185,6 @@ def _print_version(requested: bool) -> None:
         raise typer.Exit
 
 
-@app.callback()
 def _main_options(
     version: Annotated[
         bool,
@@ -210,6 +199,24 @@ def _main_options(
     """Who can form a government, what blocks it, and what would unblock it."""
 
 
-for group in COMMANDS.values():
-    for command_name, function in group.items():
-        app.command(command_name, cls=Command, epilog=EPILOGS.get(command_name))(function)
+def create_app(command: str | None = None) -> typer.Typer:
+    """Return the application; if ``command`` names one, with that alone, which starts sooner."""
+    app = typer.Typer(
+        name="formateur",
+        cls=CommandGroup,
+        callback=_main_options,
+        no_args_is_help=True,
+        pretty_exceptions_enable=False,
+        rich_markup_mode=None,
+        context_settings={"help_option_names": ["-h", "--help"]},
+        epilog="Begin with: formateur brief Iraq. For more on a command, add --help.",
+    )
+    functions = {name: group[name] for group in COMMANDS.values() for name in group}
+    if command in functions:
+        functions = {command: functions[command]}
+    for name, function in functions.items():
+        app.command(name, cls=Command, epilog=EPILOGS.get(name))(function)
+    return app
+
+
+app = create_app()

@@ -5,6 +5,7 @@ Each is an array that broadcasts to (draws, cabinets); a leader's to (draws, cab
 """
 
 from collections.abc import Iterable, Iterator, Mapping
+from functools import lru_cache
 from typing import Any
 
 import numpy as np
@@ -51,6 +52,7 @@ def leader_features(opportunity: Opportunity) -> Iterator[Feature]:
     yield "pariah", pariahs(opportunity)
 
 
+@lru_cache(1)  # several features need it
 def cabinet_shares(opportunity: Opportunity) -> Floats:
     """Return each cabinet's share of the seats, of shape (draws, cabinets)."""
     return _reduce_by_cabinet(np.add, opportunity.shares, 0)

@@ -159,9 +159,9 @@ class Statements:
         members, shares = opportunity.members, opportunity.shares
         pledges, red_lines = self._broken_pledges, self._broken_red_lines
         has_pariah = members @ pariahs(opportunity)
-        yield "breaks_pledge", (pledges & ~red_lines).sum(axis=2)
-        yield "breaks_red_line", red_lines.sum(axis=2)
-        yield "breaks_cordon", (pledges | red_lines).any(axis=2) & has_pariah[:, None]
+        yield "breaks_pledge", (pledges & ~red_lines).sum(axis=2, dtype=np.int8)
+        yield "breaks_red_line", red_lines.sum(axis=2, dtype=np.int8)
+        yield "breaks_cordon", self.breaches.any(axis=2) & has_pariah[:, None]
         yield "outvoted", self.is_outvoted
         backs = np.zeros((members.shape[1],) * 2, np.float32)  # by leader and backer
         for commitment in self.commitments:
@@ -222,20 +222,18 @@ class Statements:
         Of a party and those on which it will not rely, only one side can help: either the party
         stays away, if it is not in the cabinet, or they do.
         """
-        opportunity, outside = self.opportunity, ~self.opportunity.members[:, None, :]
-        refusing = self._bound_by(self._bans_on_helping) & outside
+        opportunity = self.opportunity
+        refusing = self._bound_by(self._bans_on_helping) & ~self._inside
         without_shunned, without_authors = np.copy(refusing), np.copy(refusing)
         for commitment in self.commitments:
             if not (shunned := self._shunned_by(commitment)).any():
                 continue
             authors, binds = opportunity.mask_of(commitment.authors), self._is_in_force(commitment)
-            may_help = binds & ~refusing[:, :, authors].all(axis=2)
-            must_help = binds & self._includes(commitment.authors)
-            without_shunned[:, :, shunned] |= may_help[:, :, None]
-            without_authors[:, :, shunned] |= must_help[:, :, None]
-            without_authors[:, :, authors] |= binds[:, :, None]
+            without_shunned[shunned] |= binds & ~refusing[authors].all(axis=0)
+            without_authors[shunned] |= binds & self._includes(commitment.authors)
+            without_authors[authors] |= binds
         first, second = (
-            np.tensordot(opportunity.shares, (lost & outside).astype(np.float32), axes=(1, 2))
+            np.tensordot(opportunity.shares, (lost & ~self._inside).astype(np.float32), axes=1)
             for lost in (without_shunned, without_authors)
         )
         return np.minimum(first, second) > HALF
@@ -244,16 +242,23 @@ class Statements:
         """Return the `breaches` of the commitments of exactly one level of firmness."""
         pairs = zip(self.commitments, self._bans_on_sitting, strict=True)
         chosen = (ban for commitment, ban in pairs if commitment.level is level)
-        return self._bound_by(chosen) & self.opportunity.members[:, None, :]
+        return np.moveaxis(self._bound_by(chosen) & self._inside, 0, 2)
+
+    @cached_property
+    def _inside(self) -> Bools:
+        """Who sits in the cabinet: (contenders, cabinets, leaders).
+
+        With the contenders first, NumPy works on whole tables and not on rows of a dozen.
+        """
+        members = self.opportunity.members.T
+        return np.repeat(members[:, :, None], len(members), axis=2)
 
     def _bound_by(self, bans: Iterable[OutcomeBan]) -> Bools:
-        """Return who is under any of some bans, in the shape of `breaches`."""
-        cabinets, contenders = self.opportunity.members.shape
-        # With the contenders first, NumPy works on whole tables and not on rows of a dozen.
-        is_bound = np.zeros((contenders, cabinets, contenders), bool)
+        """Return who is under any of some bans, in the shape of `_inside`."""
+        is_bound = np.zeros_like(self._inside)
         for ban in bans:
             is_bound[ban.authors] |= ban.outcomes
-        return np.moveaxis(is_bound, 0, 2)
+        return is_bound
 
     def _ban(self, commitment: Commitment, outcomes: Bools) -> OutcomeBan:
         authors = self.opportunity.mask_of(commitment.authors)

@@ -33,6 +33,7 @@ from formateur.record.situation import (
     may_skip_steps,
     steps_deciding_on,
 )
+from formateur.voting.chamber import Composition
 from formateur.voting.references import ReferenceKind, find_references
 
 if TYPE_CHECKING:
@@ -102,6 +103,8 @@ class StateBuilder:
         self.setback: Setback | None = None
         self.gap = formation.gap
         self._deadlines = DeadlineWatch()
+        self._compositions: Mapping[str, Composition] = {}
+        self._composed_from: tuple[object, ...] = ()
         self.state = _opening_state(formation, self.context(self.opened))
         for entry in formation.earlier:
             self._apply_earlier_event(entry)
@@ -248,11 +251,16 @@ class StateBuilder:
     def context(self, day: date) -> Context:
         """Return the day, the procedure and the chambers' compositions for a state transition."""
         procedure = self.procedure_on(day)
-        compositions = {
-            name: build_composition(procedure, name, self.parties, self.seats, self.vacant)
-            for name in procedure.chambers
-        }
-        return Context(day, procedure, compositions)
+        # Most events move no seat, and a long formation is replayed for each of its days.
+        inputs = (procedure, self.parties, self.seats, self.vacant)
+        if inputs != self._composed_from:
+            seats = {party: dict(split) for party, split in self.seats.items()}
+            self._composed_from = (procedure, dict(self.parties), seats, dict(self.vacant))
+            self._compositions = {
+                name: build_composition(procedure, name, self.parties, self.seats, self.vacant)
+                for name in procedure.chambers
+            }
+        return Context(day, procedure, self._compositions)
 
     def record_setback(self, entry: Entry) -> None:
         """Keep what an event does to the government, unless worse has befallen it already."""

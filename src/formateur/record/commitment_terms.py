@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from enum import IntEnum
 from typing import Annotated, Any, ClassVar, Literal, Union
 
-from pydantic import BeforeValidator, Discriminator, Field, Tag, WithJsonSchema, model_validator
+from pydantic import Discriminator, Field, Tag, model_validator
 
 from formateur.constitution.decisions import DecisionKind
 from formateur.errors import UnknownNameError
@@ -17,7 +17,7 @@ from formateur.voting.references import (
     ReferenceKind,
     find_references,
 )
-from formateur.voting.scalars import Bool, Day, FileId, FrozenModel, Id, Int, Text
+from formateur.voting.scalars import Bool, Day, FileId, FrozenModel, Id, Int, ParsedBy, Text
 from formateur.voting.tally import Action
 
 MAX_QUOTE_WORDS = 25
@@ -55,7 +55,7 @@ def _one_or_many(value: Any) -> Any:
 
 
 _ID_LIST_SCHEMA = {"anyOf": [{"type": "string"}, {"type": "array", "items": {"type": "string"}}]}
-IdList = Annotated[tuple[Id, ...], BeforeValidator(_one_or_many), WithJsonSchema(_ID_LIST_SCHEMA)]
+IdList = Annotated[tuple[Id, ...], ParsedBy(_one_or_many, _ID_LIST_SCHEMA)]
 Parties = Annotated[IdList, ReferenceKind.PARTY]
 Actors = Annotated[IdList, ReferenceKind.ACTOR]
 Persons = Annotated[IdList, ReferenceKind.PERSON]

@@ -1,9 +1,11 @@
 """How each of a polity's cabinets ended, from its history and the formations that are followed."""
 
+from bisect import bisect
 from collections.abc import Iterator, Sequence
 from datetime import date
 from functools import lru_cache
 from itertools import takewhile, zip_longest
+from operator import attrgetter
 from typing import NamedTuple
 
 from formateur.constitution.occasions import occasion_of
@@ -66,8 +68,11 @@ def _ending(
     cabinet: CabinetSpell, successor: CabinetSpell | None, acts: Sequence[Ending]
 ) -> Ending | None:
     last_day = successor.began if successor else date.max
+    first, stop = (
+        bisect(acts, day, key=attrgetter("entry.day")) for day in (cabinet.began, last_day)
+    )
     own: list[Ending] = []
-    for act in acts:
+    for act in acts[first:stop]:
         if not _concerns(act, cabinet, last_day):
             continue
         if act.cause != RECOVERY:
@@ -99,10 +104,11 @@ def lost_votes(polity: Polity, since: CabinetSpell, last_day: date) -> list[Entr
 
 
 def _concerns(act: Ending, cabinet: CabinetSpell, last_day: date) -> bool:
-    is_theirs = getattr(act.entry.what, "who", None) in (None, cabinet.head)
+    if not cabinet.began < act.entry.day <= last_day:
+        return False
     if act.cause in (Fate.COUP, Fate.OVERTHROWN) and (last_day - act.entry.day).days <= COUP_DAYS:
-        is_theirs = True
-    return is_theirs and cabinet.began < act.entry.day <= last_day
+        return True
+    return getattr(act.entry.what, "who", None) in (None, cabinet.head)
 
 
 @lru_cache(4)  # the pages of all its days share them

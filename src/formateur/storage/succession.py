@@ -6,7 +6,7 @@ formation's own file or a user records. Those of the library are cached.
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import asdict, dataclass, replace
+from dataclasses import asdict, replace
 from datetime import date
 from functools import cache, lru_cache
 from itertools import groupby, zip_longest
@@ -56,7 +56,7 @@ class ChamberSeats:
         return cls(held, members, is_hung=bool(held) and 2 * largest <= members)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@frozen_dataclass(slots=True, kw_only=True)
 class CabinetSpell:
     """A government on the day on which it ``began``, or on which its head or parties changed.
 

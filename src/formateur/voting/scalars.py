@@ -13,15 +13,12 @@ from typing import Annotated, Any, ClassVar, Literal, TypeVar, Union
 
 from pydantic import (
     BaseModel,
-    BeforeValidator,
     ConfigDict,
     Discriminator,
     GetCoreSchemaHandler,
     GetJsonSchemaHandler,
-    PlainSerializer,
     Tag,
     TypeAdapter,
-    WithJsonSchema,
 )
 from pydantic_core import CoreSchema, core_schema
 
@@ -40,6 +37,27 @@ class FrozenModel(BaseModel):
     def keys_of(self, field: str) -> KeyPath:
         """Return the path of a field within this model's YAML mapping: its alias, or its name."""
         return (type(self).model_fields[field].alias or field,)
+
+
+class ParsedBy:
+    """Annotates a field type with its parser and its JSON Schema.
+
+    It does what pydantic's ``BeforeValidator`` and ``WithJsonSchema`` do together, but does not
+    inspect the parser anew for each of the hundreds of fields that a command sets up.
+    """
+
+    def __init__(self, parse: Callable[[Any], object], json_schema: dict[str, Any]) -> None:
+        self._parse, self._json_schema = parse, json_schema
+
+    def __get_pydantic_core_schema__(
+        self, source: Any, handler: GetCoreSchemaHandler
+    ) -> CoreSchema:
+        return core_schema.no_info_before_validator_function(self._parse, handler(source))
+
+    def __get_pydantic_json_schema__(
+        self, schema: CoreSchema, handler: GetJsonSchemaHandler
+    ) -> dict[str, Any]:
+        return dict(self._json_schema)
 
 
 class LazyUnion:
@@ -172,10 +190,8 @@ def parse_web_url(value: object) -> str:
     return url
 
 
-def _id_annotations(
-    pattern: re.Pattern[str], allowed_punctuation: str
-) -> tuple[BeforeValidator, WithJsonSchema]:
-    """Return the validator and the JSON Schema for ids that match a pattern."""
+def _id_parser(pattern: re.Pattern[str], allowed_punctuation: str) -> ParsedBy:
+    """Return the annotation of ids that match a pattern."""
 
     def parse(value: object) -> str:
         if not isinstance(value, str) or not pattern.fullmatch(value):
@@ -192,31 +208,28 @@ def _id_annotations(
         "type": "string",
         "pattern": f"^(?!(?:{'|'.join(sorted(RESERVED_WORDS))})$){pattern.pattern}$",
     }
-    return BeforeValidator(parse), WithJsonSchema(schema)
+    return ParsedBy(parse, schema)
 
 
 # The JSON Schemas are for editors, which type YAML scalars themselves: ``title: 1984`` is a number
 # to them, and a date is a string.
-Int = Annotated[int, BeforeValidator(parse_int), WithJsonSchema({"type": "integer", "minimum": 0})]
-SignedInt = Annotated[int, BeforeValidator(parse_signed), WithJsonSchema({"type": "integer"})]
-Bool = Annotated[bool, BeforeValidator(parse_bool), WithJsonSchema({"type": "boolean"})]
+Int = Annotated[int, ParsedBy(parse_int, {"type": "integer", "minimum": 0})]
+SignedInt = Annotated[int, ParsedBy(parse_signed, {"type": "integer"})]
+Bool = Annotated[bool, ParsedBy(parse_bool, {"type": "boolean"})]
 ExactNumber = Annotated[
     str,
-    BeforeValidator(parse_exact),
-    WithJsonSchema({"type": ["string", "number"], "pattern": r"^-?\d+([./]\d+)?$"}),
+    ParsedBy(parse_exact, {"type": ["string", "number"], "pattern": r"^-?\d+([./]\d+)?$"}),
 ]
 WebUrl = Annotated[
     str,
-    BeforeValidator(parse_web_url),
-    WithJsonSchema({"type": "string", "pattern": r"^[Hh][Tt][Tt][Pp][Ss]?://\S+$"}),
+    ParsedBy(parse_web_url, {"type": "string", "pattern": r"^[Hh][Tt][Tt][Pp][Ss]?://\S+$"}),
 ]
 Text = Annotated[
     str,
-    BeforeValidator(parse_text),
-    WithJsonSchema({"type": ["string", "number"], "pattern": r"\S"}),
+    ParsedBy(parse_text, {"type": ["string", "number"], "pattern": r"\S"}),
 ]
-Id = Annotated[str, *_id_annotations(ID_PATTERN, "'_'")]
-FileId = Annotated[str, *_id_annotations(FILE_ID_PATTERN, "'_' or '-'")]
+Id = Annotated[str, _id_parser(ID_PATTERN, "'_'")]
+FileId = Annotated[str, _id_parser(FILE_ID_PATTERN, "'_' or '-'")]
 
 
 # Wide enough for modern parliaments, and narrow enough that date arithmetic cannot overflow.
@@ -256,15 +269,14 @@ def parse_date(value: object) -> date:
 
 Day = Annotated[
     date,
-    BeforeValidator(parse_date),
-    PlainSerializer(lambda day: day.isoformat(), when_used="json"),
-    WithJsonSchema(
+    ParsedBy(
+        parse_date,
         {
             "type": "string",
             "pattern": r"^(1[789]\d\d|2[01]\d\d|2200)-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?$",
             "description": "A day, or a month where only the month is known.",
             "examples": ["2022-02-07", "2015-03"],
-        }
+        },
     ),
 ]
 

@@ -101,7 +101,7 @@ def _spans_chamber(route: Route, field: RouteField) -> bool:
     if not field.context.is_on_new_government:
         return False
     gap = field.context.skipped_share
-    return gap(route) >= WIDE_GAP and min(map(gap, field.routes)) < GAP
+    return gap(route) >= WIDE_GAP and any(gap(other) < GAP for other in field.routes)
 
 
 def _skips_neighbours(route: Route, field: RouteField) -> bool:

@@ -268,7 +268,11 @@ def format_month(day: date, *, is_short: bool = False) -> str:
 
 
 def _format_date(day: date, pattern: str) -> str:
-    catalog = _current_catalog()
+    return _format_date_in(_current_catalog(), day, pattern)
+
+
+@lru_cache(MAX_KEPT)
+def _format_date_in(catalog: Catalog, day: date, pattern: str) -> str:
     try:
         return format_date(day, phrase(pattern), locale=catalog.locale)
     except (AttributeError, KeyError, ValueError):

@@ -418,14 +418,20 @@ class Answer:
 
 def walk(value: object) -> Iterator[object]:
     """Yield some sections and all their parts, in reading order; of tables, only sentences."""
-    if isinstance(value, tuple):
-        for item in value:
-            yield from walk(item)
-    elif is_dataclass(value):
-        yield value
-        if isinstance(value, Table):
-            cells = (cell for row in value.display_rows or () for cell in row.values())
-            yield from (cell for cell in cells if isinstance(cell, Sentence))
-        elif not isinstance(value, Sentence | PartySeats):
-            for part in fields(value):
-                yield from walk(getattr(value, part.name))
+    pending = [value]
+    while pending:
+        item = pending.pop()
+        if isinstance(item, tuple):
+            pending += reversed(item)
+        elif not isinstance(item, str) and is_dataclass(item):  # most are text, and that is quicker
+            yield item
+            pending += reversed(_parts_of(item))
+
+
+def _parts_of(section: Any) -> list[object]:
+    if isinstance(section, Sentence | PartySeats):
+        return []
+    if isinstance(section, Table):
+        cells = (cell for row in section.display_rows or () for cell in row.values())
+        return [cell for cell in cells if isinstance(cell, Sentence)]
+    return [getattr(section, part.name) for part in fields(section)]

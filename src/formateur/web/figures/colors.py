@@ -11,7 +11,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import cache, lru_cache
 from itertools import product
-from math import dist, inf
+from math import dist, inf, sqrt
 from operator import truediv
 
 from coloraide import Color
@@ -36,6 +36,7 @@ LIGHTNESS_STEPS = 12
 SIMILARITY_WEIGHT = 1.0  # what it costs to look alike, against moving away from one's own colour
 NEIGHBOR_SPACING = 1.3  # times as far apart for those who follow each other in the list
 MAX_ROUNDS = 4
+ROUNDING = 0.005  # the most by which a colour's lightness moves when it is written as #rrggbb
 MIN_CONTRAST = 3.0  # of a ring against the background (WCAG 2.2, 1.4.11)
 MIN_YELLOW_CONTRAST = 1.6  # a yellow with 3:1 on white is brown
 FALLBACK_COLORS = (
@@ -73,10 +74,17 @@ class Shade:
     cost: float
     color: str
 
-    @property
-    def perceived(self) -> tuple[Triple, ...]:
-        """Its OKLab coordinates for each of `VISION_TYPES`; most shades are never compared."""
-        return _perceived_colors(self.color)
+
+@frozen_dataclass(slots=True)
+class ShadeRange:
+    """A party's own colour in OKLCH, within a background's limits, and how far it may move."""
+
+    lightness: float
+    chroma: float
+    hue: float
+    is_yellow: bool
+    levels: tuple[float, ...]  # of lightness, the nearest first
+    background: str
 
 
 NEUTRAL = ThemeColor("#8f959e", "#adb3bd")
@@ -103,25 +111,23 @@ def _assign_colors(colors: tuple[str | None, ...]) -> tuple[ThemeColor, ...]:
         base.append(None if is_spare else color)
         yellows += [color] if color and is_yellow and not is_spare else []
     for index, color in enumerate(base):
-        base[index] = color or _most_distinct_color(
-            [_perceived_colors(chosen) for chosen in base if chosen]
-        )
+        base[index] = color or _most_distinct_color([*filter(None, base)])
     known = [*filter(None, base)]
     return tuple(map(ThemeColor, _separate(known, LIGHT), _separate(known, DARK)))
 
 
-def _most_distinct_color(taken: Sequence[Sequence[Triple]]) -> str:
+def _most_distinct_color(taken: Sequence[str]) -> str:
     """Choose the colour that is least like those which are taken."""
     return min(
         FALLBACK_COLORS,
-        key=lambda color: sum(_similarity(_perceived_colors(color), other) for other in taken),
+        key=lambda color: sum(_similarity(color, other) for other in taken),
     )
 
 
 def _separate(colors: Sequence[str], background: Background) -> list[str]:
     """Let one party after another take its best shade, given those of all others."""
-    choices = [_shades(color, background) for color in colors]
-    chosen = [shades[0] for shades in choices]
+    choices = [_shade_range(color, background) for color in colors]
+    chosen = [_best_shade(shades, []) for shades in choices]
     grey = Shade(0, background.grey)
     for _ in range(MAX_ROUNDS):
         before = list(chosen)
@@ -137,54 +143,62 @@ def _separate(colors: Sequence[str], background: Background) -> list[str]:
     return [shade.color for shade in chosen]
 
 
-def _best_shade(shades: Sequence[Shade], others: Sequence[tuple[Shade, float]]) -> Shade:
+def _best_shade(shades: ShadeRange, others: Sequence[tuple[Shade, float]]) -> Shade:
     """Return the shade that costs least, in moving and in looking like others."""
-    best, least = shades[0], inf
-    for shade in shades:
-        cost = shade.cost
-        for other, spacing in others:
-            if cost >= least:
-                break
-            cost += SIMILARITY_WEIGHT * _similarity(shade.perceived, other.perceived, spacing)
-        if cost < least:
-            best, least = shade, cost
+    best, least = Shade(inf, ""), inf
+    for level in shades.levels:
+        if abs(level - shades.lightness) > sqrt(least) + ROUNDING:
+            break  # to move so far costs more already, and shades are slow to work out
+        for shade in _shades_at(shades, level):
+            cost = shade.cost
+            for other, spacing in others:
+                if cost >= least:
+                    break
+                cost += SIMILARITY_WEIGHT * _similarity(shade.color, other.color, spacing)
+            if cost < least:
+                best, least = shade, cost
     return best
 
 
-def _similarity(first: Sequence[Triple], second: Sequence[Triple], spacing: float = 1) -> float:
+@lru_cache(16384)
+def _similarity(first: str, second: str, spacing: float = 1) -> float:
     """Return how alike two colours look with the type of vision that fares worst.
 
     It is 0 if they are far enough apart, and 1 if they are the same.
     """
-    nearest: float = min(map(truediv, map(dist, first, second), MIN_DISTANCES))
+    distances = map(dist, _perceived_colors(first), _perceived_colors(second))
+    nearest: float = min(map(truediv, distances, MIN_DISTANCES))
     return max(1 - nearest / spacing, 0) ** 4
 
 
-@lru_cache(1024)
-def _shades(color: str, background: Background) -> tuple[Shade, ...]:
-    """Return the shades of a colour that can be seen on a background, the nearest first."""
+def _shade_range(color: str, background: Background) -> ShadeRange:
     lightness, chroma, hue = _oklch(color)
-    darkest, contrast = background.darkest, MIN_CONTRAST
+    darkest = background.darkest
     if is_yellow := _is_yellow(color):
-        darkest, contrast = MIN_YELLOW_LIGHTNESS, MIN_YELLOW_CONTRAST
-        hue = min(hue, MAX_YELLOW_HUE)
+        darkest, hue = MIN_YELLOW_LIGHTNESS, min(hue, MAX_YELLOW_HUE)
     lightness = min(max(lightness + background.lift, darkest), background.lightest)
-    chroma = min(chroma, MAX_CHROMA)
-    base = Color("oklch", [lightness, chroma, hue]).convert("oklab").coords()
-    levels = [
+    steps = [
         darkest + (background.lightest - darkest) * index / LIGHTNESS_STEPS
         for index in range(LIGHTNESS_STEPS + 1)
     ]
-    is_red = 18 < hue < 35
+    levels = tuple(sorted({lightness, *steps}, key=lambda level: abs(level - lightness)))
+    return ShadeRange(lightness, min(chroma, MAX_CHROMA), hue, is_yellow, levels, background.color)
+
+
+@lru_cache(8192)
+def _shades_at(own: ShadeRange, level: float) -> tuple[Shade, ...]:
+    """Return the shades of one lightness that can be seen on the background, the nearest first."""
+    is_red = 18 < own.hue < 35
     scales, shifts = ((1,), RED_HUE_SHIFTS) if is_red else (CHROMA_SCALES, HUE_SHIFTS)
     candidates = {
-        _hex(level, chroma * scale, hue + shift)
-        for level, scale, shift in product([lightness, *levels], scales, shifts)
+        _hex(level, own.chroma * scale, own.hue + shift) for scale, shift in product(scales, shifts)
     }
-    if is_yellow:
-        candidates = {shade for shade in candidates if _is_yellow(shade)}
-    visible = (shade for shade in candidates if Color(shade).contrast(background.color) >= contrast)
-    return tuple(sorted(Shade(dist(base, _oklab(shade)) ** 2, shade) for shade in visible))
+    contrast = MIN_CONTRAST
+    if own.is_yellow:
+        candidates, contrast = {*filter(_is_yellow, candidates)}, MIN_YELLOW_CONTRAST
+    base = Color("oklch", [own.lightness, own.chroma, own.hue]).convert("oklab").coords()
+    visible = (shade for shade in candidates if Color(shade).contrast(own.background) >= contrast)
+    return tuple(sorted(Shade(dist(base, _oklab(shade, None)) ** 2, shade) for shade in visible))
 
 
 def _is_yellow(color: str) -> bool:
@@ -198,7 +212,7 @@ def _oklch(color: str) -> Triple:
 
 
 @cache
-def _oklab(color: str, vision: str | None = None) -> Triple:
+def _oklab(color: str, vision: str | None) -> Triple:
     seen = Color(color).filter(vision, method="machado").clip() if vision else Color(color)
     return tuple(seen.convert("oklab").coords())
 

@@ -125,15 +125,21 @@ def draw(view: View, paint: Paint = paint_with_variables) -> Markup:
     )
 
 
-def _seats(view: View, outline: float, paint: Paint) -> Iterator[Markup]:
-    """Yield one path for each slice. Every dot is a subpath: an arc of nearly a whole turn."""
-    spots, size = _seat_positions(view.members)
+@lru_cache(8)  # every day of a formation has the same chamber
+def _dots(members: int, outline: float) -> tuple[str, ...]:
+    """Return a subpath for each seat: an arc of nearly a whole turn."""
+    spots, size = _seat_positions(members)
     radius = round(size - outline / 2, 1)
-    dots = iter(
+    return tuple(
         f"M{X - distance * cos(angle):.1f} {Y - distance * sin(angle) - radius:.1f}"
         f"a{radius:g} {radius:g} 0 1 0 .1 0z"
         for angle, distance in spots
     )
+
+
+def _seats(view: View, outline: float, paint: Paint) -> Iterator[Markup]:
+    """Yield one path for each slice."""
+    dots = iter(_dots(view.members, outline))
     if view.held:
         yield Markup('<path class="recorded" d="{}"/>').format("".join(islice(dots, view.held)))
     for part in sorted(view.slices, key=lambda part: part.side):
