@@ -77,6 +77,15 @@ def checkouts_of(arguments: argparse.Namespace) -> tuple[Checkout, Checkout]:
     return Checkout(arguments.old.resolve(), arguments.python.absolute()), Checkout(ROOT)
 
 
+def use_one_core() -> None:
+    """Keep this process and its children on one core, where the system allows that.
+
+    On a shared machine, runs in turn differ by a tenth; two that share a core, by a hundredth.
+    """
+    if hasattr(os, "sched_setaffinity"):
+        os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
+
+
 def show(measure: str, old_seconds: float, new_seconds: float) -> None:
     """Print a row under ``HEADER``."""
     ratio = old_seconds / new_seconds

@@ -3,8 +3,8 @@
     git worktree add ../old 970b265
     python benchmarks/speed/command_speed.py ../old
 
-The two checkouts take turns, after a run that fills their caches and compiles their modules, as an
-installation does. The ratio is the median of the pairs. Memory is the peak resident size.
+The two checkouts run at once on one core, after a run that fills their caches and compiles their
+modules. The ratio is the median of the pairs. Memory is the peak resident size.
 It needs Linux or macOS.
 """
 
@@ -13,9 +13,11 @@ import statistics
 import subprocess
 import sys
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from typing import NamedTuple
 
-from checkouts import Checkout, checkouts_of, make_parser
+from checkouts import Checkout, checkouts_of, make_parser, use_one_core
 
 PAIRS = 21
 MAX_MEGABYTES = 100
@@ -53,9 +55,12 @@ def measure(checkout: Checkout, command: str) -> Usage:
 
 def main() -> None:
     checkouts = checkouts_of(make_parser(__doc__).parse_args())
+    use_one_core()
     print(f"{'processor seconds':32}{'old':>7}{'new':>7}{'ratio':>7}{'aim':>6}{'MB':>6}")
     for command, aim in AIMS.items():
-        pairs = [[measure(checkout, command) for checkout in checkouts] for _ in range(1 + PAIRS)]
+        run = partial(measure, command=command)
+        with ThreadPoolExecutor() as pool:
+            pairs = [[*pool.map(run, checkouts)] for _ in range(1 + PAIRS)]
         old, new = zip(*pairs[1:], strict=True)
         ratio = statistics.median(after.seconds / before.seconds for before, after in pairs[1:])
         medians = [statistics.median(usage.seconds for usage in runs) for runs in (old, new)]

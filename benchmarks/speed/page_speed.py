@@ -3,7 +3,7 @@
     git worktree add ../old 970b265
     python benchmarks/speed/page_speed.py ../old
 
-Both checkouts are measured in one run, in turn, each measure in a fresh process, after a run of the
+Both checkouts are measured at once on one core, each in a fresh process, after a run of the
 same pages that fills their caches. The site has no address, so there are no previews.
 
 the sample
@@ -16,19 +16,20 @@ Iraq 2021
 Reading the files is included. Starting Python and making the table of pages are apart.
 """
 
+import gc
 import random
 import time
+from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 from importlib import import_module
 from importlib.util import find_spec
 from typing import Any
 
-from checkouts import HEADER, Checkout, checkouts_of, make_parser, run_script, show
+from checkouts import HEADER, Checkout, checkouts_of, make_parser, run_script, show, use_one_core
 
 TODAY = date(2026, 12, 26)
 FORMATION = "iraq-2021"
 SEED = 39
-PAIRS = 5  # single runs differ by a tenth
 
 # Up to main, these run in a child process, which imports formateur from one of the checkouts.
 
@@ -52,6 +53,7 @@ def list_pages(polities: list[str]) -> list[str]:
 
 def time_pages(names: list[str]) -> dict[str, Any]:
     """Return the processor seconds of the set-up and of each page, and the bytes of each file."""
+    gc.set_threshold(500_000)  # as the command line of either version does
     table = table_of_pages()
     set_up, seconds, sizes = time.process_time(), {}, []
     for name in names:
@@ -87,18 +89,10 @@ def show_pages(title: str, results: list[dict[str, Any]], redirects: list[float]
         )
 
 
-def median_pair(samples: dict[Checkout, list[str]]) -> list[dict[str, Any]]:
-    """Time the checkouts' pages in turn, several times; return the pair with the median ratio."""
-
-    def ratio(pair: list[dict[str, Any]]) -> float:
-        old, new = (sum(result["seconds"].values()) for result in pair)
-        return new / old
-
-    pairs = []
-    for _ in range(PAIRS):
-        pairs.append([checkout.run_task(time_pages, names) for checkout, names in samples.items()])
-        print(f"  new against old: {ratio(pairs[-1]):.2f}", flush=True)
-    return sorted(pairs, key=ratio)[PAIRS // 2]
+def time_side_by_side(samples: dict[Checkout, list[str]]) -> list[dict[str, Any]]:
+    """Time the checkouts' pages at once, so that whatever slows the machine slows both."""
+    with ThreadPoolExecutor() as pool:
+        return [*pool.map(lambda side: side.run_task(time_pages, samples[side]), samples)]
 
 
 def main() -> None:
@@ -119,12 +113,13 @@ def main() -> None:
         checkout.run_task(time_pages, sorted({*names, *formations}))
         checkout.run_task(time_redirects, polities)
 
-    results = median_pair(samples)
     print(HEADER)
+    use_one_core()
+    results = time_side_by_side(samples)
     redirects = [checkout.run_task(time_redirects, polities) for checkout in checkouts]
     show_pages(f"all pages of {len(polities)} polities", results, redirects)
     if formations:
-        results = [checkout.run_task(time_pages, formations) for checkout in checkouts]
+        results = time_side_by_side(dict.fromkeys(checkouts, formations))
         show_pages(f"{FORMATION} with all its days", results, [0, 0])
 
 

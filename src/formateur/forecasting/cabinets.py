@@ -57,12 +57,12 @@ class CabinetForecast:
         chances: Floats = self.chances.sum(axis=1)
         return chances
 
-    @property
+    @cached_property
     def in_cabinet(self) -> Floats:
         """Each contender's chance to be in the cabinet."""
         return self.cabinets @ self.opportunity.members
 
-    @property
+    @cached_property
     def leads(self) -> Floats:
         """Each contender's chance to lead it."""
         chances: Floats = self.chances.sum(axis=0)
@@ -75,7 +75,11 @@ class CabinetForecast:
 
     def likeliest(self, number: int) -> list[int]:
         """Return the indices of the likeliest cabinets, the likeliest first."""
-        return [int(index) for index in np.argsort(-self.cabinets, kind="stable")[:number]]
+        return [int(index) for index in self._ranking[:number]]
+
+    @cached_property
+    def _ranking(self) -> NDArray[np.intp]:
+        return np.argsort(-self.cabinets, kind="stable")
 
     def given(self, outcomes: Bools) -> "CabinetForecast":
         """Return the chances if one of some outcomes comes: a mask of leaders, or of `chances`."""

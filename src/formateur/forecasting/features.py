@@ -26,7 +26,7 @@ def utility(features: Iterable[Feature], weights: Mapping[str, float]) -> Floats
     total: Floats = np.zeros(1, np.float32)
     # The smallest first, so that what is the same in every draw is added up only once.
     for name, values in sorted(features, key=lambda feature: feature[1].size):
-        total = total + np.float32(weights[name]) * values.astype(np.float32, copy=False)
+        total = total + np.multiply(values, weights[name], dtype=np.float32)
     return total
 
 
@@ -91,7 +91,7 @@ def _size_features(opportunity: Opportunity) -> Iterator[Feature]:
     tiny = _reduce_by_cabinet(np.add, shares < TINY_SHARE, 0)
     habits = opportunity.precedents.habits
     is_between = not opportunity.is_after_election
-    yield "parties", opportunity.members.sum(axis=1)
+    yield "parties", opportunity.sizes
     yield "tiny_parties", tiny
     yield "largest_party", _reduce_by_cabinet(np.maximum, shares, 0) == shares.max(1, keepdims=True)
     yield "minimal_winning", ~is_minority & ~is_surplus
@@ -122,7 +122,7 @@ def _policy_features(opportunity: Opportunity) -> Iterator[Feature]:
         (_reduce_by_cabinet(np.maximum, places, 0) - _reduce_by_cabinet(np.minimum, places, 10))
         / 2,
     )
-    needs_others = (members.sum(axis=1) > 1) | (cabinet_shares(opportunity) < HALF)
+    needs_others = (opportunity.sizes > 1) | (cabinet_shares(opportunity) < HALF)
     yield "pariah", (members @ pariahs(opportunity)) & needs_others
     yield "special_issue_parties", (members & is_special).sum(axis=1)
 
@@ -157,7 +157,7 @@ def _familiarity_features(opportunity: Opportunity) -> Iterator[Feature]:
     members = opportunity.members.astype(float)
     for name, ties in (("former_partners", partners), ("former_rivals", rivals)):
         shares = ties / common_past * (1 - np.eye(len(ties)))
-        yield name, (members @ shares * members).sum(axis=1) / members.sum(axis=1)
+        yield name, (members @ shares * members).sum(axis=1) / opportunity.sizes
 
 
 def _heads_party(opportunity: Opportunity) -> Bools:

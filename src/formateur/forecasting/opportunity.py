@@ -137,6 +137,12 @@ class Opportunity:
         size = len(self.contenders)
         return (np.arange(1, 2**size)[:, None] >> np.arange(size) & 1).astype(bool)
 
+    @cached_property
+    def sizes(self) -> NDArray[np.intp]:
+        """The number of contenders in each cabinet."""
+        sizes: NDArray[np.intp] = self.members.sum(axis=1)
+        return sizes
+
     def mask_of(self, parties: Iterable[str | None]) -> Bools:
         """Return a boolean mask of the contenders that are, include or continue some parties."""
         named = {*self.situation.parties_of(list_members(*filter(None, parties)))}

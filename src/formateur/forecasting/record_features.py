@@ -232,11 +232,15 @@ class Statements:
             without_shunned[shunned] |= binds & ~refusing[authors].all(axis=0)
             without_authors[shunned] |= binds & self._includes(commitment.authors)
             without_authors[authors] |= binds
-        first, second = (
-            np.tensordot(opportunity.shares, (lost & ~self._inside).astype(np.float32), axes=1)
-            for lost in (without_shunned, without_authors)
-        )
-        return np.minimum(first, second) > HALF
+        is_outvoted = self._is_majority_outside(without_shunned)
+        if not np.array_equal(without_shunned, without_authors):
+            is_outvoted &= self._is_majority_outside(without_authors)
+        return is_outvoted
+
+    def _is_majority_outside(self, contenders: Bools) -> Bools:
+        """Return where some contenders, in the shape of `_inside`, can outvote the cabinet."""
+        outside = (contenders & ~self._inside).astype(np.float32)
+        return np.tensordot(self.opportunity.shares, outside, axes=1) > HALF
 
     def broken(self, level: Firmness) -> Bools:
         """Return the `breaches` of the commitments of exactly one level of firmness."""

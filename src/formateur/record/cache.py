@@ -55,13 +55,13 @@ def cached_row(
     So after a change to the record, a table of all polities needs only the rows that differ. What
     rests on a user's ``own_file`` is kept in their own folder.
     """
-    sources = [*files_in(LIBRARY / polity_id), *(LIBRARY / name for name in SHARED_FILES), *also]
+    sources = [*files_in(LIBRARY / polity_id), *also]
     folders = []
     if own_file:
         sources.append(own_file)
         folders.append(cache_folder() / "merged")
     language = os.environ.get("FORMATEUR_LANGUAGE", "")
-    heading = f"{_program_digest()} {digest(sources)} {language}\n"
+    heading = f"{_program_digest()} {_shared_digest(LIBRARY)} {digest(sources)} {language}\n"
     return _cached(f"{polity_id}.{table}", heading, compute, folders)
 
 
@@ -161,6 +161,11 @@ def cache_key() -> CacheKey:
 @cache
 def _program_digest() -> str:
     return digest(program_files())
+
+
+@cache
+def _shared_digest(library: Path) -> str:
+    return digest(library / name for name in SHARED_FILES)
 
 
 @cache

@@ -261,7 +261,7 @@ class Event(FrozenModel):
     @property
     def day(self) -> dt.date:
         """The day it happened. Where sources differ, the date used; for a fall, the earliest."""
-        if not isinstance(self.date, DateInConflict):
+        if isinstance(self.date, dt.date):
             return self.date
         return min(self.reported_days) if self.what.fate else self.date.used
 

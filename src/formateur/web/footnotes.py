@@ -1,6 +1,7 @@
 """The sources of a page: numbered marks in its text, and a line under each figure."""
 
 from collections.abc import Iterable
+from functools import cache
 
 from markupsafe import Markup
 
@@ -26,7 +27,7 @@ class Footnotes:
     def marks(self, sources: Iterable[str]) -> Markup:
         """Return small numbers that lead to some sources in the page's list."""
         numbers = sorted({self._number(name) for name in sources if name in self._known})
-        return Markup().join(map(Markup('<a class="s" href="#s{0}">{0}</a>').format, numbers))
+        return Markup().join(map(_mark, numbers))
 
     def line(self, sources: Iterable[str]) -> Markup:
         """Return the source line of a figure: each publisher once, leading to the page's list."""
@@ -43,3 +44,8 @@ class Footnotes:
 
     def _number(self, name: str) -> int:
         return self._numbers.setdefault(name, len(self._numbers) + 1)
+
+
+@cache
+def _mark(number: int) -> Markup:
+    return Markup('<a class="s" href="#s{0}">{0}</a>').format(number)

@@ -50,6 +50,7 @@ def templates() -> "Environment":
         autoescape=True,
         trim_blocks=True,
         lstrip_blocks=True,
+        auto_reload=False,
     )
     # Keys are not sorted, so that columns keep their order.
     environment.policies["json.dumps_kwargs"] = {"ensure_ascii": False, "separators": (",", ":")}

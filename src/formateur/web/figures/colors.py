@@ -144,7 +144,7 @@ def _separate(colors: Sequence[str], background: Background) -> list[str]:
 
 
 def _best_shade(shades: ShadeRange, others: Sequence[tuple[Shade, float]]) -> Shade:
-    """Return the shade that costs least, in moving and in looking like others."""
+    """Return the visible shade that costs least, in moving and in looking like others."""
     best, least = Shade(inf, ""), inf
     for level in shades.levels:
         if abs(level - shades.lightness) > sqrt(least) + ROUNDING:
@@ -155,7 +155,7 @@ def _best_shade(shades: ShadeRange, others: Sequence[tuple[Shade, float]]) -> Sh
                 if cost >= least:
                     break
                 cost += SIMILARITY_WEIGHT * _similarity(shade.color, other.color, spacing)
-            if cost < least:
+            if cost < least and _is_visible(shade.color, shades):
                 best, least = shade, cost
     return best
 
@@ -187,18 +187,22 @@ def _shade_range(color: str, background: Background) -> ShadeRange:
 
 @lru_cache(8192)
 def _shades_at(own: ShadeRange, level: float) -> tuple[Shade, ...]:
-    """Return the shades of one lightness that can be seen on the background, the nearest first."""
+    """Return the shades of one lightness, the nearest first."""
     is_red = 18 < own.hue < 35
     scales, shifts = ((1,), RED_HUE_SHIFTS) if is_red else (CHROMA_SCALES, HUE_SHIFTS)
     candidates = {
         _hex(level, own.chroma * scale, own.hue + shift) for scale, shift in product(scales, shifts)
     }
-    contrast = MIN_CONTRAST
     if own.is_yellow:
-        candidates, contrast = {*filter(_is_yellow, candidates)}, MIN_YELLOW_CONTRAST
+        candidates = {*filter(_is_yellow, candidates)}
     base = Color("oklch", [own.lightness, own.chroma, own.hue]).convert("oklab").coords()
-    visible = (shade for shade in candidates if Color(shade).contrast(own.background) >= contrast)
-    return tuple(sorted(Shade(dist(base, _oklab(shade, None)) ** 2, shade) for shade in visible))
+    return tuple(sorted(Shade(dist(base, _oklab(shade, None)) ** 2, shade) for shade in candidates))
+
+
+@lru_cache(8192)
+def _is_visible(shade: str, own: ShadeRange) -> bool:
+    contrast = _linear(shade).contrast(_linear(own.background))
+    return contrast >= (MIN_YELLOW_CONTRAST if own.is_yellow else MIN_CONTRAST)
 
 
 def _is_yellow(color: str) -> bool:
@@ -212,8 +216,16 @@ def _oklch(color: str) -> Triple:
 
 
 @cache
+def _linear(color: str) -> Color:
+    """Return a colour in linear sRGB, from which each measure of it starts."""
+    return Color(color).convert("srgb-linear")
+
+
+@cache
 def _oklab(color: str, vision: str | None) -> Triple:
-    seen = Color(color).filter(vision, method="machado").clip() if vision else Color(color)
+    seen = _linear(color)
+    if vision:
+        seen = seen.filter(vision, method="machado").clip()
     return tuple(seen.convert("oklab").coords())
 
 
