@@ -357,7 +357,7 @@ class Assessment:
         if self.asked:
             return self.causes
         if not is_waiting(self.situation):
-            return tuple(dict.fromkeys((*self.causes, *explain_crisis(self.situation))))
+            return tuple(dict.fromkeys((*explain_crisis(self.situation), *self.causes)))
         return *main_disputes(self.disputes), *self.causes  # over an office, beside a government
 
     @cached_property

@@ -92,12 +92,7 @@ def vote_event(
     )
     steps = require_pending(_voting_steps(subject, sentence), sentence)
     if not steps and subject in ("confidence", "censure") and outcome != "no_quorum":
-        facts = {
-            "against": subject == "censure",
-            "stands": (outcome == "passed") == (subject == "confidence"),
-        }
-        slots = {key: True for key, holds in facts.items() if holds}
-        return {"confidence_vote": vote_without_rule({**slots, "counts": counts})}
+        return _confidence_vote(subject, outcome, counts)
     element = procedure.elements[steps[0]] if steps else None
     if element and element.votes_on == "rejection" and subject != steps[0]:
         outcome = OPPOSITE.get(outcome, outcome)
@@ -106,15 +101,32 @@ def vote_event(
         return {"lost_sitting": {"step": steps[0], **counts}}
     ballots = ballot_events(steps, candidate, sentence, {"outcome": outcome, "counts": counts})
     event = only_event(ballots, "vote")
-    if subject == "censure" and not getattr(element, "constructive", False):
+    if getattr(element, "constructive", False):
+        event["ballot"] |= _successor(outcome, candidate)
+    elif subject == "censure":
         _require_head(candidate, situation)
-    if outcome == "passed" and getattr(element, "constructive", False):
-        if candidate is None:
-            raise ModelError(
-                "a government falls here only if a successor is elected; name the candidate"
-            )
-        event["ballot"]["elected"] = candidate
     return event
+
+
+def _confidence_vote(subject: str, outcome: str, counts: Data) -> Data:
+    """Return the event for a vote of confidence or censure whose rule is not on record."""
+    facts = {
+        "against": subject == "censure",
+        "stands": (outcome == "passed") == (subject == "confidence"),
+    }
+    slots = {key: True for key, holds in facts.items() if holds}
+    return {"confidence_vote": vote_without_rule({**slots, "counts": counts})}
+
+
+def _successor(outcome: str, candidate: str | None) -> Data:
+    """Return the key that says whom a constructive motion has elected, if it passed."""
+    if outcome != "passed":
+        return {}
+    if candidate is None:
+        raise ModelError(
+            "a government falls here only if a successor is elected; name the candidate"
+        )
+    return {"elected": candidate}
 
 
 def in_round(event: Data, number: int, situation: Situation) -> Data:

@@ -21,6 +21,7 @@ from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import sentence
 from formateur.frozen import frozen_dataclass
 from formateur.mcp.inputs import MAX_ASSUMPTIONS, Assumption, Assumptions, as_assumption
+from formateur.polling.typed_poll import looks_like_poll
 from formateur.record.commitments import KINDS as COMMITMENTS
 from formateur.record.countries import normalize_name
 from formateur.record.descriptions import describe_commitment, describe_event
@@ -200,7 +201,7 @@ class Assistant:
         polls = [ElectionResult(kind="poll", results=poll).to_syntax()] if poll else []
         # A poll among the assumptions also takes the place of the average.
         texts = [item for item in map(as_assumption, assumptions) if isinstance(item, str)]
-        given = [text for text in texts if "%" in text]
+        given = [text for text in texts if looks_like_poll(text)]
         others = [item for item in assumptions if as_assumption(item) not in given]
         report = forecast(_assume(situation, others), *polls, *given)
         # Hundreds of rows of weekly averages would crowd out the answer.

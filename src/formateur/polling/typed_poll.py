@@ -47,9 +47,9 @@ def is_typed_poll(text: str) -> bool:
     return len(_entries(text)) > 1
 
 
-def has_several_shares(text: str) -> bool:
-    """Return whether a text is meant as a poll in per cent, even if it cannot be read as one."""
-    return len(PER_CENT.findall(text)) > 1
+def looks_like_poll(text: str) -> bool:
+    """Return whether a text is meant as a poll, even if it cannot be read as one."""
+    return is_typed_poll(text) or len(PER_CENT.findall(text)) > 1
 
 
 def parse_poll(text: str, situation: Situation) -> TypedPoll:

@@ -110,6 +110,8 @@ def test_a_poll_leads_to_the_same_page_from_the_form_and_from_a_sentence(client:
     assert address.startswith("/germany-poll.html?if=")
     sentence = ", ".join(f"{party} {POLL[party]}%" for party in offered if party in POLL)
     assert client.get("/germany.html", params={"if": sentence}).headers["location"] == address
+    bare = f"poll: {sentence.replace('%', '')}"
+    assert client.get("/germany.html", params={"if": bare}).headers["location"] == address
     assert client.get(address).status_code == 200
 
 

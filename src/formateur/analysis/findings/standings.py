@@ -7,6 +7,7 @@ from formateur.analysis.findings.finding import Finding, statements_of
 from formateur.analysis.findings.key_vote import KeyVote
 from formateur.analysis.findings.obstacles import find_boycott, find_old_boycott
 from formateur.analysis.vote_arithmetic import rival_backers, votes_needed
+from formateur.record.event import Entry
 
 
 class VoteAhead(Finding):
@@ -149,8 +150,17 @@ def _find_bid(vote: KeyVote) -> Bid:
         outlook = "unbacked"
     elif outlook == "secured" and chamber.whole.seated < 2 * votes <= chamber.whole.members:
         outlook = "among-seated"
-    has_majority, evidence = votes >= chamber.majority, statements_of(vote.backers)
+    has_majority, evidence = (
+        votes >= chamber.majority,
+        statements_of(vote.backers) + _nomination(vote),
+    )
     return Bid(vote.person, _role(vote), outlook, votes, has_majority, party, evidence=evidence)
+
+
+def _nomination(vote: KeyVote) -> tuple[Entry, ...]:
+    """Return the latest ballot, if it is what made the person the candidate."""
+    latest = vote.situation.ballots[-1:]
+    return tuple(ballot.entry for ballot in latest if vote.person and ballot.elected == vote.person)
 
 
 def _role(vote: KeyVote) -> str:

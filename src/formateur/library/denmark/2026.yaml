@@ -74,7 +74,10 @@ events:
   - date: 2026-03-25
     talks: {parties: [s, sf, rv], do: begin}
     sources: [kongehuset-2026-03-25]
-  - 2026-03-25: SF will not vote for any candidate of the Social Democrats, Venstre, the Moderates, the Conservatives, Liberal Alliance, the Danish People's Party, the Denmark Democrats or the Social Liberals as prime minister, unless SF joins the government.
+  - 2026-03-25: SF will vote for Mette Frederiksen as prime minister, if SF joins the government.
+    says: points to Frederiksen
+    sources: [kongehuset-2026-03-25]
+  - 2026-03-25: SF will support no government that it is not in.
     firmness: red line
     says: votes for no confidence in any government that SF is not part of
     sources: [kongehuset-2026-03-25]
@@ -90,6 +93,9 @@ events:
   - 2026-03-25: The Danish People's Party will take no part in a government with the Social Democrats or the Moderates.
     firmness: red line
     says: a government without Social Democrats and Moderates
+    sources: [kongehuset-2026-03-25]
+  - 2026-03-25: Venstre will vote for Troels Lund Poulsen as prime minister.
+    says: points to its own leader
     sources: [kongehuset-2026-03-25]
   - 2026-03-25: Liberal Alliance will vote for Troels Lund Poulsen as prime minister.
     says: a government from the broad majority that is not socialist

@@ -484,7 +484,8 @@ events:
     note: Silvio Berlusconi resigned after the Northern League had left his coalition.
     unchecked: true
   - date: 1995-01-17
-    government: {head: dini, status: caretaker, name: Dini I, ids: {parlgov: 382}}
+    government: {head: dini, name: Dini I, ids: {parlgov: 382}}
+    note: A cabinet of technocrats with full powers, which ParlGov counts as a caretaker.
     sources: [parlgov]
   - date: 1995-10-26
     confidence_vote: {who: dini, outcome: won, motion: censure, chamber: lower}
@@ -615,7 +616,8 @@ events:
     count: {members: 630, seats: {fi: 243, pd: 217, lega: 60, uc: 36, fli: 33, idv: 29, mpa: 8, svp: 2, aie: 1, ald: 1}}
     sources: [parlgov]
   - date: 2011-11-16
-    government: {head: monti, status: caretaker, name: Monti, ids: {parlgov: 983}}
+    government: {head: monti, name: Monti, ids: {parlgov: 983}}
+    note: A cabinet of technocrats with full powers, which ParlGov counts as a caretaker.
     sources: [parlgov]
   - date: 2012-12-08
     notice: {who: monti, final: true}

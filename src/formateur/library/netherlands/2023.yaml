@@ -302,6 +302,9 @@ events:
   - 2025-06-06: The cabinet called an election.
     note: for 29 October, the first day that the electoral council thinks feasible
     sources: [rijksoverheid-2025-06-06]
+  - date: 2025-06-06
+    scheduled: {what: election, due: 2025-10-29}
+    sources: [rijksoverheid-2025-06-06]
   - 2025-07-30: 1 seat goes from NSC to BBB.
     note: Agnes Joseph changes sides
     sources: [hart-2025-07-30, nieuweoogst-2025-07-31]

@@ -94,6 +94,13 @@ events:
     note: it sat in his government, and named him as its candidate in the campaign
     known_why: plain from the campaign
     sources: [news55-2026-11-24]
+  - 2026-09-13: The Sweden Democrats will vote for Ulf Kristersson as prime minister, if the Sweden Democrats join the government.
+    id: sd-backs-kristersson
+    basis: inferred
+    confidence: medium
+    note: our reading; it had kept his government in office, and stood for a place in it
+    known_why: plain from the campaign
+    sources: [placera-akesson]
   - 2026-09-13: The Social Democrats will not vote for Ulf Kristersson as prime minister.
     basis: inferred
     confidence: medium
@@ -227,6 +234,9 @@ events:
     sources: [hurbra-sd]
   - date: 2026-11-06
     lifts: {id: sd-in-or-against}
+    sources: [hurbra-sd]
+  - date: 2026-11-06
+    lifts: {id: sd-backs-kristersson}
     sources: [hurbra-sd]
   - date: 2026-11-06
     statement: C asks Andersson and Kristersson for a complete offer each, by the 13th

@@ -9,7 +9,7 @@ from formateur.errors import FormateurError
 from formateur.forecasting.prediction import Prediction, Unavailable
 from formateur.formatting import sentence
 from formateur.polling.electoral_law import electoral_system_of
-from formateur.polling.typed_poll import has_several_shares, is_typed_poll, parse_poll
+from formateur.polling.typed_poll import looks_like_poll, parse_poll
 from formateur.record.polls import Poll
 from formateur.record.situation import Situation, require_situation
 from formateur.report.answers.assumptions import assume
@@ -182,7 +182,7 @@ def _read_assumptions(
 ) -> tuple[Scenario, Poll | None]:
     """Return the scenario of all sentences but a poll, and that poll."""
     scenario = subject if isinstance(subject, Scenario) else Scenario(subject, subject)
-    polls = [text for text in assumptions if is_typed_poll(text) or has_several_shares(text)]
+    polls = [text for text in assumptions if looks_like_poll(text)]
     if Prediction(scenario.after).unavailable:
         polls = []  # without a forecast, a poll is a scenario like any other
     if others := [text for text in assumptions if text not in polls]:

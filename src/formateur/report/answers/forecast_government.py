@@ -36,29 +36,50 @@ OPEN = (0.125, 0.875)  # chances between which a question counts as open
 def plan_government(prediction: Prediction, *, full: bool, has_remedy: bool) -> ForecastPlan:
     """Return whether the cabinet lasts, and what the polls say; a near election comes first."""
     polls = prediction.polls
-    survival, record = _describe_survival(prediction)
-    is_near = isinstance(polls, PollForecast) and (polls.election_day or prediction.poll)
-    plan = ForecastPlan()
-    if record and not is_near:
-        plan = ForecastPlan(survival, tables=[_survival_table(prediction)], caveats=[record])
-    is_falling = is_leaving(prediction.situation) and isinstance(polls, Unavailable)
-    on_election = plan.election if plan.news or prediction.next_vote or is_falling else plan.news
     if isinstance(polls, PollForecast):
-        on_election += _describe_election(polls, prediction.situation)
-        _add_polls(plan, prediction, polls, full=full)
-    else:
-        if not (
-            prediction.situation.state.government_since or polls is Unavailable.ELECTION_PASSED
-        ):
-            on_election.append(draft("forecast-election-decides"))
-        if polls is Unavailable.DISTRICTS:
-            on_election += add_average(plan, prediction, has_remedy=has_remedy)
-        on_election.append(describe_unavailable(polls, prediction, has_remedy=has_remedy))
-        if is_falling or (not record and polls is not prediction.survival):
-            plan.news += survival
-    if record or isinstance(polls, PollForecast):
-        plan.caveats.append(describe_hindsight(prediction))
+        return _plan_with_polls(prediction, polls, full=full)
+    return _plan_without_polls(prediction, polls, has_remedy=has_remedy)
+
+
+def _plan_with_polls(prediction: Prediction, polls: PollForecast, *, full: bool) -> ForecastPlan:
+    survival, record = _describe_survival(prediction)
+    is_election_near = polls.election_day or prediction.poll
+    plan = ForecastPlan()
+    if record and not is_election_near:
+        plan = ForecastPlan(survival, tables=[_survival_table(prediction)], caveats=[record])
+    on_election = plan.election if plan.news or prediction.next_vote else plan.news
+    on_election += _describe_election(polls, prediction.situation)
+    _add_polls(plan, prediction, polls, full=full)
+    plan.caveats.append(describe_hindsight(prediction))
     return plan
+
+
+def _plan_without_polls(
+    prediction: Prediction, reason: Unavailable, *, has_remedy: bool
+) -> ForecastPlan:
+    survival, record = _describe_survival(prediction)
+    plan = ForecastPlan()
+    if record:
+        plan = ForecastPlan(survival, tables=[_survival_table(prediction)], caveats=[record])
+    is_falling = is_leaving(prediction.situation)
+    on_election = plan.election if plan.news or prediction.next_vote or is_falling else plan.news
+    on_election += _explain_no_polls(plan, prediction, reason, has_remedy=has_remedy)
+    if record:
+        plan.caveats.append(describe_hindsight(prediction))
+    elif is_falling or reason is not prediction.survival:
+        plan.news += survival
+    return plan
+
+
+def _explain_no_polls(
+    plan: ForecastPlan, prediction: Prediction, reason: Unavailable, *, has_remedy: bool
+) -> list[Draft]:
+    drafts = []
+    if not (prediction.situation.state.government_since or reason is Unavailable.ELECTION_PASSED):
+        drafts.append(draft("forecast-election-decides"))
+    if reason is Unavailable.DISTRICTS:
+        drafts += add_average(plan, prediction, has_remedy=has_remedy)
+    return [*drafts, describe_unavailable(reason, prediction, has_remedy=has_remedy)]
 
 
 def add_average(plan: ForecastPlan, prediction: Prediction, *, has_remedy: bool) -> list[Draft]:

@@ -580,10 +580,13 @@ class Difference:
         elif is_called:
             yield _describe_vote(None, now)
         elif was:
-            earlier = analyses_by_leader(self.old)
-            for leader, analysis in analyses_by_leader(self.new).items():
-                if leader in earlier and _key_numbers(earlier[leader]) != _key_numbers(analysis):
-                    yield _describe_vote(earlier[leader], analysis)
+            yield from self._changes_by_leader()
+
+    def _changes_by_leader(self) -> Iterator[Sentence]:
+        earlier = analyses_by_leader(self.old)
+        for leader, analysis in analyses_by_leader(self.new).items():
+            if leader in earlier and _key_numbers(earlier[leader]) != _key_numbers(analysis):
+                yield _describe_vote(earlier[leader], analysis)
 
     def _describe_race(self, was: Analysis | None, now: Analysis) -> Sentence:
         votes, before = (

@@ -41,7 +41,12 @@ from formateur.report.document.sections import (
 from formateur.report.lead.lead_causes import CauseWords, word_cause
 from formateur.report.parts.next_steps import next_steps_section
 from formateur.report.parts.route_list import describe_other_goal, explained_routes, name_goal
-from formateur.report.wording.assemble import build_report, warn_unchecked
+from formateur.report.wording.assemble import (
+    build_report,
+    date_conclusion,
+    date_standing,
+    warn_unchecked,
+)
 from formateur.report.wording.introductions import introduce_parties
 from formateur.report.wording.naming import Names
 from formateur.report.wording.pledges import describe_rule, list_obstacles
@@ -107,8 +112,13 @@ def _lead(assessment: Assessment, *more: Sentence) -> Lead:
     situation, (first, *others) = assessment.situation, assessment.reasons
     opening = word_cause(first, CauseWords(situation, assessment.goal_vote))
     words = CauseWords(situation, assessment.goal_vote, opens=False)
-    sentences = (opening, *(word_cause(reason, words) for reason in others), *more)
-    return Lead(introduce_parties(situation, sentences))
+    sentences = [opening]
+    for reason in others:
+        sentence = word_cause(reason, words)
+        if isinstance(reason, Threat):  # it follows the news, so the headline does not date it
+            sentence = date_standing(date_conclusion(sentence, situation), situation)
+        sentences.append(sentence)
+    return Lead(introduce_parties(situation, (*sentences, *more)))
 
 
 def _report(

@@ -15,6 +15,8 @@ from formateur.report.document.sections import Sentence, Tag
 from formateur.report.wording.assemble import cites_own_source, date_standing, sources_of
 from formateur.report.wording.naming import Names
 
+QUOTED = ("text", "says")  # the arguments that hold the record's own words
+
 
 @frozen_dataclass()
 class Draft:
@@ -36,6 +38,12 @@ class Draft:
         """True if one of its events rests on general knowledge."""
         return any(entry.event.unchecked for entry in self.entries)
 
+    @property
+    def needs_warning(self) -> bool:
+        """True if it is unchecked, and either `warns` or rests on an event of low confidence."""
+        unchecked = (entry.event for entry in self.entries if entry.event.unchecked)
+        return any(self.warns or event.confidence == "low" for event in unchecked)
+
     def amend(self, **arguments: Argument) -> "Draft":
         """Return it with other values for some arguments."""
         return replace(self, arguments={**self.arguments, **arguments})
@@ -44,6 +52,31 @@ class Draft:
 def draft(key: str, /, *entries: Entry | None, **arguments: Argument) -> Draft:
     """Return a `Draft`: a message key, the events that it rests on, and its arguments."""
     return Draft(key, arguments, tuple(filter(None, entries)))
+
+
+class Mentions:
+    """The people that a paragraph has named so far, and those of its ``previous`` sentence."""
+
+    def __init__(self) -> None:
+        self.previous: set[Name] = set()
+        self._named: set[Name] = set()
+        self._quoted = ""  # the record's own words, which name people too
+
+    def add(self, message: Draft) -> None:
+        """Note whom a sentence names."""
+        self.previous = {*filter(_is_person, message.arguments.values())}
+        self._named |= self.previous
+        self._quoted += str(message.arguments.get("text", ""))
+
+    def shorten(self, key: str, value: Argument) -> Argument:
+        """Return an argument of the next sentence, with surnames for those already named."""
+        if key in QUOTED and isinstance(value, str):
+            return _with_surnames(value, self._named)
+        if not _is_person(value):
+            return value
+        if value in self._named and self.previous != {value}:
+            return Name(value.short)  # a pronoun must leave no doubt
+        return value.shortened if value in self._named or value in self._quoted else value
 
 
 def compose(situation: Situation, drafts: Iterable[Draft | None]) -> tuple[Sentence, ...]:
@@ -55,14 +88,11 @@ def compose(situation: Situation, drafts: Iterable[Draft | None]) -> tuple[Sente
     """
     chamber = next(iter(situation.procedure.chambers.values()))
     sentences: list[Sentence] = []
-    mentioned: set[Name] = set()
-    previous: set[Name] = set()
+    mentions = Mentions()
     last_date: Argument = None
-    quoted = ""  # the record's own words so far, which name people too
     for message in filter(None, drafts):
-        people = {value for value in message.arguments.values() if _is_person(value)}
         arguments: dict[str, Argument] = {"country": Names(situation).country}
-        arguments |= {"follows": previous == {message.arguments.get("who")}}
+        arguments |= {"follows": mentions.previous == {message.arguments.get("who")}}
         arguments["opens"] = message.arguments.get("opens", not sentences)
         arguments["is_same_day"] = last_date == message.arguments.get("date")
         last_date = message.arguments.get("date")
@@ -70,19 +100,13 @@ def compose(situation: Situation, drafts: Iterable[Draft | None]) -> tuple[Sente
         body = message.arguments.get("body") or chamber.plain
         arguments["parliament"] = phrase("lead-parliament", **arguments, body=body)
         for key, value in message.arguments.items():
-            arguments[key] = value
-            if _is_person(value) and value in mentioned:
-                # A pronoun must leave no doubt.
-                arguments[key] = value.shortened if previous == {value} else Name(value.short)
-            elif _is_person(value) and value in quoted:
-                arguments[key] = value.shortened
-        mentioned, previous = mentioned | people, people
-        quoted += str(message.arguments.get("text", ""))
+            arguments[key] = mentions.shorten(key, value)
+        mentions.add(message)
         sources = (*sources_of(situation, *message.entries), *message.sources)
         is_assumed = any(entry.overlay for entry in message.entries)
         is_assumed = is_assumed or cites_own_source(situation, message.sources)
         sentence = say(message.key, sources=sources, is_assumed=is_assumed, **arguments)
-        if message.warns and message.is_unchecked and not is_assumed:
+        if message.needs_warning and not is_assumed:
             sentence = _mark_unverified(sentence)
         sentence = sentence.tagged(message.tag)
         sentences.append(date_standing(sentence, situation) if message.is_standing else sentence)
@@ -91,12 +115,27 @@ def compose(situation: Situation, drafts: Iterable[Draft | None]) -> tuple[Sente
 
 def compose_line(situation: Situation, message: Draft) -> Sentence:
     """Turn a draft into a line of a list, without the country; mark it if it is unverified."""
-    (sentence,) = compose(situation, [replace(message, warns=False).amend(opens=False)])
-    return _mark_unverified(sentence) if message.is_unchecked else sentence
+    (sentence,) = compose(situation, [replace(message, warns=True).amend(opens=False)])
+    is_unmarked = message.is_unchecked and sentence.is_assumed  # a list warns of one's own, too
+    return _mark_unverified(sentence) if is_unmarked else sentence
 
 
 def _mark_unverified(sentence: Sentence) -> Sentence:
     return replace(sentence, text=phrase("common-unverified", text=sentence.text.removesuffix(".")))
+
+
+def _with_surnames(text: str, mentioned: set[Name]) -> str:
+    """Shorten the names of people already mentioned, unless somebody shares the surname.
+
+    >>> saad = {Name("Saad Hariri", short="Hariri")}
+    >>> _with_surnames("Saad Hariri quit", saad), _with_surnames("Rafic Hariri, Saad Hariri", saad)
+    ('Hariri quit', 'Rafic Hariri, Saad Hariri')
+    """
+    for name in sorted(mentioned):
+        others = " ".join((text.replace(name, ""), *(mentioned - {name})))
+        if name.short not in others:
+            text = text.replace(name, name.short)
+    return text
 
 
 def _is_person(value: Argument) -> TypeGuard[Name]:

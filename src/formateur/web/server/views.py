@@ -12,7 +12,7 @@ from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import format_date
 from formateur.frozen import frozen_dataclass
-from formateur.polling.typed_poll import has_several_shares
+from formateur.polling.typed_poll import looks_like_poll
 from formateur.record.formation import Formation
 from formateur.record.library import library_polities, user_record
 from formateur.record.polity import Polity
@@ -177,7 +177,7 @@ class PlaceView:
         if self.query.party:
             return ", ".join(f"{party} {share}%" for party, share in self.query.poll_rows)
         first, *others = self.query.assumptions or [""]
-        return first if has_several_shares(first) and not others else None
+        return first if looks_like_poll(first) and not others else None
 
     def _try_poll(self, situation: Situation, poll: str, tools: Tools) -> str | None:
         """Return the address of a poll; or None, and note in the tools why it has none."""

@@ -154,4 +154,4 @@ routes-threshold = { $counts ->
     [against] { $seats } against would block
    *[in_favour] { $seats } needed
 }
-routes-arithmetic = This is only arithmetic: nothing on record suggests that { $parties } would take part.
+routes-arithmetic = This is only arithmetic: the record has no pledge from { $parties } to take part.
