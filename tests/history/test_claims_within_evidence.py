@@ -1,8 +1,12 @@
 """Days on which an answer once claimed more than the record knows."""
 
+from pathlib import Path
+
 import pytest
 
+import formateur as fm
 from command_line import printed
+from small import ALLIES_VETO, load_text
 
 
 @pytest.mark.parametrize(
@@ -20,6 +24,16 @@ from command_line import printed
         ("brief Thuringia 2020-02-04", ". Ramelow plans", "Bodo Ramelow plans"),
         ("why Britain 2022-10-21", "2022 Liz Truss announced", "2022 On the seats"),
         ("why Britain 2022-10-21", "On the seats of July 2022, Liz", "] Liz Truss's government"),
+        ("why Ireland 2024-12-12", "majority of the votes cast", "the chair"),  # not yet elected
+        ("why Spain 2023-07-20", "176 of 350 votes at the first ballot", "350 votes."),
+        ("brief Israel 2019-05-29", "(or have its terms met)", "relying on UTJ."),
+        ("brief Sweden 2018-11-06", "at least 100 lawmakers against", "with 100"),
+        ("brief Iraq 2022-01-13 --if 'route 1'", "at a later ballot", "president if"),
+        (
+            "brief Thailand 2023-08-15 --if 'route 1'",
+            "With 137 of the senators",
+            "With the senators",
+        ),
         ("why Germany 2024-11-07", "Lindner", "no reason"),
         (
             "timeline Germany --since 2024-12-10 --date 2024-12-31",
@@ -32,3 +46,12 @@ def test_an_answer_keeps_to_its_evidence(command: str, told: str, untold: str) -
     text = " ".join(printed(command).split())
     assert told in text
     assert untold not in text
+
+
+@pytest.mark.parametrize(("confidence", "is_marked"), [("low", True), ("medium", False)])
+def test_a_headline_on_a_doubtful_event_is_marked(confidence: str, *, is_marked: bool) -> None:
+    path, day = ALLIES_VETO
+    pledge = "The Reds will vote for Ada Amber as prime minister.\n"
+    doubted = f"{pledge}    unchecked: true\n    confidence: {confidence}\n"
+    formation = load_text(Path(path).read_text("utf-8").replace(pledge, doubted))
+    assert ("(unverified)" in str(fm.brief(formation.on(day)).headline)) == is_marked

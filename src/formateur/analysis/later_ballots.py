@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from formateur.analysis.goals.candidates import named_person
-from formateur.analysis.goals.pending_votes import Vote
+from formateur.analysis.goals.pending_votes import Vote, vote_at
 from formateur.analysis.goals.question import build_question
 from formateur.analysis.results import Analysis
 from formateur.constitution.occasions import last_chance_after
@@ -16,6 +16,15 @@ class LaterAnalysis(NamedTuple):
 
     ordinal: int
     analysis: Analysis
+
+
+def is_at_later_ballot(analysis: Analysis) -> bool:
+    """True if the count is of a ballot that is held only after another has failed."""
+    situation, step = analysis.situation, analysis.vote.step
+    if step not in situation.procedure.steps:  # a motion has one ballot
+        return False
+    to_come = vote_at(situation, situation.procedure, step, leads=False).ballots
+    return analysis.count.condition.ballot in to_come[1:]
 
 
 def analyze_later_ballot(analysis: Analysis) -> LaterAnalysis | None:

@@ -70,7 +70,7 @@ def test_a_rule_demotes_its_route_and_says_why(
     if rule.name == "arithmetic":  # its sentence names the parties, whichever rule demoted it
         assert all(item.strangers for item in demoted)
         assert run(["why", place, day, "--all", "--format", "md"]) == 0
-        assert "only arithmetic: nothing on record" in capsys.readouterr().out
+        assert "only arithmetic: the record has no pledge" in capsys.readouterr().out
     else:
         assert rule.name not in phrase("routes-demoted", rule=rule.name)
 

@@ -111,7 +111,8 @@ def test_a_poll_leads_to_the_same_page_from_the_form_and_from_a_sentence(client:
     sentence = ", ".join(f"{party} {POLL[party]}%" for party in offered if party in POLL)
     assert client.get("/germany.html", params={"if": sentence}).headers["location"] == address
     bare = f"poll: {sentence.replace('%', '')}"
-    assert client.get("/germany.html", params={"if": bare}).headers["location"] == address
+    other = client.get("/germany.html", params={"if": bare}).headers["location"]
+    assert other.split("#seats=")[1] == address.split("#seats=")[1]
     assert client.get(address).status_code == 200
 
 

@@ -846,8 +846,8 @@ events:
     abstaining: 0
     note: fifth motion; against it GERB 65, DPS-New Beginning 28, BSP 19, ITN 17 and four without a group. Of the fourth no count was found
     sources: [bta-2025-09-18]
-  - 2025-10-22: DPS-NN will not vote against any candidate of GERB.
-    says: support for a full term without taking part
+  - date: 2025-10-22
+    statement: DPS-NN promised to support the cabinet for a full term without joining it
     sources: [eurocom-2025-10-22]
   - 2025-10-29: The office of Speaker of the National Assembly falls vacant.
     note: Kiselova resigns
@@ -928,8 +928,8 @@ events:
     basis: reported
     says: no stable cabinet is possible in this Assembly
     sources: [novinite-2025-12-18]
-  - 2025-12-18: DPS-NN's tolerance of any candidate of GERB ends.
-    note: DPS-New Beginning says in the consultations that this parliament has come to its end
+  - date: 2025-12-18
+    statement: DPS-New Beginning says in the consultations that this parliament has come to its end
     sources: [novinite-2025-12-18]
   - 2026-01-12: The president asked Rosen Zhelyazkov to form a government.
     of: gerb

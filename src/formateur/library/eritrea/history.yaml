@@ -7,9 +7,10 @@ events:
   - date: 1994-02-01
     election: {continues: true}
     sources: [cia-world-factbook-2026]
-  - date: 2026-08-17
+  - date: 1994-02-01
     count: {members: 150, seats: {pfdj: 75, appointed: 75}}
-    note: The assembly has not met since 2002.
+    note: The assembly as it was set up. The day is our reading.
+    unchecked: true
     sources: [wikipedia-chamber]
   - date: 2026-11-13
     incident: parliament has not met since 2002

@@ -80,6 +80,10 @@ events:
     note: 71 of his own alliance, Amal and two Armenians; Hezbollah and the FPM name nobody
     sources: [afp-2009-06-27, trend-2009-06-27]
   - date: 2009-06-27
+    incident: the president designated Saad Hariri, whom 86 of the 128 lawmakers had named, 71 of them from his own alliance
+    news: true
+    sources: [afp-2009-06-27, trend-2009-06-27]
+  - date: 2009-06-27
     id: veto-2009
     dispute:
       between: [saad_hariri, hezbollah]

@@ -448,6 +448,10 @@ events:
   - date: 2026-11-13
     scheduled: {what: election, due: "2029-06", latest: true}
     sources: [united-nations-2026-11-13, cia-world-factbook-2026]
+  - date: 2026-11-13
+    incident: there is no prime minister; Beccari, the foreign minister, has some of the duties of one, and two captains regent head the state
+    observed: true
+    sources: [cia-world-factbook-2026]
 sources:
   reign: {title: 'Rulers, Elections and Irregular Governance (REIGN)', publisher: Bell (2016), url: 'https://oefdatascience.github.io/REIGN.github.io/'}
   dd: {title: Democracy and Dictatorship, publisher: 'Cheibub, Gandhi and Vreeland (2010)'}

@@ -11,6 +11,7 @@ from formateur.analysis.findings.legislation import OtherPath
 from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.goals.question import Goal
+from formateur.analysis.later_ballots import is_at_later_ballot
 from formateur.analysis.numbered_routes import RouteNumbering
 from formateur.analysis.queries import analyses_by_leader, analyze
 from formateur.analysis.results import Analysis
@@ -36,7 +37,7 @@ from formateur.report.answers.decision_brief import (
     explain_no_count,
 )
 from formateur.report.answers.scenario_marks import list_assumptions
-from formateur.report.document.messages import Argument, join, phrase
+from formateur.report.document.messages import Argument, Name, join, phrase
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import (
     Comparison,
@@ -53,7 +54,7 @@ from formateur.report.parts.counts import chamber_count, government_count, vote_
 from formateur.report.parts.route_list import brief_routes, explained_routes
 from formateur.report.wording.assemble import build_report
 from formateur.report.wording.naming import Names
-from formateur.report.wording.pledges import describe_subject, list_obstacles
+from formateur.report.wording.pledges import describe_subject, list_obstacles, name_authors
 from formateur.scenarios.breaches import breaches_of
 from formateur.scenarios.scenario import Scenario
 from formateur.syntax.rule_patterns import assumed_deadline
@@ -101,18 +102,7 @@ def what_if(scenario: Scenario, goal: Goal | str | None = None) -> Report:
     first, *others = difference.changes[:MAX_CHANGES]
     if routes and difference.is_same:
         first = _change("scenario-other-routes")
-    cause = difference.events[0] if len(difference.events) == 1 else None
-    kind, parties = "route" if isinstance(scenario, RouteScenario) else None, None
-    if isinstance(cause, CabinetChange):
-        kind, parties = cause.do, difference.names.parties(cause.parties)
-    elif kind and (
-        won_over := [name for commitment in difference.commitments for name in commitment.by]
-    ):
-        parties = difference.names.parties(won_over)
-        if all(
-            commitment.kind in ("tolerates", "abstains") for commitment in difference.commitments
-        ):
-            kind = "abstain"
+    kind, parties = _premise(scenario, difference)
     assumed, broken = _describe_assumptions(scenario)
     is_mentioned = parties is not None and len(assumed.sentences) == 1  # by the headline
     headline = replace(
@@ -227,6 +217,20 @@ def _key_numbers(analysis: Analysis) -> tuple[object, ...]:
     return analysis.verdict, at_best, analysis.shortfall, analysis.count.seats(Position.FOR)
 
 
+def _premise(scenario: Scenario, difference: "Difference") -> tuple[str | None, Name | None]:
+    """Return the kind of assumption that the headline opens with, and whom it names."""
+    names, commitments = difference.names, difference.commitments
+    match difference.events:
+        case [CabinetChange() as change]:
+            return change.do, names.parties(change.parties)
+    if not isinstance(scenario, RouteScenario):
+        return None, None
+    if not commitments:
+        return "route", None
+    all_abstain = all(commitment.kind in ("tolerates", "abstains") for commitment in commitments)
+    return "abstain" if all_abstain else "route", name_authors(commitments, names)
+
+
 def _describe_vote(was: Analysis | None, now: Analysis, who: str | None = None) -> Sentence:
     """Say how a vote would stand, by how that differs from the record."""
     common = _compared_vote(was, now, who)
@@ -279,6 +283,7 @@ def _describe_secured(now: Analysis, common: dict[str, Argument]) -> Sentence:
             "scenario-unblocked", against=against, required=votes_needed(count), **figures
         )
     conditional = count.conditional_seats(Position.FOR)
+    figures["is_later"] = is_at_later_ballot(now)
     return _change("scenario-secured", is_secret=now.is_secret, conditional=conditional, **figures)
 
 

@@ -115,12 +115,20 @@ def describe_threshold(procedure: Procedure, rule: Rule, composition: Compositio
     """Say what a rule needs in a chamber; see `describe_needs`."""
     thresholds = [*thresholds_of(rule.needs, rule.conditions)]
     groups = dict.fromkeys(line.group for line in thresholds if line.group)
-    if any(composition.groups[group].members == 1 for group in groups):  # only a casting vote
+    if any(_is_casting_vote(line, composition) for line in thresholds):
         rule = replace(rule, needs=thresholds[0].model_copy(update={"group": None}))
     elif groups:
         labels = join(group_label(procedure, group) for group in groups)
         return phrase("law-needs", kind="groups", groups=labels)
     return _describe_rule(rule, composition)
+
+
+def _is_casting_vote(line: VoteThreshold, composition: Composition) -> bool:
+    """True for a threshold on a group of one, or on one vote of a group that is not yet filled."""
+    if line.group is None:
+        return False
+    members, bound = composition.groups[line.group].members, line.in_favour
+    return members == 1 or (members == 0 and bound is not None and bound.amount == 1)
 
 
 def _describe_rule(rule: Rule, composition: Composition) -> str:
@@ -343,7 +351,7 @@ def _describe_succession(situation: Situation, milestone: str) -> Iterator[Sente
         return  # an outline has the usual order of steps, which need not be this country's
     steps = _steps_to_government(procedure, milestone)
     vote, act, order = _first_investiture(procedure, steps), _first_choice(steps), [*steps]
-    needs = describe_needs(situation, vote, steps[vote].ballots[0].id) if vote else None
+    needs = _needs_at_first(situation, vote) if vote else None
     occasion = "election" if milestone == "election" else "fall"
     if vote and (act is None or order.index(vote) < order.index(act)):
         label, cite = step_label(procedure, vote), steps[vote].cite
@@ -355,6 +363,15 @@ def _describe_succession(situation: Situation, milestone: str) -> Iterator[Sente
         yield say("law-succession", occasion=occasion, who=who, action=action, needs=needs).tagged(
             Tag.STEP
         )
+
+
+def _needs_at_first(situation: Situation, step: str) -> str:
+    """Say what a step's first ballot needs; and that it is the first, if a later one differs."""
+    ballots = situation.procedure.steps[step].ballots
+    first, *later = (describe_needs(situation, step, ballot.id) for ballot in ballots)
+    if {*later} <= {first}:
+        return first
+    return phrase("law-at-ballot", needs=first, ordinal=1, is_runoff=False, is_last=False)
 
 
 def _steps_to_government(procedure: Procedure, milestone: str) -> dict[str, Step]:

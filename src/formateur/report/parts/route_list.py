@@ -32,7 +32,12 @@ from formateur.report.parts.route_count import RouteCount
 from formateur.report.wording.assemble import sources_of
 from formateur.report.wording.drafts import compose
 from formateur.report.wording.naming import Names
-from formateur.report.wording.pledges import describe_rule, describe_subject, name_authors
+from formateur.report.wording.pledges import (
+    describe_rule,
+    describe_subject,
+    name_authors,
+    name_members,
+)
 from formateur.voting.tally import Action
 
 MAX_SWAPS, MAX_OTHERS = 1, 3
@@ -320,11 +325,7 @@ class RouteText:
             if not is_pool and any(2 * number > size > 0 for size in sizes):
                 whole.append(party)
                 continue
-            key = "routes-some-members"
-            if names.label(party)[:1].islower():  # a common noun, such as "independents"
-                has_article = names.party(party).startswith("the ")
-                key = "routes-some-of" if has_article else "routes-some"
-            parts.append(phrase(key, members=number, party=names.party(party)))
+            parts.append(name_members(number, party, names))
         if not parts:
             return names.parties(whole)
         return join([*names.party_names(whole), *parts])
@@ -412,7 +413,10 @@ class RouteText:
             and len(commitment.targets) == 1
         ):
             arguments["whom"] = whom.short
-        return phrase("pledge-concession", who=who, **arguments)
+        concession = phrase("pledge-concession", who=who, **arguments)
+        if isinstance(commitment.unless, str):  # a price that no count can tell to be paid
+            return phrase("pledge-concession-or-terms", who=who, concession=concession)
+        return concession
 
     def _describe_rules(self) -> Iterator[Sentence]:
         for key in self.route.broken:

@@ -20,15 +20,20 @@ OLD_MONTHS, MONTH_DAYS = 6, 30.44  # in a formation, a statement so old is given
 Arguments = dict[str, Argument]
 
 
+def name_members(number: int, party: str, names: Names) -> Name:
+    """Name some members of a party: *two members of the SPD*, *137 of the senators*."""
+    key = "pledge-members"
+    if names.label(party)[:1].islower():  # a common noun, such as "independents"
+        key = "pledge-some-of" if names.party(party).startswith("the ") else "pledge-some"
+    return Name(phrase(key, members=number, party=names.party(party)), is_plural=number > 1)
+
+
 def name_authors(commitments: Iterable[Commitment], names: Names) -> Name:
     """Name whom some commitments bind: whole parties and blocs, then some members of one."""
     blocs, whole, parts = names.situation.blocs, list[str](), list[str]()
     for commitment in commitments:
         if commitment.members:
-            text = phrase(
-                "pledge-members", members=commitment.members, party=names.party(commitment.by[0])
-            )
-            parts.append(Name(text, is_plural=commitment.members > 1))
+            parts.append(name_members(commitment.members, commitment.by[0], names))
         else:
             whole += commitment.authors if isinstance(commitment, Together) else commitment.by
     covered = names.situation.parties_of(actor for actor in whole if actor in blocs)

@@ -67,7 +67,7 @@ news-passed = { $parliament } { $deed }{ common-on-date }{ $is_retry ->
 # Consultations and signatures are no vote of parliament.
 news-consulted = { $form ->
     [signatures] lawmakers
-   *[consultation] party leaders
+   *[consultation] parliamentary groups
 }{ news-in-country } { $is_passed ->
     [yes] { $deed }
    *[no] failed to { $task }

@@ -78,6 +78,11 @@ pledge-custom = By custom, the post of { $office } goes to { $whom }.
 pledge-any-of = any candidate of { $parties }
 pledge-community = the { $community } community
 pledge-members = { SPELL($members) } { AGREE($members, one: "member", other: "members") } of { $party }
+pledge-some-of = { SPELL($members) } of { $party }
+pledge-some = { $members ->
+    [one] one of the { $party }
+   *[other] { SPELL($members) } { $party }
+}
 pledge-rule-name = { $by ->
     [none] the
    *[other] { POSSESSIVE($by) }
@@ -125,6 +130,7 @@ pledge-concession = { $kind ->
     [votes_against] drop { pledge-its } opposition to { $motion }
    *[other] go back on { pledge-its } pledge not to vote on { $motion }
 }
+pledge-concession-or-terms = { $concession } (or have { pledge-its } terms met)
 pledge-refusal-to-govern = { $is_red_line ->
     [yes] red line against governing
    *[no] refusal to govern

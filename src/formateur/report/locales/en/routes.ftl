@@ -32,12 +32,6 @@ routes-role = { $role ->
        *[no] { " " }in favour
     }
 }
-routes-some-members = { SPELL($members) } { AGREE($members, one: "member", other: "members") } of { $party }
-routes-some-of = { SPELL($members) } of { $party }
-routes-some = { $members ->
-    [one] one of the { $party }
-   *[other] { SPELL($members) } { $party }
-}
 routes-votes = { $votes } { AGREE($votes, one: "vote", other: "votes") }
 routes-votes-in = { routes-votes } in { $chamber }
 routes-votes-to = { routes-votes } to { $against }

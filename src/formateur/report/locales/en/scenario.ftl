@@ -132,7 +132,10 @@ scenario-instead = { $before ->
 scenario-secured = { $who } would { $was ->
     [same] still have
    *[other] have
-} the votes to { $aim }{ $is_secret ->
+} the votes to { $aim }{ $is_later ->
+    [yes] { " " }at a later ballot
+   *[no] { "" }
+}{ $is_secret ->
     [yes] { " " }if the pledges held in a secret ballot
    *[no] { "" }
 }{ $votes ->
