@@ -34,6 +34,7 @@ from small import ALLIES_VETO, load_text
             "With 137 of the senators",
             "With the senators",
         ),
+        ("brief Sweden 2018-09-24", "no pledges against on record", " 0 lawmakers"),
         ("why Germany 2024-11-07", "Lindner", "no reason"),
         (
             "timeline Germany --since 2024-12-10 --date 2024-12-31",

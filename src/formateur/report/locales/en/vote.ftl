@@ -40,7 +40,10 @@ vote-secured = { vote-subject } is { $is_likely ->
 }
 vote-open = { vote-subject } faces { vote-name } { $rule ->
     [absolute] with { $backing } of the { $needed } votes needed{ vote-conditions }.
-    [negative] with at least { $against } lawmakers against{ vote-against-conditions }; it takes { $needed } to block.
+    [negative] with { $against ->
+        [0] no pledges against on record
+       *[other] at least { $against } lawmakers against{ vote-against-conditions }
+    }; it takes { $needed } to block.
    *[other] with { $against ->
         [0] { $backing } of { $members } lawmakers in favour{ vote-conditions }.
        *[other] { $backing } lawmakers in favour{ vote-conditions } and { $against } against{ vote-against-conditions }.
