@@ -25,6 +25,7 @@ CAUSES = [
     ("Germany", "2025-05-05", "secured"),
     ("Germany", "2025-05-06", "failed-upset"),
     ("Hungary", "2022-04-20", "secured-alone"),
+    ("Thuringia", "2020-02-04", "plurality"),  # the others did unite
     ("Germany", "2025-11-01", "safe-partners"),
     ("United Kingdom", "2025-11-01", "safe-own"),
     ("France", "2025-11-01", "exposed-needs"),
@@ -178,3 +179,15 @@ def test_a_lead_claims_no_more_and_no_less_than_the_record(place: str, day: str,
 def test_after_the_last_mandate_nobody_else_is_said_to_be_asked() -> None:
     text = " ".join(map(str, fm.why(on("Kosovo", "2025-11-18")).sentences))
     assert "falls to the president to call an early election" in text
+
+
+@pytest.mark.parametrize(("day", "is_told"), [("2025-09-09", True), ("2025-09-20", False)])
+def test_a_fall_is_told_for_a_week_though_a_successor_is_named(day: str, is_told: bool) -> None:
+    lead = " ".join(map(str, fm.why(on("France", day)).lead))
+    assert ("Bayrou's government was voted out" in lead) is is_told
+
+
+def test_support_that_a_party_has_stated_is_not_also_called_unconfirmed() -> None:
+    text = " ".join(map(str, fm.why(on("Thuringia", "2020-02-04")).sentences))
+    assert "The SPD and the Greens said on 4 February" in text
+    assert "unconfirmed" not in text

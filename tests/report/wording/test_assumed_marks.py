@@ -60,7 +60,7 @@ def test_the_next_command_keeps_the_overlay(own: list[str], capsys: Captured) ->
 
 def test_an_assumed_election_is_not_dated_like_a_real_one(germany: fm.Situation) -> None:
     scenario = fm.assume(germany, "CDU/CSU 190, SPD 110")
-    assert "record-seats" not in {item.key for item in fm.what_if(scenario).sentences}
+    assert not any(item.key.startswith("record-seats") for item in fm.what_if(scenario).sentences)
     assert fm.assume(germany, scenario.assumptions[0]).after.seats == scenario.after.seats
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from functools import partial
+from operator import attrgetter
 
 from formateur.analysis.counts.counting import VoteCount, single_parties
 from formateur.analysis.counts.positions import (
@@ -190,6 +191,7 @@ class WinningCoalition(Finding):
     tolerating: Parties
     is_alone: bool
     is_presumed: bool
+    is_plurality: bool
 
 
 class ThinMargin(Finding):
@@ -209,6 +211,7 @@ def _find_winning_coalition(vote: KeyVote) -> WinningCoalition:
         tolerating=parties_in(vote.count.positions_of(Position.ABSTAINS)),
         is_alone=parties_in(willing) == (own,),
         is_presumed=bool(vote.presumed_allies),
+        is_plurality=vote.relies_on_plurality,
         evidence=statements_of(willing),
     )
 
@@ -322,12 +325,22 @@ def relevant_commitments(analysis: Analysis, routes: Sequence[Route]) -> list[st
     broken = [key for route in routes for key in route.broken]
     narrowing = broken + [key for route in routes for key in route.circumvented]
     if analysis.is_secured:
-        keys = commitment_ids(analysis.count.positions_of(*WILLING))
+        keys = _distinct_pledges(analysis.count.positions_of(*WILLING))
     elif analysis.is_blocked:
         keys = [*analysis.obstacles, *narrowing]
     else:
         keys = _limits_of_open_vote(analysis, narrowing)
     return [key for key in keys if key in broken or not _is_self_evident(key, analysis)]
+
+
+def _distinct_pledges(positions: Iterable[MemberPosition]) -> list[str]:
+    """Return the ids behind some positions, less a report or inference that is confirmed."""
+    pledges = [active.commitment for active in grounds_of(positions)]
+    content = attrgetter("by", "members", "kind", "subject", "unless", "when")
+    stated = [content(pledge) for pledge in pledges if pledge.basis == "stated"]
+    return [
+        pledge.id for pledge in pledges if pledge.basis == "stated" or content(pledge) not in stated
+    ]
 
 
 def _limits_of_open_vote(analysis: Analysis, narrowing: list[str]) -> list[str]:

@@ -198,6 +198,11 @@ class KeyVote:
         return "blocked" if self.analysis.is_blocked else "open"
 
     @property
+    def relies_on_plurality(self) -> bool:
+        """True if most votes win, and the candidate's backers are no majority."""
+        return self.rule == "plurality" and seats_in(self.backers) < self.count.composition.majority
+
+    @property
     def winner(self) -> str | None:
         """Who wins if every pledge is kept; None if that is open."""
         is_won = self.analysis.is_secured and not self.analysis.is_winner_undecided

@@ -1,5 +1,6 @@
 """Why a wait goes on: the record's reasons and the count's, in the order of their weight."""
 
+from datetime import timedelta
 from functools import cached_property
 from operator import attrgetter
 
@@ -113,7 +114,18 @@ class WaitReasons:
         if not recorded and self._is_empty(cause) and not self._is_vote_near:
             return self._admit(cause)
         reasons = self._with_news(self._arrange(causes, recorded))
-        return _found(*reasons, self._way_on(reasons), find_silence(situation, has_reason=True))
+        first, *others = reasons
+        silence = find_silence(situation, has_reason=True)
+        return _found(first, self._fall_before(first), *others, self._way_on(reasons), silence)
+
+    def _fall_before(self, reason: Finding) -> Finding | None:
+        """Return the fall, within the last week, of the government that a new head replaces."""
+        appointed = self.situation.government.appointed
+        if not isinstance(reason, AppointedHead) or appointed is None:
+            return None
+        eve = self.situation.on(max(appointed - timedelta(days=1), self.situation.formation.begins))
+        fall = find_fall(eve)
+        return fall if fall and (self.situation.day - fall.day).days <= RECENT_DAYS else None
 
     def _recorded(self, cause: Finding) -> tuple[Finding, ...]:
         """Return what last failed, what is disputed, and how far the parties have come."""

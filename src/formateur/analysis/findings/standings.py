@@ -105,8 +105,7 @@ def _find_attendance(vote: KeyVote) -> Attendance | None:
 
 def _find_race(vote: KeyVote) -> Race | None:
     votes, is_won = seats_in(vote.backers), vote.analysis.is_secured
-    is_by_plurality = vote.rule == "plurality" and votes < vote.count.composition.majority
-    if vote.rule == "negative" or (is_won and not is_by_plurality):
+    if vote.rule == "negative" or (is_won and not vote.relies_on_plurality):
         return None
     rivals = rival_backers(vote.analysis)
     if not rivals:

@@ -253,6 +253,10 @@ def _needed(needed: NeededVotes, words: CauseWords) -> Sentence:
 def _winning(winning: WinningCoalition, words: CauseWords) -> Sentence:
     if not winning.parties:
         return words.on_goal("why-secured-by-rule")
+    if winning.is_plurality:
+        return words.on_goal(
+            "why-plurality", is_likely=winning.is_presumed, parties=words.several(winning.parties)
+        )
     return words.on_goal(
         "why-secured-alone" if winning.is_alone else "why-secured",
         is_likely=winning.is_presumed,

@@ -21,7 +21,7 @@ from formateur.record.completeness import (
     unconfirmed_since,
 )
 from formateur.record.event import Entry, Subject
-from formateur.record.events import Election
+from formateur.record.events.seats import Election, SeatsHeld
 from formateur.record.library import is_library_polity, user_record
 from formateur.record.merged_events import MergeStatus
 from formateur.record.situation import Situation
@@ -337,7 +337,9 @@ def _describe_record(
     basis = {key: entry for key, entry in situation.basis.items() if shown.get(key)}
     if (seats := basis.get(Subject.SEATS)) and not seats.overlay:
         yield say(
-            "record-seats",
+            "record-seats"
+            if isinstance(seats.what, Election | SeatsHeld)
+            else "record-seats-moved",
             is_won=isinstance(seats.what, Election),
             date=Names(situation).day(seats.day),
             sources=sources_of(situation, seats),

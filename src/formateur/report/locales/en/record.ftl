@@ -10,6 +10,7 @@ record-seats = { $is_won ->
     [yes] Seats after the election of { $date }.
    *[no] Seats as held on { $date }.
 }
+record-seats-moved = Last recorded seat change: { $date }.
 record-facts = { $subject ->
     [seats] seat figures
     [cabinet] list of governing parties

@@ -79,6 +79,10 @@ why-secured = { $who } { $is_likely ->
     [none] { "" }
    *[other] , with { $tolerating } not voting against
 }.
+why-plurality = { $who } { AGREE($who, one: "has", other: "have") } no majority but, with { $parties }, { $is_likely ->
+    [yes] probably
+   *[no] { "" }
+} more votes than any rival, which is enough to { $aim } unless the other parties unite.
 why-secured-alone = { $who } { AGREE($who, one: "has", other: "have") } the votes to { $aim } without any other party.
 why-secured-by-rule = { $who } can { $aim } because too few members are free to vote against.
 why-doubt = { $is_last ->
