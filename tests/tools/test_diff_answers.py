@@ -1,6 +1,6 @@
 """`make diff` finds what differs, and samples the same days every time."""
 
-from diff_answers import Change, answer_days, compare, days_of, render, summarize
+from diff_answers import WHOLE, Change, answer_days, compare, days_of, render, summarize
 
 import formateur as fm
 
@@ -27,3 +27,17 @@ def test_a_day_that_only_one_side_has_is_a_difference() -> None:
         Change("iraq 2022-02-06", "", new["iraq 2022-02-06"]["brief: verdict"])
     ]
     assert "| coalitions: first route | 1 | 1 |" in render(changes, 2)
+
+
+def test_a_cell_of_a_forecasts_table_is_compared() -> None:
+    report = fm.forecast(fm.load("Germany").on("2025-02-24")).to_data()
+    old = summarize(report)
+    table = next(section for section in report["sections"] if section["type"] == "table")
+    table["rows"][0] = dict.fromkeys(table["rows"][0])
+    assert "tables" in compare({"day": old}, {"day": summarize(report)})
+
+
+def test_the_checksum_is_listed_only_where_nothing_else_differs() -> None:
+    old = {"why: lead": "a", f"why: {WHOLE}": "1", f"brief: {WHOLE}": "1"}
+    new = {"why: lead": "b", f"why: {WHOLE}": "2", f"brief: {WHOLE}": "2"}
+    assert [*compare({"day": old}, {"day": new})] == [f"brief: {WHOLE}", "why: lead"]

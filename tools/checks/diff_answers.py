@@ -4,6 +4,9 @@
     make diff BASE=main ALL=1      # every day with an event, and a day between any two
     make diff PLACES="iraq japan"  # all those days of some polities
 
+Every day gets ``brief``, ``why``, ``coalitions`` and two votes, with their tables. A sample of days
+gets ``forecast``, and the last day of a formation its timeline and its exported tables.
+
 A polity whose files differ from the base is compared in full. Both sides are asked through public
 names only, so any commit since 1.0 can be the base. Its answers are kept in ``build/diff``.
 """
@@ -37,9 +40,11 @@ from formateur.cli import run
 FOLDER = ROOT / "build" / "diff"
 LIBRARY = "src/formateur/library"
 ONE_IN_FOLLOWED, ONE_IN_OTHERS = 32, 80  # the sample, of days in formations and of other days
+ONE_IN_FORECAST = 16  # of the days that are asked; a polity's last day always has a forecast
 BATCH = 150  # days that one process answers
 EXAMPLES = 8  # of each kind, in the terminal
 VOTES = ("budget", "bill")
+WHOLE = "other fields (checksum)"
 
 Day = tuple[str, str]  # a polity's id and an ISO date
 Answers = dict[str, dict[str, str]]  # by "polity date", then by kind, such as "brief: lead"
@@ -64,7 +69,8 @@ def days_of(name: str, *, everything: bool) -> Iterator[Day]:
         between = {first + (last - first) // 2 for first, last in pairwise(sorted(dated))}
         one_in = ONE_IN_FOLLOWED if formation.is_day_by_day else ONE_IN_OTHERS
         for day in sorted(dated | between):
-            if everything or day == polity.ends or crc32(f"{name} {day}".encode()) % one_in == 0:
+            is_last = day == polity.ends or (formation.is_day_by_day and day == formation.ends)
+            if everything or is_last or crc32(f"{name} {day}".encode()) % one_in == 0:
                 yield name, str(day)
 
 
@@ -74,29 +80,43 @@ def answer_days(days: list[Day]) -> Answers:
     for name, day in days:
         for command, ask in questions(name, day).items():
             try:
-                parts = summarize(ask())
+                parts = ask()
             except Exception as error:  # noqa: BLE001 - a crash is a difference to report
                 parts = {"error": f"{type(error).__name__}: {error}"}
             answers[f"{name} {day}"] |= {f"{command}: {part}": parts[part] for part in parts}
     return answers
 
 
-def questions(name: str, day: str) -> dict[str, Callable[[], dict[str, Any]]]:
+def questions(name: str, day: str) -> dict[str, Callable[[], dict[str, str]]]:
     """Return the questions of a day by their command; none if this side has no such day."""
     try:
         polity = fm.load(name)
         situation = polity.on(day)
     except fm.FormateurError:
         return {}
+    days, is_latest = polity.range_on(date.fromisoformat(day)), day == str(polity.ends)
     asked = {
-        "brief": lambda: fm.brief(situation).to_data(),
-        "why": lambda: fm.why(situation).to_data(),
+        "brief": lambda: summarize(fm.brief(situation).to_data()),
+        "why": lambda: summarize(fm.why(situation).to_data()),
     }
     for vote in VOTES:
-        asked[vote] = lambda vote=vote: fm.brief(situation, vote=vote).to_data()
-    if situation.formation.is_day_by_day or date.fromisoformat(day) == polity.ends:
-        asked["coalitions"] = partial(run_command, "coalitions", name, "--date", day)
+        asked[vote] = lambda vote=vote: summarize(fm.brief(situation, vote=vote).to_data())
+    if days.is_day_by_day or is_latest:
+        asked["coalitions"] = lambda: summarize(run_command("coalitions", name, "--date", day))
+    if is_latest or int(sha256(f"{name} {day}".encode()).hexdigest(), 16) % ONE_IN_FORECAST == 0:
+        asked["forecast"] = lambda: summarize(fm.forecast(situation).to_data())
+    if days.is_day_by_day and day == str(days.until or polity.ends):
+        asked["timeline"] = lambda: summarize(run_command("timeline", days.id))
+        asked["export"] = partial(export, polity.formation(days.id))
     return asked
+
+
+def export(formation: fm.Formation) -> dict[str, str]:
+    """Return the size and a checksum of each table that is exported of a formation."""
+    parts = {}
+    for name, table in fm.tables(formation).items():
+        parts[name] = f"{len(table.rows)} rows, checksum {crc32(table.to_csv().encode()):08x}"
+    return parts
 
 
 def run_command(*arguments: str) -> dict[str, Any]:
@@ -110,7 +130,7 @@ def run_command(*arguments: str) -> dict[str, Any]:
 
 def summarize(report: dict[str, Any]) -> dict[str, str]:
     """Return the parts of a report's JSON that are compared."""
-    lead, routes, others = [], [], []
+    lead, routes, others, tables = [], [], [], []
     for section in report["sections"]:
         texts = [sentence["text"] for sentence in section.get("sentences", ())]
         (lead if section["type"] == "lead" else others).extend(texts)
@@ -118,17 +138,22 @@ def summarize(report: dict[str, Any]) -> dict[str, str]:
         others += [sentence["text"] for sentence in section.get("otherwise", ())]
         if section["type"] == "seats":
             others += [f"{row['label']} {row['seats']}." for row in section["rows"]]
+        if section["type"] == "table":
+            tables.append(f"{section['topic']}: {json.dumps(section['rows'], ensure_ascii=False)}")
         for route in section.get("routes", ()):
             parties = " ".join([*route["supporters"], "/", *route["tolerating"]])
             leader = route["leader"] or route["leading_party"]
             routes.append(f"{leader}: {parties}, breaking {route['breaks']}")
     verdict = (str(report["answer"][field]) for field in ("goal", "candidate", "verdict"))
+    whole = json.dumps(report | {"generator": None}, sort_keys=True, default=str)
     return {
         "lead": " ".join(lead),
         "verdict": " ".join(verdict),
         "first route": "".join(routes[:1]),
         "other routes": "; ".join(routes[1:]),
         "other sections": " ".join(others),
+        "tables": " ".join(tables),
+        WHOLE: f"{crc32(whole.encode()):08x}",
     }
 
 
@@ -161,7 +186,12 @@ def changed_polities(base: str) -> set[str]:
 
 def base_answers(base: Checkout, days: list[Day]) -> Answers:
     """Return the answers of the base, from a file if it has been asked the same before."""
-    asked = [days, VOTES, *map(getsource, (answer_days, questions, summarize))]
+    asked = [
+        days,
+        VOTES,
+        ONE_IN_FORECAST,
+        *map(getsource, (answer_days, questions, summarize, export)),
+    ]
     path = base.folder / f"{sha256(json.dumps(asked).encode()).hexdigest()[:16]}.json"
     if not path.exists():
         path.write_text(json.dumps(base.run_task(answer_days, days)), encoding="utf-8")
@@ -187,9 +217,15 @@ def compare(old: Answers, new: Answers) -> dict[str, list[Change]]:
     changes = defaultdict(list)
     for day in sorted(old.keys() | new.keys()):
         before, after = old.get(day, {}), new.get(day, {})
+        differing = {}
         for kind in before.keys() | after.keys():
             change = Change(day, before.get(kind, ""), after.get(kind, ""))
             if change.old != change.new:
+                differing[kind] = change
+        commands = [kind.partition(":")[0] for kind in differing]
+        for kind, change in differing.items():
+            # The checksum of the whole JSON is news only if no readable part differs.
+            if not kind.endswith(WHOLE) or commands.count(kind.partition(":")[0]) == 1:
                 changes[kind].append(change)
     return dict(sorted(changes.items()))
 
