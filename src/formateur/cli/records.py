@@ -107,7 +107,11 @@ def new(
     written = f"{join_list(files)} {'are' if template.extra_files else 'is'} written."
     print_text(
         "\n".join(
-            [written, *template.notes, f"After each change: formateur check {quote_path(files[0])}"]
+            [
+                written,
+                *template.notes,
+                f"After each change: formateur check --fix {quote_path(files[0])}",
+            ]
         )
     )
 
@@ -415,7 +419,7 @@ def check(
         bool,
         typer.Option(
             "--fix",
-            help="First upgrade files of an older format. Without FILE: all your own files.",
+            help="First convert sentences to keys, with a backup. Without FILE: your own folder.",
         ),
     ] = False,
     replay: Annotated[
@@ -464,6 +468,7 @@ def check(
     paths = [Path(file) for file in files or ()]
     if fix:
         _upgrade(paths)
+        _convert(paths)
     if paths or library or not fix:
         _validate(paths, library=library)
 
@@ -495,6 +500,28 @@ def _upgrade(paths: list[Path]) -> None:
         with suppress(RecordError):  # the check that follows reports it
             for change in upgrade_file(path, paths):
                 print_text(f"{path}: {change}")
+
+
+def _convert(paths: list[Path]) -> None:
+    """Convert the sentences in files, or in the user's folder; exit with 1 if any remain."""
+    from formateur.editing.conversion import convert_file, files_with_sentences
+    from formateur.errors import RecordError
+    from formateur.record.library import user_folder
+
+    files = files_with_sentences(paths)
+    if not (files or paths):
+        print_text(f"{user_folder()} has no sentences to convert.")
+    has_errors = False
+    for path in files:
+        try:
+            backup = convert_file(path, paths)
+        except RecordError as error:
+            print_text(f"{error}\n{path} is unchanged; correct that, and run this again.")
+            has_errors = True
+        else:
+            print_text(f"{path}: its sentences are now keys; the old file is {backup.name}")
+    if has_errors:
+        raise typer.Exit(1)
 
 
 def _validate(files: list[Path], *, library: bool) -> None:

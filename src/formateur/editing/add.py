@@ -24,17 +24,14 @@ from formateur.record.contradictions import QUALIFIERS, superseded_commitments
 from formateur.record.descriptions import describe_entry, describe_last_step
 from formateur.record.event import KINDS, entries_of, sort_entries
 from formateur.record.formation import Formation
-from formateur.record.library import is_library_polity
 from formateur.record.schema import OverlayFile
 from formateur.record.situation import Situation
 from formateur.record.yaml_document import Document
 from formateur.storage.checks.validation import raise_on_errors, record_problems
-from formateur.storage.event_log import explicit_entry, serialize_event, unique_name, validate_event
+from formateur.storage.event_log import explicit_entry, unique_name, validate_event
 from formateur.storage.overlays.pairing import is_same_event, size_of_event
 from formateur.syntax.parser import ParsedSentence, add_people, build_event, parse_free_text
 from formateur.voting.scalars import FrozenModel, Source, parse_date
-
-Serializer = Callable[[str, Data, Mapping[str, Any], Situation], Data]
 
 
 @frozen_dataclass(slots=True)
@@ -138,9 +135,7 @@ def propose_event(
         before = draft.on(day)
         wording, parsed = _interpret(sentence, before)
         source_id, new_source = _resolve_source(draft.sources_on(day), day, source)
-        # A sentence could mean something else to a later library, and keys cannot.
-        serialize = explicit_entry if is_library_polity(draft.name) else serialize_event
-        entries = _build_entries(wording, parsed, given_keys, before, serialize)
+        entries = _build_entries(wording, parsed, given_keys, before)
         events = [{**entry, "sources": [source_id]} for entry in entries]
         addition = Addition(events, *_definitions(parsed, before), new_source)
         try:
@@ -241,7 +236,7 @@ def apply_sentence(formation: Formation, day: date, sentence: str | ParsedSenten
     situation = formation.on(day, known=date.max)
     name = unique_name("proposed", {*formation.documents, *formation.sources})
     wording, parsed = _interpret(sentence, situation)
-    entries = _build_entries(wording, parsed, {}, situation, explicit_entry)
+    entries = _build_entries(wording, parsed, {}, situation)
     events = [validate_event({**entry, "sources": [name]}, wording) for entry in entries]
     overlay = OverlayFile(overlay=name, polity=formation.id, parties=dict(parsed.parties))
     updated = replace(
@@ -286,7 +281,6 @@ def _build_entries(
     parsed: ParsedSentence,
     extra_keys: Mapping[str, Any],
     situation: Situation,
-    serialize: Serializer,
 ) -> Iterator[Data]:
     """Yield the file entries for a sentence, after entries that lift commitments it supersedes."""
     situation = add_people(situation, parsed.people)
@@ -298,10 +292,10 @@ def _build_entries(
         superseded_commitments(parsed.commitments if is_firm else (), situation)
     )
     yield from (
-        serialize(sentence, {"lifts": {"id": commitment_id}}, {}, situation)
+        explicit_entry(sentence, {"lifts": {"id": commitment_id}}, {}, situation)
         for commitment_id in superseded
     )
-    yield from (serialize(sentence, event, extra_keys, situation) for event in parsed.events)
+    yield from (explicit_entry(sentence, event, extra_keys, situation) for event in parsed.events)
 
 
 def _resolve_source(

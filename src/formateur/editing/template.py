@@ -403,6 +403,7 @@ def _format_formation(data: Mapping[str, Any], day: date, caveats: Sequence[str]
         _format_yaml(header).replace("\nparties:", f"\n{comments}parties:"),
         "# What happens: a day and a sentence, as in these made-up ones.",
         "# Where you read it goes on the next line, and into the sources above.",
+        "# Then 'formateur check --fix FILE' converts the sentences to keys.",
         "events:",
     ]
     for sentence in _sample_sentences(header):

@@ -30,7 +30,7 @@ from formateur.record.yaml_document import Document, Place
 from formateur.storage.formats.schema_errors import schema_violations
 from formateur.syntax.grammar import Data
 from formateur.syntax.name_slots import make_id
-from formateur.syntax.parser import ASSUMPTION, ParsedSentence, build_event, parse_sentence
+from formateur.syntax.parser import ASSUMPTION, parse_sentence
 from formateur.voting.references import ReferenceKind, find_references
 from formateur.voting.scalars import KeyPath, parse_date
 
@@ -240,8 +240,10 @@ def add_event_defaults(event: Data, used_ids: set[str]) -> Data:
     stem = "-".join([terms["by"][0], kind, subject if isinstance(subject, str) else subject[0]])
     commitment_id = terms.get("id") or unique_name(re.sub(r"[_.]", "-", stem), used_ids)
     used_ids.add(str(commitment_id))
-    depth = {"depth": "vote"} if "depth" in COMMITMENTS[kind].model_fields else {}
-    return {**event, "commits": {"id": commitment_id, **depth, **terms}}
+    completed = {"id": commitment_id, **terms}
+    if "depth" in COMMITMENTS[kind].model_fields:
+        completed.setdefault("depth", "vote")
+    return {**event, "commits": completed}
 
 
 def unique_name(name: str, used: Collection[str], separator: str = "-") -> str:
@@ -290,30 +292,13 @@ def _expanded_path(event: Any, path: KeyPath) -> KeyPath:
     return (kind,) if str(path[0])[:1].isdigit() else (kind, *path)
 
 
-def serialize_event(
+def explicit_entry(
     original_text: str, event: Data, extra_keys: Mapping[str, Any], situation: Situation
 ) -> dict[Any, Any]:
     """Return the file entry for a parsed event, dated on the situation's day.
 
-    The entry is the canonical sentence if parsing that gives the same event back, and has explicit
-    keys otherwise. ``original_text`` is used only in error messages.
+    ``original_text`` is used only in error messages.
     """
-    explicit = explicit_entry(original_text, event, extra_keys, situation)
-    text = ParsedSentence((event,)).describe(situation)
-    expected = build_event(event, situation.day)
-    with suppress(SentenceError):
-        reparsed = [
-            data for data in parse_sentence(text, situation).events if ASSUMPTION not in data
-        ]
-        if [build_event(data, situation.day) for data in reparsed] == [expected]:
-            return {situation.day: text, **extra_keys}
-    return explicit
-
-
-def explicit_entry(
-    original_text: str, event: Data, extra_keys: Mapping[str, Any], situation: Situation
-) -> dict[Any, Any]:
-    """Return the file entry with explicit keys; the arguments are those of `serialize_event`."""
     formation = situation.formation
     used_ids = {
         entry.id for entry in (*formation.earlier, *formation.entries, *formation.record.added)

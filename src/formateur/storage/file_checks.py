@@ -16,6 +16,7 @@ from formateur.record.library import (
     library_polities,
     polity_id_of,
 )
+from formateur.record.polity import Polity
 from formateur.record.yaml_document import Document
 from formateur.storage.audit import check_audit, warn_of_own_audit
 from formateur.storage.checks.validation import constitution_problems, record_problems
@@ -26,7 +27,9 @@ from formateur.storage.files import (
     read_examples,
 )
 from formateur.storage.formats.yaml_reader import read_yaml
+from formateur.storage.lookup import find_formation
 from formateur.storage.overlays.overlay import read_overlay
+from formateur.storage.polities import library_polity
 from formateur.storage.polity_checks import polity_problems
 
 
@@ -99,8 +102,7 @@ def _check_overlay(document: Document, search_paths: Iterable[Path]) -> list[Pro
     try:
         formation = load_unchecked(user_file or name, overlays=[document])
     except UnknownNameError as error:
-        advice = f"name its file too: formateur check {document.name} FILE"
-        raise missing_file_error(document, "polity", error, advice) from None
+        raise _unknown_polity(document, error) from None
     except RecordError as error:
         # A what-if is itself sound, even if the library's later events cannot follow it.
         return [
@@ -118,6 +120,30 @@ def _check_overlay(document: Document, search_paths: Iterable[Path]) -> list[Pro
     problems = [problem for problem in warnings if problem.warning]
     problems += [problem for event in events for problem in event.problems]
     return sorted({problem for problem in problems if problem.file == document.name})
+
+
+def base_of_overlay(document: Document, other_files: Iterable[Path]) -> Polity:
+    """Return the polity that an overlay names, without any events of the user's.
+
+    It is looked for among ``other_files``, then beside the overlay, then in the library.
+
+    Raises
+    ------
+    RecordError
+        If the overlay is malformed, or there is no such polity.
+    """
+    name = read_overlay(document).polity
+    if user_file := find_formation_file(name, (*other_files, Path(document.name).parent)):
+        return load_unchecked(user_file).record
+    try:
+        return library_polity(polity_id_of(find_formation(name)[0]))
+    except UnknownNameError as error:
+        raise _unknown_polity(document, error) from None
+
+
+def _unknown_polity(overlay: Document, error: UnknownNameError) -> RecordError:
+    advice = f"name its file too: formateur check {overlay.name} FILE"
+    return missing_file_error(overlay, "polity", error, advice)
 
 
 def find_formation_file(name: str, search_paths: Iterable[Path]) -> Path | None:

@@ -31,6 +31,28 @@ def check_format(document: Document) -> None:
         raise RecordError([document.problem(("format",), message)])
 
 
+def sentence_keys(document: Document) -> dict[int, str]:
+    """Return the date keys of the events that are written as sentences, by their position.
+
+    Examples
+    --------
+    >>> events = [{"date": "2025-01-30"}, {"2025-01-31": "Merz resigns."}]
+    >>> sentence_keys(Document("mine.yaml", "", {"events": events}))
+    {1: '2025-01-31'}
+    """
+    events = document.data.get("events")
+    keys: dict[int, str] = {}
+    if not isinstance(events, list):
+        return keys
+    for position, entry in enumerate(events):
+        if not isinstance(entry, dict):
+            continue
+        for key in entry:
+            if key[:1].isdigit():
+                keys.setdefault(position, key)
+    return keys
+
+
 def is_outdated(document: Document) -> bool:
     """Return whether a document has format 1: it says so, or says nothing and is written so."""
     data = document.data

@@ -19,7 +19,31 @@ class _PlainDumper(yaml.SafeDumper):  # type: ignore[misc]
         return True
 
 
-def to_flow_yaml(value: Any) -> str:
+class _UntypedDumper(_PlainDumper):
+    """Quotes no text for looking like a number or a day: the reader takes every scalar as text."""
+
+    def represent_text(self, text: str) -> Any:
+        tag = self.resolve(yaml.ScalarNode, text, (True, False))
+        if text in ("true", "false") or tag.endswith((":int", ":timestamp")):
+            return self.represent_scalar(tag, text)
+        return self.represent_str(text)
+
+
+_UntypedDumper.add_representer(str, _UntypedDumper.represent_text)
+
+
+def to_untyped_yaml(value: Any) -> str:
+    """Serialise like `to_flow_yaml` data that has text for its numbers and days, as when read.
+
+    Examples
+    --------
+    >>> to_untyped_yaml({"present": "58", "sitting": "2022-02-07"})
+    '{present: 58, sitting: 2022-02-07}'
+    """
+    return to_flow_yaml(value, _UntypedDumper)
+
+
+def to_flow_yaml(value: Any, dumper: type[_PlainDumper] = _PlainDumper) -> str:
     """Serialise plain data as a single line of flow-style YAML.
 
     Examples
@@ -30,7 +54,7 @@ def to_flow_yaml(value: Any) -> str:
     """
     text: str = yaml.dump(
         value,
-        Dumper=_PlainDumper,
+        Dumper=dumper,
         default_flow_style=True,
         width=10**9,
         allow_unicode=True,
@@ -58,7 +82,7 @@ def append_events(
     FormateurError
         If a section to extend is written in flow style, in brackets.
     """
-    newline = _newline_of(text)
+    newline = newline_of(text)
     entries = []
     for event in events:
         first, *rest = (to_yaml_line(key, value) for key, value in event.items())
@@ -70,6 +94,21 @@ def append_events(
             lines = [to_yaml_line(key, value) for key, value in additions.items()]
             text = _append_to_section(text, name, section, lines, newline)
     return text
+
+
+def add_to_section(text: str, section: str, key: str, value: Any) -> str:
+    """Return YAML text with one more key in a top-level section, which may stand in brackets.
+
+    >>> add_to_section("people: {a: 1}", "people", "b", 2)
+    'people: {b: 2, a: 1}'
+    """
+    root = find_entry(text, ())[1]
+    node = next((child for name, child in root.value if name.value == section), None)
+    if node is None and root.flow_style:
+        return insert_before(text, (root.value[0][0].value,), section, {key: value})
+    if node is not None and node.value and node.flow_style:
+        return insert_before(text, (section, node.value[0][0].value), key, value)
+    return append_events(text, section, (), **{section: {key: value}})
 
 
 def to_yaml_line(key: Any, value: Any) -> str:
@@ -100,7 +139,7 @@ def _append_to_section(text: str, name: str, section: str, lines: list[str], new
 
 def _section_end(text: str, section: Any) -> int:
     """Return the offset of the line after a section's node and any comments indented under it."""
-    offset = text.find("\n", _node_end(text, section)) + 1
+    offset = text.find("\n", node_end(text, section)) + 1
     deeper_comment = re.compile(" " * section.start_mark.column + " +#")
     while offset > 0 and deeper_comment.match(text, offset):
         offset = text.find("\n", offset) + 1
@@ -113,7 +152,7 @@ def replace_scalar(text: str, path: KeyPath, value: Any, *, is_key: bool = False
     >>> replace_scalar("a: {b: 1}  # why", ("a", "b"), "c", is_key=True)
     'a: {c: 1}  # why'
     """
-    node = _find_entry(text, path)[0 if is_key else 1]
+    node = find_entry(text, path)[0 if is_key else 1]
     before, after = text[: node.start_mark.index], text[node.end_mark.index :]
     space = " " if before.endswith(":") else ""  # an empty value begins right at its colon
     return f"{before}{space}{to_flow_yaml(value)}{after}"
@@ -125,9 +164,9 @@ def insert_before(text: str, path: KeyPath, key: str, value: Any) -> str:
     >>> insert_before("a: {b: 1}", ("a", "b"), "c", 2)
     'a: {c: 2, b: 1}'
     """
-    start = _find_entry(text, path)[0].start_mark
-    is_flow = _find_entry(text, path[:-1])[1].flow_style
-    gap = ", " if is_flow else _newline_of(text) + " " * start.column
+    start = find_entry(text, path)[0].start_mark
+    is_flow = find_entry(text, path[:-1])[1].flow_style
+    gap = ", " if is_flow else newline_of(text) + " " * start.column
     return f"{text[: start.index]}{to_yaml_line(key, value)}{gap}{text[start.index :]}"
 
 
@@ -137,9 +176,9 @@ def delete_key(text: str, path: KeyPath) -> str:
     >>> delete_key("a: {b: 1, c: 2}", ("a", "c"))
     'a: {b: 1}'
     """
-    key, value = _find_entry(text, path)
-    parent = _find_entry(text, path[:-1])[1]
-    before, after = text[: key.start_mark.index], text[_node_end(text, value) :]
+    key, value = find_entry(text, path)
+    parent = find_entry(text, path[:-1])[1]
+    before, after = text[: key.start_mark.index], text[node_end(text, value) :]
     if not parent.flow_style and len(parent.value) == 1:
         return f"{before}{{}}{after}"
     if not parent.flow_style:
@@ -169,17 +208,17 @@ def delete_entry(text: str, name: str, section: str, key: str | int) -> str:
       # why
       - b
     """
-    heading, node = _find_entry(text, (section,))
+    heading, node = find_entry(text, (section,))
     if node.flow_style:
         raise FormateurError(f"{name}: {section}: {IN_BRACKETS}")
-    key_node, value = _find_entry(text, (section, key))
-    masked = _mask_scalars(text)
+    key_node, value = find_entry(text, (section, key))
+    masked = mask_scalars(text)
     if key_node:
         first = key_node.start_mark.index
     else:  # the dash of a list may stand on a line of its own
         dashes = re.finditer(r"(?m)^ *-", masked[: value.start_mark.index])
         first = [*dashes][-1].start()
-    spans = [(first, _node_end(text, value))]
+    spans = [(first, node_end(text, value))]
     if len(node.value) == 1:
         spans.append((heading.start_mark.index, heading.end_mark.index))
     for first, last in spans:
@@ -189,17 +228,19 @@ def delete_entry(text: str, name: str, section: str, key: str | int) -> str:
     return text
 
 
-def _mask_scalars(text: str) -> str:
+def mask_scalars(text: str) -> str:
     """Return YAML text with its scalars overwritten, so that a ``#`` always begins a comment."""
     characters = list(text)
     for token in yaml.scan(text, Loader=yaml.SafeLoader):
         if isinstance(token, yaml.ScalarToken):
             start, end = token.start_mark.index, token.end_mark.index
+            if token.style in ("|", ">"):  # the line that opens a block may have a comment
+                start = text.find("\n", start, end) + 1 or end
             characters[start:end] = re.sub(r"\S", "x", text[start:end])
     return "".join(characters)
 
 
-def _find_entry(text: str, path: KeyPath) -> tuple[Any, Any]:
+def find_entry(text: str, path: KeyPath) -> tuple[Any, Any]:
     """Return the nodes of the key (None in a list) and of the value at a path."""
     key, node = None, yaml.compose(text, Loader=yaml.SafeLoader)
     for part in path:
@@ -210,12 +251,13 @@ def _find_entry(text: str, path: KeyPath) -> tuple[Any, Any]:
     return key, node
 
 
-def _node_end(text: str, node: Any) -> int:
+def node_end(text: str, node: Any) -> int:
     """Return the offset behind a node's last character; a block's own mark lies further on."""
     while not isinstance(node, yaml.ScalarNode) and not node.flow_style and node.value:
         node = node.value[-1][1] if isinstance(node, yaml.MappingNode) else node.value[-1]
     return len(text[: node.end_mark.index].rstrip())
 
 
-def _newline_of(text: str) -> str:
+def newline_of(text: str) -> str:
+    """Return the line ending that a text uses."""
     return "\r\n" if "\r\n" in text else "\n"

@@ -120,22 +120,23 @@ class OverlayMerge:
             name, document, *self.identities.adopt(file), default_seen(self.base.ends)
         )
 
+    def pending_events(self) -> list[PendingEvent]:
+        """Return the events of all files as they were written, oldest first."""
+        items = [item for overlay in self.overlays.values() for item in overlay.items()]
+        return sorted(items, key=lambda item: item.entry.day)
+
     def run(self) -> Polity:
         """Decide on every event, and return the polity with those that count."""
-        items = [item for overlay in self.overlays.values() for item in overlay.items()]
-        for item in sorted(items, key=lambda item: item.entry.day):
-            if item.entry.day < self.base.begins:
-                begins = f"{self.base.ranges[0].id} begins on {self.base.begins}"
-                item.reject(f"{item.entry.day} is before {begins}; correct the date")
-                self.events.append(item)
-            elif sentence_date_key(item.written) and item.entry.event.keep is not False:
+        for item in self.pending_events():
+            is_read = item.entry.day >= self.base.begins and item.entry.event.keep is not False
+            if sentence_date_key(item.written) and is_read:
                 self._add_sentence(item)
             else:
-                self._add(item)
+                self.add_event(item)
                 self.builder = None
         if self.is_strict:
             raise_on_errors(problem for item in self.events for problem in item.problems)
-        polity = self._without_misfits(is_strict=self.is_strict)
+        polity = self.without_misfits(is_strict=self.is_strict)
         merged = describe_events(self.events, polity, self.identities)
         own = self.overlays.get(OWN_RECORD)
         polity = cast("OverlayReader", polity.read_formation).polity(polity.added, merged)
@@ -158,7 +159,7 @@ class OverlayMerge:
                 item.reject(" ".join(error.why.split()))
                 self.events.append(item)
         for pending in events:
-            self._add(pending)
+            self.add_event(pending)
             if pending.status.counts:
                 with suppress(LookupError, ValueError):  # validation reports an unknown name
                     builder.insert(pending.entry)
@@ -169,7 +170,7 @@ class OverlayMerge:
         if self.builder is None or day not in self.builder.formation.record.range_on(
             self.builder.day
         ):
-            formation = self._without_misfits().formation_on(day)
+            formation = self.without_misfits().formation_on(day)
             formation = replace(formation, gap=replace(formation.gap, until=date.max))
             self.builder = StateBuilder(formation, date.max)
         return self.builder.apply_until(day)
@@ -196,14 +197,20 @@ class OverlayMerge:
             earlier = formation if day >= formation.begins else formation.record.formation_on(day)
             with suppress(SentenceError):
                 events = self._read(item, StateBuilder(earlier, date.max).apply_until(day))
-                if all(map(self._find_twin, events)):
+                if all(map(self.find_twin, events)):
                     return events
         return []
 
     # --- pairing
 
-    def _add(self, pending: PendingEvent) -> None:
+    def add_event(self, pending: PendingEvent) -> None:
+        """Decide whether an event counts; all earlier events must have been added."""
         overlay, written = pending.overlay, pending.entry
+        if written.day < self.base.begins:
+            begins = f"{self.base.ranges[0].id} begins on {self.base.begins}"
+            pending.reject(f"{written.day} is before {begins}; correct the date")
+            self.events.append(pending)
+            return
         if written.id:
             overlay.renaming.events.setdefault(written.id, unique_name(written.id, self.used_ids))
         pending.entry = replace(written, event=overlay.renaming.apply(written.event))
@@ -211,7 +218,7 @@ class OverlayMerge:
         self.identities.complete(overlay.file, pending.entry.event)
         if written.event.keep is False:
             pending.decide(MergeStatus.DROPPED, "you have left it out")
-        elif twin := self._find_twin(pending):
+        elif twin := self.find_twin(pending):
             self._pair(pending, twin, written.id)
         elif not (pending.is_deliberate or self.base.is_single_file):
             self._set_aside_if_covered(pending)
@@ -230,7 +237,7 @@ class OverlayMerge:
             del data[own.event.kind]["name"]
             pending.entry = replace(own, event=Event.model_validate(data))
 
-    def _find_twin(self, pending: PendingEvent) -> Entry | None:
+    def find_twin(self, pending: PendingEvent) -> Entry | None:
         """Return the event of another file that says the same, and is not used up yet."""
         own = pending.entry
         others = [entry for entry in self.recorded if _may_be_news(entry, pending)]
@@ -318,7 +325,7 @@ class OverlayMerge:
     def _counted(self) -> list[PendingEvent]:
         return [pending for pending in self.events if pending.status.counts]
 
-    def _without_misfits(self, *, is_strict: bool = False) -> Polity:
+    def without_misfits(self, *, is_strict: bool = False) -> Polity:
         """Set aside what is impossible, until the log is valid; return the polity with the rest."""
         files, documents = {}, {}
         for name, overlay in self.overlays.items():

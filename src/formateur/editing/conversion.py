@@ -1,0 +1,376 @@
+"""Convert the sentences in a file to keys, for ``formateur check --fix``.
+
+Somebody has written into a formation's file or an overlay::
+
+    - 2025-11-03: The SPD leaves the cabinet.
+    - 2025-11-04: Merz resigns.
+
+What a sentence means depends on its day: who Merz is, and which office he holds. So the events are
+replayed in the order of their days, and each sentence is parsed in the situation that the events
+before it have made. The first becomes ``cabinet: {parties: [spd], do: leave}``, and is applied;
+then the second is parsed. The file is written only if every sentence is understood.
+"""
+
+from codecs import BOM_UTF8
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from datetime import date, timedelta
+from itertools import count
+from pathlib import Path
+from shutil import copymode
+from typing import Any
+
+from formateur.errors import Problem, RecordError, SentenceError
+from formateur.record.builder import StateBuilder
+from formateur.record.event import Entry, Event, Rank
+from formateur.record.formation import Formation
+from formateur.record.library import (
+    POLITY_FILE,
+    formation_files,
+    polity_id_of,
+    user_folder,
+    user_record,
+)
+from formateur.record.polity import Polity
+from formateur.record.schema import Person
+from formateur.record.yaml_document import Document
+from formateur.storage.checks.validation import record_problems
+from formateur.storage.event_log import parse_entry, unique_name, validate_event
+from formateur.storage.file_checks import base_of_overlay
+from formateur.storage.files import load_unchecked
+from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.sentence_layout import replace_sentences
+from formateur.storage.formats.versions import sentence_keys
+from formateur.storage.formats.yaml_edit import add_to_section
+from formateur.storage.formats.yaml_reader import parse_yaml, read_yaml
+from formateur.storage.overlays.merge import OverlayMerge
+from formateur.storage.overlays.overlay import PendingEvent, read_overlay
+from formateur.storage.overlays.pairing import WINDOW_DAYS
+from formateur.storage.polities import PolityFolder
+from formateur.voting.scalars import parse_date
+
+Data = dict[str, Any]
+
+
+@dataclass
+class Conversion:
+    """What the sentences of a document mean, as far as they have been read.
+
+    Attributes
+    ----------
+    events
+        By the position of a sentence among the file's events: the events that replace it.
+    people
+        Those whom only a sentence names, by id.
+    problems
+        One for each sentence that cannot be converted.
+    """
+
+    document: Document
+    events: dict[int, list[Data]] = field(default_factory=dict)
+    people: dict[str, Person] = field(default_factory=dict)
+    problems: list[Problem] = field(default_factory=list)
+
+    def refuse(self, position: int, reason: str) -> None:
+        """Note why the sentence at a position cannot be converted."""
+        path = ("events", position)
+        key = sentence_keys(self.document)[position]
+        one_line = " ".join(reason.split())
+        self.problems.append(self.document.problem((*path, key), one_line, shown=path))
+
+    def text(self) -> str:
+        """Return the document's text with keys; raise `RecordError` if there are problems."""
+        if self.problems:
+            raise RecordError(self.problems)
+        text = replace_sentences(self.document.text, self.events)
+        for person_id, person in self.people.items():
+            fields = person.model_dump(mode="json", exclude_defaults=True)
+            text = add_to_section(text, "people", person_id, fields)
+        parse_yaml(text, self.document.name)  # never write what cannot be read again
+        return text
+
+
+def files_with_sentences(paths: Sequence[Path]) -> list[Path]:
+    """Return the files to convert, each after those that it builds on.
+
+    Parameters
+    ----------
+    paths
+        Files, and folders of polities. If there are none, the user's own folder is searched.
+        A file that cannot be read is left out.
+    """
+    files: list[Path] = []
+    for path in paths:
+        files += formation_files(path).values() if path.is_dir() else [path]
+    if not paths:
+        for folder in ("formations", "records"):
+            files += sorted((user_folder() / folder).glob("[!.]*.yaml"))
+    is_overlay = {}
+    for path in filter(Path.is_file, files):
+        with suppress(RecordError):
+            document = read_yaml(path)
+            if sentence_keys(document):
+                is_overlay[path] = "overlay" in document.data
+    return sorted(is_overlay, key=lambda path: is_overlay[path])
+
+
+def convert_file(path: Path, other_files: Iterable[Path] = ()) -> Path:
+    """Convert a file's sentences in place, atomically, and return the path of its backup.
+
+    The backup is ``NAME.bak``, or ``NAME.bak2`` and so on: an earlier one is never overwritten.
+    ``other_files`` and the errors are those of `convert_document`; after an error, nothing has
+    been written.
+    """
+    taken = {sibling.name for sibling in path.parent.iterdir()}
+    backup = path.with_name(unique_name(f"{path.name}.bak", taken, separator=""))
+
+    def converted_text() -> str:
+        original = path.read_bytes()
+        text = convert_document(read_yaml(path), other_files)
+        with backup.open("xb") as file:
+            copymode(path, backup)
+            file.write(original)
+        return f"\ufeff{text}" if original.startswith(BOM_UTF8) else text
+
+    save(path, converted_text)
+    return backup
+
+
+def convert_document(document: Document, other_files: Iterable[Path] = ()) -> str:
+    """Return the text of a formation's file or an overlay, with keys in place of its sentences.
+
+    Parameters
+    ----------
+    document
+        The file as it was read.
+    other_files
+        Files that an overlay may build on: the user's formation that it names, and other overlays.
+
+    Raises
+    ------
+    RecordError
+        With each sentence that is not understood, or with the faults of the file's keys.
+
+    Examples
+    --------
+    >>> text = '''overlay: mine
+    ... polity: germany
+    ... events:
+    ...   - 2025-11-03: The SPD leaves the cabinet.
+    ...     unchecked: true'''
+    >>> print(convert_document(parse_yaml(text)))
+    overlay: mine
+    polity: germany
+    events:
+      - date: 2025-11-03
+        cabinet: {parties: [spd], do: leave}
+        unchecked: true
+    """
+    if not sentence_keys(document):
+        return document.text
+    if "overlay" in document.data:
+        return _convert_overlay(document, [*other_files]).text()
+    return _convert_formation(document).text()
+
+
+def _with_placeholders(document: Document) -> Document:
+    """Return a document that can be loaded: a ``statement`` stands in for each sentence."""
+    events, problems = [*(document.data.get("events") or ())], []
+    for position, key in sentence_keys(document).items():
+        try:
+            parse_date(key)
+        except ValueError as error:
+            problems.append(document.problem(("events", position, key), str(error), key=True))
+        events[position] = _as_statement(events[position], key)
+    if problems:
+        raise RecordError(problems)
+    return replace(document, data={**document.data, "events": events})
+
+
+def _as_statement(entry: Data, date_key: str) -> Data:
+    """Return an event that only quotes the sentence of ``entry``, and changes no answer."""
+    common = {key: value for key, value in entry.items() if key in Event.model_fields}
+    common.pop("what", None)
+    return {"date": date_key, "statement": str(entry[date_key]), **common}
+
+
+# --- the file of a formation ----------------------------------------------------------------------
+
+
+def _convert_formation(document: Document) -> Conversion:
+    formation = _read_formation(_with_placeholders(document))
+    own = [entry for entry in formation.entries if not entry.origin]
+    history = tuple(entry for entry in formation.entries if entry.origin)
+    used_ids = {entry.id for entry in formation.entries}
+    used_ids |= {custom.id for custom in formation.file.customs}
+    builder = StateBuilder(replace(formation, entries=history), date.max)
+    conversion, sentences = Conversion(document), sentence_keys(document)
+    for entry in own:
+        if entry.index not in sentences:
+            _apply_written_event(entry, builder, formation)
+            continue
+        builder.apply_until(entry.day, Rank.FORMATION)
+        written = document.data["events"][entry.index]
+        try:
+            meaning = parse_entry(written, sentences[entry.index], builder, used_ids)
+            events = [validate_event(data, "") for data in meaning]
+        except SentenceError as error:
+            conversion.refuse(entry.index, error.why)
+            continue
+        conversion.events[entry.index] = meaning
+        for event in events:
+            with suppress(LookupError, ValueError):  # the check afterwards names an unknown id
+                builder.insert(Entry(len(builder.entries), event, entry.day))
+    for person_id, person in builder.formation.people.items():
+        if person_id not in formation.people:
+            conversion.people[person_id] = person
+    return conversion
+
+
+def _read_formation(document: Document) -> Formation:
+    """Return the formation of a document that stands alone, or lies in a polity's folder."""
+    path = Path(document.name).resolve()
+    if (path.parent / POLITY_FILE).is_file():
+        folder = PolityFolder(path.parent)
+        polity, files = folder.polity(), formation_files(path.parent)
+        for days in polity.ranges:
+            if files.get(days.id) == path:
+                return folder.build(polity, days, folder.derive_document(polity, days, document))
+    return load_unchecked(document)
+
+
+def _apply_written_event(entry: Entry, builder: StateBuilder, formation: Formation) -> None:
+    """Apply an event with keys; raise `RecordError` if no sentence can be read after it."""
+    try:
+        builder.insert(replace(entry, index=len(builder.entries)))
+        builder.context(builder.day)
+    except (LookupError, ValueError) as error:
+        path = ("events", entry.index)
+        fallback = formation.documents[""].problem(path, f"{error} does not fit; correct it")
+        problems = [
+            item for item in record_problems(formation) if item.where.startswith(fallback.where)
+        ]
+        raise RecordError(problems or [fallback]) from None
+
+
+# --- an overlay -----------------------------------------------------------------------------------
+
+
+def _convert_overlay(document: Document, other_files: Sequence[Path]) -> Conversion:
+    """Read an overlay over the user's own record; failing that, with ``other_files`` too."""
+    base = base_of_overlay(_with_placeholders(document), other_files)
+    own_record = _other_overlays(document, [user_record(base.id)], base)
+    conversion = OverlayConverter(base, [*own_record, document]).run()
+    if conversion.problems:
+        others = _other_overlays(document, [user_record(base.id), *other_files], base)
+        if len(others) > len(own_record):
+            return OverlayConverter(base, [*others, document]).run()
+    return conversion
+
+
+def _other_overlays(document: Document, paths: Iterable[Path], base: Polity) -> list[Document]:
+    """Return the readable overlays on ``base`` among ``paths``, apart from ``document``."""
+    overlays = []
+    for path in dict.fromkeys(path.resolve() for path in paths):
+        if not path.is_file() or path == Path(document.name).resolve():
+            continue
+        with suppress(RecordError):
+            other = read_yaml(path)
+            name = read_overlay(_with_placeholders(other)).polity
+            if base.id in (name, polity_id_of(name)):
+                overlays.append(other)
+    return overlays
+
+
+class OverlayConverter:
+    """Merges overlays with the polity ``base``, and parses each sentence when its turn comes."""
+
+    def __init__(self, base: Polity, documents: Sequence[Document]) -> None:
+        files = [read_overlay(_with_placeholders(document)) for document in documents]
+        written = [event for file in files for event in file.events]
+        self.merging = OverlayMerge(base, written, (), is_strict=False)
+        for document, file in zip(documents, files, strict=True):
+            self.merging.add_file(document, file)
+        self.conversions = {document: Conversion(document) for document in documents}
+        self.free_indices = count(len(written))  # a sentence may be several events
+        self.builder: StateBuilder | None = None  # the state in which the next sentence is read
+
+    def run(self) -> Conversion:
+        """Read all sentences, and return the conversion of the last document."""
+        sentences = {document: sentence_keys(document) for document in self.conversions}
+        for item in self.merging.pending_events():
+            if date_key := sentences[item.overlay.document].get(item.position):
+                self._convert(item, date_key)
+            else:
+                self.merging.add_event(item)
+                self.builder = None
+        return [*self.conversions.values()][-1]
+
+    def _convert(self, item: PendingEvent, date_key: str) -> None:
+        conversion = self.conversions[item.overlay.document]
+        written = conversion.document.data["events"][item.position]
+        builder = self._builder_on(max(item.entry.day, self.merging.base.begins))
+        try:
+            meaning = self._parse(item, date_key, builder)
+        except SentenceError as error:
+            meaning = self._parse_as_recorded(item, date_key, builder.formation)
+            if not meaning and item.entry.event.keep is not False:
+                conversion.refuse(item.position, error.why)
+                return
+        # What the user has left out need not be understood.
+        conversion.events[item.position] = meaning or [_as_statement(written, date_key)]
+        for pending in self._as_pending(item, meaning):
+            self.merging.add_event(pending)
+            if pending.status.counts:
+                with suppress(LookupError, ValueError):  # the check afterwards names an unknown id
+                    builder.insert(pending.entry)
+            if pending.entry.event.kind == "election":
+                self.builder = None
+
+    def _builder_on(self, day: date) -> StateBuilder:
+        """Return the state at the end of a day, with the events that count so far."""
+        builder = self.builder
+        if builder is None or day not in builder.formation.record.range_on(builder.day):
+            formation = self.merging.without_misfits().formation_on(day)
+            formation = replace(formation, gap=replace(formation.gap, until=date.max))
+            builder = self.builder = StateBuilder(formation, date.max)
+        return builder.apply_until(day)
+
+    def _parse(self, item: PendingEvent, date_key: str, builder: StateBuilder) -> list[Data]:
+        """Return the events of a sentence, and define its new people; or raise `SentenceError`."""
+        conversion, known = self.conversions[item.overlay.document], self.merging.identities
+        written = conversion.document.data["events"][item.position]
+        used_ids = self.merging.used_ids | {other.entry.id for other in item.overlay.items()}
+        meaning = parse_entry(written, date_key, builder, used_ids)
+        for data in meaning:
+            validate_event(data, "")
+        for person_id, person in builder.formation.people.items():
+            if person_id not in known.people:
+                known.add_person(person_id, person)
+                conversion.people[person_id] = person
+        return meaning
+
+    def _parse_as_recorded(
+        self, item: PendingEvent, date_key: str, formation: Formation
+    ) -> list[Data]:
+        """Parse a sentence whose event the library has gained since; nothing if it is no such.
+
+        "Conte resigns" is refused on a day on which the library has him resigned already. So the
+        sentence is tried on the days before, and accepted if it then repeats an event on record.
+        """
+        for days_before in range(1, WINDOW_DAYS + 2):
+            day = max(item.entry.day - timedelta(days=days_before), self.merging.base.begins)
+            earlier = formation if day >= formation.begins else formation.record.formation_on(day)
+            builder = StateBuilder(earlier, date.max).apply_until(day)
+            with suppress(SentenceError):
+                meaning = self._parse(item, date_key, builder)
+                if all(map(self.merging.find_twin, self._as_pending(item, meaning))):
+                    return meaning
+        return []
+
+    def _as_pending(self, item: PendingEvent, meaning: Iterable[Data]) -> Iterator[PendingEvent]:
+        for event in map(Event.model_validate, meaning):
+            known = event.known or event.day
+            entry = Entry(next(self.free_indices), event, known, item.overlay.name)
+            yield PendingEvent(item.overlay, item.position, entry)
