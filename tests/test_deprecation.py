@@ -61,3 +61,25 @@ def test_a_sentence_of_the_grammar_warns_only_with_the_marks_of_a_report() -> No
     assert "already on record" in fm.assume(situation, sentence).notes[0]
     with pytest.warns(FutureWarning, match=NOTICE):
         fm.assume(situation, f"{sentence} [10][11]")
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "brief Iraq 2022-02-06 --overlay my-iraq.yaml",
+        "brief italy-2022.yaml",
+        "read newarab-2022-02-07",
+        "read missing.txt --model any",
+        "new Austria 2020",
+        "coalitions Germany 2025-02-24 --all",
+    ],
+)
+def test_a_command_warns_once_each_time(
+    command: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Captured
+) -> None:
+    for path in (Path(__file__).parent / "compatibility/written-by-1.0").glob("*.yaml"):
+        copy(path, tmp_path)
+    monkeypatch.chdir(tmp_path)
+    for _ in ("fresh", "from the cache"):
+        run(command.split())
+        assert capsys.readouterr().err.count(NOTICE) == 1

@@ -40,6 +40,18 @@ class Deprecation(Enum):
         "RouteCosts.chances",
         "leave it out, with surprise and kept_distance; forecast() gives the likeliest cabinets",
     )
+    SENTENCES_IN_FILES = (
+        "Reading sentences from a file",
+        "convert them with 'formateur check --fix FILE', or without FILE for your own folder",
+    )
+    LIBRARY_AUDIT = ("The library's audit", "it becomes a page of the manual")
+    READ_MODEL = (
+        "read --model",
+        "an assistant can propose events through 'formateur mcp --allow-write'",
+    )
+    COPIED_RECORD = ("Copying a country's record", "add your events with 'formateur add'")
+    ALL_ROUTES = ("coalitions --all", "use --limit, --having and --without")
+    ARCHIVE = ("Reading archives of version 1", "fetch the record again after upgrading")
 
     def warn(self) -> None:
         """Issue a `RemovedInVersion2Warning` at the line that called Formateur."""

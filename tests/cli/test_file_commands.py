@@ -70,7 +70,7 @@ def test_every_template_is_written_and_passes_the_check(
     arguments: tuple[str, ...], file: str, capsys: Captured
 ) -> None:
     assert run(["new", *arguments]) == 0
-    assert capsys.readouterr().out.endswith(f"formateur check {file}\n")
+    assert capsys.readouterr().out.endswith(f"formateur check --fix {file}\n")
     assert [problem for problem in check_file(Path(file)) if "seating" not in problem.message] == []
 
 
@@ -95,11 +95,11 @@ def test_without_a_name_a_template_is_printed(capsys: Captured) -> None:
 
 
 def test_new_never_writes_over_a_file(capsys: Captured) -> None:
-    Path("iraq-2024.yaml").write_text("mine", encoding="utf-8")
-    assert run(["new", "formation", "iraq-2024"]) == 2
-    refused = "iraq-2024.yaml is there already and is not overwritten; choose another name\n"
+    Path("arcadia-2024.yaml").write_text("mine", encoding="utf-8")
+    assert run(["new", "formation", "arcadia-2024"]) == 2
+    refused = "arcadia-2024.yaml is there already and is not overwritten; choose another name\n"
     assert capsys.readouterr() == ("", refused)
-    assert Path("iraq-2024.yaml").read_text(encoding="utf-8") == "mine"
+    assert Path("arcadia-2024.yaml").read_text(encoding="utf-8") == "mine"
 
 
 @pytest.mark.parametrize(

@@ -162,7 +162,7 @@ def test_an_id_that_cannot_be_found_is_reported_at_its_place(capsys: Captured) -
     Path("mine.yaml").write_text(OVERLAY.replace("progressive_slovakia", "gone"), encoding="utf-8")
     assert run(["check", "--fix", "mine.yaml"]) == 1
     assert (
-        "mine.yaml:8:32: events[1].commits.by: unknown party or bloc 'gone'"
+        "mine.yaml:9:32: events[1].commits.by: unknown party or bloc 'gone'"
         in capsys.readouterr().out
     )
 

@@ -178,9 +178,9 @@ def test_adding_to_a_formation_leaves_its_other_lines_unchanged(sweden: Path) ->
     proposal.write()
     lines, old = sweden.read_text(encoding="utf-8").splitlines(), before.splitlines()
     assert [line for line in lines if line not in old] == [
-        "  - 2018-12-13: The Left Party will not vote for Stefan Löfven.",
+        "  - date: 2018-12-13",
+        "    commits: {id: v-refuses-lofven, by: [v], refuses: {candidate: [lofven]}, depth: vote}",
         "    confidence: low",
-        "    depth: vote",
         "    sources: [shafaq-2018-12-13]",
         f"  shafaq-2018-12-13: {{title: V says no, publisher: Shafaq, date: 2018-12-13, url: '{URL['url']}'}}",
     ]

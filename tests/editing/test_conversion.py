@@ -59,7 +59,7 @@ events:
     commits:
       id: no-thanks
       by: [spd]
-      opposition: against
+      opposition: free
       # on what it says
       says: "we are #1"
     note: >-

@@ -72,11 +72,17 @@ def read(
     output_format: ReportFormat = "text",
 ) -> None:
     """A news report beside the record: its figures, and what it omits."""
+    from formateur.deprecation import Deprecation
     from formateur.errors import FormateurError
     from formateur.extras import install_hint
     from formateur.news.reading import Reading, read_report
+    from formateur.storage.audit import library_audits
 
     uses_model = bool(model or address)
+    if uses_model or source:
+        Deprecation.READ_MODEL.warn()
+    if report in library_audits():
+        Deprecation.LIBRARY_AUDIT.warn()
     if overlay and not uses_model:
         raise FormateurError(
             "--overlay keeps the events that a language model proposes: add --model NAME "

@@ -54,7 +54,7 @@ Data = dict[str, Any]
 
 
 @dataclass
-class Conversion:
+class FileConversion:
     """What the sentences of a document mean, as far as they have been read.
 
     Attributes
@@ -198,14 +198,14 @@ def _as_statement(entry: Data, date_key: str) -> Data:
 # --- the file of a formation ----------------------------------------------------------------------
 
 
-def _convert_formation(document: Document) -> Conversion:
+def _convert_formation(document: Document) -> FileConversion:
     formation = _read_formation(_with_placeholders(document))
     own = [entry for entry in formation.entries if not entry.origin]
     history = tuple(entry for entry in formation.entries if entry.origin)
     used_ids = {entry.id for entry in formation.entries}
     used_ids |= {custom.id for custom in formation.file.customs}
     builder = StateBuilder(replace(formation, entries=history), date.max)
-    conversion, sentences = Conversion(document), sentence_keys(document)
+    conversion, sentences = FileConversion(document), sentence_keys(document)
     for entry in own:
         if entry.index not in sentences:
             _apply_written_event(entry, builder, formation)
@@ -257,7 +257,7 @@ def _apply_written_event(entry: Entry, builder: StateBuilder, formation: Formati
 # --- an overlay -----------------------------------------------------------------------------------
 
 
-def _convert_overlay(document: Document, other_files: Sequence[Path]) -> Conversion:
+def _convert_overlay(document: Document, other_files: Sequence[Path]) -> FileConversion:
     """Read an overlay over the user's own record; failing that, with ``other_files`` too."""
     base = base_of_overlay(_with_placeholders(document), other_files)
     own_record = _other_overlays(document, [user_record(base.id)], base)
@@ -292,11 +292,11 @@ class OverlayConverter:
         self.merging = OverlayMerge(base, written, (), is_strict=False)
         for document, file in zip(documents, files, strict=True):
             self.merging.add_file(document, file)
-        self.conversions = {document: Conversion(document) for document in documents}
+        self.conversions = {document: FileConversion(document) for document in documents}
         self.free_indices = count(len(written))  # a sentence may be several events
         self.builder: StateBuilder | None = None  # the state in which the next sentence is read
 
-    def run(self) -> Conversion:
+    def run(self) -> FileConversion:
         """Read all sentences, and return the conversion of the last document."""
         sentences = {document: sentence_keys(document) for document in self.conversions}
         for item in self.merging.pending_events():

@@ -15,6 +15,7 @@ from pydantic import TypeAdapter, ValidationError
 
 from formateur.constitution.outline import Outline, complete_outline, expand_outline
 from formateur.constitution.procedure import Procedure
+from formateur.deprecation import Deprecation
 from formateur.editing.starting_point import StartingPoint, find_starting_point
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import capitalize, fold_text, format_date
@@ -170,7 +171,9 @@ def _starting_days(
 
 
 def _starting_point(place: str, day: date | None, election: date | None) -> StartingPoint:
-    return find_starting_point(library_polity(find_polity(place)), day, election)
+    start = find_starting_point(library_polity(find_polity(place)), day, election)
+    Deprecation.COPIED_RECORD.warn()
+    return start
 
 
 def _is_followed_wait(start: StartingPoint) -> bool:

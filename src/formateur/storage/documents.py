@@ -18,7 +18,7 @@ from formateur.record.opening import history_within
 from formateur.record.polity import DayRange, Polity, PolityFile
 from formateur.record.schema import FormationFile
 from formateur.record.yaml_document import Document
-from formateur.storage.formats.versions import check_format
+from formateur.storage.formats.versions import check_format, warn_of_sentences
 from formateur.voting.scalars import FrozenModel
 
 File = TypeVar("File", bound=FrozenModel)
@@ -80,6 +80,7 @@ def parse_formation(
     # Imported here so that loading a cached formation does not import the sentence syntax.
     from formateur.storage.event_log import expand_sentences
 
+    warn_of_sentences(document)
     header = strip_sentences(document)
     file = validate_file(header, FormationFile, "formation")
     if header is document:

@@ -1,8 +1,10 @@
 """Tell which format a file has, and refuse those that this version does not read."""
 
 from collections.abc import Iterator, Mapping
+from pathlib import Path
 from typing import Any
 
+from formateur.deprecation import Deprecation
 from formateur.errors import RecordError
 from formateur.record.schema import FORMAT
 from formateur.record.yaml_document import Document
@@ -51,6 +53,12 @@ def sentence_keys(document: Document) -> dict[int, str]:
             if key[:1].isdigit():
                 keys.setdefault(position, key)
     return keys
+
+
+def warn_of_sentences(document: Document) -> None:
+    """Warn if a file that is not the library's has sentences."""
+    if sentence_keys(document) and Path(document.name).is_file():
+        Deprecation.SENTENCES_IN_FILES.warn()
 
 
 def is_outdated(document: Document) -> bool:
