@@ -1,4 +1,4 @@
-"""Whatever version 1.0 offered is still there, as `docs/reference/stability.md` promises.
+"""Whatever version 1 offered is still there, except what `docs/reference/stability.md` lists.
 
 If a corrected date takes away the page of a day, add that day to `web.addresses.RELEASED_DAYS`.
 """
@@ -11,11 +11,18 @@ import yaml
 from public_interface import PARTS, Names, merged
 
 
+def listed(file: str, part: Callable[[], Names]) -> dict[str, list[str]]:
+    text = Path(__file__).with_name(file).read_text("utf-8")
+    return (yaml.load(text, yaml.CSafeLoader) or {}).get(part.__name__, {})
+
+
 @pytest.mark.parametrize("part", PARTS)
-def test_nothing_of_version_1_0_is_gone(part: Callable[[], Names]) -> None:
-    text = Path(__file__).with_name("interface-1.0.yaml").read_text("utf-8")
-    promised, offered = yaml.load(text, yaml.CSafeLoader)[part.__name__], merged(part())
-    gone = {subject: {*names} - offered.get(subject, set()) for subject, names in promised.items()}
-    assert {
-        subject: names for subject, names in gone.items() if names or subject not in offered
-    } == {}
+def test_only_what_was_announced_is_gone(part: Callable[[], Names]) -> None:
+    first, second = listed("interface-1.0.yaml", part), listed("interface-1.1.yaml", part)
+    offered, gone = merged(part()), {}
+    for subject, names in merged([*first.items(), *second.items()]).items():
+        if subject not in offered:
+            gone[subject] = "all"
+        elif missing := names - offered[subject]:
+            gone[subject] = sorted(missing)
+    assert gone == listed("removed-in-2.0.yaml", part)

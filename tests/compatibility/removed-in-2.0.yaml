@@ -1,0 +1,1 @@
+# What version 1 offered and version 2 does not. Each line must be in docs/reference/stability.md.
