@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 import typer
+from backtest.vote_scoring import past_votes
 from crisis_days import CrisisDay, crisis_days, render_crises
 from scored_cases import Case, fixed_cases
 
@@ -22,7 +23,6 @@ from formateur.analysis.findings.standings import find_standing
 from formateur.analysis.queries import next_election
 from formateur.analysis.results import Verdict
 from formateur.cli.options import Scheduler, Workers, job_runner
-from formateur.forecasting.backtest.vote_scoring import past_votes
 from formateur.forecasting.track_record import track_record
 from formateur.record.formation import Formation
 from formateur.report.lead.lead_words import Words, word_finding

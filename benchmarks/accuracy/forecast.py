@@ -19,20 +19,22 @@ from datetime import date
 from itertools import chain
 from pathlib import Path
 
-from formateur.forecasting.backtest.list_scoring import score_list_election, summarize_lists
-from formateur.forecasting.backtest.vote_scoring import score_votes, summarize_votes
+from backtest.list_scoring import score_list_election, summarize_lists
+from backtest.vote_scoring import score_votes, summarize_votes
+
 from formateur.record.library import library_formations
 from formateur.record.polls import Poll
 
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # the workers are the parallelism
 
+from backtest.aggregation import summarize
+from backtest.fitting import VINTAGES, fit_vintage
+from backtest.observations import tested_polities
+from backtest.poll_scoring import Result, score_polls, summarize_polls
+from backtest.scoring import score_polity
+
 from formateur.editing.importers.poll_reader import read_polls
 from formateur.errors import FormateurError
-from formateur.forecasting.backtest.aggregation import summarize
-from formateur.forecasting.backtest.fitting import VINTAGES, fit_vintage
-from formateur.forecasting.backtest.observations import tested_polities
-from formateur.forecasting.backtest.poll_scoring import Result, score_polls, summarize_polls
-from formateur.forecasting.backtest.scoring import score_polity
 from formateur.forecasting.track_record import TRACK_RECORD_FILE
 from formateur.forecasting.weights import WEIGHTS_FILE, Weights, format_weights
 from formateur.parallel import JobRunner

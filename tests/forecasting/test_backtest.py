@@ -6,15 +6,15 @@ from pathlib import Path
 from statistics import NormalDist
 
 import pytest
+from backtest import observations
+from backtest.aggregation import summarize
+from backtest.fitting import VINTAGES, fit_vintage
+from backtest.metrics import calibration_gap
+from backtest.poll_scoring import Result, score_polls
+from backtest.scoring import score_polity
 from forecast import measures
 
 import formateur as fm
-from formateur.forecasting.backtest import observations
-from formateur.forecasting.backtest.aggregation import summarize
-from formateur.forecasting.backtest.fitting import VINTAGES, fit_vintage
-from formateur.forecasting.backtest.metrics import calibration_gap
-from formateur.forecasting.backtest.poll_scoring import Result, score_polls
-from formateur.forecasting.backtest.scoring import score_polity
 from formateur.forecasting.prediction import Prediction
 from formateur.forecasting.saved import UNCHANGED, SavedForecast, format_saved, saved_forecasts
 from formateur.forecasting.talks import TalksForecast, log_days

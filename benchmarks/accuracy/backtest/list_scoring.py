@@ -13,10 +13,10 @@ from statistics import fmean
 
 import numpy as np
 
-from formateur.forecasting.backtest.aggregation import round_floats
-from formateur.forecasting.backtest.metrics import brier
-from formateur.forecasting.backtest.poll_scoring import HORIZONS
-from formateur.forecasting.backtest.scoring import Row
+from backtest.aggregation import round_floats
+from backtest.metrics import brier
+from backtest.poll_scoring import HORIZONS
+from backtest.scoring import Row
 from formateur.forecasting.cabinets import forecast_cabinets_after
 from formateur.forecasting.opportunity import Opportunity
 from formateur.forecasting.poll_average import average_polls, last_election

@@ -9,8 +9,8 @@ from typing import Any
 
 import numpy as np
 
-from formateur.forecasting.backtest import observations as library
-from formateur.forecasting.backtest.observations import Observation
+from backtest import observations as library
+from backtest.observations import Observation
 from formateur.forecasting.cabinets import CabinetForecast, forecast_cabinets
 from formateur.forecasting.next_vote import NextVote, given_next_vote
 from formateur.forecasting.opportunity import Bools, Opportunity, is_region

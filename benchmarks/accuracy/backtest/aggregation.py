@@ -8,8 +8,8 @@ from typing import Any
 
 import numpy as np
 
-from formateur.forecasting.backtest.metrics import auc, brier, calibration, calibration_gap
-from formateur.forecasting.backtest.scoring import Row
+from backtest.metrics import auc, brier, calibration, calibration_gap
+from backtest.scoring import Row
 from formateur.forecasting.survival import BANDS, band_of
 from formateur.forecasting.talks import log_days
 

@@ -6,9 +6,9 @@ from datetime import date, timedelta
 from statistics import fmean
 from typing import NamedTuple
 
-from formateur.forecasting.backtest.aggregation import round_floats
-from formateur.forecasting.backtest.metrics import brier
-from formateur.forecasting.backtest.scoring import Row
+from backtest.aggregation import round_floats
+from backtest.metrics import brier
+from backtest.scoring import Row
 from formateur.forecasting.next_vote import SURPRISE, VOTE_BANDS, NextVote
 from formateur.record.events import HeldBallot, LostSitting
 from formateur.record.formation import Formation

@@ -6,8 +6,8 @@ from itertools import chain
 
 import numpy as np
 
-from formateur.forecasting.backtest import observations as library
-from formateur.forecasting.backtest.observations import Observation, Spell
+from backtest import observations as library
+from backtest.observations import Observation, Spell
 from formateur.forecasting.cabinets import prior_chances
 from formateur.forecasting.features import Feature, cabinet_features, leader_features
 from formateur.forecasting.logit import ObservedChoice, fit_logit

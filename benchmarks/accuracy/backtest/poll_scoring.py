@@ -8,11 +8,11 @@ from statistics import fmean
 
 import numpy as np
 
-from formateur.forecasting.backtest.aggregation import model_scores, round_floats
-from formateur.forecasting.backtest.fitting import VINTAGES
-from formateur.forecasting.backtest.metrics import brier, calibration
-from formateur.forecasting.backtest.observations import Observation
-from formateur.forecasting.backtest.scoring import Row, score_cabinet
+from backtest.aggregation import model_scores, round_floats
+from backtest.fitting import VINTAGES
+from backtest.metrics import brier, calibration
+from backtest.observations import Observation
+from backtest.scoring import Row, score_cabinet
 from formateur.forecasting.cabinets import forecast_cabinets_after
 from formateur.forecasting.opportunity import is_region
 from formateur.forecasting.poll_average import (
