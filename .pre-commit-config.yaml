@@ -5,7 +5,7 @@ repos:
       - {id: format, name: format, entry: .venv/bin/ruff format, language: system, types: [python]}
       - {id: lint, name: lint, entry: .venv/bin/ruff check --fix, language: system, types: [python]}
       - id: facts
-        name: check cases and constitutions
+        name: check polities and constitutions
         entry: .venv/bin/formateur check
         language: system
-        files: ^src/formateur/library/(cases|constitutions|audits)/.*\.yaml$
+        files: ^src/formateur/library/[a-z-]+/(polity|history|constitution-[0-9]+|[0-9-]+)\.yaml$

@@ -30,7 +30,6 @@ from formateur.analysis.program.solver import Solver
 from formateur.analysis.queries import next_election
 from formateur.analysis.results import Analysis, Verdict
 from formateur.analysis.routing.routes import Route
-from formateur.deprecation import redirect_warnings
 from formateur.record.commitments import commitment
 from formateur.record.events import Act, Election, HeldBallot
 from formateur.record.situation import ActiveCommitment, Situation
@@ -148,17 +147,6 @@ def route_applied(subject: Subject) -> bool | str | None:
     routes = subject.analysis.routes if subject.analysis else ()
     routes += tuple(swap.route for route in routes for swap in route.swaps)
     return _check_routes(subject, routes, lambda route: fm.assume(subject.situation, route))
-
-
-@redirect_warnings(lambda _: None)
-def route_printed(subject: Subject) -> bool | str | None:
-    """So does the line that is printed for it."""
-    analysis, situation = subject.analysis, subject.situation
-    return analysis and _check_routes(
-        subject,
-        analysis.routes,
-        lambda route: fm.assume(situation, describe_route(route, analysis), goal=subject.goal),
-    )
 
 
 def route_as_data(subject: Subject) -> bool | str | None:
@@ -371,7 +359,6 @@ def _corrections_and_conflicts(subject: Subject) -> tuple[list[frozenset[str]], 
 
 PROPERTIES: tuple[Property, ...] = (
     route_applied,
-    route_printed,
     route_as_data,
     one_winner,
     refusal,

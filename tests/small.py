@@ -1,6 +1,7 @@
 """Small constitutions and formations, for tests of one construct at a time."""
 
 from dataclasses import replace
+from itertools import chain
 from pathlib import Path
 from textwrap import dedent
 from typing import Any
@@ -9,11 +10,13 @@ import formateur as fm
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
 from formateur.record.formation import Formation
-from formateur.record.schema import FormationFile
+from formateur.record.schema import FORMAT, FormationFile
 from formateur.record.situation import Situation
 from formateur.storage.documents import build_formation
 from formateur.storage.files import load_formation
+from formateur.storage.formats.yaml_edit import append_events, to_yaml_line
 from formateur.storage.formats.yaml_reader import parse_yaml
+from formateur.voting.references import find_references
 
 INVENTED = Path(__file__).parent / "data" / "invented"
 # Made-up formations, each with its last day.
@@ -105,3 +108,32 @@ def allies_veto() -> fm.Situation:
     """Return the day on which a made-up formateur is blocked by her own allies."""
     path, day = ALLIES_VETO
     return fm.load(path).on(day)
+
+
+def as_own_file(name: str, formation: Formation) -> str:
+    """Return a formation of the library as the text of a self-contained file with the id ``name``."""
+    events = [entry.event for entry in formation.entries]
+    header = formation.file.model_dump(mode="json", by_alias=True, exclude_defaults=True)
+    # In the library, an election or a count brings in a party by naming it.
+    references = chain(*map(find_references, (*formation.file.earlier, *events)))
+    named = {reference.name for reference in references}
+    formed = {getattr(event.what, "forms", None) for event in events}
+    for party_id in sorted(
+        named & formation.known_parties.keys() - formed - {*formation.file.blocs}
+    ):
+        party = formation.known_parties[party_id].model_dump(mode="json", exclude_defaults=True)
+        header["parties"].setdefault(party_id, party)
+    header |= {"formation": name, "earlier": [event.to_data() for event in formation.file.earlier]}
+    header |= {"customs": formation.documents[""].data.get("customs")}
+    header |= {"until": None, "as_of": formation.ends}
+    header.pop("events", None)
+    data = {key: value for key, value in {"format": FORMAT, **header}.items() if value}
+    data["events"], data["sources"] = [event.to_data() for event in events], data.pop("sources")
+    entries, sources = data.pop("events"), data.pop("sources")
+    text = "".join(
+        f"{to_yaml_line(key, value)}\n"
+        for key, value in data.items()
+        if key not in ("parties", "people")
+    )
+    text = append_events(text, name, (), parties=data["parties"], people=data["people"])
+    return append_events(text, name, entries, sources=sources)

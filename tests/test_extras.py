@@ -16,7 +16,7 @@ from formateur.extras import EXTRAS, install_hint
 
 ROOT = Path(__file__).parent.parent
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
-OPTIONAL_MODULES = ("distributed", "httpx", "llm", "mcp", "mwparserfromhell", "pandas", "tenacity")
+OPTIONAL_MODULES = ("distributed", "httpx", "mcp", "mwparserfromhell", "pandas", "tenacity")
 
 
 def run_without_extras(code: str) -> subprocess.CompletedProcess[str]:

@@ -2,6 +2,7 @@
 
 import subprocess
 import sys
+from pathlib import Path
 
 import pytest
 
@@ -57,7 +58,7 @@ def test_a_cached_formation_loads_neither_yaml_nor_the_sentence_syntax() -> None
             "why iraq-2021 --date 2022-02-06",
             "coalitions Sweden 2018",
             "timeline Iraq --since 2022-02-05 --date 2022-02-06",
-            "read newarab-2022-02-07",
+            f"read {Path(__file__).parent / 'data/report.txt'}",
             "reform hungary-2024 --as Sweden",
         ],
         quick=["brief Germany", "why iraq-2021 --date 2022-02-06"],

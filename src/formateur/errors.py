@@ -14,7 +14,9 @@ FormateurError
 Programming errors raise built-in exceptions. A user's mistake never shows a traceback.
 """
 
-from collections.abc import Iterable, Sequence
+import warnings
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from difflib import get_close_matches
 from textwrap import shorten
@@ -215,7 +217,31 @@ class RecordError(FormateurError):
 
 
 class BrokenFileWarning(UserWarning):
-    """A user's file of one polity is left out of an answer on many, because it cannot be read."""
+    """A user's file is left out of an answer, because it cannot be read."""
+
+
+@contextmanager
+def redirect_warnings(show: Callable[[str], None]) -> Iterator[None]:
+    """Pass the text of each `BrokenFileWarning` to ``show``, once; others stay as they are.
+
+    Examples
+    --------
+    >>> with redirect_warnings(print):
+    ...     warnings.warn("left out", BrokenFileWarning)
+    left out
+    """
+    show_other, shown = warnings.showwarning, set[str]()
+
+    def show_warning(message: Warning | str, *details: Any, **options: Any) -> None:
+        if not isinstance(message, BrokenFileWarning):
+            show_other(message, *details, **options)
+        elif str(message) not in shown:
+            shown.add(str(message))
+            show(str(message))
+
+    with warnings.catch_warnings(action="always", category=BrokenFileWarning):
+        warnings.showwarning = show_warning
+        yield
 
 
 def nearest(name: str, known: Iterable[str]) -> str | None:

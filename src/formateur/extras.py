@@ -11,7 +11,6 @@ from formateur.errors import MissingExtraError
 EXTRAS = {
     "cluster": "computing on a cluster",
     "frames": "a data frame",
-    "llm": "reading with a language model",
     "mcp": "answering an AI assistant",
     "update": "fetching facts or reading wikitext",
 }

@@ -8,11 +8,10 @@ import pytest
 
 import formateur as fm
 from formateur.editing import typed_events as typed
-from formateur.editing.add import apply_sentence, propose_event
+from formateur.editing.add import propose_event
 from formateur.errors import RecordError, SentenceError
 from formateur.report.document.sections import Routes
 from formateur.report.timeline.chronology import timeline_report
-from formateur.storage.audit import read_audit
 from formateur.syntax.parser import parse_free_text
 from formateur.web.server.event_forms import EventForm
 from formateur.web.views.polity_page import PolityPage
@@ -230,11 +229,11 @@ def test_a_suspended_part_in_the_government_is_not_guessed() -> None:
 def test_a_dispute_from_a_form_is_settled_by_a_word_of_it() -> None:
     day = arcadia().on("2024-02-01")
     values = {"between": ["reds", "blues"], "over": ["post"], "about": ["the oil ministry"]}
-    parsed = EventForm("dispute", day, values).event().interpret(day)
-    stuck = apply_sentence(day.formation, day.day, parsed).on("2024-02-05")
+    event = EventForm("dispute", day, values).event()
+    stuck = fm.assume(day, event.interpret).after.on("2024-02-05")
     settled = typed.SettlementInput(kind="settles", dispute="oil").interpret(stuck)
     assert settled == parse_free_text("The dispute over the ministry is settled", stuck)
-    (span,) = apply_sentence(stuck.formation, stuck.day, settled).on("2024-02-06").disputes
+    (span,) = fm.assume(stuck, *settled.events).after.on("2024-02-06").disputes
     assert span.until == stuck.day
 
 
@@ -242,24 +241,6 @@ def test_only_pledges_count_for_a_dissolution() -> None:
     day = fm.assume(arcadia().on("2024-02-01"), "The Reds vote for dissolution").after
     answer = fm.brief(day, vote="dissolution").answer
     assert (answer.required, answer.promised) == (165, 130)
-
-
-def test_the_answers_of_its_day_have_what_the_first_report_got_right() -> None:
-    day = fm.load("Iraq").on("2022-02-07")
-    text = " ".join(map(str, (*fm.brief(day, full=True).sentences, *fm.why(day).sentences)))
-    told = {
-        "arrival": "Baghdad on 6 February",
-        "whom-he-met": "a Shia alliance close to Iran",
-        "many-visits": "reportedly met the KDP in Erbil",
-        "no-quorum": "had announced a boycott",
-        "postponed": "No date is on record",
-        "charges-largest": "the largest bloc, which names the prime minister",
-        "winner": "won by the Sadrists",
-        "purpose": "speed up a new government",
-        "fraud": "a fraud",
-    }
-    claims = read_audit("newarab-2022-02-07")[0].claims
-    assert [c.id for c in claims if c.verdict == "agrees" and told[c.id] not in text] == []
 
 
 def test_only_its_own_sides_settle_a_dispute() -> None:

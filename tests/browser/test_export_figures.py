@@ -91,7 +91,7 @@ def embedded(page: Page, address: str, figure: str, style: str = "") -> FrameLoc
         ("since-1945", "by-decade", "ParlGov"),
         ("iraq-2022-02-06", "seats", "Siyada"),
         ("law-iraq-2005", "steps", "How Iraq forms a government"),
-        ("newarab-2022-02-07", "evenings", "Iraq, 7 February 2022"),
+        ("reading", "evenings", "Iraq, 7 February 2022"),
         ("germany", "governments", "Merkel"),
     ],
 )

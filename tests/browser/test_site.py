@@ -395,7 +395,7 @@ def test_no_page_scrolls_sideways_or_cuts_a_label_on_a_phone(page: Page) -> None
         (IRAQ, DESKTOP),
         ("saudi-arabia.html", PHONE),
         (f"{POLL}&set=spd:cabinet", PHONE),
-        ("newarab-2022-02-07.html", DESKTOP),
+        ("reading.html", DESKTOP),
         ("law-iraq-2005.html", DESKTOP),
         ("laws.html", DESKTOP),
     ],

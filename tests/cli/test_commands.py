@@ -50,6 +50,9 @@ def test_every_successor_exists(name: str, capsys: Capture) -> None:
     [
         ("page --all --engine", "--engine is gone, with no successor"),
         ("brief Iraq --until=2022-05-01", "--until is gone with 'formateur chances'"),
+        ("read report.txt --model any", "read --model is gone; an assistant can propose events"),
+        ("read report.txt --overlay=mine.yaml", "read --overlay is gone"),
+        ("read newarab-2022-02-07", "audits are gone; name the file of the report itself"),
         ("page Iraq --all", "a place does not go with --all"),
         ("page Iraq --url https://example.org", "--url goes with --all"),
         ("check mine.yaml --workers 2", "--workers goes with --replay"),

@@ -13,11 +13,11 @@ import pytest
 from schemas import schema_text
 
 from formateur.cli import run
-from formateur.editing.template import copy_formation
 from formateur.record.event import Subject
 from formateur.record.library import user_record
 from formateur.storage.file_checks import check_file
 from formateur.storage.files import load
+from small import as_own_file
 from sweeps import sweep
 
 URL = "https://www.shafaq.com/en/news/1"
@@ -43,10 +43,11 @@ def _no_terminal(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
 @pytest.fixture
 def sweden(tmp_path: Path) -> Path:
     path = tmp_path / "mine.yaml"
-    path.write_text(copy_formation("mine", load("sweden-2018")).text, encoding="utf-8")
+    path.write_text(as_own_file("mine", load("sweden-2018")), encoding="utf-8")
     return path
 
 
+RULES = ("--constitution", "germany-1949")
 Captured = pytest.CaptureFixture[str]
 
 
@@ -56,12 +57,11 @@ Captured = pytest.CaptureFixture[str]
 @pytest.mark.parametrize(
     ("arguments", "file"),
     [
-        (("formation", "sweden-2030", "--election", "8 September 2030"), "sweden-2030.yaml"),
         (
-            ("formation", "Northern", "Ireland", "--election", "2032-05-06"),
-            "northern-ireland-2032.yaml",
+            ("formation", "arcadia-2030", "--election", "8 September 2030", *RULES),
+            "arcadia-2030.yaml",
         ),
-        (("Germany", "1", "June", "2023"), "germany-2023.yaml"),
+        (("Upper", "Arcadia", "1", "June", "2023", *RULES), "upper-arcadia-2023.yaml"),
         (("constitution", "andorra-1993"), "andorra-1993.yaml"),
         (("overlay", "Iraq", "2021"), "my-iraq.yaml"),
     ],
@@ -82,9 +82,9 @@ def test_a_new_formation_uses_a_constitution_in_the_working_directory(capsys: Ca
     assert check_file(Path("japan-2024.yaml")) == []
 
 
-def test_a_country_and_a_day_are_enough_for_a_new_formation(capsys: Captured) -> None:
-    assert run(["new", "Denmark", "1", "June", "2099"]) == 0
-    assert "election: 2099-06-01" in Path("denmark-2099.yaml").read_text(encoding="utf-8")
+def test_a_place_and_a_day_are_enough_for_a_new_formation(capsys: Captured) -> None:
+    assert run(["new", "Arcadia", "1", "June", "2099"]) == 0
+    assert "election: 2099-06-01" in Path("arcadia-2099.yaml").read_text(encoding="utf-8")
 
 
 def test_without_a_name_a_template_is_printed(capsys: Captured) -> None:
@@ -106,16 +106,17 @@ def test_new_never_writes_over_a_file(capsys: Captured) -> None:
     ("arguments", "message"),
     [
         (("Germny",), "did you mean 'Germany'? If not, begin with: formateur new constitution"),
-        (("Saudi Arabia",), "no chamber of Saudi Arabia is on record"),
+        (("Saudi Arabia",), "formateur add saudi-arabia"),
+        (("Italy", "--election", "2022-09-25"), "formateur add italy"),
         (("Italy", "2024-05-01", "--election", "2022-09-25"), "not both"),
-        ((), "name a country"),
+        ((), "name a place"),
         (
             ("formation", "x", "--constitution", "iraq-205"),
             "there is no constitution 'iraq-205'; did you mean 'iraq-2005'?",
         ),
         (("constitution", "2024"), "NAME: '2024' is not an id"),
         (("schema", "formations"), "there is no schema 'formations'; did you mean 'formation'?"),
-        (("Japan", "2099"), "--election DATE"),
+        (("Arcadia", "2099"), "--election DATE"),
     ],
 )
 def test_new_says_what_is_wrong(arguments: tuple[str, ...], message: str, capsys: Captured) -> None:
@@ -661,3 +662,24 @@ def test_what_a_killed_export_left_behind_does_not_stop_the_next() -> None:
         Path("tables", name).touch()
     assert run(["export", "Malta", "-o", "tables"]) == 0
     assert not list(Path("tables").glob(".*"))
+
+
+@pytest.mark.parametrize(
+    ("text", "remedy"),
+    [
+        ("format: 1\noverlay: mine\n", "of Formateur 1.2"),
+        ("overlay: mine\ncase: iraq-2021\n", "of Formateur 1.2"),
+        ("format: 3\noverlay: mine\n", "install a newer Formateur"),
+        (f"format: {'9' * 5000}\noverlay: mine\n", "install a newer Formateur"),
+        ("audit: mine\nformation: iraq-2021\n", "'formateur read'"),
+    ],
+    ids=["format 1", "keys of format 1", "newer", "very many digits", "audit"],
+)
+def test_a_file_that_this_version_does_not_read_is_left_alone(
+    text: str, remedy: str, capsys: Captured
+) -> None:
+    Path("mine.yaml").write_text(text, "utf-8")
+    assert run(["check", "--fix", "mine.yaml"]) == 1
+    (message,) = capsys.readouterr().out.splitlines()
+    assert message.endswith(remedy)
+    assert Path("mine.yaml").read_text("utf-8") == text

@@ -44,7 +44,6 @@ QUESTIONS = (
     "list --coverage",
     "list --sentences",
     "check --replay germany-2025",
-    "read newarab-2022-02-07",
 )
 
 

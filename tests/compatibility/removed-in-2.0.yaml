@@ -1,1 +1,12 @@
 # What version 1 offered and version 2 does not. Each line must be in docs/reference/stability.md.
+commands:
+  read: [--address, --model, --overlay, --source]
+report_columns:
+  read newarab-2022-02-07, claims: all
+  read newarab-2022-02-07, omissions: all
+  read newarab-2022-02-07, report: all
+addresses:
+  newarab: all
+  reports: all
+python_names:
+  formateur.RouteCosts: [chances, kept_distance, surprise]

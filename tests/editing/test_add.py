@@ -4,13 +4,13 @@ import datetime as dt
 import os
 import re
 from concurrent.futures import ThreadPoolExecutor
+from difflib import ndiff
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from formateur.editing.add import Proposal, propose_event
-from formateur.editing.template import copy_formation
 from formateur.errors import FormateurError, RecordError
 from formateur.record.library import LIBRARY
 from formateur.storage.files import load
@@ -19,6 +19,7 @@ from formateur.storage.formats.yaml_edit import append_events
 from formateur.storage.formats.yaml_reader import parse_yaml
 from formateur.syntax.normalization import extract_date
 from formateur.syntax.parser import build_event, parse_sentence
+from small import as_own_file
 from sweeps import sweep
 
 URL = {"url": "https://www.shafaq.com/en/news/1"}
@@ -165,7 +166,7 @@ def test_a_file_in_flow_style_is_refused(text: str) -> None:
 @pytest.fixture
 def sweden(tmp_path: Path) -> Path:
     path = tmp_path / "sweden-2018.yaml"
-    path.write_text(copy_formation("sweden-2018", load("sweden-2018")).text, "utf-8")
+    path.write_text(as_own_file("sweden-2018", load("sweden-2018")), "utf-8")
     return path
 
 
@@ -177,7 +178,7 @@ def test_adding_to_a_formation_leaves_its_other_lines_unchanged(sweden: Path) ->
     assert sweden.read_text(encoding="utf-8") == before
     proposal.write()
     lines, old = sweden.read_text(encoding="utf-8").splitlines(), before.splitlines()
-    assert [line for line in lines if line not in old] == [
+    assert [line[2:] for line in ndiff(old, lines) if line[0] == "+"] == [
         "  - date: 2018-12-13",
         "    commits: {id: v-refuses-lofven, by: [v], refuses: {candidate: [lofven]}, depth: vote}",
         "    confidence: low",

@@ -14,13 +14,8 @@ from formateur.cli import run
 from formateur.editing.template import Template, new_constitution, new_formation
 from formateur.errors import FormateurError
 from formateur.record.countries import code_of
-from formateur.record.party_sizes import is_chamber_pending
-from formateur.report.lead.outlook import Outlook
 from formateur.storage.file_checks import check_file
 from formateur.storage.formats.atomic_write import save, save_new
-from formateur.storage.formats.yaml_edit import append_events
-from formateur.storage.lookup import find_formation
-from small import load_text
 
 TODAY = dt.date(2025, 12, 25)
 
@@ -39,78 +34,14 @@ def write_and_load(template: Template) -> fm.Formation:
     return fm.load(files[0])
 
 
-@pytest.mark.past_record
-@pytest.mark.parametrize(
-    "place",
-    [
-        "Germany",
-        "Albania",
-        "Belgium",
-        "Romania",
-        "Brazil",
-        "Russia",
-        "Spain",
-        "Czechia",
-        "Northern Ireland",
-        "Finland 2024",
-        "Italy 1996",
-    ],
-)
-def test_a_new_formation_has_the_same_headline_as_its_country(place: str) -> None:
-    name, day = find_formation(place)
-    from_template, from_library = (
-        Outlook(formation.on(day or TODAY))
-        for formation in (write_and_load(new_formation(place, TODAY)), fm.load(name))
-    )
-    assert from_template.counts[0].seats("for", "abstains") == from_library.counts[0].seats(
-        "for", "abstains"
-    )
-    # A self-contained file vouches for its seats, and knows of no chamber that does not sit yet.
-    situation = from_library.situation
-    vouched = Outlook(
-        replace(situation, formation=replace(situation.formation, is_day_by_day=True))
-    )
-    assert from_template.summary.text == vouched.summary.text or is_chamber_pending(situation)
-
-
-def test_a_new_formation_has_real_names_and_accepts_an_event() -> None:
-    text = new_formation("Deutschland", TODAY, dt.date(2025, 6, 1)).text
-    assert "holders: {chancellor: merz}\n" in text
-    assert "events:\n  # - 2025-06-01: The SPD leaves the cabinet.\n" in text
-    assert "  # - 2025-06-01: Friedrich Merz resigns.\n" in text
-    event = {"date": TODAY, "incident": "a quarrel", "sources": ["daily"]}
-    assert (
-        len(
-            load_text(
-                append_events(text, "new", [event], sources={"daily": {"title": "Daily"}})
-            ).entries
-        )
-        == 1
-    )
-
-
-@pytest.mark.past_record
-@pytest.mark.parametrize("place", ["Germany", "Italy", "Brazil", "Belgium"])
-def test_the_sample_sentences_of_a_new_formation_parse(place: str) -> None:
-    template = new_formation(place, TODAY)
+def test_a_new_formation_takes_its_sample_sentence_and_an_added_event() -> None:
+    template = new_formation("Arcadia", TODAY)
     text = re.sub(r"(?m)^  # (?=- |  sources)", "  ", template.text)
-    assert (
-        len(write_and_load(replace(template, text=text)).entries)
-        == template.text.count("  # - ")
-        > 1
-    )
-
-
-@pytest.mark.parametrize(
-    ("day", "marked"), [(dt.date(2013, 9, 22), False), (dt.date(2015, 3, 1), True)]
-)
-def test_after_an_election_the_seats_are_its_own_or_are_marked(
-    day: dt.date, *, marked: bool
-) -> None:
-    template = new_formation("Germany", TODAY, election=day)
-    situation = write_and_load(template).on(day)
-    assert (situation.seats_of("spd"), situation.state.government_since) == (193, None)
-    assert ("# To be corrected: the result of" in template.text) is marked
+    file = replace(template, text=text).write()[0]
+    assert run(["check", "--fix", file]) == 0
+    sentence = f"{TODAY}: The Reds will vote for Amber"
+    assert run(["add", file, sentence, "--source", "my-notes", "--yes"]) == 0
+    assert [*fm.load(file).on(TODAY).commitments] == ["reds-never-with-blues", "reds-backs-amber"]
 
 
 def test_a_country_of_ones_own_gets_made_up_parties() -> None:
@@ -136,12 +67,11 @@ def test_made_up_parties_fill_every_chamber_and_group(constitution_id: str) -> N
     )
 
 
-@pytest.mark.past_record
 def test_no_file_is_written_if_one_of_them_exists() -> None:
-    Path("italy-2025-rules.yaml").touch()
+    Path("arcadia-2025-rules.yaml").touch()
     with pytest.raises(FormateurError, match="there already"):
-        new_formation("Italy", TODAY).write()
-    assert not Path("italy-2025.yaml").exists()
+        new_formation("Arcadia", TODAY).write()
+    assert not Path("arcadia-2025.yaml").exists()
 
 
 @pytest.mark.skipif(os.name == "nt", reason="needs POSIX permissions")
@@ -197,7 +127,7 @@ def test_a_new_file_is_never_written_over_another(tmp_path: Path) -> None:
     [
         name
         for name in ("Catalonia", "the Basque Country", "tasmania", "Val d'Aosta")
-        if code_of(name) is None  # one that has joined the library gets its real seats
+        if code_of(name) is None  # one that has joined the library is refused
     ],
 )
 def test_any_region_gets_files_that_work_and_say_that_they_are_made_up(
@@ -238,15 +168,8 @@ def test_saving_waits_for_a_reader_that_blocks_the_rename_as_on_windows(
     assert (tmp_path / "a.yaml").read_text(encoding="utf-8") == "new"
 
 
-@pytest.mark.past_record
-def test_a_vacancy_in_a_chamber_that_the_file_lacks_is_left_out() -> None:
-    formation = write_and_load(new_formation("Ireland", TODAY))
-    assert not formation.file.vacant
-
-
-@pytest.mark.past_record
 def test_files_that_were_written_only_in_part_are_completed() -> None:
-    template = new_formation("Malta", TODAY)
+    template = new_formation("Arcadia", TODAY)
     ((companion, text),) = template.extra_files.items()
     save(Path(companion), text)
     assert write_and_load(template).id == template.name

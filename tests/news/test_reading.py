@@ -1,4 +1,4 @@
-"""A report beside the record, in every form; and the audit that was written by hand."""
+"""A report beside the record, in every form."""
 
 import json
 import re
@@ -6,16 +6,12 @@ from dataclasses import replace
 from datetime import date
 from html import unescape
 
-import pytest
-
 import formateur as fm
 from formateur.news.article import Article
 from formateur.news.figures import FigureStatus
-from formateur.news.reading import Reading, read_article, read_report
+from formateur.news.reading import Reading, read_article
 from formateur.web.views.report_page import report_page
 
-BY_HAND = read_report("newarab-2022-02-07")
-CLAIMS = {finding.statement: finding for finding in BY_HAND.findings}
 GERMANY, DAY = fm.load("germany-2025"), date(2025, 5, 6)
 TEXT = "Merz was elected with 352 votes in the 630-seat Bundestag, and named 17 ministers."
 
@@ -96,42 +92,3 @@ def test_a_report_on_a_formation_that_is_named_may_be_later_than_its_last_event(
     day = date(iraq.ends.year + 1, 1, 5)
     article = Article("The KDP said it would boycott the election of a president.")
     assert read_article(article, formation=iraq, day=day).situation.day == day
-
-
-# --- written by hand -------------------------------------------------------------------------------------------------
-
-
-def test_two_thirds_is_the_rule_of_attendance_and_of_the_first_ballot_only() -> None:
-    finding = CLAIMS["Two-thirds of the votes of parliament are required to elect a president"]
-    first, second = map(str, finding.figures[:2])
-    assert (finding.verdict, first.count("220 of 329"), second.count("220 of 329")) == (
-        "differs",
-        2,
-        1,
-    )
-
-
-def test_before_the_ruling_165_would_have_been_enough() -> None:
-    before, after = CLAIMS[
-        "Four days before, the Court had ruled that two-thirds of the members must be present"
-    ].figures
-    assert "165 of 329" in before.text
-    assert "165 of 329" not in after.text
-
-
-def test_what_happened_after_the_report_is_marked_as_later() -> None:
-    (met,) = (
-        row
-        for row in BY_HAND.report.table("claims").rows
-        if row["says"] == "He met parties close to Iran"
-    )
-    assert [(row["date"], row["is_later"]) for row in met["events"]] == [
-        ("2022-02-06", False),
-        ("2022-02-08", True),
-    ]
-
-
-@pytest.mark.parametrize("form", ["text", "md", "json"])
-def test_every_form_has_every_claim(form: str) -> None:
-    text = " ".join(BY_HAND.report.render(form, 4000).replace("\\", "").split())
-    assert all(statement in text for statement in CLAIMS)

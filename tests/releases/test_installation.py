@@ -39,7 +39,6 @@ FAULTS = {
     "places and regions cannot": {"places.yaml": ("kind: former", "kind: polity")},
     "kenya is in no region": {"world-regions.yaml": ("KEN, ", "")},
     "front.yaml names": {"front.yaml": ("iraq-2021", "/dev/stdin")},
-    "newarab-2022-02-07.yaml:": {"audits/newarab-2022-02-07.yaml": ("^claims:", "clams:")},
 }
 
 

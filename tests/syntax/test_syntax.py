@@ -10,7 +10,7 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
-from formateur.editing.add import apply_sentence, propose_event
+from formateur.editing.add import propose_event
 from formateur.record import commitments
 from formateur.record.commitment_terms import (
     Actors,
@@ -449,16 +449,19 @@ def test_a_problem_is_reported_at_its_sentence(
     ],
 )
 def test_a_new_commitment_lifts_the_same_ones_whether_assumed_or_added(
-    sentence: str, ends: bool
+    sentence: str, ends: bool, tmp_path: Path
 ) -> None:
-    day = situation_on(*GERMANY).day
-    formation = apply_sentence(
-        situation_on(*GERMANY).formation, day, "The Greens will not vote for Merz"
-    )
-    situation = apply_sentence(
-        formation, day, "The Left stays away from the election of a chancellor"
-    ).on(day)
-    added = apply_sentence(situation.formation, situation.day, sentence).on(situation.day)
+    day, source = situation_on(*GERMANY).day, {"url": "https://example.org"}
+    proposal = None
+    for text in (
+        "The Greens will not vote for Merz",
+        "The Left stays away from the election of a chancellor",
+        sentence,
+    ):
+        proposal = propose_event(
+            "germany", day, text, source, today=day, overlay=tmp_path / "a.yaml", previous=proposal
+        )
+    situation, added = proposal.situation_before, proposal.situation_after
     lifted = situation.commitments.keys() - added.commitments.keys()
     assert (
         lifted

@@ -109,7 +109,6 @@ PATTERNS = {
     "outline": "*/constitution.yaml",
     "polity": "*/polity.yaml",
     "history": "*/history.yaml",
-    "audit": "audits/*.yaml",
 }
 
 
@@ -125,7 +124,7 @@ def test_every_shipped_file_fits_its_schema(kind: str, step: int) -> None:
 def test_the_template_fits_the_schema() -> None:
     assert (
         schema_errors(
-            "formation", load_as_editor(new_formation("Italy", dt.date(2025, 12, 25)).text)
+            "formation", load_as_editor(new_formation("Arcadia", dt.date(2025, 12, 25)).text)
         )
         == []
     )

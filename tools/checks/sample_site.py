@@ -8,6 +8,8 @@ import sys
 from datetime import date
 from pathlib import Path
 
+from formateur.news.article import open_article
+from formateur.news.reading import read_article
 from formateur.parallel import JobRunner, cpu_count
 from formateur.record.library import polity_id_of
 from formateur.storage.files import load_formation
@@ -16,14 +18,15 @@ from formateur.web.redirects import Redirects
 from formateur.web.site.build import write_pages
 from formateur.web.site.pages import Files, Page, pages
 from formateur.web.views.polity_page import PolityPage
+from formateur.web.views.report_page import report_page
 from past_record import TODAY, past_record, use_record
-from small import allies_veto
+from small import INVENTED, allies_veto
 
 # The slowest come first, so that the workers finish together.
 SAMPLE = (
     *("index", "names", "compare", "formations", "coverage", "follow"),
     "denmark",
-    *("laws", "law-iraq-2005", "reports", "newarab-2022-02-07"),
+    *("laws", "law-iraq-2005"),
     *("since-1945", "track-record", "method", "corrections", "record", "404"),
 )
 OF_PAST_RECORD = ("germany", "saudi-arabia")
@@ -51,6 +54,8 @@ def main(folder: Path) -> None:
     write_pages(folder, selection, executor=JobRunner(workers=cpu_count()))
     made_up = PolityPage(allies_veto()).html(in_site=True)
     (folder / "allies-veto.html").write_text(made_up, encoding="utf-8")
+    reading = read_article(open_article(str(INVENTED.parent / "report.txt")))
+    (folder / "reading.html").write_text(report_page(reading, in_site=True), encoding="utf-8")
     use_record(past_record())
     write_pages(folder, (pages(TODAY)[name] for name in OF_PAST_RECORD))
 

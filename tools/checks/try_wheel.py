@@ -22,7 +22,7 @@ COMMANDS = (
     (["forecast", "Germany", "--date", "2025-02-24"], 0, "SPD"),
     (["coalitions", "Poland", "--power"], 0, "Law and Justice"),
     (["page", "Germany", "--output", "germany.html"], 0, "germany.html"),
-    (["read", "newarab-2022-02-07"], 0, "220"),
+    (["read", str(Path(__file__).resolve().parents[2] / "tests/data/report.txt")], 0, "220"),
     (["add", "Slovakia", "Fico resigns", "--source", "https://example.org", "--yes"], 0, "written"),
     (["brief", "Slovakia"], 0, "resigned"),
     (["update", "Spain"], 2, "needs the extra 'update'"),

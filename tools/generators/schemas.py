@@ -32,7 +32,6 @@ from formateur.record.polity import HistoryFile, PolityFile
 from formateur.record.release import PACKAGED
 from formateur.record.schema import FormationFile, OverlayFile
 from formateur.report.document.reports import Report
-from formateur.storage.audit import AuditFile
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.voting.scalars import FrozenModel, Id
 from formateur.voting.tally import CELLS_BY_COUNT
@@ -73,14 +72,6 @@ KINDS: Mapping[str, tuple[type[FrozenModel], str, str]] = {
         (
             "Constructed tallies at the edge of each rule, "
             "in NAME.examples.yaml beside the constitution."
-        ),
-    ),
-    "audit": (
-        AuditFile,
-        "An audit of Formateur",
-        (
-            "A published report, claim by claim, with a verdict on each and where the record "
-            "speaks to it."
         ),
     ),
     "polity": (

@@ -56,8 +56,13 @@ def run(argv: Sequence[str]) -> int:
     """
     _replace_closed_streams()
     from formateur.cli.commands import create_app, removal_notice
-    from formateur.deprecation import redirect_warnings
-    from formateur.errors import FormateurError, NoFormationError, ProcedureError, RecordError
+    from formateur.errors import (
+        FormateurError,
+        NoFormationError,
+        ProcedureError,
+        RecordError,
+        redirect_warnings,
+    )
     from votegames import VotingError
 
     debug = "--debug" in argv
@@ -66,7 +71,7 @@ def run(argv: Sequence[str]) -> int:
     if message := removal_notice(argv) or _empty_value_message(argv):
         print(message, file=sys.stderr)  # noqa: T201 - this is the command line
         return EXIT_USAGE
-    if "--fix" not in argv and argv and not argv[0].startswith("-"):
+    if argv and not argv[0].startswith("-"):
         _warn_of_outdated_files()
     try:
         with redirect_warnings(_print_warning):
@@ -102,7 +107,7 @@ def _warn_of_outdated_files() -> None:
     if paths := outdated_user_files():
         others = f" and {len(paths) - 1} more" if len(paths) > 1 else ""
         message = f"Not used, because of an older format: {paths[0]}{others}."
-        print(f"{message} To upgrade: formateur check --fix", file=sys.stderr)  # noqa: T201
+        _print_warning(f"{message} Upgrade with 'formateur check --fix' of Formateur 1.2.")
 
 
 def _empty_value_message(argv: Sequence[str]) -> str | None:

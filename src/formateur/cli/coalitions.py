@@ -121,10 +121,6 @@ def coalitions(
     overlay: Overlay = None,
 ) -> None:
     """The routes to a majority; --power for voting power."""
-    from formateur.deprecation import Deprecation
-
-    if everything:
-        Deprecation.ALL_ROUTES.warn()
     query = CoalitionOptions(
         ballot=ballot,
         having=having,

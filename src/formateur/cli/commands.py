@@ -53,6 +53,7 @@ REMOVED_OPTIONS = {
     "--engine": "is gone, with no successor; 'formateur serve' answers typed scenarios",
     "--until": "is gone with 'formateur chances'; 'formateur forecast' dates the end of talks",
 }
+MODEL_OPTIONS = ("--model", "--address", "--overlay", "--source")  # which read no longer has
 DATE_OPTIONS = ("--date", "--since")
 DATE_IN_WORDS = re.compile(r"\d{1,2}\.? [^\W\d]{3,}(,? \d{4})?|[^\W\d]{3,} \d{1,2},? \d{4}")
 PYTHON_TYPE = re.compile(r" <[^|]*>$")
@@ -71,6 +72,11 @@ def removal_notice(argv: Sequence[str]) -> str | None:
     for argument in argv:
         if (option := argument.partition("=")[0]) in REMOVED_OPTIONS:
             return f"{option} {REMOVED_OPTIONS[option]}"
+        if argv[0].lower() == "read" and option in MODEL_OPTIONS:
+            return (
+                f"read {option} is gone; an assistant can propose events through "
+                "'formateur mcp --allow-write', or add one yourself with 'formateur add'"
+            )
     return None
 
 

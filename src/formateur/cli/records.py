@@ -1,7 +1,6 @@
 """The commands that keep the record: ``new``, ``add``, ``update`` and ``check``."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -48,7 +47,7 @@ def new(
         typer.Argument(
             metavar="PLACE [DAY]",
             help=(
-                "Italy, Italy 1 May 2024, or any region. Other files: constitution COUNTRY-YEAR, "
+                "A place that the library lacks: Catalonia. Other files: constitution PLACE-YEAR, "
                 "overlay PLACE, schema KIND."
             ),
             autocompletion=complete_place,
@@ -63,11 +62,11 @@ def new(
     election: Annotated[
         str | None,
         typer.Option(
-            "--election", metavar="DATE", help="Begin with the parliament elected on this day."
+            "--election", metavar="DATE", help="The day on which its parliament was elected."
         ),
     ] = None,
 ) -> None:
-    """Create your own file with a country's seats, cabinet and rules."""
+    """Write a template for a place, rules or events of your own."""
     from formateur.editing.template import (
         new_constitution,
         new_formation,
@@ -84,7 +83,7 @@ def new(
     match arguments:
         case [] | ["formation"]:
             raise FormateurError(
-                "name a country: formateur new Italy; "
+                "name a place: formateur new Catalonia; "
                 "or begin with rules: formateur new constitution"
             )
         case ["schema", *name]:
@@ -460,14 +459,13 @@ def check(
         return
     if replay:
         reject_options({"--library": library}, "is not needed: --replay alone replays the library")
-        reject_options({"--fix": fix}, "does not go with --replay; upgrade the files first")
+        reject_options({"--fix": fix}, "does not go with --replay; convert the files first")
         _replay(files, output_format, overlay, workers, scheduler)
         return
     unused = {"--format": output_format != "text", "--overlay": overlay, "--workers": workers}
     reject_options({**unused, "--scheduler": scheduler}, "goes with --replay")
     paths = [Path(file) for file in files or ()]
     if fix:
-        _upgrade(paths)
         _convert(paths)
     if paths or library or not fix:
         _validate(paths, library=library)
@@ -484,22 +482,6 @@ def _list_stale(places: Sequence[str], output_format: str) -> None:
     print_report(
         stale_report(map(load_or_library, dict.fromkeys(polity_ids)), today()), output_format
     )
-
-
-def _upgrade(paths: list[Path]) -> None:
-    """Upgrade files of an older format, or else the user's folder, and print what changes."""
-    from formateur.editing.upgrade import upgrade_file, upgrade_user_folder
-    from formateur.errors import RecordError
-    from formateur.record.library import user_folder
-
-    if not paths:
-        for change in upgrade_user_folder(today()):
-            print_text(change)
-        print_text(f"{user_folder()} has nothing of an older format.")
-    for path in paths:
-        with suppress(RecordError):  # the check that follows reports it
-            for change in upgrade_file(path, paths):
-                print_text(f"{path}: {change}")
 
 
 def _convert(paths: list[Path]) -> None:

@@ -64,7 +64,6 @@ def update_release(source: str, *, yes: bool) -> None:
 
 
 def _install(store: "Store", source: str, ask: "Callable[[Release], None]") -> "Release":
-    from formateur.deprecation import Deprecation
     from formateur.errors import FormateurError
     from formateur.record.library import user_record
     from formateur.releases.installation import archive_address, fetch_archive, prepare
@@ -84,7 +83,6 @@ def _install(store: "Store", source: str, ask: "Callable[[Release], None]") -> "
             print_text(
                 f"  Your own events are merged with it. Afterwards: formateur check {polity_id}"
             )
-    Deprecation.ARCHIVE.warn()
     ask(candidate.release)
     is_new_address = address not in ("", store.state().address)
     store.switch(candidate.release, address=address)

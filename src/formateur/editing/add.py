@@ -17,18 +17,15 @@ from formateur.editing.writing import (
     cite_source,
     describe_record,
 )
-from formateur.errors import FormateurError, Problem, RecordError, SentenceError
+from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import count, format_date
 from formateur.frozen import frozen_dataclass
 from formateur.record.contradictions import QUALIFIERS, superseded_commitments
 from formateur.record.descriptions import describe_entry, describe_last_step
-from formateur.record.event import KINDS, entries_of, sort_entries
-from formateur.record.formation import Formation
-from formateur.record.schema import OverlayFile
+from formateur.record.event import KINDS, entries_of
 from formateur.record.situation import Situation
-from formateur.record.yaml_document import Document
-from formateur.storage.checks.validation import raise_on_errors, record_problems
-from formateur.storage.event_log import explicit_entry, unique_name, validate_event
+from formateur.storage.checks.validation import record_problems
+from formateur.storage.event_log import explicit_entry, validate_event
 from formateur.storage.overlays.pairing import is_same_event, size_of_event
 from formateur.syntax.parser import ParsedSentence, add_people, build_event, parse_free_text
 from formateur.voting.scalars import FrozenModel, Source, parse_date
@@ -86,7 +83,7 @@ class Proposal:
 def propose_event(
     name: str,
     day: date,
-    sentence: str | ParsedSentence | TypedEvent,
+    sentence: str | TypedEvent,
     source: Mapping[str, str | None],
     extra_keys: Mapping[str, str | None] | None = None,
     *,
@@ -101,7 +98,7 @@ def propose_event(
     name
         The id of a polity or formation in the library, or the path of a formation file.
     day, sentence
-        When the event happened, and what happened: as text, already parsed, or typed.
+        When the event happened, and what happened: as text, or typed.
     source
         ``url`` is an address, or the id of a source that the record has. ``title``, ``publisher``
         and ``date`` describe a new source.
@@ -222,37 +219,6 @@ def _content(entry: Data) -> tuple[str, Any]:
     return event.kind, {**body, "id": None} if event.what.ref else body
 
 
-def apply_sentence(formation: Formation, day: date, sentence: str | ParsedSentence) -> Formation:
-    """Return a formation with one more event, validated as in ``propose_event`` but in memory.
-
-    The event goes into a new overlay and cites a placeholder source.
-
-    Raises
-    ------
-    FormateurError
-        If the sentence cannot be parsed, or the event is inconsistent with the record.
-    """
-    formation = formation.extend_to(day)
-    situation = formation.on(day, known=date.max)
-    name = unique_name("proposed", {*formation.documents, *formation.sources})
-    wording, parsed = _interpret(sentence, situation)
-    entries = _build_entries(wording, parsed, {}, situation)
-    events = [validate_event({**entry, "sources": [name]}, wording) for entry in entries]
-    overlay = OverlayFile(overlay=name, polity=formation.id, parties=dict(parsed.parties))
-    updated = replace(
-        formation,
-        entries=sort_entries([*formation.entries, *entries_of(events, name)]),
-        sources={**formation.sources, name: Source(title="A report")},
-        people={**formation.people, **parsed.people},
-        documents={**formation.documents, name: Document(name, "", {})},
-        overlays={**formation.overlays, name: overlay},
-    )
-    if violations := updated.on(day, known=date.max).forbidden[len(situation.forbidden) :]:
-        raise SentenceError(wording, violations[0].message)
-    raise_on_errors(record_problems(updated, header=False))
-    return updated
-
-
 def _definitions(parsed: ParsedSentence, situation: Situation) -> tuple[Data, Data]:
     """Return the people and the parties that a sentence brings in, as a file has them."""
     known = situation.formation.known_people  # somebody of another range keeps their definition
@@ -266,13 +232,11 @@ def _as_data(models: Mapping[str, FrozenModel]) -> Data:
     }
 
 
-def _interpret(
-    sentence: str | ParsedSentence | TypedEvent, situation: Situation
-) -> tuple[str, ParsedSentence]:
-    """Return an event both as text and parsed, given any form."""
+def _interpret(sentence: str | TypedEvent, situation: Situation) -> tuple[str, ParsedSentence]:
+    """Return an event both as text and parsed, given either form."""
     if isinstance(sentence, str):
         return sentence, complete_election(parse_free_text(sentence, situation), situation)
-    parsed = sentence.interpret(situation) if isinstance(sentence, TypedEvent) else sentence
+    parsed = sentence.interpret(situation)
     return parsed.describe(situation), parsed
 
 

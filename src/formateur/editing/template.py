@@ -1,13 +1,9 @@
-"""Starter files for ``formateur new``: formations, constitutions and overlays that pass ``check``.
-
-A new formation has the real seats and government wherever the library has them.
-"""
+"""Templates for ``formateur new``: made-up formations, constitutions and overlays."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import field
 from datetime import date
-from itertools import chain
 from pathlib import Path
 from typing import Any
 
@@ -15,14 +11,12 @@ from pydantic import TypeAdapter, ValidationError
 
 from formateur.constitution.outline import Outline, complete_outline, expand_outline
 from formateur.constitution.procedure import Procedure
-from formateur.deprecation import Deprecation
-from formateur.editing.starting_point import StartingPoint, find_starting_point
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import capitalize, fold_text, format_date
 from formateur.frozen import frozen_dataclass
 from formateur.record.countries import find_place, nearest_country
 from formateur.record.formation import Formation
-from formateur.record.library import EXAMPLES, LIBRARY, constitution_files, library_constitutions
+from formateur.record.library import EXAMPLES, library_constitutions
 from formateur.record.release import PACKAGED
 from formateur.record.schema import FORMAT
 from formateur.storage.checks.header_checks import NOTES_SOURCE
@@ -30,8 +24,6 @@ from formateur.storage.files import load_constitution
 from formateur.storage.formats.atomic_write import has_content, save_new
 from formateur.storage.formats.yaml_edit import to_flow_yaml
 from formateur.storage.lookup import YEAR, find_polity
-from formateur.storage.polities import PolityFolder, library_polity
-from formateur.voting.references import find_references
 from formateur.voting.scalars import FileId
 
 FICTIONAL_NOTE = "All in it is made up: put your facts in."
@@ -43,10 +35,6 @@ USUAL_RULES: dict[str, Any] = {
     "censure": "more than 1/2 of members",
 }
 MISSPELLING_SIMILARITY = 0.85  # difflib ratio: Germny is Germany, and Tasmania is not Tanzania
-OUTLINE_HEADER = """\
-# The rules of today in outline, not the whole constitution: compare them with its text.
-# Where the outline is silent, a vote that is tied or lost is held again.
-"""
 # How many levels under each top-level key are written in block style, one key to a line.
 BLOCK_DEPTHS = {
     "parties": 1,
@@ -107,95 +95,55 @@ def new_formation(
     election: date | None = None,
     constitution: str | None = None,
 ) -> Template:
-    """Return a starter file for a formation, filled in from the library where possible.
+    """Return a formation's file with made-up parties, for a place or rules of one's own.
 
     Parameters
     ----------
     place_text
-        A country or a region, optionally with a year, which stands for the last day of that year.
-        One that the library lacks gets made-up seats and rules, to be replaced.
+        The place, optionally with a year, which stands for the last day of that year.
     today
         The current date.
-    day
-        The date whose state the file starts from; by default ``today``. A future date is taken as
-        an election date.
-    election
-        Start instead from the parliament elected on this date.
+    day, election
+        The day of the election, given in either way; by default ``today``.
     constitution
-        An id or a path. The default is the first that exists of: a file ``COUNTRY-YEAR.yaml`` in
-        the working directory, the library's constitution, an outline of the rules.
+        An id or a path. The default is a file ``PLACE-YEAR.yaml`` in the working directory, and
+        else a companion file with made-up rules.
 
     Raises
     ------
     FormateurError
-        If the dates conflict, or the place is spelt almost as one of the library.
+        If the dates conflict; or if there is no such constitution and the library has the place,
+        or one that is spelt almost alike.
     """
-    day, election = _starting_days(place_text, today, day, election)
-    place = YEAR.sub("", place_text).strip(" -")
-    reference_day = election or day or today
-    if own := constitution or _find_local_constitution(_slug(place)):
-        procedure = load_constitution(own).on(reference_day)
-        try:
-            start = _starting_point(place, day, election)
-        except FormateurError:
-            return _fictional_template(
-                _formation_id(place, reference_day), procedure, reference_day
-            )
-        return _own_rules_template(start, procedure, reference_day)
-    known = find_place(place)
-    if not (known and known.has_government):
-        return _region_template(known.name if known else place, reference_day)
-    start = _starting_point(place, day, election)
-    name = _formation_id(start.polity.id, reference_day)
-    if not election and _is_followed_wait(start):
-        return copy_formation(name, start.situation.formation)
-    return _library_rules_template(name, start)
-
-
-def _starting_days(
-    place_text: str, today: date, day: date | None, election: date | None
-) -> tuple[date | None, date | None]:
-    """Return the day or else the election that a file starts from; neither for the present."""
     if day and election:
         raise FormateurError("give a day or --election, not both: the file begins on one of them")
-    if day and day > today:
-        return None, day
+    place = YEAR.sub("", place_text).strip(" -")
+    rules = constitution or _find_local_constitution(_slug(place))
+    known = find_place(place)
+    if known and known.has_government and not rules:
+        name = find_polity(place)
+        raise FormateurError(
+            f"{capitalize(known.name)} is on record, and 'new' no longer copies a record. "
+            f'Add what it lacks: formateur add {name} "what happened" --source URL; '
+            f"or begin a file to pass on: formateur new overlay {name}"
+        )
+    first_day = election or day or _day_named_in(place_text, today)
+    if rules:
+        procedure = load_constitution(rules).on(first_day)
+        return _fictional_template(_formation_id(place, first_day), procedure, first_day)
+    return _region_template(known.name if known else place, first_day)
+
+
+def _day_named_in(place_text: str, today: date) -> date:
+    """Return the last day so far of the year in ``place_text``; ``today`` if it has none."""
     year = YEAR.search(place_text)
-    if day or election or not year:
-        return day, election
+    if not year:
+        return today
     if int(year[0]) > today.year:
         raise FormateurError(
             f"{year[0]} is still to come; give the day of its election: --election DATE"
         )
-    return min(date(int(year[0]), 12, 31), today), None
-
-
-def _starting_point(place: str, day: date | None, election: date | None) -> StartingPoint:
-    start = find_starting_point(library_polity(find_polity(place)), day, election)
-    Deprecation.COPIED_RECORD.warn()
-    return start
-
-
-def _is_followed_wait(start: StartingPoint) -> bool:
-    return start.situation.formation.is_day_by_day and not start.situation.state.government_since
-
-
-def _own_rules_template(start: StartingPoint, procedure: Procedure, day: date) -> Template:
-    """Return a file under a user's rules: with the library's seats, if they fit."""
-    name = _formation_id(start.polity.id, day)
-    if start.fills_chambers(procedure):
-        return _factual_template(name, start, procedure)
-    return _fictional_template(name, procedure, day)
-
-
-def _library_rules_template(name: str, start: StartingPoint) -> Template:
-    """Return a file under the constitution of its time if the seats fit, else under an outline."""
-    constitutions = constitution_files(LIBRARY / start.polity.id)
-    if earlier := [key for key in constitutions if int(key[-4:]) < start.day.year]:
-        procedure = load_constitution(earlier[-1]).on(start.day, known=date.max)
-        if start.fills_chambers(procedure):
-            return _factual_template(name, start, procedure)
-    return _outline_template(name, start)
+    return min(date(int(year[0]), 12, 31), today)
 
 
 def _slug(text: str) -> str:
@@ -220,74 +168,10 @@ def _find_local_constitution(place: str) -> str | None:
     return None
 
 
-def _factual_template(name: str, start: StartingPoint, procedure: Procedure) -> Template:
-    """Return a starter file with the real seats and government of a starting point."""
-    caveats = [f"To be corrected: {caveat}." for caveat in start.caveats(procedure)]
-    return Template(
-        name,
-        _format_formation({"formation": name, **start.header_data(procedure)}, start.day, caveats),
-        caveats,
-    )
-
-
-def copy_formation(name: str, formation: Formation) -> Template:
-    """Return a formation of the library as a self-contained file with a new id and all its events.
-
-    While a government is being formed, the seats alone would not say which step is pending.
-    """
-    events = [entry.event for entry in formation.entries]
-    header = formation.file.model_dump(mode="json", by_alias=True, exclude_defaults=True)
-    # In the library, an election or a count brings in a party by naming it.
-    references = chain(*map(find_references, (*formation.file.earlier, *events)))
-    named = {reference.name for reference in references}
-    formed = {getattr(event.what, "forms", None) for event in events}
-    for party_id in sorted(
-        named & formation.known_parties.keys() - formed - {*formation.file.blocs}
-    ):
-        party = formation.known_parties[party_id].model_dump(mode="json", exclude_defaults=True)
-        header["parties"].setdefault(party_id, party)
-    header |= {"formation": name, "earlier": [event.to_data() for event in formation.file.earlier]}
-    header |= {"customs": formation.documents[""].data.get("customs")}
-    header |= {"until": None, "as_of": formation.ends}
-    header.pop("events", None)
-    data = {key: value for key, value in {"format": FORMAT, **header}.items() if value}
-    data["events"], data["sources"] = [event.to_data() for event in events], data.pop("sources")
-    text = _format_yaml(data)
-    note = (
-        "The library follows this formation day by day: "
-        f"this is a copy of {formation.id}, with all its events."
-    )
-    return Template(name, text, [note])
-
-
-def _outline_template(name: str, start: StartingPoint) -> Template:
-    """Return a starter file with a companion constitution generated from the country's outline."""
-    polity, rules_id = start.polity, f"{name}-rules"
-    outline = PolityFolder(LIBRARY / polity.id).outline(polity, date.max)
-    office = polity.file.head_of_government.title_on(start.day)
-    raw = expand_outline(outline, country=polity.name, chambers=polity.file.chambers, office=office)
-    seats = start.seat_source
-    raw["chambers"]["lower"]["members"] = seats.composition().whole.members
-    upper = raw["chambers"].pop("upper", None)
-    members = sum(split.get("upper", 0) for split in (*seats.seats.values(), seats.vacant))
-    if upper and (members := members or int(upper["members"])):
-        raw["chambers"]["upper"] = {**upper, "members": members}
-    raw = {"format": FORMAT, **complete_outline(raw, outline.cite), "constitution": rules_id}
-    raw = _drop_empty(raw)
-    template = _factual_template(name, start, Procedure.model_validate(raw))
-    note = "The rules are those of today, in outline: compare them with the constitution."
-    return Template(
-        name,
-        template.text,
-        [*template.notes, note],
-        {f"{rules_id}.yaml": OUTLINE_HEADER + _format_yaml(raw)},
-    )
-
-
 def _region_template(place: str, day: date) -> Template:
     """Return a starter file for a place that the library lacks, with rules to be replaced."""
     if not place:
-        raise FormateurError("name a place before the year: formateur new Italy 2020")
+        raise FormateurError("name a place before the year: formateur new Catalonia 2020")
     if not re.match("[a-z]", _slug(place)):
         raise FormateurError(f"{place!r} is no place of the library; name it in Latin letters")
     if not find_place(place) and (similar := nearest_country(place, cutoff=MISSPELLING_SIMILARITY)):
@@ -335,7 +219,7 @@ def _fictional_template(name: str, procedure: Procedure, day: date) -> Template:
         "parties": parties,
         "people": {"amber": {"name": "Ada Amber", "party": "reds"}},
     }
-    return Template(name, _format_formation(data, day, [FICTIONAL_NOTE]))
+    return Template(name, _format_formation(data, day))
 
 
 def new_constitution(title: str) -> Template:
@@ -397,47 +281,20 @@ def _validate_id(name: str) -> str:
 # --- as text --------------------------------------------------------------------------------------
 
 
-def _format_formation(data: Mapping[str, Any], day: date, caveats: Sequence[str]) -> str:
-    """Return a formation file's YAML text, ending with commented-out sample events."""
+def _format_formation(data: Mapping[str, Any], day: date) -> str:
+    """Return a formation file's YAML text, ending with a sample event in a comment."""
     header = _drop_empty({"format": FORMAT, **data})
-    header["sources"] = {**header.get("sources", {}), NOTES_SOURCE: {"title": "My notes"}}
-    comments = "".join(f"# {caveat}\n" for caveat in caveats)
+    header["sources"] = {NOTES_SOURCE: {"title": "My notes"}}
     lines = [
-        _format_yaml(header).replace("\nparties:", f"\n{comments}parties:"),
-        "# What happens: a day and a sentence, as in these made-up ones.",
+        _format_yaml(header).replace("\nparties:", f"\n# {FICTIONAL_NOTE}\nparties:"),
+        "# What happens: a day and a sentence, as in this made-up one.",
         "# Where you read it goes on the next line, and into the sources above.",
         "# Then 'formateur check --fix FILE' converts the sentences to keys.",
         "events:",
+        f"  # - {day}: The Reds will take no part in a government with the Blues.",
+        f"  #   sources: [{NOTES_SOURCE}]",
     ]
-    for sentence in _sample_sentences(header):
-        entry = to_flow_yaml({day: capitalize(sentence)})[1:-1]
-        lines += [f"  # - {entry}", f"  #   sources: [{NOTES_SOURCE}]"]
     return "\n".join(lines) + "\n"
-
-
-def _sample_sentences(header: Mapping[str, Any]) -> Iterator[str]:
-    """Yield example event sentences that use the parties and people of a new formation file."""
-    parties = {
-        party_id: party
-        for party_id, party in header["parties"].items()
-        if not party.get("independents")
-    }
-    names = {
-        party_id: f"{party.get('article', '')} {party.get('short', party['name'])}".strip()
-        for party_id, party in parties.items()
-    }
-    cabinet = [
-        party_id
-        for party_id in names
-        if party_id in header.get("government", {}).get("cabinet", ())
-    ]
-    if cabinet:
-        yield f"{names[cabinet[:2][-1]]} leaves the cabinet."
-    if "holders" in header:
-        yield f"{next(iter(header['people'].values()))['name']} resigns."
-    if len(names) > 1:
-        first, second, *_ = names.values()
-        yield f"{first} will take no part in a government with {second}."
 
 
 def _drop_empty(data: Any) -> Any:
@@ -462,7 +319,7 @@ def _format_lines(key: str, value: Any, depth: int) -> Iterator[str]:
         yield f"{key}:"
         for child_key, child in value.items():
             yield from (f"  {line}" for line in _format_lines(child_key, child, depth - 1))
-    elif key in ("ballots", "earlier", "events", "customs"):
+    elif key == "ballots":
         yield f"{key}:"
         yield from (f"  - {to_flow_yaml(entry)}" for entry in value)
     else:

@@ -1,6 +1,6 @@
 """Append events to a user's file, validated while its lock is held.
 
-``add``, ``update``, ``read`` and the browser each make an `Addition`. The library's files are never
+``add``, ``update``, assistants and forms each make an `Addition`. The library's files are never
 changed, and the rest of the user's file is preserved byte for byte, comments included.
 """
 

@@ -90,21 +90,6 @@ ElectoralSystem:
   source: Where it was read.
 Outline:
   quorum: 'How many must be present, such as: more than 1/2 of members.'
-AuditFile:
-  audit: 'Its id: the file''s name without .yaml.'
-  title: What readers call it.
-  formation: The formation of the library that it is held against.
-  report: 'The report: title, publisher, date, url.'
-  claims: What the report says and leaves out, one entry each.
-  sources: Sources that the formation does not have, by id.
-Claim:
-  id: A short name for it.
-  says: What the report says, in your words.
-  omits: What the report leaves out, in your words.
-  verdict: agrees, differs or not on record; for what the report says, not for what it leaves out.
-  why: What the verdict rests on.
-  events: 'Ids of events or commitments of the formation, or a day and a kind: 2022-02-07 ballot.'
-  shows: 'Figures worked out for a day: quota, seats, sitting or brief.'
 OverlayFile:
   overlay: 'The id of the overlay: output is marked with it.'
   polity: The id of the polity over which it is laid, or that of a formation file of your own.
@@ -171,11 +156,6 @@ Fact:
   either: "true: one of them is enough."
   office: So if this office …
   in: … is held by one of these.
-ComputedFigure:
-  quota: 'The number that a ballot needs: STEP or STEP.BALLOT.'
-  seats: The seats of a party or bloc.
-  sitting: What came of the sitting for a step.
-  brief: A part of the brief of that day, such as headline.
 Source:
   title: What it is called.
   publisher: Who published it.

@@ -4,66 +4,44 @@ A reading gives the latest ballot, the record's meaning for each figure of the r
 report leaves out, and where things stood. It never says that a report is right.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import date
 from functools import cached_property
-from pathlib import Path
 from typing import Any
 
 from formateur.analysis.findings.defeats import decisive_ballot
-from formateur.errors import FormateurError
 from formateur.formatting import capitalize
 from formateur.frozen import frozen_dataclass
-from formateur.news.article import Article, open_article, remove_controls
-from formateur.news.audit_report import Audit, is_audit, load_audit
-from formateur.news.background import NEWS_AGE, Omission, find_omissions
-from formateur.news.context import ReportInContext
+from formateur.news.article import Article, remove_controls
+from formateur.news.background import NEWS_AGE, Omission, collect_sources, find_omissions
 from formateur.news.facts import RecordedFigure, ballot_facts, name_held_ballot, step_purpose
 from formateur.news.figures import FigureComparison, FigureStatus, compare_figures
-from formateur.news.language import detect_language, normalize
-from formateur.news.proposals import Proposal, ProposedEvent, RejectedEvent, propose_events
+from formateur.news.language import detect_language
 from formateur.news.subject import ArticleSubject, find_subject
 from formateur.news.text import ParsedText, parse_text
 from formateur.record.countries import country_in_sentence, country_of
 from formateur.record.formation import Formation
+from formateur.record.situation import Situation
+from formateur.report.answers.brief import brief
 from formateur.report.document.messages import format_day, phrase, say
-from formateur.report.document.sections import Passage, Section, Sentence, Table
+from formateur.report.document.reports import Report
+from formateur.report.document.sections import (
+    Lead,
+    Passage,
+    RecordNote,
+    Section,
+    Sentence,
+    Table,
+    walk,
+)
 from formateur.report.parts.news import describe_ballot
-from formateur.storage.audit import library_audits, read_audit
-from formateur.storage.files import load_formation
+from formateur.report.wording.assemble import cite
 from formateur.voting.scalars import WEB_URL, Source
 
+MAX_SOURCES = 2
 MAX_TITLE_CHARACTERS = 90
 FIGURE_COLUMNS = ("text", "context", "description")
-
-
-def read_report(
-    name: str | Path,
-    *,
-    formation: Formation | None = None,
-    day: date | None = None,
-    today: date | None = None,
-    overlays: Sequence[Path] = (),
-) -> "Reading | Audit":
-    """Return the reading of a report in a file (``-``: standard input), or an audit by its name.
-
-    The other parameters are those of `read_article`.
-
-    Examples
-    --------
-    >>> print(read_report("newarab-2022-02-07").headline)
-    The record contradicts two statements in this report.
-    """
-    if not is_audit(name):
-        article = open_article(str(name))
-        return read_article(article, formation=formation, day=day, today=today, overlays=overlays)
-    if formation or day:
-        raise FormateurError(
-            f"{name} is written by hand and names its formation and day itself; "
-            "leave out --place and --date"
-        )
-    return load_audit(name)
 
 
 def read_article(
@@ -72,7 +50,6 @@ def read_article(
     formation: Formation | None = None,
     day: date | None = None,
     today: date | None = None,
-    overlays: Sequence[Path] = (),
 ) -> "Reading":
     """Set a report beside the record of the formation that it is about.
 
@@ -82,8 +59,6 @@ def read_article(
         What it is about and when it was written. By default both are found from the text.
     today
         The day of a report that has no date and fits no day on record.
-    overlays
-        The user's files, to be added to a formation that is found from the text.
 
     Raises
     ------
@@ -93,10 +68,6 @@ def read_article(
     text = remove_controls(article.text)
     language = detect_language(text)
     subject = find_subject(text, language, day=day or article.day, formation=formation, today=today)
-    if overlays and not formation:
-        subject = replace(
-            subject, formation=load_formation(subject.formation.id, overlays=overlays)
-        )
     url = _one_line(article.url) or ""
     source = Source(
         title=_one_line(article.heading(MAX_TITLE_CHARACTERS)) or phrase("reading-untitled"),
@@ -125,28 +96,84 @@ class BallotSummary:
 
 
 @frozen_dataclass(eq=False)
-class Reading(ReportInContext):
-    """A report beside the record. ``proposals`` is None unless a language model was asked."""
+class Reading:
+    """A news report (``source``) beside the ``situation`` of the day on which it was written."""
 
+    source: Source
+    situation: Situation
     subject: ArticleSubject
     text: ParsedText
     language: str
-    proposals: tuple[Proposal, ...] | None = None
-
-    def ask_model(self, model: str | None, address: str | None = None) -> "Reading":
-        """Return the reading with the events that a model proposes; see `propose_events`."""
-        proposals = propose_events(self.text, self.subject.formation, self.day, model, address)
-        return replace(self, proposals=proposals)
 
     @property
-    def proposed(self) -> list[ProposedEvent]:
-        """The proposals that passed validation."""
-        return [item for item in self.proposals or () if isinstance(item, ProposedEvent)]
+    def day(self) -> date:
+        """The day of the report, which may be after the record has ended."""
+        return self.source.date or self.situation.day
 
     @property
-    def rejected(self) -> list[RejectedEvent]:
-        """The proposals that failed validation."""
-        return [item for item in self.proposals or () if isinstance(item, RejectedEvent)]
+    def headline(self) -> str:
+        """The first sentence of the answer."""
+        return self.lead[0].text
+
+    @property
+    def summary(self) -> str:
+        """The sentences under the headline."""
+        return " ".join(sentence.text for sentence in self.lead[1:])
+
+    @cached_property
+    def brief(self) -> Report:
+        """The brief of that day."""
+        return brief(self.situation)
+
+    @property
+    def situation_summary(self) -> Passage:
+        """Where things stood: the lead of the brief."""
+        title = phrase("reading-situation", date=format_day(self.situation.day))
+        return Passage("situation", title, self.brief.lead)
+
+    @cached_property
+    def sources(self) -> dict[str, Source]:
+        """Every source that may be cited, by id."""
+        # Only the omissions cite earlier formations.
+        cited = {name for omission in self.omissions for name in omission.sentence.sources}
+        return collect_sources(self.situation, cited)
+
+    def cite(self, source_ids: Iterable[str]) -> tuple[str, ...]:
+        """Return the first of some source ids; a later account only if none is of the time."""
+        ids = [*dict.fromkeys(source_ids)]
+        of_the_time = [key for key in ids if (self.sources[key].date or date.max) <= self.day]
+        return tuple((of_the_time or ids)[:MAX_SOURCES])
+
+    @cached_property
+    def report(self) -> Report:
+        """The answer, with the ``answer`` of that day's brief and its note on the record."""
+        formation = replace(self.situation.formation, sources=self.sources)
+        about = {
+            "formation": formation.id,
+            "date": self.day.isoformat(),
+            "is_date_guessed": self.is_day_guessed,
+            "language": self.language,
+        }
+        findings = tuple(self._sections())
+        told = {item.tag for item in walk(findings) if isinstance(item, Sentence)} - {None}
+        unused = tuple(sentence for sentence in self.brief.lead if sentence.tag not in told)
+        sections = (
+            Lead(self.lead),
+            *findings,
+            Table("", [self.source.model_dump(mode="json") | about], {}, topic="report"),
+            replace(self.situation_summary, sentences=unused),
+            *self.brief.find(RecordNote),
+        )
+        return replace(
+            self.brief,
+            kind="read",
+            title=phrase(
+                "reading-dateline", formation=formation.file.title, date=format_day(self.day)
+            ),
+            sections=sections,
+            sources=cite(replace(self.situation, formation=formation), sections),
+            lists_sources=True,
+        )
 
     @property
     def is_day_guessed(self) -> bool:
@@ -200,16 +227,6 @@ class Reading(ReportInContext):
         """What the report leaves out."""
         return [] if self.has_only_outcomes else find_omissions(self.text, self.situation, self.day)
 
-    @cached_property
-    def audit(self) -> str | None:
-        """The name of the library's hand-checked page on this very report, if it has one."""
-        text = normalize(f"{self.source.title} {self.text.text}")
-        for name in (name for name in library_audits() if name.endswith(str(self.day))):
-            report = read_audit(name)[0].report
-            if report.url == self.source.url or normalize(report.title) in text:
-                return name
-        return None
-
     @property
     def omissions_title(self) -> str:
         """The heading over the omissions, which rest partly on English words."""
@@ -222,8 +239,6 @@ class Reading(ReportInContext):
         if self.is_day_guessed:
             day = format_day(self.subject.day)
             sentences.append(say("reading-day", certainty=self.subject.certainty, date=day))
-        if self.audit:
-            sentences.append(say("reading-audit", name=self.audit))
         return (*sentences, say("reading-caveat")) if self.figures else tuple(sentences)
 
     def _describe_comparison(self) -> Iterator[Sentence]:
@@ -241,13 +256,6 @@ class Reading(ReportInContext):
         else:
             yield say("reading-figures", number=len(self.figures))
 
-    def _source_ids(self) -> Iterator[str]:
-        for omission in self.omissions:  # only these cite earlier formations
-            yield from omission.sentence.sources
-
-    def _about(self) -> dict[str, object]:
-        return {"is_date_guessed": self.is_day_guessed, "language": self.language}
-
     def _sections(self) -> Iterator[Section]:
         for place, ballot in enumerate(self.ballots):
             counts = (
@@ -258,7 +266,6 @@ class Reading(ReportInContext):
         yield self._figure_table()
         if omissions := tuple(self._cited(omission.sentence) for omission in self.omissions):
             yield Passage("omissions", self.omissions_title, omissions, is_list=True)
-        yield from self._proposal_passages()
         yield from (Table("", rows, {}, topic=topic) for topic, rows in self._rows().items())
 
     def _cited(self, sentence: Sentence) -> Sentence:
@@ -287,27 +294,6 @@ class Reading(ReportInContext):
             "sources": self.cite(fact.sources if fact else ())[:1],
         }
 
-    def _proposal_passages(self) -> Iterator[Passage]:
-        proposed = [
-            say(
-                "reading-proposal",
-                date=format_day(event.day),
-                description=event.description,
-                quote=event.quote,
-                effect=event.effect,
-            )
-            for event in self.proposed
-        ]
-        rejected = [
-            say("reading-rejection", proposal=item.proposal, reason=capitalize(item.reason))
-            for item in self.rejected
-        ]
-        if self.proposals == ():
-            proposed = [say("reading-no-proposal")]
-        for topic, sentences in (("proposed", proposed), ("rejected", rejected)):
-            if sentences:
-                yield Passage(topic, _title(topic), tuple(sentences), is_list=True)
-
     def _rows(self) -> dict[str, list[dict[str, Any]]]:
         """Return the tables that are only for programs, by topic."""
         return {
@@ -324,12 +310,6 @@ class Reading(ReportInContext):
                 }
                 for o in self.omissions
             ],
-            "proposed": [
-                {"date": e.day.isoformat(), "event": e.fields, "description": e.description}
-                | {"quote": e.quote, "effect": e.effect}
-                for e in self.proposed
-            ],
-            "rejected": [{"proposal": r.proposal, "reason": r.reason} for r in self.rejected],
         }
 
 

@@ -163,7 +163,7 @@ def user_poll_file(polity: str) -> Path:
 
 
 def outdated_user_files() -> list[Path]:
-    """Return the files that format 1 kept in the user's folder; only ``check --fix`` reads them."""
+    """Return the files that format 1 kept in the user's folder, which nothing reads."""
     patterns = ("governments.csv", "chambers.csv", "cases/[!.]*.yaml")
     return [path for pattern in patterns for path in sorted(user_folder().glob(pattern))]
 

@@ -15,7 +15,6 @@ MAX_EVENTS = 10  # of one polity that are listed as new, and as removed
 POLITY_TOPICS = {"*/constitution*": "the rules", "polls/*": "the polls"}
 SHARED_TOPICS = {
     "*.txt": "the notes on licences and credits",
-    "audits/*": "the checked reports",
     "front.yaml": "the site's example",
     "party-classes.yaml": "the classification of parties",
     "places.yaml": "the names of places",

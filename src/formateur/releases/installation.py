@@ -25,7 +25,7 @@ from formateur.storage.archive import (
 )
 
 # Users' files and links name polities, formations and constitutions, so these may not vanish.
-OPTIONAL_FILE = re.compile(r"audits/.*|.*(\.csv|\.examples\.yaml|/constitution\.yaml)")
+OPTIONAL_FILE = re.compile(r".*(\.csv|\.examples\.yaml|/constitution\.yaml)")
 Progress = Callable[[str, float], None]  # a step, and how much of its stage is then done, of 1
 
 

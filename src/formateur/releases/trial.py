@@ -16,7 +16,6 @@ from pathlib import Path
 from typing import Literal
 
 from formateur.errors import FormateurError
-from formateur.news.reading import read_report
 from formateur.record.countries import (
     PLACES,
     countries,
@@ -39,7 +38,6 @@ from formateur.releases.changes import describe_polity, describe_shared
 from formateur.releases.prefill import fill_polity, fill_shared
 from formateur.report.answers.brief import brief
 from formateur.storage.archive import Archive
-from formateur.storage.audit import library_audits
 from formateur.storage.file_checks import check_file
 from formateur.storage.files import load_formation
 from formateur.storage.formats.yaml_reader import read_yaml
@@ -109,7 +107,7 @@ def _changed_files(old: Path) -> dict[str, list[str]]:
     for name in sorted({name for name, _ in before.items() ^ after.items()}):
         folder, _, file = name.rpartition("/")
         owner = file.partition(".")[0] if name.endswith(".csv") else folder
-        changed[SHARED if owner in ("audits", "polls") else owner].append(name)
+        changed[SHARED if owner == "polls" else owner].append(name)
     return dict(sorted(changed.items()))
 
 
@@ -162,8 +160,6 @@ def _shared_problems() -> Iterator[str]:
         known = library_polity(polity_id).file.parties if polity_id in library_polities() else {}
         for party in sorted(parties.keys() - known.keys()):
             yield f"party-classes.yaml names the unknown party {party!r} of {polity_id}"
-    for name in library_audits():
-        read_report(name)
     lead = read_yaml(LIBRARY / "front.yaml").data["lead"]
     if lead["formation"] not in library_formations():
         yield "front.yaml names a formation that the record does not have"

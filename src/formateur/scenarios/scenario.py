@@ -15,7 +15,7 @@ from typing import Any
 
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
-from formateur.deprecation import Deprecation
+from formateur.dates import parse_day
 from formateur.errors import FormateurError, SentenceError, UnknownNameError, nearest
 from formateur.formatting import count, format_date, join_list
 from formateur.formatting import sentence as format_sentence
@@ -54,14 +54,7 @@ from formateur.syntax.parser import (
     complete_clause,
     parse_assumption,
 )
-from formateur.syntax.printed_lines import (
-    ISO_PREFIX,
-    find_conceded,
-    find_recorded_event,
-    find_restated,
-    strip_marks,
-    warn_if_pasted,
-)
+from formateur.syntax.restatements import find_conceded, find_restated
 from formateur.syntax.rule_patterns import describe_revocable_rules
 from formateur.voting.scalars import Source
 from votegames import allocate
@@ -75,6 +68,8 @@ SENTENCE_BOUNDARY = re.compile(
     r";(?! cabinet of)|(?<!\b[MD]r)(?<!\bMs)(?<!\bart)(?<!\. [A-Z])\. +"
     r"(?=[A-Z](?!\.)|\d+ [A-Za-z])"
 )
+DATE_PREFIX = re.compile(r"(\d{1,2} [A-Z][a-z]+ \d{4}): ")
+REPORT_MARKS = re.compile(r"\[(\d+|our reading|\w+ confidence|(partly )?unchecked)\]")
 Interpreter = Callable[[Situation], ParsedSentence]  # gives a typed event its meaning on a day
 SeatsByList = dict[tuple[str, ...], int]  # seats by electoral list, a tuple of party ids
 Results = Sequence[tuple[Data, Fraction]]
@@ -121,7 +116,7 @@ def assume(
     """Apply hypothetical events or rule changes to a situation, in order.
 
     Commitments that an assumption contradicts are lifted, and listed in ``Scenario.broken``. A
-    sentence may be a question ("What if …?") or a line of a report, and may have several clauses.
+    sentence may be a question ("What if …?"), and may have several clauses.
 
     Parameters
     ----------
@@ -167,7 +162,7 @@ def assume(
             if isinstance(assumption, Commitment):
                 commitments.append(assumption)
             elif isinstance(assumption, str):
-                for text in _split_sentences(strip_marks(assumption, situation), scenario.after):
+                for text in _split_sentences(_normalize(assumption, situation.day), scenario.after):
                     scenario = _assume_sentence(scenario, text, day)
             else:
                 scenario = _assume_event(scenario, assumption, day)
@@ -178,14 +173,23 @@ def assume(
     return scenario
 
 
+def _normalize(text: str, today: date) -> str:
+    """Return a text on one line, with a leading date in ISO form; refuse one that was pasted."""
+    if REPORT_MARKS.search(text):
+        remedy = "write 'route N', or a sentence without the marks in brackets"
+        raise SentenceError(text, f"a line pasted from a report is no longer read; {remedy}")
+    text = " ".join(text.split()).replace(" would have to ", " would ")
+    prefix = DATE_PREFIX.match(text)
+    if prefix and (day := parse_day(prefix[1], today)):
+        return f"{day} {text[prefix.end() :]}"
+    return text
+
+
 def _split_sentences(text: str, situation: Situation) -> list[str]:
-    """Split a text into sentences; a note, or a line copied from a report, is not split."""
+    """Split a text into sentences; a note, a poll or a commitment in force is not split."""
     parts = [part.strip() for part in SENTENCE_BOUNDARY.split(text) if part.strip()]
     is_whole = parts[1:] and (
-        text.startswith("Note")
-        or is_typed_poll(text)
-        or find_restated(text, situation)
-        or find_recorded_event(text, situation)
+        text.startswith("Note") or is_typed_poll(text) or find_restated(text, situation)
     )
     return [text] if is_whole else parts
 
@@ -234,25 +238,16 @@ def _assume_event(
 
 def _assume_sentence(scenario: Scenario, text: str, today: date) -> Scenario:
     """Return the scenario with one more sentence applied on its day, or refuse it whole."""
-    # Without a date, a line such as "The SPD leaves the cabinet" may be meant to happen again.
-    if re.match(ISO_PREFIX, text) and (entry := find_recorded_event(text, scenario.before)):
-        Deprecation.PASTED_LINE.warn()
-        return _restate(scenario, re.sub(ISO_PREFIX, "", text), entry)
     statement = strip_question(text)
     try:
-        if recognized := _assume_report_line(scenario, statement):
-            warn_if_pasted(statement, scenario.after)
-            return recognized
+        if restated := _assume_restatement(scenario, statement):
+            return restated
         event_day, sentence = _date_assumption(statement, today, scenario.before.requested_day)
         advanced = replace(scenario, after=_advance_to(scenario.after, max(today, event_day)))
         if understood := _assume_clauses(advanced, sentence):
             return understood
         raise _build_refusal(advanced, sentence)
     except SentenceError as error:
-        entry = find_recorded_event(text, scenario.before)
-        if entry and entry.event.kind != "cabinet":  # who has left cannot leave again
-            Deprecation.PASTED_LINE.warn()
-            return _restate(scenario, text, entry)
         error.text = text
         raise
 
@@ -276,10 +271,13 @@ def _restate(scenario: Scenario, text: str, entry: Entry) -> Scenario:
     )
 
 
-def _assume_report_line(scenario: Scenario, text: str) -> Scenario | None:
-    """Apply a line that restates or gives up a commitment in force; None if it is no such line."""
+def _assume_restatement(scenario: Scenario, text: str) -> Scenario | None:
+    """Apply a sentence that repeats or gives up a commitment in force; None if it does neither."""
     situation = scenario.after
-    active = find_restated(text, situation)
+    active, conceded = find_restated(text, situation), find_conceded(text, situation)
+    parsed = parse_assumption(text, situation) if active or conceded else None
+    if parsed is None:
+        return None
     if active and active.entry.overlay != WHAT_IF:
         terms = active.commitment
         if terms.level >= Firmness.PLEDGE or f"({terms.firmness})" in text:
@@ -287,13 +285,12 @@ def _assume_report_line(scenario: Scenario, text: str) -> Scenario | None:
         # Assuming a mere preference raises it to a pledge, so that it counts.
         firmer = ParsedSentence(({"changes": {"id": terms.id, "firmness": "pledge"}},))
         return replace(_assume_events(scenario, firmer, text), broken=scenario.broken)
-    if not (conceded := find_conceded(text, situation)):
+    if not conceded:
         return None
     events: list[Data] = [{"lifts": {"id": commitment_id}} for commitment_id in conceded]
     # "Would vote for" or "would come" says more than that an abstention or a boycott ends.
-    with suppress(SentenceError):
-        if (parsed := parse_assumption(text, situation)) and parsed.commitments:
-            return _assume_events(scenario, replace(parsed, events=(*events, *parsed.events)), text)
+    if parsed.commitments:
+        return _assume_events(scenario, replace(parsed, events=(*events, *parsed.events)), text)
     return _assume_events(scenario, ParsedSentence(tuple(events)), text)
 
 
@@ -316,9 +313,8 @@ def _assume_clauses(
 
 def _assume_clause(scenario: Scenario, text: str) -> Scenario | None:
     """Apply one clause; None if it matches no pattern."""
-    if recognized := _assume_report_line(scenario, text):
-        warn_if_pasted(text, scenario.after)
-        return recognized
+    if restated := _assume_restatement(scenario, text):
+        return restated
     if is_typed_poll(text):
         return _assume_poll(scenario, text)
     parsed = parse_assumption(text, scenario.after)

@@ -27,9 +27,8 @@ ARCHIVE_NAME = "record.zip"  # on a site
 MAX_FILES, MAX_PACKED_BYTES, MAX_UNPACKED_BYTES = 5000, 20_000_000, 60_000_000
 RECORD_FILE = re.compile(
     r"""LICENSE\.txt | (front|party-classes|places|world-regions)\.yaml
-    | audits/[a-z0-9-]{1,60}\.yaml
     | polls/(README\.txt | [a-z-]{1,60}\.(newest|weekly)\.csv)
-    | (?!(audits|cached|forecast|polls|schema|templates)/) [a-z][a-z-]{0,59}/
+    | (?!(cached|forecast|polls|schema|templates)/) [a-z][a-z-]{0,59}/
       (polity | history | constitution(-\d{4}(\.examples)?)? | \d{4}(-\d\d){0,2})\.yaml""",
     re.VERBOSE | re.ASCII,
 )

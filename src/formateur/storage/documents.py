@@ -18,7 +18,7 @@ from formateur.record.opening import history_within
 from formateur.record.polity import DayRange, Polity, PolityFile
 from formateur.record.schema import FormationFile
 from formateur.record.yaml_document import Document
-from formateur.storage.formats.versions import check_format, warn_of_sentences
+from formateur.storage.formats.versions import check_format
 from formateur.voting.scalars import FrozenModel
 
 File = TypeVar("File", bound=FrozenModel)
@@ -80,7 +80,6 @@ def parse_formation(
     # Imported here so that loading a cached formation does not import the sentence syntax.
     from formateur.storage.event_log import expand_sentences
 
-    warn_of_sentences(document)
     header = strip_sentences(document)
     file = validate_file(header, FormationFile, "formation")
     if header is document:
@@ -111,8 +110,8 @@ def validate_file(document: Document, model: type[File], kind: str) -> File:
     """
     check_format(document)
     if kind not in document.data:
-        kinds = ("overlay", "audit", "formation", "constitution")
-        problem = "names neither a formation, a constitution, an overlay nor an audit"
+        kinds = ("overlay", "formation", "constitution")
+        problem = "names neither a formation, a constitution nor an overlay"
         if present := [key for key in kinds if key in document.data]:
             problem = f"is {with_article(present[0])} file"
         message = f"{problem}; expected a key '{kind}: ID'"

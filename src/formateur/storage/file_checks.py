@@ -1,4 +1,4 @@
-"""Check a file of any kind: a polity, constitution, formation, overlay or audit."""
+"""Check a file of any kind: a polity, constitution, formation or overlay."""
 
 import re
 from collections.abc import Iterable
@@ -18,7 +18,6 @@ from formateur.record.library import (
 )
 from formateur.record.polity import Polity
 from formateur.record.yaml_document import Document
-from formateur.storage.audit import check_audit, warn_of_own_audit
 from formateur.storage.checks.validation import constitution_problems, record_problems
 from formateur.storage.files import (
     load_unchecked,
@@ -34,20 +33,20 @@ from formateur.storage.polity_checks import polity_problems
 
 
 def library_files() -> tuple[Path, ...]:
-    """Return the paths of the library's constitutions, polities and audits, in that order.
+    """Return the paths of the library's constitutions and polities, in that order.
 
     Files of examples are checked with their constitution, and histories and formations with their
     ``polity.yaml``.
     """
     constitutions = filter(None, map(library_path, library_constitutions()))
     polities = (LIBRARY / polity / POLITY_FILE for polity in library_polities())
-    return (*constitutions, *polities, *sorted((LIBRARY / "audits").glob("*.yaml")))
+    return (*constitutions, *polities)
 
 
 def check_file(
     path: Path, *, strict: bool = False, other_files: Iterable[Path] = ()
 ) -> list[Problem]:
-    """Validate a formation, overlay, constitution or audit file, and return all its problems.
+    """Validate a formation, overlay or constitution file, and return all its problems.
 
     Parameters
     ----------
@@ -88,8 +87,8 @@ def _check_by_kind(path: Path, *, strict: bool, other_files: Iterable[Path]) -> 
             *read_constitution(document), *read_examples(document), strict=strict
         )
     if "audit" in document.data:
-        warn_of_own_audit(path)
-        return check_audit(document)[2]
+        message = "audits are no longer read; give the report itself to 'formateur read'"
+        return [document.problem(("audit",), message, key=True)]
     if "overlay" in document.data:
         return _check_overlay(document, (*other_files, path.parent))
     return record_problems(load_unchecked(document))

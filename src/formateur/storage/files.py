@@ -43,7 +43,6 @@ from formateur.storage.documents import (
     validate_file,
     validate_schema,
 )
-from formateur.storage.formats.versions import warn_of_sentences
 from formateur.storage.formats.yaml_reader import MAX_BYTES, read_yaml
 from formateur.storage.lookup import (
     YAML_SUFFIXES,
@@ -163,8 +162,6 @@ def _with_overlays(polity: Polity, overlays: Overlays) -> Polity:
 def _with_cached_overlays(polity: Polity, paths: list[Path]) -> Polity:
     from formateur.storage.overlays.log import dump_merged, restore_merged
 
-    for path in paths:
-        warn_of_sentences(read_yaml(path))
     data = cached_for_user(polity.id, paths, lambda: dump_merged(_with_overlays(polity, paths)))
     return restore_merged(polity, data)
 

@@ -1,10 +1,10 @@
 """The sentence syntax: plain English sentences that stand for events and scenarios.
 
-The same sentences are stored in files, typed after ``add`` and ``--if``, and printed in answers.
+The same sentences are typed after ``add`` and ``--if``, and converted by ``check --fix``.
 ``parser`` is the entry point, and ``grammar`` defines the pattern language and its matcher. The
 ``*_patterns`` modules define the kinds of sentence, and the ``*_slots`` modules match the names,
 numbers and steps in them. ``normalization`` reduces a sentence of news prose to one that matches,
-and ``printed_lines`` recognises what reports print about the record.
+and ``restatements`` finds the commitments that a sentence repeats or gives up.
 """
 
 # Importing a module registers its slots and patterns; the manual lists them in this order.

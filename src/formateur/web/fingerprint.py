@@ -45,7 +45,7 @@ def _digests() -> Mapping[str, str]:
 
 def _owner(path: Path) -> str:
     """Return the polity on whose pages alone a file has an effect, or ``SHARED`` or ``ALL``."""
-    if path.parent.name == "audits" or path.name.endswith(EXAMPLES):
+    if path.name.endswith(EXAMPLES):
         return ALL
     # A history is shared: a wait is compared with those of all countries.
     is_own = path.parent.parent == LIBRARY and path.name != HISTORY_FILE

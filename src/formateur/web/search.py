@@ -21,7 +21,6 @@ from formateur.record.library import (
 )
 from formateur.record.situation import Situation
 from formateur.report.wording.naming import Names
-from formateur.storage.audit import library_audits
 from formateur.storage.files import load_or_library
 from formateur.storage.lookup import formation_headers
 from formateur.storage.polities import library_polity
@@ -34,7 +33,6 @@ PAGES = {
     "laws": "The rules, country by country",
     "since-1945": "Every parliament since 1945",
     "track-record": "The forecast's track record",
-    "reports": "Reports, checked by hand",
     "method": "Method",
     "coverage": "Coverage",
     "corrections": "Corrections",
@@ -213,8 +211,6 @@ def _pages() -> Iterator[SearchEntry]:
     for name in library_constitutions():
         title = f"Law of {_dated_title(name)}"
         yield SearchEntry(polity_id_of(name), "The rules", (title,), f"law-{name}")
-    for name in library_audits():
-        yield SearchEntry("", "A report, checked", (name,), name)
 
 
 def _parties() -> Iterator[SearchEntry]:

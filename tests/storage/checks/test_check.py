@@ -6,7 +6,6 @@ from pathlib import Path
 import pytest
 
 from formateur.constitution.constitution import Constitution
-from formateur.editing.template import copy_formation
 from formateur.errors import Problem, RecordError
 from formateur.record.formation import Formation
 from formateur.record.schema import FormationFile
@@ -15,7 +14,7 @@ from formateur.storage.documents import build_formation
 from formateur.storage.file_checks import check_file
 from formateur.storage.files import load, load_constitution
 from formateur.storage.formats.yaml_reader import parse_yaml
-from small import load_text
+from small import as_own_file, load_text
 from sweeps import FORMATIONS
 
 FOLDER = Path(__file__).parents[2] / "malformed"
@@ -167,7 +166,7 @@ def test_problems_of_an_overlay_are_at_their_place_in_it(tmp_path: Path) -> None
 
 
 def test_an_overlay_is_checked_against_the_formation_in_its_folder(tmp_path: Path) -> None:
-    own = copy_formation("arcadia", load("sweden-2018")).text
+    own = as_own_file("arcadia", load("sweden-2018"))
     (tmp_path / "arcadia.yaml").write_text(own, encoding="utf-8")
     (tmp_path / "mine.yaml").write_text("overlay: mine\npolity: arcadia\n", encoding="utf-8")
     assert check_file(tmp_path / "mine.yaml") == []

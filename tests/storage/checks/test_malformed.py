@@ -9,8 +9,6 @@ from threading import Thread
 
 import pytest
 
-from formateur.deprecation import redirect_warnings
-from formateur.editing.template import copy_formation
 from formateur.errors import FormateurError, RecordError
 from formateur.record.event import KINDS as EVENT_KINDS
 from formateur.record.inspection import Findings, Inspection
@@ -21,7 +19,7 @@ from formateur.storage.file_checks import check_file
 from formateur.storage.files import load, load_unchecked
 from formateur.storage.formats.yaml_reader import MAX_BYTES, parse_yaml, read_yaml
 from formateur.voting.references import Reference, ReferenceKind
-from small import load_text
+from small import as_own_file, load_text
 from sweeps import sweep
 
 FOLDER = Path(__file__).parents[2] / "malformed"
@@ -31,12 +29,11 @@ FILES = {path.stem.removesuffix(".examples") for path in FOLDER.glob("*.yaml")}
 NAMES = sorted(FILES - {*VALID})  # a new file is among them, so `make accept` writes its messages
 
 
-@redirect_warnings(lambda _: None)  # of audits
 def messages(name: str) -> list[str]:
     """Return the errors and warnings for a file in the working directory."""
     path = Path(f"{name}.yaml")
     try:
-        if path.read_text(encoding="utf-8").startswith(("constitution:", "audit:")):
+        if path.read_text(encoding="utf-8").startswith("constitution:"):
             return [str(problem) for problem in check_file(path)]
         return [str(problem) for problem in record_problems(load_unchecked(path))]
     except RecordError as error:
@@ -109,7 +106,7 @@ def test_a_file_may_come_through_a_pipe(name: str, tmp_path: Path) -> None:
         (tmp_path / "pipe.examples.yaml").symlink_to(examples)
         content = shipped.read_bytes()
     else:
-        content = copy_formation(name, load_unchecked(name)).text.encode()
+        content = as_own_file(name, load_unchecked(name)).encode()
     writer = Thread(target=lambda: pipe.write_bytes(content), daemon=True)
     writer.start()
     assert check_file(pipe) == []

@@ -13,10 +13,10 @@ from server_load import running
 
 import formateur as fm
 from formateur.cli import run
-from formateur.editing.template import copy_formation
 from formateur.web.server.routing import today
 from formateur.web.server.tools import polled_parties
 from formateur.web.views.polity_page import PolityPage
+from small import as_own_file
 
 pytestmark = pytest.mark.past_record
 
@@ -27,7 +27,7 @@ POLL = {"CDU/CSU": "26", "AfD": "25", "SPD": "14", "Greens": "12", "Left": "10.5
 @pytest.fixture(scope="module")
 def mine(tmp_path_factory: pytest.TempPathFactory) -> Path:
     path = tmp_path_factory.mktemp("home") / "mine.yaml"
-    path.write_text(copy_formation("mine", fm.load("germany-2025")).text, encoding="utf-8")
+    path.write_text(as_own_file("mine", fm.load("germany-2025")), encoding="utf-8")
     return path
 
 

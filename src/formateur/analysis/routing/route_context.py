@@ -11,7 +11,7 @@ from formateur.analysis.goals.implied import own_parties
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.goals.question import Question, build_question
 from formateur.analysis.program.solver import Solver
-from formateur.analysis.routing.route_costs import Chances, Pricing, RouteCosts, spectrum
+from formateur.analysis.routing.route_costs import Pricing, RouteCosts, spectrum
 from formateur.analysis.routing.routes import Route
 from formateur.frozen import frozen_dataclass
 from formateur.record.bargaining import alliances, collapsed_talks, current_talks, recent_leavers
@@ -66,12 +66,6 @@ class RouteContext:
         return self.needs_partners and self.question.chooses_cabinet
 
     @cached_property
-    def chances(self) -> Chances:
-        """Who would join whom, if the costs have a model of cabinets."""
-        model = self.costs.chances if self.question.chooses_cabinet else None
-        return model(self.situation) if model else {}
-
-    @cached_property
     def cache_key(self) -> Hashable:
         """All that the routes depend on, besides the question."""
         situation = self.situation
@@ -79,15 +73,12 @@ class RouteContext:
             (self.candidates, self.mandated, self.costs, self.shunned_parties, self._failed),
             (current_talks(situation)[1], *collapsed_talks(situation), recent_leavers(situation)),
             self._alliances,
-            tuple((party, *row.items()) for party, row in self.chances.items()),
         )
 
     def pricing(self, leader: Candidate | None) -> Pricing:
         """Return the costs of routes under one leader."""
         positions = self._positions_under(leader)
-        return Pricing(
-            self.solver.model, self.situation, leader, positions, self.costs, self.chances
-        )
+        return Pricing(self.solver.model, self.situation, leader, positions, self.costs)
 
     def _positions_under(self, leader: Candidate | None) -> tuple[tuple[int, MemberPosition], ...]:
         counts = self.solver.counts(leader or self.nearest)

@@ -3,10 +3,10 @@
 A cost is what the parties give up, and no probability: history often takes none of the routes.
 """
 
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import fields
 from functools import cached_property
-from math import inf, log
+from math import inf
 
 from formateur.analysis.counts.positions import MemberPosition
 from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate, party_of
@@ -15,7 +15,6 @@ from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.integer_program import Expression, linear_sum
 from formateur.analysis.program.model import Constraints, FormationModel, Mover
 from formateur.analysis.program.solver import ready_parties
-from formateur.deprecation import Deprecation
 from formateur.errors import ModelError
 from formateur.frozen import frozen_dataclass
 from formateur.record.commitment_terms import Candidacy, Commitment, Firmness, Holding
@@ -30,11 +29,6 @@ TIE_BREAKS = 50  # the last units of each term are its place in a fixed order
 LEFT_RIGHT_POINTS = 10
 CORDON = 3  # parties that have ruled one out; more add nothing to its cost
 SEATING_POINTS = 8.5  # the parties of a chamber seldom span the whole scale
-LEAST_CHANCE = 0.01  # a smaller chance adds nothing more to a cost
-LEADER_WEIGHT = 0.01  # of the log of a party's chance to lead: just enough to break ties
-
-Chances = Mapping[str, Mapping[str, float]]
-"""``chances[leader][party]``: that the first party leads a cabinet which the second is in."""
 
 
 @frozen_dataclass(slots=True)
@@ -79,10 +73,6 @@ class RouteCosts:
     across_the_floor, new_partner_size, successor_ceiling
         For a successor to a sitting government: the most points to a new partner, its least
         size as a fraction of ``full_size``, and the highest cost that is shown by default.
-    chances, surprise, kept_distance
-        A model of cabinets; none by default. Where it knows the leading party, an undeclared party
-        costs ``surprise`` times minus the log of its chance to join, and only ``kept_distance`` of
-        its distance (0 to 1). Ties then go to the likelier leader. Deprecated: removed in 2.0.
 
     Raises
     ------
@@ -118,14 +108,9 @@ class RouteCosts:
     across_the_floor: float = 3.5
     new_partner_size: float = 0.4
     successor_ceiling: float = 8.0
-    chances: Callable[[Situation], Chances] | None = None
-    surprise: float = 1.0
-    kept_distance: float = 0.0
 
     def __post_init__(self) -> None:
-        if self.chances is not None:
-            Deprecation.ROUTE_CHANCES.warn()
-        for name in (field.name for field in fields(self) if field.name != "chances"):
+        for name in (field.name for field in fields(self)):
             if not 0 <= (weight := getattr(self, name)) < inf:
                 raise ModelError(f"{name} is {weight}; give a finite number, 0 or more")
         if self.full_size == 0:
@@ -161,7 +146,7 @@ class Pricing:
     """The objective and the bounds of a search for routes under one leader.
 
     ``leader`` is None where no one person is voted on. ``positions`` are those under that leader,
-    each with the index of its vote. ``chances`` is empty where no model of cabinets is used.
+    each with the index of its vote.
     """
 
     model: FormationModel
@@ -169,7 +154,6 @@ class Pricing:
     leader: Candidate | None
     positions: tuple[tuple[int, MemberPosition], ...]
     costs: RouteCosts
-    chances: Chances
 
     @cached_property
     def objective(self) -> Expression:
@@ -196,9 +180,6 @@ class Pricing:
             per_seat *= costs.individuals if members.is_individual else 1
             if not self._comes_anyway(members):
                 total.append(won_over * (max(round(per_seat * COST_UNIT), 1) + place))
-        if self.anchor is not None and self.anchor in self.chances:
-            leads = max(self.chances[self.anchor][self.anchor], LEAST_CHANCE)
-            total.append(round(-log(leads) * LEADER_WEIGHT * COST_UNIT))
         return linear_sum(total)
 
     def attendance_constraints(self) -> Constraints:
@@ -229,23 +210,13 @@ class Pricing:
         if (is_opposed and not is_individual) or self.needs_only_presence:
             return 0  # an opponent pays for the distance with the commitment that it breaks
         costs = self.costs
-        cost = costs.undeclared + self._reluctance(party)
+        distance = costs.distance * self._distance([party]) * max(self.size(party), 1 / 2)
+        cost = costs.undeclared + distance
         if party not in self.partners and self.crosses_cordon(party):
             cost += costs.pledge
         return (
             cost / 2 if party in self.partners else cost
         ) + costs.own_candidate * self.gives_way_to_smaller([party])
-
-    def _reluctance(self, party: str) -> float:
-        """Return what an undeclared party costs for being far from the anchor, or unlikely."""
-        costs = self.costs
-        distance = costs.distance * self._distance([party]) * max(self.size(party), 1 / 2)
-        if self.anchor is None or self.anchor not in self.chances:
-            return distance
-        chances = self.chances[self.anchor]
-        # A party too small for the model is taken to be as unlikely as any that it knows.
-        joins = chances.get(party, min(chances.values())) / chances[self.anchor]
-        return costs.kept_distance * distance - costs.surprise * log(max(joins, LEAST_CHANCE))
 
     def _cost_outside(self, party: str) -> float:
         """Return the cost of support from outside; it rises with the parties that shun it."""

@@ -10,11 +10,9 @@ from formateur.analysis.assessment import assess
 from formateur.analysis.findings.finding import on_record
 from formateur.analysis.goals.question import Goal
 from formateur.analysis.numbered_routes import NumberedRoute, RouteNumbering
-from formateur.analysis.queries import analyze
 from formateur.analysis.results import Analysis
 from formateur.analysis.routing.route_search import LISTED
 from formateur.analysis.routing.routes import Route
-from formateur.deprecation import Deprecation
 from formateur.errors import FormateurError, SentenceError
 from formateur.frozen import frozen_dataclass
 from formateur.record.commitment_terms import Commitment
@@ -48,8 +46,7 @@ def assume(
         The starting point.
     *assumptions
         Sentences ("SPD leaves the cabinet", "90 Labour MPs rebel"), commitments, events in the
-        record's own form, or routes. A route is a `Route`, its number in `why` ("route 2"), or
-        exactly the first sentence that `why` prints for it (deprecated: removed in 2.0).
+        record's own form, or routes. A route is a `Route`, or its number in `why` ("route 2").
     without
         Ids of commitments, customs and rules to remove first.
     goal
@@ -99,7 +96,7 @@ def assume_among(
     if len(places) > 1:
         raise FormateurError("routes are alternatives to each other; take one at a time")
     if not places:
-        return _assume_sentences(routes_of, situation, assumptions, without, goal)
+        return scenarios.assume(situation, *assumptions, without=without)
     earlier, (chosen, *later) = assumptions[: places[0]], assumptions[places[0] :]
     if isinstance(chosen, Route):
         analysis = Analysis.of(replace(chosen.model.question, situation=situation))
@@ -163,38 +160,3 @@ def _as_line(route: NumberedRoute) -> str:
     return " ".join(
         [f"  {route.number}.", *map(str, (text.coalition(), *text.concessions(brief=True)))]
     )
-
-
-def _assume_sentences(
-    routes_of: RoutesOf,
-    situation: Situation,
-    assumptions: Sequence[Any],
-    without: Sequence[str],
-    goal: Goal | str | None,
-) -> Scenario:
-    try:
-        return scenarios.assume(situation, *assumptions, without=without)
-    except SentenceError:
-        if len(assumptions) != 1 or without:
-            raise
-        printed = _find_printed(str(assumptions[0]), routes_of(situation), analyze(situation, goal))
-        if printed is None:
-            raise
-    Deprecation.PASTED_LINE.warn()
-    return _take(printed)
-
-
-def _find_printed(
-    text: str, numbering: RouteNumbering | None, plain: Analysis | None
-) -> NumberedRoute | None:
-    """Return the route whose first sentence is exactly a text."""
-    routes = [*numbering.shortlist] if numbering else []
-    if plain:
-        routes += [NumberedRoute.unlisted(route, plain) for route in plain.routes]
-    for route in routes:
-        wordings = (
-            RouteText(route).coalition(names_leader=is_named).text for is_named in (True, False)
-        )
-        if text.strip() in wordings:
-            return route
-    return None

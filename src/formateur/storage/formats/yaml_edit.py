@@ -170,27 +170,6 @@ def insert_before(text: str, path: KeyPath, key: str, value: Any) -> str:
     return f"{text[: start.index]}{to_yaml_line(key, value)}{gap}{text[start.index :]}"
 
 
-def delete_key(text: str, path: KeyPath) -> str:
-    """Return YAML text without the key at a path and its value; a comment behind them stays.
-
-    >>> delete_key("a: {b: 1, c: 2}", ("a", "c"))
-    'a: {b: 1}'
-    """
-    key, value = find_entry(text, path)
-    parent = find_entry(text, path[:-1])[1]
-    before, after = text[: key.start_mark.index], text[node_end(text, value) :]
-    if not parent.flow_style and len(parent.value) == 1:
-        return f"{before}{{}}{after}"
-    if not parent.flow_style:
-        is_bare = re.match(r" *(\r?\n|$)", after)
-        return (
-            before.rstrip(" ") + after[is_bare.end() :] if is_bare else before + after.lstrip(" ")
-        )
-    if comma := re.match(r"\s*, *", after):
-        return before + after[comma.end() :]
-    return re.sub(r", *\Z", "", before) + after
-
-
 def delete_entry(text: str, name: str, section: str, key: str | int) -> str:
     r"""Return a file's YAML text without an entry of a top-level section: `append_events` undone.
 

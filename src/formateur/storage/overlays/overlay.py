@@ -15,7 +15,6 @@ from formateur.record.schema import OverlayFile
 from formateur.record.yaml_document import Document
 from formateur.storage.documents import validate_file
 from formateur.storage.event_log import require_dates, sentence_date_key
-from formateur.storage.formats.versions import warn_of_sentences
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.overlays.identities import Identities, Renaming
 
@@ -33,7 +32,6 @@ def read_overlay(file: Path | Document) -> OverlayFile:
         If the file is not an overlay or violates the schema.
     """
     document = read_yaml(file) if isinstance(file, Path) else file
-    warn_of_sentences(document)
     items = document.data.get("events") or []
     if isinstance(items, list) and "overlay" in document.data:
         require_dates(replace(document, data={"events": items}))

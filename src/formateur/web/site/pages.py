@@ -9,7 +9,6 @@ from datetime import date
 from operator import itemgetter
 from typing import Any
 
-from formateur.news.reading import read_report
 from formateur.record.countries import country
 from formateur.record.library import (
     LIBRARY,
@@ -24,7 +23,6 @@ from formateur.report.listings.wait_statistics import wait_statistics_report
 from formateur.report.parts.constitution_report import constitution_data
 from formateur.report.timeline.follow import countries_on_record
 from formateur.storage.archive import ARCHIVE_NAME, Archive
-from formateur.storage.audit import library_audits
 from formateur.storage.files import load_constitution, load_formation, load_or_library
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.lookup import formation_headers
@@ -41,7 +39,6 @@ from formateur.web.views.home_page import home_data, home_page
 from formateur.web.views.missing_page import missing_page
 from formateur.web.views.polity_page import PolityPage
 from formateur.web.views.poll_page import poll_page, takes_polls
-from formateur.web.views.report_page import report_page
 from formateur.web.views.tiles import world_tiles
 from formateur.web.views.track_record_page import track_record_page
 from formateur.web.views.waits_page import waits_page
@@ -96,10 +93,8 @@ def pages(today: date, url: str | None = None) -> dict[str, Page]:
         Page("follow", ALL, world_files, today, url),
         Page("llms", ALL, _llms_file),
         Page("laws", ALL, _constitutions),
-        Page("reports", ALL, _reports),
         Page("since-1945", ALL, _waits_since_1945),
         Page("track-record", ALL, _track_record),
-        *(Page(name, ALL, _report, name) for name in library_audits()),
         *(Page(name, polity_id_of(name), _formation, name) for name in library_formations()),
         *(
             Page(f"law-{name}", polity_id_of(name), _constitution, name)
@@ -151,12 +146,6 @@ def _constitution(name: str) -> Files:
     }
     yield ".html", constitution_page(data, formations)
     yield ".json", _json(data)
-
-
-def _report(name: str) -> Files:
-    reading = read_report(name)
-    yield ".html", report_page(reading, in_site=True)
-    yield ".json", _json(reading.report.to_data())
 
 
 def _home(today: date) -> Files:
@@ -219,18 +208,6 @@ def _constitutions() -> Files:
     ]
     text = "Who must act, how many it takes, and what happens when time runs out."
     yield ".html", list_page("The rules, country by country", text, sorted(rows, key=itemgetter(1)))
-
-
-def _reports() -> Files:
-    rows = []
-    for name in library_audits():
-        audit = read_report(name)
-        rows.append((f"{name}.html", audit.source.title, audit.summary))
-    text = (
-        "What a news report said, what it left out, and what misleads: "
-        "claim by claim, with sources."
-    )
-    yield ".html", list_page("Reports, checked by hand", text, rows, "reports.html")
 
 
 def _waits_since_1945() -> Files:

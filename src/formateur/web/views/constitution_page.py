@@ -35,10 +35,6 @@ def _split_citation(citation: str) -> tuple[str, str | None]:
     return (title, address) if address.startswith(("https://", "http://")) else (citation, None)
 
 
-def list_page(
-    title: str, text: str, rows: Iterable[tuple[str, str, str]], here: str | None = None
-) -> str:
+def list_page(title: str, text: str, rows: Iterable[tuple[str, str, str]]) -> str:
     """Render a list of pages; each row is a link, its name and a sentence."""
-    return render(
-        "list.html.j2", in_site=True, title=title, description=text, here=here, rows=list(rows)
-    )
+    return render("list.html.j2", in_site=True, title=title, description=text, rows=list(rows))

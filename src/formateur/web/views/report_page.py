@@ -1,4 +1,4 @@
-"""The page of a news report beside the record, and that of an audit written by hand."""
+"""The page of a news report beside the record."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -7,7 +7,6 @@ from typing import Any
 from formateur.analysis.queries import analyze
 from formateur.constitution.step_text import country_label
 from formateur.formatting import format_date
-from formateur.news.audit_report import Audit
 from formateur.news.reading import Reading
 from formateur.record.formation import Formation
 from formateur.report.document.messages import phrase
@@ -20,17 +19,16 @@ from formateur.web.render import EXPORT_SCRIPTS, render
 MAX_EVENINGS = 5
 
 
-def report_page(reading: Reading | Audit, *, in_site: bool = False) -> str:
-    """Return the HTML of a reading or audit; with ``in_site``, styles are linked, not embedded."""
+def report_page(reading: Reading, *, in_site: bool = False) -> str:
+    """Return the HTML of a reading; with ``in_site``, styles are linked, not embedded."""
     situation = reading.situation
     count = next(iter(reading.brief.find(SeatCount)), None)
     seating = Seating(count, situation, answer=reading.brief.answer) if count else None
     publishers = dict.fromkeys(source.publisher or source.title for source in reading.brief.sources)
     return render(
-        "audit.html.j2" if isinstance(reading, Audit) else "reading.html.j2",
+        "reading.html.j2",
         *EXPORT_SCRIPTS,
         in_site=in_site,
-        here="reports.html",
         title=reading.headline,
         description=reading.summary or reading.brief.headline,
         about=country_label(situation.procedure),

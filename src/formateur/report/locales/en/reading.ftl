@@ -6,9 +6,7 @@ reading-title = { $topic ->
     [ballot] The latest ballot on record
     [figures] The figures of the report
     [omissions] What it leaves out
-    [background] The background
-    [proposed] Proposed by your model, not on record
-   *[rejected] Proposals that were rejected
+   *[background] The background
 }
 reading-situation = Where it stood on { $date }
 reading-column = { $column ->
@@ -35,7 +33,6 @@ reading-day = { $certainty ->
     [likely] The report has no date; what it says fits { $date }.
    *[unsure] The report has no full date; a guess is { $date }.
 }
-reading-audit = Its claims have also been checked by hand: see “formateur read { $name }”, or the page { $name }.html of the site.
 reading-caveat = Only values are compared, not claims: read whether the report uses each figure in the meaning shown.
 
 ## A ballot in full
@@ -209,9 +206,3 @@ reading-precedent = { $year ->
     [none] { $outcome }
    *[other] The last such vote on record was in { $year }. { $outcome }
 }
-
-## What a language model proposes
-
-reading-no-proposal = The model proposed no event.
-reading-proposal = { $date }: { $description } The report says: “{ $quote }” { $effect }
-reading-rejection = { $proposal } → { $reason }

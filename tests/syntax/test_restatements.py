@@ -1,25 +1,19 @@
-"""Every commitment and event that a report prints is accepted back as a scenario."""
+"""Sentences of a scenario that repeat a commitment in force, or give one up."""
 
 from collections.abc import Iterator
 
 import pytest
 
 import formateur as fm
-from formateur.formatting import format_date
 from formateur.record.commitment_terms import Commitment, Firmness
 from formateur.record.descriptions import (
-    confidence_mark,
     describe_authors,
-    describe_commitment,
-    describe_event,
     describe_terms,
-    fill_template,
 )
 from formateur.record.situation import ActiveCommitment
 from formateur.syntax.parser import parse_assumption
 from sweeps import sweep
 
-pytestmark = pytest.mark.filterwarnings("ignore:Assuming a line pasted")
 FORMATIONS = sweep(fm.library_formations(), quick=["germany-2017"])
 
 
@@ -47,7 +41,7 @@ def bound_parties(terms: Commitment, situation: fm.Situation) -> set[str]:
 def test_a_printed_commitment_is_the_one_in_force(name: str) -> None:
     for situation, active in new_commitments(name):
         terms = active.commitment
-        line = f"{promise(terms, situation)} [our reading]{confidence_mark(active.latest)}. [1][2]"
+        line = promise(terms, situation)
         scenario = fm.assume(situation, line)
         assert scenario.after.commitments.keys() == situation.commitments.keys(), line
         assert scenario.broken == ()
@@ -75,36 +69,27 @@ def test_a_printed_commitment_is_understood_without_the_record(name: str) -> Non
         )
 
 
-@pytest.mark.parametrize("name", FORMATIONS)
-def test_a_printed_concession_lifts_the_commitment(name: str) -> None:
-    for situation, active in new_commitments(name):
-        terms = active.commitment
-        concession = fill_template(terms.concession_template, terms, situation)
-        authors = describe_authors(terms, situation)
-        for line in (
-            f"{authors} would {concession}. [3]",
-            f"{authors} would have to {concession}, across a red line.",
-            f"If {authors} were to {concession}",
-            f"{describe_commitment(terms, situation)} ends.",
-        ):
-            scenario = fm.assume(situation, line)
-            assert terms.id not in scenario.after.commitments, line
-            assert active in scenario.broken
-
-
-@pytest.mark.parametrize("name", FORMATIONS)
-def test_a_printed_event_is_recognized_and_changes_nothing(name: str) -> None:
-    formation = fm.load(name)
-    situation = formation.on(formation.kept_until)
-    for entry in situation.entries:
-        text = f"{describe_event(entry, situation)}{confidence_mark(entry)}"
-        scenario = fm.assume(situation, f"- {format_date(entry.day)}: {text} [4]")
-        assert scenario.after is situation, text
-        assert scenario.notes == (f"That is already on record ({format_date(entry.day)}).",)
-
-
-def test_a_printed_event_of_a_later_day_happens() -> None:
+def test_an_event_of_a_later_day_happens() -> None:
     eve = fm.load("iraq-2021").on("2022-02-01")
-    after = fm.assume(eve, "6 February 2022: The court bars Hoshyar Zebari. [2]").after
+    after = fm.assume(eve, "6 February 2022: The court bars Hoshyar Zebari.").after
     assert str(after.day) == "2022-02-06"
     assert "zebari" in {*eve.candidates_at("president")} - {*after.candidates_at("president")}
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "The Sadrists would come to the election of a president.",
+        "The Sadrists would have to come to the election of a president.",
+        "If the Sadrists were to come to the election of a president",
+    ],
+)
+def test_a_concession_lifts_the_commitment(sentence: str) -> None:
+    scenario = fm.assume(fm.load("Iraq").on("2022-02-06"), sentence)
+    assert "sadrist-boycott" in [active.commitment.id for active in scenario.broken]
+    assert "sadrist-boycott" not in scenario.after.commitments
+
+
+def test_a_pasted_line_is_refused_with_what_replaces_it() -> None:
+    with pytest.raises(fm.SentenceError, match="write 'route N', or a sentence"):
+        fm.assume(fm.load("Iraq").on("2022-02-06"), "Siyada comes. [3][4]")
