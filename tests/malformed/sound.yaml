@@ -41,34 +41,34 @@ events:
   - {date: 2020-01-15, act: {step: proposal, whom: anna, of: left}, sources: [daily-02]}
   - {date: 2020-01-15, deadline: {id: hundred_days, due: 2020-05-01, by: Court}, sources: [daily-02]}
   - {date: 2020-01-16, commits: {id: blues-let-it-pass, by: [blues, whites], tolerates: {candidate: anna}, ballots: [vote], unless: {cabinet: [whites]}}, sources: [daily-02]}
-  - {2020-01-17: The Reds and the Blues sign a deal to govern under Anna., sources: [daily-02]}
+  - {date: 2020-01-17, agreement: {parties: [reds, blues], under: anna}, sources: [daily-02]}
   - {date: 2020-01-20, ballot: {step: investiture, candidate: anna, in_favour: 6, against: 1, abstaining: 2, outcome: passed}, sources: [daily-02]}
   - {date: 2020-01-25, confidence_vote: {outcome: won}, sources: [daily-02]}
   - {date: 2020-01-30, announces: {step: motions.no_confidence}, sources: [daily-02]}
   - {date: 2020-02-01, ballot: {step: motions.no_confidence, in_favour: 3, against: 6, outcome: failed}, sources: [daily-02]}
-  - {2020-02-02: Finance minister Boris resigns., sources: [daily-02]}
-  - {2020-02-03: The Blues leave the cabinet., sources: [daily-02]}
-  - {2020-02-04: Boris becomes leader of the Blues., sources: [daily-02]}
-  - {2020-02-05: 2 members leave the Reds to form Pinks., sources: [daily-02]}
-  - {2020-02-06: Pinks merge into the Reds., sources: [daily-02]}
+  - {date: 2020-02-02, minister: {title: finance minister, who: boris}, sources: [daily-02]}
+  - {date: 2020-02-03, cabinet: {parties: [blues], do: leave}, sources: [daily-02]}
+  - {date: 2020-02-04, leader: {who: boris, party: blues}, sources: [daily-02]}
+  - {date: 2020-02-05, split: {members: 2, party: reds, name: Pinks, into: pinks}, sources: [daily-02]}
+  - {date: 2020-02-06, merger: {parties: [pinks], into: reds}, sources: [daily-02]}
   - {date: 2020-03-01, ruling: {by: Court, cite: 1/2020, applies: court-quorum}, sources: [daily-02]}
   - {date: 2020-03-20, term: {office: president, ends: 2020-04-30}, sources: [daily-02]}
   - {date: 2020-04-01, office: {president: vacant}, sources: [daily-02]}
   - {date: 2020-04-02, ruling: {by: Court, cite: 2/2020, bars: boris, office: president}, sources: [daily-02]}
   - {date: 2020-04-03, ruling: {by: Court, cite: 3/2020, sets: {president.quorum: {present: at least 6}}}, sources: [daily-02]}
   - {date: 2020-04-04, withdraws: {candidate: boris}, sources: [daily-02]}
-  - {2020-12-10: Anna offers to resign., sources: [daily-02]}
-  - {2020-12-11: Anna resigns., sources: [daily-02]}
-  - {2020-12-12: Parliament is dissolved., sources: [daily-02]}
+  - {date: 2020-12-10, notice: {who: anna}, sources: [daily-02]}
+  - {date: 2020-12-11, resigns: {who: anna, offices: {prime_minister: vacant}}, sources: [daily-02]}
+  - {date: 2020-12-12, dissolves: {}, sources: [daily-02]}
   - {date: 2021-01-05, election: {seats: {reds: 6, blues: {diet: 3}, whites: 1}}, sources: [daily-02]}
   - {date: 2021-01-06, talks: {parties: [reds, blues], do: begin}, sources: [daily-02]}
   - {date: 2021-01-07, count: {seats: {reds: 7, blues: 3}}, sources: [daily-02]}
   - {date: 2021-01-08, head_of_state: boris, observed: true, sources: [daily-02]}
   - {date: 2021-01-09, government: {head: anna, cabinet: [reds], since: 2021-01-09}, sources: [daily-02]}
   - {date: 2021-01-10, scheduled: {what: election, due: 2025-01, latest: true}, unchecked: true}
-  - {2021-01-11: The side of the Blues is unknown., sources: [daily-02]}
-  - {2021-01-12: Anna is impeached., sources: [daily-02]}
-  - {2021-01-13: Nothing else has happened., sources: [daily-02]}
+  - {date: 2021-01-11, side: {parties: [blues], stands: unknown}, sources: [daily-02]}
+  - {date: 2021-01-12, tenure: {who: anna, change: impeached}, sources: [daily-02]}
+  - {date: 2021-01-13, complete: true, sources: [daily-02]}
   - {id: budget, date: 2021-01-14, dispute: {between: [reds, blues], over: policy, about: the budget}, sources: [daily-02]}
   - {date: 2021-01-15, sittings: {do: suspend}, sources: [daily-02]}
   - {date: 2021-01-16, settles: budget, sources: [daily-02]}

@@ -24,64 +24,120 @@ people:
   clay: {name: Cy Clay, party: reds}
 holders: {prime_minister: bright}
 events:
-  - 2024-10-27: The Reds will not vote for Ben Bright as prime minister.
-    firmness: red line
+  - date: 2024-10-27
+    commits:
+      id: reds-refuses-bright
+      by: [reds]
+      refuses: {candidate: [bright], office: prime_minister}
+      firmness: red line
+      depth: vote
     sources: [daily]
-  - 2024-10-27: The Oranges will not vote for Ben Bright as prime minister.
-    firmness: red line
+  - date: 2024-10-27
+    commits:
+      id: oranges-refuses-bright
+      by: [oranges]
+      refuses: {candidate: [bright], office: prime_minister}
+      firmness: red line
+      depth: vote
     sources: [daily]
-  - 2024-10-27: The Pinks will not vote for Ben Bright as prime minister.
-    firmness: red line
+  - date: 2024-10-27
+    commits:
+      id: pinks-refuses-bright
+      by: [pinks]
+      refuses: {candidate: [bright], office: prime_minister}
+      firmness: red line
+      depth: vote
     sources: [daily]
-  - 2024-10-27: The Yellows will not vote for Ben Bright as prime minister.
-    firmness: red line
+  - date: 2024-10-27
+    commits:
+      id: yellows-refuses-bright
+      by: [yellows]
+      refuses: {candidate: [bright], office: prime_minister}
+      firmness: red line
+      depth: vote
     sources: [daily]
-  - 2024-10-27: The Greens will not vote for Ben Bright as prime minister.
-    firmness: red line
+  - date: 2024-10-27
+    commits:
+      id: greens-refuses-bright
+      by: [greens]
+      refuses: {candidate: [bright], office: prime_minister}
+      firmness: red line
+      depth: vote
     sources: [daily]
-  - 2024-10-27: The Oranges will not support a government that relies on the Greens or the Limes.
-    firmness: red line
+  - date: 2024-10-27
+    commits: {id: oranges-not-relying-on-greens, by: [oranges], not_relying_on: [greens, limes], firmness: red line}
     sources: [daily]
-  - 2024-10-27: The Yellows will not support a government that relies on the Greens or the Limes.
+  - date: 2024-10-27
+    commits: {id: yellows-not-relying-on-greens, by: [yellows], not_relying_on: [greens, limes]}
     sources: [daily]
-  - 2024-10-27: The Blues will not support a government that relies on the Greens or the Limes.
-    firmness: red line
+  - date: 2024-10-27
+    commits: {id: blues-not-relying-on-greens, by: [blues], not_relying_on: [greens, limes], firmness: red line}
     sources: [daily]
-  - 2024-10-27: The Yellows will sit in no cabinet with the Greys or the Whites (preference).
+  - date: 2024-10-27
+    commits:
+      id: yellows-never-with-greys
+      by: [yellows]
+      never_with: [greys, whites]
+      cabinet_only: true
+      firmness: preference
     sources: [daily]
-  - 2024-10-27: The Reds will sit in no cabinet with the Greens or the Limes.
-    firmness: red line
+  - date: 2024-10-27
+    commits:
+      id: reds-never-with-greens
+      by: [reds]
+      never_with: [greens, limes]
+      cabinet_only: true
+      firmness: red line
     sources: [daily]
-  - 2024-10-27: Ada Amber is put forward by the Reds, the Oranges, the Pinks, the Yellows, the Greens and the Limes for the vote on the government.
+  - date: 2024-10-27
+    nominates: {candidate: amber, by: [reds, oranges, pinks, yellows, greens, limes], step: confidence}
     sources: [daily]
-  - 2024-10-27: Ben Bright is put forward by the Blues for the vote on the government.
+  - date: 2024-10-27
+    nominates: {candidate: bright, by: [blues], step: confidence}
     sources: [daily]
-  - 2024-10-27: The Browns will not vote for Ada Amber as prime minister.
-    firmness: red line
+  - date: 2024-10-27
+    commits:
+      id: browns-refuses-amber
+      by: [browns]
+      refuses: {candidate: [amber], office: prime_minister}
+      firmness: red line
+      depth: vote
     sources: [daily]
-  - 2024-11-04: The Central Elections Committee published the results.
+  - date: 2024-11-04
+    act: {step: results}
     sources: [daily]
-  - 2024-11-05: The Reds will vote for Ada Amber as prime minister.
+  - date: 2024-11-05
+    commits: {id: reds-backs-amber, by: [reds], backs: {candidate: [amber], office: prime_minister}, depth: vote}
     sources: [daily]
-  - 2024-11-05: The Oranges will vote for Ada Amber as prime minister.
+  - date: 2024-11-05
+    commits: {id: oranges-backs-amber, by: [oranges], backs: {candidate: [amber], office: prime_minister}, depth: vote}
     sources: [daily]
-  - 2024-11-05: The Pinks will vote for Ada Amber as prime minister.
+  - date: 2024-11-05
+    commits: {id: pinks-backs-amber, by: [pinks], backs: {candidate: [amber], office: prime_minister}, depth: vote}
     sources: [daily]
-  - 2024-11-05: The Yellows will vote for Ada Amber as prime minister.
+  - date: 2024-11-05
+    commits: {id: yellows-backs-amber, by: [yellows], backs: {candidate: [amber], office: prime_minister}, depth: vote}
     sources: [daily]
-  - 2024-11-05: The Blues will vote for Ben Bright as prime minister.
+  - date: 2024-11-05
+    commits: {id: blues-backs-bright, by: [blues], backs: {candidate: [bright], office: prime_minister}, depth: vote}
     sources: [daily]
-  - 2024-11-05: The Browns will vote for Ben Bright as prime minister.
+  - date: 2024-11-05
+    commits: {id: browns-backs-bright, by: [browns], backs: {candidate: [bright], office: prime_minister}, depth: vote}
     sources: [daily]
-  - 2024-11-05: The Greys will vote for Ben Bright as prime minister.
+  - date: 2024-11-05
+    commits: {id: greys-backs-bright, by: [greys], backs: {candidate: [bright], office: prime_minister}, depth: vote}
     sources: [daily]
-  - 2024-11-05: The Greens will not vote against Ada Amber.
+  - date: 2024-11-05
+    commits: {id: greens-tolerates-amber, by: [greens], tolerates: {candidate: [amber]}}
     sources: [daily]
-  - 2024-11-05: The Limes will not vote against Ada Amber.
+  - date: 2024-11-05
+    commits: {id: limes-tolerates-amber, by: [limes], tolerates: {candidate: [amber]}}
     sources: [daily]
-  - 2024-11-08: The president asked Ada Amber to form a government.
+  - date: 2024-11-08
+    act: {step: assignment, whom: amber}
     sources: [daily]
-  - 2024-11-17: Parliament elected Cy Clay speaker (66 in favour, 52 against).
+  - date: 2024-11-17
+    ballot: {step: speaker, candidate: clay, elected: clay, in_favour: 66, against: 52, outcome: passed}
     sources: [daily]
 sources:
   daily: {title: Made up, publisher: The Daily, date: 2024-10-27, url: "https://example.org"}

@@ -12,7 +12,8 @@ people:
   amber: {name: Ada Amber, pronoun: she, party: reds}
 holders: {chair: amber}
 events:
-  - 2024-10-27: 'Note: the votes are still being counted'
+  - date: 2024-10-27
+    incident: the votes are still being counted
     sources: [daily]
 sources:
   daily: {title: Made up, publisher: The Daily, date: 2024-10-27, url: "https://example.org"}

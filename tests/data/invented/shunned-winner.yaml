@@ -12,10 +12,11 @@ people:
   amber: {name: Ada Amber, pronoun: she, party: reds}
 holders: {prime_minister: amber}
 events:
-  - 2024-10-27: The Reds will take no part in a government with the Browns.
+  - date: 2024-10-27
+    commits: {id: reds-never-with-browns, by: [reds], never_with: [browns]}
     sources: [daily]
-  - 2024-10-27: The Greens will take no part in a government with the Browns.
-    basis: inferred
+  - date: 2024-10-27
+    commits: {id: greens-never-with-browns, by: [greens], never_with: [browns], basis: inferred}
     sources: [daily]
 sources:
   daily: {title: Made up, publisher: The Daily, date: 2024-10-27, url: "https://example.org"}

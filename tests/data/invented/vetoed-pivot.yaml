@@ -13,18 +13,28 @@ people:
   amber: {name: Ada Amber, pronoun: she, party: reds}
 holders: {prime_minister: amber}
 events:
-  - 2024-10-27: Ada Amber is put forward by the Reds and the Yellows for the agreement on a government.
+  - date: 2024-10-27
+    nominates: {candidate: amber, by: [reds, yellows], step: support}
     sources: [daily]
-  - 2024-10-27: The Reds will vote for Ada Amber as prime minister.
+  - date: 2024-10-27
+    commits: {id: reds-backs-amber, by: [reds], backs: {candidate: [amber], office: prime_minister}, depth: vote}
     sources: [daily]
-  - 2024-10-27: The Yellows will vote for Ada Amber as prime minister.
-    basis: inferred
+  - date: 2024-10-27
+    commits:
+      id: yellows-backs-amber
+      by: [yellows]
+      backs: {candidate: [amber], office: prime_minister}
+      basis: inferred
+      depth: vote
     sources: [daily]
-  - 2024-10-27: The Yellows will sit in no cabinet with the Whites.
+  - date: 2024-10-27
+    commits: {id: yellows-never-with-whites, by: [yellows], never_with: [whites], cabinet_only: true}
     sources: [daily]
-  - 2024-10-27: The Blues will not vote for Ada Amber as prime minister.
+  - date: 2024-10-27
+    commits: {id: blues-refuses-amber, by: [blues], refuses: {candidate: [amber], office: prime_minister}, depth: vote}
     sources: [daily]
-  - 2024-11-20: 1 seat goes from the Reds to the Blues.
+  - date: 2024-11-20
+    seats: {reds: -1, blues: 1}
     sources: [daily]
 sources:
   daily: {title: Made up, publisher: The Daily, date: 2024-10-27, url: "https://example.org"}

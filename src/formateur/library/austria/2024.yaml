@@ -29,7 +29,8 @@ people:
   strasser: {name: Georg Strasser, pronoun: he, party: ovp}
   muchitsch: {name: Josef Muchitsch, pronoun: he, party: spo}
 events:
-  - 2024-10-02: The government offers to resign.
+  - date: 2024-10-02
+    notice: {}
     note: it is of ÖVP and Greens; the President charges it with carrying on
     sources: [kurier-chronology, kleine-chronology]
   - date: 2024-10-09
@@ -44,55 +45,89 @@ events:
       about: Herbert Kickl as chancellor
       says: the far-right FPÖ, which came first, will govern only with Herbert Kickl as chancellor, and no other party will serve under him
     sources: [profil-2024-10-09, kurier-chronology, kleine-chronology, onvista-2024-10-22, freilich-2024-10-22]
-  - 2024-10-15: The ÖVP will not vote for Herbert Kickl as chancellor.
-    id: ovp-no-kickl
-    firmness: red line
-    basis: reported
-    says: no coalition with an FPÖ under Kickl
+  - date: 2024-10-15
+    commits:
+      id: ovp-no-kickl
+      by: [ovp]
+      refuses: {candidate: [kickl], office: chancellor}
+      firmness: red line
+      basis: reported
+      says: no coalition with an FPÖ under Kickl
+      depth: vote
     known_why: said after the meeting that day
     sources: [kurier-chronology, onvista-2024-10-22, suedtirol-2024-10-21]
-  - 2024-10-18: The SPÖ will take no part in a government with the FPÖ.
-    firmness: red line
-    basis: reported
-    says: rules out any cooperation with the FPÖ
+  - date: 2024-10-18
+    commits:
+      id: spo-never-with-fpo
+      by: [spo]
+      never_with: [fpo]
+      firmness: red line
+      basis: reported
+      says: rules out any cooperation with the FPÖ
     known_why: said after the meeting that day
     sources: [kurier-chronology, onvista-2024-10-22]
-  - 2024-10-22: NEOS will take no part in a government with the FPÖ.
-    firmness: red line
-    basis: reported
-    says: rejects cooperation with the FPÖ in principle
+  - date: 2024-10-22
+    commits:
+      id: neos-never-with-fpo
+      by: [neos]
+      never_with: [fpo]
+      firmness: red line
+      basis: reported
+      says: rejects cooperation with the FPÖ in principle
     sources: [onvista-2024-10-22]
-  - 2024-10-22: The Greens will take no part in a government with the FPÖ.
-    firmness: red line
-    basis: reported
-    says: rejects cooperation with the FPÖ in principle
+  - date: 2024-10-22
+    commits:
+      id: gruene-never-with-fpo
+      by: [gruene]
+      never_with: [fpo]
+      firmness: red line
+      basis: reported
+      says: rejects cooperation with the FPÖ in principle
     sources: [onvista-2024-10-22]
-  - 2024-10-22: The FPÖ will take part in a government only with Herbert Kickl as chancellor.
-    basis: reported
-    says: Kickl will not give up his own claim
+  - date: 2024-10-22
+    commits:
+      id: fpo-demands-chancellor
+      by: [fpo]
+      demands: {office: chancellor, in: [kickl]}
+      basis: reported
+      says: Kickl will not give up his own claim
     sources: [freilich-2024-10-22]
-  - 2024-10-22: The FPÖ will not vote for any candidate of the ÖVP, the SPÖ, NEOS or the Greens as chancellor, unless the FPÖ joins the government.
-    id: fpo-alone-outside
-    basis: inferred
+  - date: 2024-10-22
+    commits:
+      id: fpo-alone-outside
+      by: [fpo]
+      refuses: {of: [ovp, spo, neos, gruene], office: chancellor}
+      unless: {cabinet: [fpo]}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading; the winner of the election helps no government in which it has no part
     # with hindsight: and moves no confidence in the old one in November
     sources: [freilich-2024-10-22, oe24-no-confidence]
-  - 2024-10-22: The SPÖ will not vote for any candidate of the FPÖ, the ÖVP, NEOS or the Greens as chancellor, unless the SPÖ joins the government.
-    basis: inferred
+  - date: 2024-10-22
+    commits:
+      id: spo-refuses-fpo
+      by: [spo]
+      refuses: {of: [fpo, ovp, neos, gruene], office: chancellor}
+      unless: {cabinet: [spo]}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading of Babler's conditions for a coalition; it has offered no toleration from outside
     # with hindsight: our reading of Babler's conditions for a coalition; a toleration from outside is never offered, nor is a coalition promised
     sources: [oe24-2024-10-22]
-  - 2024-10-22: Karl Nehammer is put forward by the ÖVP for the appointment of the government.
+  - date: 2024-10-22
+    nominates: {candidate: nehammer, by: [ovp], step: appointment}
     sources: [oe24-2024-10-22, jungewelt-2024-10-22]
-  - 2024-10-22: Herbert Kickl is put forward by the FPÖ for the appointment of the government.
+  - date: 2024-10-22
+    nominates: {candidate: kickl, by: [fpo], step: appointment}
     sources: [freilich-2024-10-22]
-  - 2024-10-22: The president asked Karl Nehammer to form a government.
-    of: ovp
+  - date: 2024-10-22
+    act: {step: mandate, whom: nehammer, choice: charges somebody, of: ovp}
     note: for the first time not to the leader of the largest party
     sources: [oe24-2024-10-22, jungewelt-2024-10-22]
-  - 2024-10-22: The election of a speaker is called for 24 October 2024.
+  - date: 2024-10-22
+    calls: {step: speaker, sitting: 2024-10-24}
     known_why: the day of the first sitting was fixed long before
     confidence: medium
     note: the day on which it was fixed was not found
@@ -101,57 +136,103 @@ events:
     settles: kickl-dispute
     note: the President passes over the FPÖ
     sources: [oe24-2024-10-22, jungewelt-2024-10-22]
-  - 2024-10-23: Walter Rosenkranz is put forward by the FPÖ for the election of a speaker.
+  - date: 2024-10-23
+    nominates: {candidate: rosenkranz, by: [fpo], step: speaker}
     note: named on the 19th; the ÖVP calls him electable, and the SPÖ holds to the usage that the largest party has the office
     sources: [nachrichten-2024-10-23, oe24-2024-10-24]
-  - 2024-10-23: Doris Bures is put forward by the Greens for the election of a speaker.
+  - date: 2024-10-23
+    nominates: {candidate: bures, by: [gruene], step: speaker}
     sources: [nachrichten-2024-10-23]
-  - 2024-10-23: The Greens will vote for Doris Bures as speaker on 24 October 2024.
-    basis: reported
+  - date: 2024-10-23
+    commits:
+      id: gruene-backs-bures
+      by: [gruene]
+      backs: {candidate: [bures], office: speaker}
+      sitting: 2024-10-24
+      basis: reported
+      depth: vote
     note: against a man of a duelling fraternity
     sources: [nachrichten-2024-10-23]
-  - 2024-10-24: Austria's parliament elected Walter Rosenkranz speaker (Walter Rosenkranz 100, Norbert Hofer 26, Doris Bures 23, 20 invalid).
-    ballot: first
-    scattered: 13
-    not_voting: 1
-    absent: 0
+  - date: 2024-10-24
+    ballot:
+      step: speaker
+      elected: rosenkranz
+      votes: {rosenkranz: 100, hofer: 26, bures: 23}
+      invalid: 20
+      outcome: passed
+      ballot: first
+      scattered: 13
+      not_voting: 1
+      absent: 0
     note: 82 of 162 valid votes were needed; the FPÖ has 57, so 43 came from others
     sources: [parlament-2024-10-24, krone-2024-10-24, puls24-2024-10-24]
-  - 2024-10-24: Austria's parliament elected Peter Haubner first deputy speaker (Peter Haubner 148, Georg Strasser 9).
-    ballot: first
-    scattered: 11
+  - date: 2024-10-24
+    ballot:
+      step: second_president
+      elected: haubner
+      votes: {haubner: 148, strasser: 9}
+      outcome: passed
+      ballot: first
+      scattered: 11
     note: of 168 valid votes
     sources: [puls24-2024-10-24]
-  - 2024-10-24: Austria's parliament elected Doris Bures second deputy speaker (Doris Bures 131, Josef Muchitsch 31).
-    ballot: first
-    scattered: 13
+  - date: 2024-10-24
+    ballot:
+      step: third_president
+      elected: bures
+      votes: {bures: 131, muchitsch: 31}
+      outcome: passed
+      ballot: first
+      scattered: 13
     note: of 175 valid votes; the 13 for others follow from the total
     sources: [puls24-2024-10-24]
   - date: 2024-10-25
     talks: {parties: [ovp, spo], do: begin}
     note: soundings; a third party is to be added
     sources: [tt-2024-10-25]
-  - 2024-11-14: The motion of no confidence is called for 20 November 2024.
+  - date: 2024-11-14
+    calls: {step: motions.no_confidence, sitting: 2024-11-20}
     note: moved by the FPÖ against the caretaker government; in committee nobody else votes for it
     sources: [weekend-2024-11-14, unzensuriert-2024-11]
-  - 2024-11-14: The SPÖ will vote for Karl Nehammer as chancellor on 20 November 2024.
-    basis: reported
+  - date: 2024-11-14
+    commits:
+      id: spo-backs-nehammer
+      by: [spo]
+      backs: {candidate: [nehammer], office: chancellor}
+      sitting: 2024-11-20
+      basis: reported
+      depth: vote
     note: votes against the motion in committee, as usual for a caretaker government; no word on the next one
     sources: [weekend-2024-11-14, unzensuriert-2024-11]
-  - 2024-11-14: NEOS will vote for Karl Nehammer as chancellor on 20 November 2024.
-    basis: reported
+  - date: 2024-11-14
+    commits:
+      id: neos-backs-nehammer
+      by: [neos]
+      backs: {candidate: [nehammer], office: chancellor}
+      sitting: 2024-11-20
+      basis: reported
+      depth: vote
     note: votes against the motion in committee, as usual for a caretaker government; no word on the next one
     sources: [weekend-2024-11-14, unzensuriert-2024-11]
-  - 2024-11-14: The Greens will vote for Karl Nehammer as chancellor on 20 November 2024.
-    basis: reported
+  - date: 2024-11-14
+    commits:
+      id: gruene-backs-nehammer
+      by: [gruene]
+      backs: {candidate: [nehammer], office: chancellor}
+      sitting: 2024-11-20
+      basis: reported
+      depth: vote
     note: votes against the motion in committee, as usual for a caretaker government; no word on the next one
     sources: [weekend-2024-11-14, unzensuriert-2024-11]
   - date: 2024-11-18
     talks: {parties: [ovp, spo, neos], do: begin}
     sources: [krone-2025-01-03]
-  - 2024-11-20: Austria's parliament failed to bring down the government (126 against).
-    in_favour: {at_most: 57}
-    against: {used: 126, why: the seats of the four parties that voted against; votes are not counted when members stand up}
+  - date: 2024-11-20
+    ballot:
+      step: motions.no_confidence
+      against: {used: 126, why: the seats of the four parties that voted against; votes are not counted when members stand up}
+      outcome: failed
+      in_favour: {at_most: 57}
     confidence: medium
     note: moved by the FPÖ against the caretaker government of ÖVP and Greens; ÖVP, SPÖ, NEOS and Greens against
     sources: [wienpress-2024-11, dmz-2024-11-22, weekend-2024-11-14, oe24-no-confidence]
@@ -163,17 +244,19 @@ events:
       about: how to cut the budget deficit
       says: the SPÖ wants taxes on the wealthy to reduce the budget deficit, while the ÖVP and NEOS reject wealth and inheritance taxes
     sources: [fivemin-2024-11-30, trend-budget, kurier-budget]
-  - 2025-01-03: NEOS will stay in opposition.
-    id: neos-out
-    says: does not go on in the role of a future partner in government
+  - date: 2025-01-03
+    commits:
+      id: neos-out
+      by: [neos]
+      opposition: free
+      says: does not go on in the role of a future partner in government
     note: NEOS leaves the talks; ÖVP and SPÖ go on alone with a majority of one
     sources: [profil-2025-01-03, zdf-2025-01-03, dlf-2025-01-04]
   - date: 2025-01-03
     talks: {parties: [neos], do: end, why: it found the ÖVP and the SPÖ unwilling to make deep reforms}
     sources: [profil-2025-01-03, zdf-2025-01-03, dlf-2025-01-04, journal21-crisis]
-  - 2025-01-04: The ÖVP will take no part in a government with the SPÖ.
-    id: ovp-not-with-spo
-    says: no agreement is possible on the main points
+  - date: 2025-01-04
+    commits: {id: ovp-not-with-spo, by: [ovp], never_with: [spo], says: no agreement is possible on the main points}
     known_why: Nehammer's statement of that evening
     note: he ends the talks with the SPÖ and resigns as chancellor and party leader
     sources: [profil-2025-01-04]
@@ -190,29 +273,36 @@ events:
     note: the talks are over
     confidence: medium
     sources: [journal21-crisis]
-  - 2025-01-05: Karl Nehammer no longer stands.
+  - date: 2025-01-05
+    withdraws: {candidate: nehammer, step: appointment}
     note: he had announced on the 4th that he would go; his successor is named
     sources: [profil-2025-01-04]
-  - 2025-01-05: Christian Stocker is put forward by the ÖVP for the appointment of the government.
+  - date: 2025-01-05
+    nominates: {candidate: stocker, by: [ovp], step: appointment}
     confidence: medium
     note: new leader of the ÖVP; he says the party would follow an invitation of the FPÖ to talks
     sources: [kurier-chronology]
-  - 2025-01-05: The ÖVP's refusal of Herbert Kickl as chancellor ends.
+  - date: 2025-01-05
+    lifts: {id: ovp-no-kickl}
     confidence: medium
     # with hindsight: talks are formally agreed to on 8 January
     sources: [kurier-chronology]
-  - 2025-01-06: Karl Nehammer gave the charge back.
-    whom: nehammer
-    result: failed
-    why: his talks with the SPÖ and NEOS had collapsed
+  - date: 2025-01-06
+    act:
+      step: negotiations
+      choice: gives the charge back
+      whom: nehammer
+      result: failed
+      why: his talks with the SPÖ and NEOS had collapsed
     sources: [profil-2025-01-04, krone-2025-02, journal21-crisis]
-  - 2025-01-06: The president asked Herbert Kickl to form a government.
-    of: fpo
+  - date: 2025-01-06
+    act: {step: mandate, whom: kickl, choice: charges somebody, of: fpo}
     sources: [krone-2025-02, gailtal-2025-02-12]
   - date: 2025-01-08
     talks: {parties: [fpo, ovp], do: begin}
     sources: [kurier-chronology]
-  - 2025-01-10: The office of Federal Chancellor goes to Alexander Schallenberg.
+  - date: 2025-01-10
+    office: {chancellor: schallenberg}
     known_why: sworn in that day
     confidence: medium
     note: he heads the caretaker government in Nehammer's place; the day is from general knowledge
@@ -225,26 +315,31 @@ events:
       about: the interior ministry and other key posts
       says: the FPÖ and the ÖVP cannot agree on sharing the ministries, and both claim the interior ministry
     sources: [kurier-ministries, kurier-chronology, gailtal-2025-02-12]
-  - 2025-02-12: Herbert Kickl gave the charge back.
-    whom: kickl
-    result: failed
-    why: the FPÖ and the ÖVP could not agree on the ministries, above all the interior ministry
+  - date: 2025-02-12
+    act:
+      step: negotiations
+      choice: gives the charge back
+      whom: kickl
+      result: failed
+      why: the FPÖ and the ÖVP could not agree on the ministries, above all the interior ministry
     sources: [kurier-chronology, gailtal-2025-02-12, radiograz-2025-02]
   - date: 2025-02-12
     talks: {parties: [fpo, ovp], do: end, why: both claimed the interior ministry}
     sources: [kurier-chronology, gailtal-2025-02-12, radiograz-2025-02]
-  - 2025-02-12: The president left it to the parties.
+  - date: 2025-02-12
+    act: {step: mandate, choice: leaves it to the parties}
     known_why: no new charge was given that day or later
     confidence: medium
     note: our reading; he gave no new charge
     # with hindsight: the government of three was formed without an official charge; that it was so from this day on is our reading
     sources: [nachrichten-2025-03-03]
-  - 2025-02-12: The ÖVP will take no part in a government with the FPÖ.
-    basis: inferred
+  - date: 2025-02-12
+    commits: {id: ovp-never-with-fpo, by: [ovp], never_with: [fpo], basis: inferred}
     confidence: low
     note: our reading of the broken talks, for which each side blames the other
     sources: [radiograz-2025-02, gailtal-2025-02-12]
-  - 2025-02-12: Herbert Kickl no longer stands.
+  - date: 2025-02-12
+    withdraws: {candidate: kickl, step: appointment}
     confidence: medium
     note: he gives the charge back, and does not try the SPÖ, which refuses
     sources: [radiograz-2025-02, gailtal-2025-02-12]
@@ -252,11 +347,13 @@ events:
     settles: ministries-dispute
     note: the talks are over
     sources: [kurier-chronology, gailtal-2025-02-12]
-  - 2025-02-21: The ÖVP's refusal to govern with the SPÖ ends.
+  - date: 2025-02-21
+    lifts: {id: ovp-not-with-spo}
     confidence: medium
     note: ÖVP and SPÖ agree to bring NEOS in again; the two had talked for a week
     sources: [oe24-2025-02-21]
-  - 2025-02-21: NEOS's stand in opposition ends.
+  - date: 2025-02-21
+    lifts: {id: neos-out}
     confidence: medium
     sources: [oe24-2025-02-21]
   - date: 2025-02-21
@@ -275,23 +372,40 @@ events:
   - date: 2025-02-27
     talks: {parties: [ovp, spo, neos], do: conclude}
     sources: [tagesschau-2025-02-27]
-  - 2025-02-28: The ÖVP will vote for Christian Stocker as chancellor.
-    says: approves the programme
+  - date: 2025-02-28
+    commits:
+      id: ovp-backs-stocker
+      by: [ovp]
+      backs: {candidate: [stocker], office: chancellor}
+      says: approves the programme
+      depth: vote
     sources: [kurier-2025-02-28]
-  - 2025-02-28: The SPÖ will vote for Christian Stocker as chancellor.
-    says: approves the programme
+  - date: 2025-02-28
+    commits:
+      id: spo-backs-stocker
+      by: [spo]
+      backs: {candidate: [stocker], office: chancellor}
+      says: approves the programme
+      depth: vote
     sources: [kurier-2025-02-28]
-  - 2025-03-02: NEOS will vote for Christian Stocker as chancellor.
-    says: approves the programme
+  - date: 2025-03-02
+    commits:
+      id: neos-backs-stocker
+      by: [neos]
+      backs: {candidate: [stocker], office: chancellor}
+      says: approves the programme
+      depth: vote
     note: "94.1 per cent of its members"
     sources: [sz-2025-03-02]
-  - 2025-03-02: The ÖVP, the SPÖ and NEOS sign a deal to govern under Christian Stocker.
+  - date: 2025-03-02
+    agreement: {parties: [ovp, spo, neos], under: stocker}
     note: the programme of 27 February is final with the vote of the members of NEOS, the last of the three to approve it
     sources: [tagesschau-2025-02-27, sz-2025-03-02]
-  - 2025-03-03: The president appointed Christian Stocker chancellor; cabinet of the ÖVP, the SPÖ and NEOS.
-    of: ovp
+  - date: 2025-03-03
+    act: {step: appointment, whom: stocker, cabinet: [ovp, spo, neos], of: ovp}
     sources: [nachrichten-2025-03-03]
-  - 2025-03-03: The office of Federal Chancellor goes to Christian Stocker.
+  - date: 2025-03-03
+    office: {chancellor: stocker}
     sources: [nachrichten-2025-03-03]
   - date: 2025-03-07
     incident: the government presents itself to the National Council

@@ -38,75 +38,89 @@ people:
   reynders: {name: Didier Reynders, pronoun: he, party: mr}
   beke: {name: Wouter Beke, pronoun: he, party: cdv}
 events:
-  - 2010-06-13: N-VA will take no part in a government with VB.
-    basis: inferred
+  - date: 2010-06-13
+    commits: {id: nva-never-with-vb, by: [nva], never_with: [vb], basis: inferred}
     confidence: low
     note: kept by every party since 1989; general knowledge, the cordon sanitaire around Vlaams Belang
     sources: [levif-2011-12-10]
-  - 2010-06-13: CD&V will take no part in a government with VB.
-    basis: inferred
+  - date: 2010-06-13
+    commits: {id: cdv-never-with-vb, by: [cdv], never_with: [vb], basis: inferred}
     confidence: low
     note: kept by every party since 1989; general knowledge, the cordon sanitaire around Vlaams Belang
     sources: [levif-2011-12-10]
-  - 2010-06-13: Open VLD will take no part in a government with VB.
-    basis: inferred
+  - date: 2010-06-13
+    commits: {id: vld-never-with-vb, by: [vld], never_with: [vb], basis: inferred}
     confidence: low
     note: kept by every party since 1989; general knowledge, the cordon sanitaire around Vlaams Belang
     sources: [levif-2011-12-10]
-  - 2010-06-13: Sp.a will take no part in a government with VB.
-    basis: inferred
+  - date: 2010-06-13
+    commits: {id: vooruit-never-with-vb, by: [vooruit], never_with: [vb], basis: inferred}
     confidence: low
     note: kept by every party since 1989; general knowledge, the cordon sanitaire around Vlaams Belang
     sources: [levif-2011-12-10]
-  - 2010-06-13: PS will take no part in a government with VB.
-    basis: inferred
+  - date: 2010-06-13
+    commits: {id: ps-never-with-vb, by: [ps], never_with: [vb], basis: inferred}
     confidence: low
     note: kept by every party since 1989; general knowledge, the cordon sanitaire around Vlaams Belang
     sources: [levif-2011-12-10]
-  - 2010-06-13: MR will take no part in a government with VB.
-    basis: inferred
+  - date: 2010-06-13
+    commits: {id: mr-never-with-vb, by: [mr], never_with: [vb], basis: inferred}
     confidence: low
     note: kept by every party since 1989; general knowledge, the cordon sanitaire around Vlaams Belang
     sources: [levif-2011-12-10]
-  - 2010-06-13: CdH will take no part in a government with VB.
-    basis: inferred
+  - date: 2010-06-13
+    commits: {id: engages-never-with-vb, by: [engages], never_with: [vb], basis: inferred}
     confidence: low
     note: kept by every party since 1989; general knowledge, the cordon sanitaire around Vlaams Belang
     sources: [levif-2011-12-10]
-  - 2010-06-13: VB will support no government that it is not in.
-    basis: inferred
+  - date: 2010-06-13
+    commits: {id: vb-only-with-vb, by: [vb], only_with: [vb], basis: inferred}
     confidence: low
     note: kept by every party since 1989; our reading; behind the cordon it helps no government in which it has no part
     sources: [levif-2011-12-10]
-  - 2010-06-17: The king asked Bart De Wever to lead coalition talks.
-    of: nva
+  - date: 2010-06-17
+    act: {step: mission, whom: de_wever, of: nva}
     note: as informateur
     sources: [demorgen-2011-12-10]
   - date: 2010-07-06
     incident: the new House meets
     sources: [house-2010-07-06]
-  - 2010-07-08: Bart De Wever returns the mandate.
-    result: completed
+  - date: 2010-07-08
+    act: {step: mission, whom: de_wever, outcome: returned, result: completed}
     sources: [demorgen-2011-12-10, essentiel-2011]
-  - 2010-07-08: The king asked Elio Di Rupo to lead coalition talks.
-    of: ps
+  - date: 2010-07-08
+    act: {step: mission, whom: di_rupo, of: ps}
     note: as preformateur
     # with hindsight: from 27 July with seven parties, N-VA, PS, CD&V, sp.a, cdH, Ecolo and Groen!
     sources: [demorgen-2011-12-10]
-  - 2010-07-20: Belgium's parliament elected André Flahaut speaker (André Flahaut 91, Alexandra Colen 11).
-    scattered: 0
-    blank: {at_most: 33}
-    invalid: {at_most: 33}
+  - date: 2010-07-20
+    ballot:
+      step: speaker
+      elected: flahaut
+      votes: {flahaut: 91, colen: 11}
+      outcome: passed
+      scattered: 0
+      blank: {at_most: 33}
+      invalid: {at_most: 33}
     note: 33 papers were blank or void; the presidencies of the two houses are shared out between PS and N-VA
     sources: [vrt-2010-07-20, levif-2010-07-20, house-2010-07-20]
-  - 2010-07-25: Ecolo will take part in a government only with Groen!
-    firmness: red line
-    basis: reported
-    says: in no government without Groen!
+  - date: 2010-07-25
+    commits:
+      id: ecolo-only-with-groen
+      by: [ecolo]
+      only_with: [groen]
+      firmness: red line
+      basis: reported
+      says: in no government without Groen!
     sources: [demorgen-2011-12-10, vrt-2010-07-25]
-  - 2010-07-25: N-VA will sit in no cabinet with Groen!
-    basis: reported
-    says: does not want the Flemish greens in
+  - date: 2010-07-25
+    commits:
+      id: nva-never-with-groen
+      by: [nva]
+      never_with: [groen]
+      cabinet_only: true
+      basis: reported
+      says: does not want the Flemish greens in
     sources: [demorgen-2011-12-10]
   - date: 2010-07-27
     talks: {parties: [nva, ps, cdv, vooruit, engages, ecolo, groen], do: begin}
@@ -133,78 +147,104 @@ events:
     news: true
     confidence: medium
     sources: [knack-2010-08-29]
-  - 2010-09-03: Elio Di Rupo returns the mandate.
-    result: failed
-    why: N-VA and CD&V rejected his compromise on Brussels and the financing of the regions
+  - date: 2010-09-03
+    act:
+      step: mission
+      whom: di_rupo
+      outcome: returned
+      result: failed
+      why: N-VA and CD&V rejected his compromise on Brussels and the financing of the regions
     sources: [europe1-2011, timetoast, standaard-2010-09-03]
-  - 2010-09-04: The king asked André Flahaut to lead coalition talks.
-    of: ps
+  - date: 2010-09-04
+    act: {step: mission, whom: flahaut, of: ps}
     note: with Danny Pieters (N-VA), the presidents of the two houses, as mediators
     sources: [trantor]
   - date: 2010-10-04
     talks: {parties: [nva, ps, cdv, vooruit, engages, ecolo, groen], do: end, why: Bart De Wever of N-VA walked out}
     sources: [trantor, europe1-2011]
-  - 2010-10-05: André Flahaut returns the mandate.
-    result: failed
-    why: N-VA had broken off the seven-party talks
+  - date: 2010-10-05
+    act:
+      step: mission
+      whom: flahaut
+      outcome: returned
+      result: failed
+      why: N-VA had broken off the seven-party talks
     sources: [trantor, europe1-2011]
-  - 2010-10-08: The king asked Bart De Wever to lead coalition talks.
-    of: nva
+  - date: 2010-10-08
+    act: {step: mission, whom: de_wever, of: nva}
     confidence: medium
     note: to clarify; the day is from general knowledge
     sources: [trantor]
-  - 2010-10-18: Bart De Wever returns the mandate.
+  - date: 2010-10-18
+    act:
+      step: mission
+      whom: de_wever
+      outcome: returned
+      result: failed
+      why: the French-speaking parties rejected his plan for more regional autonomy
     confidence: medium
-    result: failed
-    why: the French-speaking parties rejected his plan for more regional autonomy
     sources: [europe1-2011]
-  - 2010-10-21: The king asked Johan Vande Lanotte to lead coalition talks.
-    of: vooruit
+  - date: 2010-10-21
+    act: {step: mission, whom: vande_lanotte, of: vooruit}
     note: as conciliator
     sources: [lalibre-2011-12-06, europe1-2011]
   - date: 2011-01-05
     statement: N-VA and CD&V rejected the compromise on state reform drafted by the royal mediator, Johan Vande Lanotte
     news: true
     sources: [europe1-2011]
-  - 2011-01-26: Johan Vande Lanotte returns the mandate.
-    result: failed
-    why: N-VA and CD&V had rejected his compromise on state reform
+  - date: 2011-01-26
+    act:
+      step: mission
+      whom: vande_lanotte
+      outcome: returned
+      result: failed
+      why: N-VA and CD&V had rejected his compromise on state reform
     sources: [lalibre-2011-12-06, europe1-2011]
-  - 2011-02-02: The king asked Didier Reynders to lead coalition talks.
-    of: mr
+  - date: 2011-02-02
+    act: {step: mission, whom: reynders, of: mr}
     note: as informateur; the liberals are in for the first time
     sources: [europe1-2011]
-  - 2011-03-02: Didier Reynders returns the mandate.
-    result: completed
+  - date: 2011-03-02
+    act: {step: mission, whom: reynders, outcome: returned, result: completed}
     sources: [lalibre-2011-12-06]
-  - 2011-03-02: The king asked Wouter Beke to lead coalition talks.
-    of: cdv
+  - date: 2011-03-02
+    act: {step: mission, whom: beke, of: cdv}
     note: as negotiator
     sources: [lalibre-2011-12-06]
-  - 2011-05-16: Wouter Beke returns the mandate.
+  - date: 2011-05-16
+    act: {step: mission, whom: beke, outcome: returned, result: completed}
     confidence: medium
     note: he reported on 12 May, a date from general knowledge; his successor is named on the 16th
-    result: completed
     sources: [knack-2011-05-16, lalibre-2011-12-06]
-  - 2011-05-16: The king asked Elio Di Rupo to lead coalition talks.
-    of: ps
+  - date: 2011-05-16
+    act: {step: mission, whom: di_rupo, of: ps}
     note: as formateur
     sources: [knack-2011-05-16, lalibre-2011-12-06]
-  - 2011-05-16: Elio Di Rupo is put forward by PS for the appointment of the government.
+  - date: 2011-05-16
+    nominates: {candidate: di_rupo, by: [ps], step: oath}
     note: a formateur is as a rule the next prime minister
     sources: [knack-2011-05-16]
-  - 2011-07-07: N-VA will not vote for Elio Di Rupo as prime minister.
-    firmness: red line
-    says: no to the formateur's note as a basis for talks
+  - date: 2011-07-07
+    commits:
+      id: nva-refuses-di-rupo
+      by: [nva]
+      refuses: {candidate: [di_rupo], office: prime_minister}
+      firmness: red line
+      says: no to the formateur's note as a basis for talks
+      depth: vote
     note: the refusal is of his note of 4 July; that it bars a government under him is our reading
     # with hindsight: and the N-VA votes against him in December
     sources: [europe1-2011, demorgen-2011-12-10]
-  - 2011-07-08: CD&V will take part in a government only with N-VA.
-    says: it is pointless to try to detach CD&V from the N-VA
+  - date: 2011-07-08
+    commits:
+      id: cdv-only-with-nva
+      by: [cdv]
+      only_with: [nva]
+      says: it is pointless to try to detach CD&V from the N-VA
     note: Beke in De Standaard; without the N-VA one depends on the FDF for two-thirds
     sources: [inflandersfields-2011-07-26]
-  - 2011-07-08: PS will take part in a government only with CD&V.
-    basis: inferred
+  - date: 2011-07-08
+    commits: {id: ps-only-with-cdv, by: [ps], only_with: [cdv], basis: inferred}
     confidence: low
     note: our reading; the seven other parties had accepted his note and had the seats for confidence, but not the two-thirds for the reform, so the PS waited for CD&V
     sources: [demorgen-2011-12-10, brf-2011-07]
@@ -232,7 +272,8 @@ events:
     note: De Wever says that the PS has put CD&V before a choice
     news: true
     sources: [lalibre-2011-12-06, rd-2011-07-21]
-  - 2011-07-21: CD&V's condition that N-VA must be in the government ends.
+  - date: 2011-07-21
+    lifts: {id: cdv-only-with-nva}
     note: decided on the evening of the 20th, with the others in the night of the 21st; eight parties will talk, without the N-VA
     sources: [rd-2011-07-21, sudinfo-2011-08-19]
   - date: 2011-07-21
@@ -280,11 +321,16 @@ events:
       replaces: state-reform-dispute
     confidence: medium
     sources: [rfi-2011-09-15, lesoir-2011-11-21, rtl-2011-09-30]
-  - 2011-09-25: 3 seats go from MR to FDF.
+  - date: 2011-09-25
+    seats: {mr: -3, defi: 3}
     note: the FDF leaves the MR over that agreement
     sources: [rtbf-2011-09-25, levif-mr-fdf]
-  - 2011-09-25: FDF will stay in opposition and vote against the government.
-    says: no to the agreement on the institutions
+  - date: 2011-09-25
+    commits:
+      id: defi-opposition-against
+      by: [defi]
+      opposition: against
+      says: no to the agreement on the institutions
     sources: [rtbf-2011-09-25]
   - date: 2011-10-08
     settles: last-powers-dispute
@@ -294,13 +340,22 @@ events:
     incident: eight parties presented their completed agreement on reforming the state, clearing the way for talks on the budget
     news: true
     sources: [etopia-2011-10, lesoir-2011-11-21]
-  - 2011-10-13: Open VLD will sit in no cabinet with Groen!
-    basis: reported
-    says: leaves the table if Groen! stays
+  - date: 2011-10-13
+    commits:
+      id: vld-never-with-groen
+      by: [vld]
+      never_with: [groen]
+      cabinet_only: true
+      basis: reported
+      says: leaves the table if Groen! stays
     sources: [levif-2011-10-13, vrt-2011-10-13]
-  - 2011-10-13: CD&V will take part in a government only with Open VLD.
-    basis: reported
-    says: no federal government without the Flemish liberals
+  - date: 2011-10-13
+    commits:
+      id: cdv-only-with-vld
+      by: [cdv]
+      only_with: [vld]
+      basis: reported
+      says: no federal government without the Flemish liberals
     sources: [vrt-2011-10-13]
   - date: 2011-10-13
     incident: the formateur goes on with six parties, which have 43 of 88 seats in the Dutch and 50 of 62 in the French language group; the greens will still vote for the reform
@@ -308,8 +363,8 @@ events:
   - date: 2011-10-13
     talks: {parties: [ecolo, groen], do: end, why: Open VLD refused to govern with the greens}
     sources: [levif-2011-10-13, lesoir-2011-11-21]
-  - 2011-10-13: Groen! will stay in opposition.
-    basis: inferred
+  - date: 2011-10-13
+    commits: {id: groen-opposition-free, by: [groen], opposition: free, basis: inferred}
     confidence: medium
     note: out of the cabinet, but still bound to the reform
     sources: [levif-2011-10-13, lavenir-2011-10-17]
@@ -344,37 +399,70 @@ events:
     incident: the leaders of six parties adopted a coalition agreement under Elio Di Rupo, subject to their party congresses
     news: true
     sources: [vrt-2011-12-03]
-  - 2011-12-03: MR will vote for Elio Di Rupo as prime minister until 10 December 2011.
-    says: its congress approves the agreement of six parties
+  - date: 2011-12-03
+    commits:
+      id: mr-backs-di-rupo
+      by: [mr]
+      backs: {candidate: [di_rupo], office: prime_minister}
+      until: 2011-12-10
+      says: its congress approves the agreement of six parties
+      depth: vote
     sources: [vrt-2011-12-03]
-  - 2011-12-03: Sp.a will vote for Elio Di Rupo as prime minister until 10 December 2011.
-    says: its congress approves the agreement of six parties
+  - date: 2011-12-03
+    commits:
+      id: vooruit-backs-di-rupo
+      by: [vooruit]
+      backs: {candidate: [di_rupo], office: prime_minister}
+      until: 2011-12-10
+      says: its congress approves the agreement of six parties
+      depth: vote
     sources: [vrt-2011-12-03]
-  - 2011-12-03: CdH will vote for Elio Di Rupo as prime minister until 10 December 2011.
-    says: its congress approves the agreement of six parties
+  - date: 2011-12-03
+    commits:
+      id: engages-backs-di-rupo
+      by: [engages]
+      backs: {candidate: [di_rupo], office: prime_minister}
+      until: 2011-12-10
+      says: its congress approves the agreement of six parties
+      depth: vote
     sources: [vrt-2011-12-03]
-  - 2011-12-04: PS, MR, CD&V, sp.a, Open VLD and cdH sign a deal to govern under Elio Di Rupo.
+  - date: 2011-12-04
+    agreement: {parties: [ps, mr, cdv, vooruit, vld, engages], under: di_rupo}
     note: the text of 1 December is final once the congresses of PS, CD&V and Open VLD, the last of the six, approve it
     sources: [vrt-2011-12-04, vrt-2011-12-03]
   - date: 2011-12-05
     incident: the six parties agree on the ministries
     sources: [lecourrier-2011-12]
-  - 2011-12-06: The king appointed Elio Di Rupo prime minister; cabinet of PS, MR, CD&V, sp.a, Open VLD and cdH.
-    of: ps
+  - date: 2011-12-06
+    act: {step: oath, whom: di_rupo, cabinet: [ps, mr, cdv, vooruit, vld, engages], of: ps}
     sources: [wikinews-2011-12-06]
-  - 2011-12-06: The office of Prime Minister goes to Elio Di Rupo.
+  - date: 2011-12-06
+    office: {prime_minister: di_rupo}
     sources: [wikinews-2011-12-06]
-  - 2011-12-08: The vote on the government is called for 10 December 2011, with Elio Di Rupo as the candidate.
+  - date: 2011-12-08
+    calls: {step: confidence, sitting: 2011-12-10, candidate: di_rupo}
     confidence: medium
     note: the debate opened two days before the vote
     sources: [levif-2011-12-10]
-  - 2011-12-08: PS, MR, CD&V, sp.a, Open VLD and cdH will come to the vote on the government on 10 December 2011.
-    basis: inferred
+  - date: 2011-12-08
+    commits:
+      id: ps-attends-confidence
+      by: [ps, mr, cdv, vooruit, vld, engages]
+      attends: confidence
+      sitting: 2011-12-10
+      basis: inferred
     confidence: low
     note: the debate opened two days before the vote; our reading; the parties of the cabinet are expected to come
     sources: [levif-2011-12-10]
-  - 2011-12-10: Belgium's parliament confirmed the government of Elio Di Rupo (89 in favour, 54 against, 7 absent).
-    abstaining: {used: 0, why: 143 were there and 143 voted yes or no}
+  - date: 2011-12-10
+    ballot:
+      step: confidence
+      candidate: di_rupo
+      in_favour: 89
+      against: 54
+      absent: 7
+      outcome: passed
+      abstaining: {used: 0, why: 143 were there and 143 voted yes or no}
     note: "in favour PS, CD&V, MR, sp.a, Open VLD and cdH (93 seats, four missing); against N-VA, Ecolo, Groen!, FDF, VB, LDD and MLD (57 seats, three missing); a first vote was held again at once because some of the majority had pressed wrong"
     sources: [levif-2011-12-10, lesoir-2011-12-10, lecourrier-2011-12]
 sources:

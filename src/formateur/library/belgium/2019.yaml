@@ -44,51 +44,60 @@ people:
   de_wever: {}
   de_croo: {}
 events:
-  - 2019-05-27: CD&V will take no part in a government with VB.
-    firmness: red line
-    says: no coalition with Vlaams Belang
+  - date: 2019-05-27
+    commits:
+      id: cdv-never-with-vb
+      by: [cdv]
+      never_with: [vb]
+      firmness: red line
+      says: no coalition with Vlaams Belang
     sources: [standaard-2019-05-27, hln-2019-05-27]
-  - 2019-05-27: Open VLD will take no part in a government with VB.
-    firmness: red line
-    says: no coalition with Vlaams Belang
+  - date: 2019-05-27
+    commits:
+      id: vld-never-with-vb
+      by: [vld]
+      never_with: [vb]
+      firmness: red line
+      says: no coalition with Vlaams Belang
     sources: [standaard-2019-05-27, hln-2019-05-27]
-  - 2019-05-27: PS will take no part in a government with VB.
-    firmness: red line
-    basis: inferred
+  - date: 2019-05-27
+    commits: {id: ps-never-with-vb, by: [ps], never_with: [vb], firmness: red line, basis: inferred}
     confidence: low
     note: the cordon sanitaire around Vlaams Belang, kept by every party but the N-VA
     sources: [hln-2019-05-27]
-  - 2019-05-27: MR will take no part in a government with VB.
-    firmness: red line
-    basis: inferred
+  - date: 2019-05-27
+    commits: {id: mr-never-with-vb, by: [mr], never_with: [vb], firmness: red line, basis: inferred}
     confidence: low
     note: the cordon sanitaire
     sources: [hln-2019-05-27]
-  - 2019-05-27: Sp.a will take no part in a government with VB.
-    firmness: red line
-    basis: inferred
+  - date: 2019-05-27
+    commits: {id: vooruit-never-with-vb, by: [vooruit], never_with: [vb], firmness: red line, basis: inferred}
     confidence: low
     note: the cordon sanitaire
     sources: [hln-2019-05-27]
-  - 2019-05-27: Ecolo will take no part in a government with N-VA or VB.
-    firmness: red line
-    says: no ecologists in a government with the N-VA
+  - date: 2019-05-27
+    commits:
+      id: ecolo-never-with-nva
+      by: [ecolo]
+      never_with: [nva, vb]
+      firmness: red line
+      says: no ecologists in a government with the N-VA
     note: of Vlaams Belang it goes without saying
     # with hindsight: repeated in January and February 2020; of Vlaams Belang it goes without saying
     sources: [rtl-2019-05-27, lalibre-2020-01-13, levif-2020-02-14]
-  - 2019-05-27: N-VA will support no government that it is not in (preference).
-    basis: inferred
+  - date: 2019-05-27
+    commits: {id: nva-only-with-nva, by: [nva], only_with: [nva], firmness: preference, basis: inferred}
     confidence: low
     note: our reading of De Wever's word that a government without a Flemish majority would be a major problem; without the N-VA there is none, and it helps no such government from outside
     sources: [metro-2019-05-26, hln-timeline-2020]
-  - 2019-05-27: VB will support no government that it is not in.
-    basis: inferred
+  - date: 2019-05-27
+    commits: {id: vb-only-with-vb, by: [vb], only_with: [vb], basis: inferred}
     confidence: low
     note: our reading; the party behind the cordon helps no government in which it has no part
     # with hindsight: and votes against both of this account
     sources: [hln-2019-05-27, vrt-de-2020-03-19]
-  - 2019-05-27: PVDA-PTB will stay in opposition and vote against the government.
-    basis: inferred
+  - date: 2019-05-27
+    commits: {id: ptb-opposition-against, by: [ptb], opposition: against, basis: inferred}
     confidence: low
     note: general knowledge, in nobody's plans for a government
     # with hindsight: it votes against both of this account
@@ -96,12 +105,17 @@ events:
   - date: 2019-05-27
     statement: De Wever says that a federal government without a majority among the Flemish would be a major problem
     sources: [metro-2019-05-26, hln-timeline-2020]
-  - 2019-05-30: The king asked Didier Reynders to lead coalition talks.
+  - date: 2019-05-30
+    act: {step: mission, whom: reynders}
     note: with Johan Vande Lanotte (sp.a), as informateurs
     sources: [lalibre-audiences]
-  - 2019-06-05: CdH will stay in opposition.
-    basis: reported
-    says: after its defeat, in no government
+  - date: 2019-06-05
+    commits:
+      id: engages-opposition-free
+      by: [engages]
+      opposition: free
+      basis: reported
+      says: after its defeat, in no government
     sources: [kiwix-formation]
   - date: 2019-06-13
     id: ps-nva-dispute
@@ -111,46 +125,61 @@ events:
       about: governing together and more autonomy for Flanders
       says: the French-speaking socialist PS resists governing with the Flemish nationalist N-VA, which wants a far looser, confederal Belgium; each leads in its language group
     sources: [rtbf-2019-06-13, rtl-2019-07-01, echo-2019-06, rd-2019-07]
-  - 2019-06-27: Belgium's parliament elected Patrick Dewael speaker (Patrick Dewael 101, Valerie Van Peel 41).
+  - date: 2019-06-27
+    ballot: {step: speaker, elected: dewael, votes: {dewael: 101, van_peel: 41}, outcome: passed}
     note: two other candidates withdraw in his favour
     sources: [knack-2019-06-27, hln-2019-06-27]
   - date: 2019-07-29
     statement: Magnette says that the PS does not intend to govern with the N-VA, the day after the two first met
     sources: [rd-2019-07]
-  - 2019-10-07: Didier Reynders returns the mandate.
-    result: completed
+  - date: 2019-10-07
+    act: {step: mission, whom: reynders, outcome: returned, result: completed}
     sources: [lalibre-audiences, euobserver-deadlock]
-  - 2019-10-08: The king asked Geert Bourgeois to lead coalition talks.
+  - date: 2019-10-08
+    act: {step: mission, whom: bourgeois}
     note: with Rudy Demotte (PS), as preformateurs of a government of N-VA, PS, MR, Open VLD, sp.a and CD&V
     sources: [lalibre-audiences]
-  - 2019-10-27: The office of Prime Minister goes to Sophie Wilmès.
+  - date: 2019-10-27
+    office: {prime_minister: wilmes}
     note: she replaces Michel, who goes to the European Council, at the head of the same caretaker government
     sources: [kiwix-formation]
-  - 2019-11-05: Geert Bourgeois returns the mandate.
-    result: failed
-    why: he found no way out of the deadlock between PS and N-VA
+  - date: 2019-11-05
+    act:
+      step: mission
+      whom: bourgeois
+      outcome: returned
+      result: failed
+      why: he found no way out of the deadlock between PS and N-VA
     sources: [lalibre-audiences, euobserver-deadlock]
-  - 2019-11-05: The king asked Paul Magnette to lead coalition talks.
-    of: ps
+  - date: 2019-11-05
+    act: {step: mission, whom: magnette, of: ps}
     note: as informateur
     sources: [lalibre-audiences]
-  - 2019-11-06: CD&V will take part in a government only with N-VA (preference).
-    basis: reported
-    says: prefers a coalition with the N-VA and the PS
+  - date: 2019-11-06
+    commits:
+      id: cdv-only-with-nva
+      by: [cdv]
+      only_with: [nva]
+      firmness: preference
+      basis: reported
+      says: prefers a coalition with the N-VA and the PS
     sources: [vrt-2019-11-06]
-  - 2019-12-07: Open VLD will take part in a government only with CD&V.
-    basis: inferred
+  - date: 2019-12-07
+    commits: {id: vld-only-with-cdv, by: [vld], only_with: [cdv], basis: inferred}
     confidence: low
     note: ten of its twelve members say that they are against a government of liberals, socialists and greens alone; that they would follow with CD&V is our reading
     sources: [vrt-2019-12-07, knack-2019-12-09]
-  - 2019-12-09: CD&V will now take part in a government only with N-VA.
-    firmness: pledge
-    says: the N-VA must have its chance
+  - date: 2019-12-09
+    changes: {id: cdv-only-with-nva, only_with: [nva], firmness: pledge, says: the N-VA must have its chance}
     # with hindsight: repeated on 10 January (a majority among the Flemish is wanted, which means the N-VA) and 9 March 2020
     sources: [knack-2019-12-09, lalibre-2020-01-13, vrt-2020-03-09]
-  - 2019-12-09: Paul Magnette returns the mandate.
-    result: failed
-    why: a majority of 76 without CD&V was too narrow for MR
+  - date: 2019-12-09
+    act:
+      step: mission
+      whom: magnette
+      outcome: returned
+      result: failed
+      why: a majority of 76 without CD&V was too narrow for MR
     sources: [lalibre-audiences, knack-2019-12-09]
   - date: 2019-12-09
     id: without-nva-dispute
@@ -160,122 +189,215 @@ events:
       about: a coalition without N-VA
       says: the Flemish Christian democrats of CD&V insist on including N-VA, which blocks the alternative of a coalition with socialists, liberals and greens
     sources: [vrt-2020-03-09, knack-2019-12-09, lalibre-2020-01-13, lalibre-audiences]
-  - 2019-12-10: The king asked Georges-Louis Bouchez to lead coalition talks.
-    of: mr
+  - date: 2019-12-10
+    act: {step: mission, whom: bouchez, of: mr}
     note: with Joachim Coens (CD&V), as informateurs
     sources: [lalibre-audiences]
-  - 2020-01-13: 'Groen will act as one: Groen and Ecolo.'
-    firmness: red line
-    basis: reported
-    says: whoever wants to divide us is not born yet
+  - date: 2020-01-13
+    commits:
+      id: groen-together-groen
+      by: [groen]
+      together: [groen, ecolo]
+      firmness: red line
+      basis: reported
+      says: whoever wants to divide us is not born yet
     note: said by Ecolo for both
     sources: [lalibre-2020-01-13]
-  - 2020-01-18: 1 seat goes from PS to Kir.
+  - date: 2020-01-18
+    seats: {ps: -1, kir: 1}
     confidence: medium
     note: expelled from the PS; the day is from general knowledge
     # with hindsight: expelled from the PS; the day is from general knowledge, that he sat alone is in the reports of March
     sources: [vrt-2020-03-19]
-  - 2020-01-20: Open VLD will take part in a government only with MR.
-    firmness: red line
-    says: Open VLD and MR are one and indivisible
+  - date: 2020-01-20
+    commits:
+      id: vld-only-with-mr
+      by: [vld]
+      only_with: [mr]
+      firmness: red line
+      says: Open VLD and MR are one and indivisible
     sources: [hln-2020-01-21]
-  - 2020-01-31: Georges-Louis Bouchez returns the mandate.
-    result: failed
+  - date: 2020-01-31
+    act: {step: mission, whom: bouchez, outcome: returned, result: failed}
     sources: [lalibre-audiences]
-  - 2020-01-31: The king asked Koen Geens to lead coalition talks.
-    of: cdv
+  - date: 2020-01-31
+    act: {step: mission, whom: geens, of: cdv}
     sources: [lalibre-audiences]
-  - 2020-02-14: PS will take no part in a government with N-VA.
-    firmness: red line
-    basis: reported
-    says: fed up with having to talk to the N-VA
+  - date: 2020-02-14
+    commits:
+      id: ps-never-with-nva
+      by: [ps]
+      never_with: [nva]
+      firmness: red line
+      basis: reported
+      says: fed up with having to talk to the N-VA
     note: Magnette that morning
     # with hindsight: on 15 March he closes the door again on an emergency government with the N-VA, which had been open for a day
     sources: [levif-2020-02-14, nieuwsblad-2020-03-18]
-  - 2020-02-14: Koen Geens returns the mandate.
-    result: failed
-    why: PS ruled out governing with N-VA
+  - date: 2020-02-14
+    act: {step: mission, whom: geens, outcome: returned, result: failed, why: PS ruled out governing with N-VA}
     sources: [lalibre-audiences, levif-2020-02-14, nieuwsblad-2020-03-18]
-  - 2020-02-19: The king asked Patrick Dewael to lead coalition talks.
-    of: vld
+  - date: 2020-02-19
+    act: {step: mission, whom: dewael, of: vld}
     note: with Sabine Laruelle (MR); the presidents of the two houses
     sources: [lalibre-audiences]
   - date: 2020-03-14
     statement: Bart De Wever offered to lead a six-party emergency government for a year, but PS and MR preferred to keep Sophie Wilmès
     news: true
     sources: [standaard-2020-03-14, nieuwsblad-2020-03-14]
-  - 2020-03-14: Bart De Wever is put forward by N-VA for the appointment of the government.
+  - date: 2020-03-14
+    nominates: {candidate: de_wever, by: [nva], step: oath}
     sources: [standaard-2020-03-14, nieuwsblad-2020-03-14]
-  - 2020-03-14: Sophie Wilmès is put forward by MR for the appointment of the government.
+  - date: 2020-03-14
+    nominates: {candidate: wilmes, by: [mr], step: oath}
     confidence: medium
     note: the MR and even the PS would rather keep her
     sources: [nieuwsblad-2020-03-14]
-  - 2020-03-14: PS will not vote for Bart De Wever as prime minister.
-    says: one does not change captains now
+  - date: 2020-03-14
+    commits:
+      id: ps-refuses-de-wever
+      by: [ps]
+      refuses: {candidate: [de_wever], office: prime_minister}
+      says: one does not change captains now
+      depth: vote
     sources: [standaard-2020-03-14]
-  - 2020-03-15: MR will take no part in a government with N-VA until 19 March 2020, unless PS joins the government.
-    basis: reported
-    says: no emergency government with the N-VA without the PS
+  - date: 2020-03-15
+    commits:
+      id: mr-never-with-nva
+      by: [mr]
+      never_with: [nva]
+      until: 2020-03-19
+      unless: {cabinet: [ps]}
+      basis: reported
+      says: no emergency government with the N-VA without the PS
     confidence: low
     note: reported by De Wever, who says that no French-speaking party wanted his cabinet without the PS
     sources: [nieuwsblad-2020-03-18]
-  - 2020-03-15: CdH will take no part in a government with N-VA until 19 March 2020, unless PS joins the government.
-    basis: reported
-    says: no to an emergency government with the N-VA and without the PS
+  - date: 2020-03-15
+    commits:
+      id: engages-never-with-nva
+      by: [engages]
+      never_with: [nva]
+      until: 2020-03-19
+      unless: {cabinet: [ps]}
+      basis: reported
+      says: no to an emergency government with the N-VA and without the PS
     confidence: low
     note: it was known that evening that no French-speaking party would join; reported by De Wever; Prévot hesitated and said no
     sources: [nieuwsblad-2020-03-18]
-  - 2020-03-16: CD&V's condition that N-VA must be in the government ends.
+  - date: 2020-03-16
+    lifts: {id: cdv-only-with-nva}
     note: it goes on in an emergency government without the N-VA, which is not to prejudge anything
     sources: [vrt-2020-03-16, vrt-2020-03-22]
-  - 2020-03-16: Patrick Dewael returns the mandate.
-    result: completed
+  - date: 2020-03-16
+    act: {step: mission, whom: dewael, outcome: returned, result: completed}
     sources: [lalibre-audiences]
-  - 2020-03-16: The king asked Sophie Wilmès to lead coalition talks.
-    of: mr
+  - date: 2020-03-16
+    act: {step: mission, whom: wilmes, of: mr}
     note: to form a government; it is the same minority of MR, CD&V and Open VLD
     sources: [lalibre-audiences, vrt-2020-03-16]
-  - 2020-03-16: Bart De Wever no longer stands.
+  - date: 2020-03-16
+    withdraws: {candidate: de_wever, step: oath}
     sources: [vrt-2020-03-16]
-  - 2020-03-16: N-VA will not vote for Sophie Wilmès as prime minister until 19 March 2020.
-    says: no confidence in Wilmès II
+  - date: 2020-03-16
+    commits:
+      id: nva-refuses-wilmes
+      by: [nva]
+      refuses: {candidate: [wilmes], office: prime_minister}
+      until: 2020-03-19
+      says: no confidence in Wilmès II
+      depth: vote
     note: special powers may be talked about
     sources: [vrt-2020-03-16]
-  - 2020-03-16: MR will vote for Sophie Wilmès as prime minister until 19 March 2020.
-    basis: inferred
+  - date: 2020-03-16
+    commits:
+      id: mr-backs-wilmes
+      by: [mr]
+      backs: {candidate: [wilmes], office: prime_minister}
+      until: 2020-03-19
+      basis: inferred
+      depth: vote
     note: its own prime minister
     sources: [vrt-2020-03-16]
-  - 2020-03-16: CD&V will vote for Sophie Wilmès as prime minister until 19 March 2020.
-    basis: inferred
+  - date: 2020-03-16
+    commits:
+      id: cdv-backs-wilmes
+      by: [cdv]
+      backs: {candidate: [wilmes], office: prime_minister}
+      until: 2020-03-19
+      basis: inferred
+      depth: vote
     note: in the cabinet
     sources: [vrt-2020-03-16]
-  - 2020-03-16: Open VLD will vote for Sophie Wilmès as prime minister until 19 March 2020.
-    basis: inferred
+  - date: 2020-03-16
+    commits:
+      id: vld-backs-wilmes
+      by: [vld]
+      backs: {candidate: [wilmes], office: prime_minister}
+      until: 2020-03-19
+      basis: inferred
+      depth: vote
     note: in the cabinet
     sources: [vrt-2020-03-16]
-  - 2020-03-16: PS will vote for Sophie Wilmès as prime minister until 19 March 2020.
-    basis: reported
-    says: votes for confidence from outside
+  - date: 2020-03-16
+    commits:
+      id: ps-backs-wilmes
+      by: [ps]
+      backs: {candidate: [wilmes], office: prime_minister}
+      until: 2020-03-19
+      basis: reported
+      says: votes for confidence from outside
+      depth: vote
     sources: [vrt-2020-03-16]
-  - 2020-03-16: Sp.a will vote for Sophie Wilmès as prime minister until 19 March 2020.
-    basis: reported
-    says: votes for confidence from outside
+  - date: 2020-03-16
+    commits:
+      id: vooruit-backs-wilmes
+      by: [vooruit]
+      backs: {candidate: [wilmes], office: prime_minister}
+      until: 2020-03-19
+      basis: reported
+      says: votes for confidence from outside
+      depth: vote
     sources: [vrt-2020-03-16]
-  - 2020-03-16: Ecolo will vote for Sophie Wilmès as prime minister until 19 March 2020.
-    basis: reported
-    says: votes for confidence from outside
+  - date: 2020-03-16
+    commits:
+      id: ecolo-backs-wilmes
+      by: [ecolo]
+      backs: {candidate: [wilmes], office: prime_minister}
+      until: 2020-03-19
+      basis: reported
+      says: votes for confidence from outside
+      depth: vote
     sources: [vrt-2020-03-16]
-  - 2020-03-16: Groen will vote for Sophie Wilmès as prime minister until 19 March 2020.
-    basis: reported
-    says: votes for confidence from outside
+  - date: 2020-03-16
+    commits:
+      id: groen-backs-wilmes
+      by: [groen]
+      backs: {candidate: [wilmes], office: prime_minister}
+      until: 2020-03-19
+      basis: reported
+      says: votes for confidence from outside
+      depth: vote
     sources: [vrt-2020-03-16]
-  - 2020-03-16: CdH will vote for Sophie Wilmès as prime minister until 19 March 2020.
-    basis: reported
-    says: votes for confidence from outside
+  - date: 2020-03-16
+    commits:
+      id: engages-backs-wilmes
+      by: [engages]
+      backs: {candidate: [wilmes], office: prime_minister}
+      until: 2020-03-19
+      basis: reported
+      says: votes for confidence from outside
+      depth: vote
     sources: [vrt-2020-03-16]
-  - 2020-03-16: DéFI will vote for Sophie Wilmès as prime minister until 19 March 2020.
-    basis: reported
-    says: votes for confidence from outside
+  - date: 2020-03-16
+    commits:
+      id: defi-backs-wilmes
+      by: [defi]
+      backs: {candidate: [wilmes], office: prime_minister}
+      until: 2020-03-19
+      basis: reported
+      says: votes for confidence from outside
+      depth: vote
     sources: [vrt-2020-03-16]
   - date: 2020-03-16
     settles: ps-nva-dispute
@@ -284,54 +406,77 @@ events:
   - date: 2020-03-16
     settles: without-nva-dispute
     sources: [vrt-2020-03-16, vrt-2020-03-22]
-  - 2020-03-17: The king appointed Sophie Wilmès prime minister; cabinet of MR, CD&V and Open VLD, supported by PS, sp.a, Ecolo, Groen, cdH and DéFI.
-    of: mr
+  - date: 2020-03-17
+    act:
+      step: oath
+      whom: wilmes
+      cabinet: [mr, cdv, vld]
+      support: [ps, vooruit, ecolo, groen, engages, defi]
+      of: mr
     sources: [hln-timeline-2020, kiwix-formation]
-  - 2020-03-17: The vote on the government is called for 19 March 2020, with Sophie Wilmès as the candidate.
+  - date: 2020-03-17
+    calls: {step: confidence, sitting: 2020-03-19, candidate: wilmes}
     sources: [vrt-2020-03-16]
-  - 2020-03-17: VB will not vote for Sophie Wilmès as prime minister on 19 March 2020.
-    basis: reported
-    says: no confidence
+  - date: 2020-03-17
+    commits:
+      id: vb-refuses-wilmes
+      by: [vb]
+      refuses: {candidate: [wilmes], office: prime_minister}
+      sitting: 2020-03-19
+      basis: reported
+      says: no confidence
+      depth: vote
     note: it had been clear beforehand, says the report of the vote
     sources: [vrt-de-2020-03-19]
-  - 2020-03-17: MR, CD&V, Open VLD, PS, sp.a, Ecolo, Groen, cdH and DéFI will come to the vote on the government on 19 March 2020.
-    basis: inferred
+  - date: 2020-03-17
+    commits:
+      id: mr-attends-confidence
+      by: [mr, cdv, vld, ps, vooruit, ecolo, groen, engages, defi]
+      attends: confidence
+      sitting: 2020-03-19
+      basis: inferred
     confidence: low
     note: our reading; whoever has announced a vote in favour is expected to come, distances in the hall allowing
     sources: [vrt-2020-03-16]
-  - 2020-03-19: Belgium's parliament confirmed the government of Sophie Wilmès (84 in favour, 44 against).
-    abstaining: 0
+  - date: 2020-03-19
+    ballot: {step: confidence, candidate: wilmes, in_favour: 84, against: 44, outcome: passed, abstaining: 0}
     note: "128 members vote, in three rooms; in favour MR, CD&V, Open VLD, PS, sp.a, Ecolo, Groen, cdH, DéFI and Kir; against N-VA, VB, PVDA-PTB and Dedecker"
     sources: [hln-2020-03-20, vrt-2020-03-19]
   - date: 2020-05-24
     statement: Coens says that a federal government without the N-VA is possible; De Wever calls one without a Flemish majority unthinkable
     sources: [tijd-2020-05-25, vrt-2020-05-25]
-  - 2020-07-16: Ecolo will now take no part in a government with N-VA or VB (preference).
+  - date: 2020-07-16
+    changes: {id: ecolo-never-with-nva, never_with: [nva, vb], firmness: preference}
     confidence: medium
     note: asked about the N-VA, Nollet does not say no any more
     sources: [lavenir-2020-07-16]
-  - 2020-07-20: Sophie Wilmès no longer stands.
+  - date: 2020-07-20
+    withdraws: {candidate: wilmes, step: oath}
     confidence: low
     note: our reading; from now on another government is sought
     sources: [hln-2020-07-20]
-  - 2020-07-20: PS's refusal to govern with N-VA ends.
+  - date: 2020-07-20
+    lifts: {id: ps-never-with-nva}
     sources: [hln-2020-07-20]
-  - 2020-07-20: PS's refusal of Bart De Wever as prime minister ends.
+  - date: 2020-07-20
+    lifts: {id: ps-refuses-de-wever}
     confidence: medium
     note: the two search together for a government; who would lead it is open
     sources: [hln-2020-07-20]
-  - 2020-07-20: The office of Prime Minister comes to the end of its term.
+  - date: 2020-07-20
+    office: {prime_minister: expires}
     confidence: medium
     note: Wilmès II stays in office; its confidence was promised for six months, and the search for its successor begins
     sources: [hln-2020-07-20, standaard-2020-08-17]
-  - 2020-07-20: The king asked Bart De Wever to lead coalition talks.
-    of: nva
+  - date: 2020-07-20
+    act: {step: mission, whom: de_wever, of: nva}
     note: with Paul Magnette (PS); their five parties N-VA, PS, sp.a, CD&V and cdH have 70 seats
     sources: [hln-2020-07-20, tijd-2020-08-08]
   - date: 2020-07-20
     talks: {parties: [nva, ps], do: begin}
     sources: [hln-2020-07-20, tijd-2020-08-08]
-  - 2020-08-08: CdH's stand in opposition ends.
+  - date: 2020-08-08
+    lifts: {id: engages-opposition-free}
     note: cdH is ready for talks on a government with N-VA, PS, sp.a and CD&V
     sources: [tijd-2020-08-08]
   - date: 2020-08-08
@@ -346,9 +491,13 @@ events:
       says: N-VA and PS need the liberals or the greens for a majority, and those refuse to be played off against each other
     confidence: medium
     sources: [nieuwsblad-2020-08-13, nieuwsblad-2020-08-17]
-  - 2020-08-17: Bart De Wever returns the mandate.
-    result: failed
-    why: no sixth party would join, Open VLD refusing to enter without MR
+  - date: 2020-08-17
+    act:
+      step: mission
+      whom: de_wever
+      outcome: returned
+      result: failed
+      why: no sixth party would join, Open VLD refusing to enter without MR
     sources: [standaard-2020-08-17]
   - date: 2020-08-17
     talks: {parties: [nva, ps, vooruit, cdv, engages], do: end, why: they found no sixth party for a majority}
@@ -357,65 +506,87 @@ events:
     settles: sixth-party-dispute
     confidence: medium
     sources: [standaard-2020-08-17]
-  - 2020-08-18: The king asked Egbert Lachaert to lead coalition talks.
-    of: vld
+  - date: 2020-08-18
+    act: {step: mission, whom: lachaert, of: vld}
     sources: [tijd-2020-08-lachaert]
   - date: 2020-09-02
     statement: CD&V leader Joachim Coens said that his party would negotiate with liberals, socialists and greens without N-VA
     news: true
     sources: [vrt-2020-09-03, dhnet-2020-09]
-  - 2020-09-04: Egbert Lachaert returns the mandate.
-    result: completed
+  - date: 2020-09-04
+    act: {step: mission, whom: lachaert, outcome: returned, result: completed}
     sources: [vrt-2020-09-03, nieuwsblad-2020-09-24]
-  - 2020-09-04: The king asked Egbert Lachaert to lead coalition talks.
-    of: vld
+  - date: 2020-09-04
+    act: {step: mission, whom: lachaert, of: vld}
     note: now with Conner Rousseau (sp.a), as preformateurs
     sources: [nieuwsblad-2020-09-24]
   - date: 2020-09-04
     talks: {parties: [ps, mr, ecolo, vld, cdv, vooruit, groen], do: begin}
     sources: [nieuwsblad-2020-09-24, vrt-2020-09-03, dhnet-2020-09]
-  - 2020-09-17: Belgium's parliament moved on without a vote of no confidence (84 in favour, 54 against).
+  - date: 2020-09-17
+    ballot: {step: motions.simple_motion, in_favour: 84, against: 54, outcome: passed}
     note: a motion of no confidence by VB lapses; the seven parties give Wilmès II two more weeks, though she had promised to ask for confidence again by that day
     sources: [sceptr-2020-09-17, nieuwsblad-2020-09-17]
-  - 2020-09-23: Egbert Lachaert returns the mandate.
-    result: completed
+  - date: 2020-09-23
+    act: {step: mission, whom: lachaert, outcome: returned, result: completed}
     sources: [nieuwsblad-2020-09-24]
-  - 2020-09-23: The king asked Alexander De Croo to lead coalition talks.
-    of: vld
+  - date: 2020-09-23
+    act: {step: mission, whom: de_croo, of: vld}
     note: with Paul Magnette (PS), as formateurs
     sources: [nieuwsblad-2020-09-24]
-  - 2020-09-23: Alexander De Croo is put forward by Open VLD for the appointment of the government.
+  - date: 2020-09-23
+    nominates: {candidate: de_croo, by: [vld], step: oath}
     note: one of the two formateurs is expected to lead the government; CD&V may yet propose its own
     sources: [rtl-2020-09-23, rtbf-2020-09-24]
-  - 2020-09-23: Paul Magnette is put forward by PS for the appointment of the government.
+  - date: 2020-09-23
+    nominates: {candidate: magnette, by: [ps], step: oath}
     sources: [rtl-2020-09-23, rtbf-2020-09-24]
-  - 2020-09-30: Paul Magnette no longer stands.
-    why: the seven parties agreed on Alexander De Croo
+  - date: 2020-09-30
+    withdraws: {candidate: magnette, step: oath, why: the seven parties agreed on Alexander De Croo}
     sources: [dhnet-2020-09-30]
-  - 2020-09-30: Alexander De Croo is put forward by PS, MR, Ecolo, Open VLD, CD&V, sp.a and Groen for the appointment of the government.
+  - date: 2020-09-30
+    nominates: {candidate: de_croo, by: [ps, mr, ecolo, vld, cdv, vooruit, groen], step: oath}
     sources: [hln-2020-09-30]
-  - 2020-09-30: PS, MR, Ecolo, Open VLD, CD&V, sp.a and Groen sign a deal to govern under Alexander De Croo.
+  - date: 2020-09-30
+    agreement: {parties: [ps, mr, ecolo, vld, cdv, vooruit, groen], under: de_croo}
     note: they agree on a programme and on De Croo; their congresses approve it that evening
     sources: [hln-2020-09-30, rtbf-2021-10]
-  - 2020-10-01: The king appointed Alexander De Croo prime minister; cabinet of PS, MR, Ecolo, Open VLD, CD&V, sp.a and Groen.
-    of: vld
+  - date: 2020-10-01
+    act: {step: oath, whom: de_croo, cabinet: [ps, mr, ecolo, vld, cdv, vooruit, groen], of: vld}
     sources: [rtbf-2021-10]
-  - 2020-10-01: The office of Prime Minister goes to Alexander De Croo.
+  - date: 2020-10-01
+    office: {prime_minister: de_croo}
     sources: [rtbf-2021-10]
-  - 2020-10-01: The vote on the government is called for 3 October 2020, with Alexander De Croo as the candidate.
+  - date: 2020-10-01
+    calls: {step: confidence, sitting: 2020-10-03, candidate: de_croo}
     sources: [rtbf-2021-10]
-  - 2020-10-01: PS, MR, Ecolo, Open VLD, CD&V, sp.a and Groen will come to the vote on the government on 3 October 2020.
-    basis: inferred
+  - date: 2020-10-01
+    commits:
+      id: ps-attends-confidence
+      by: [ps, mr, ecolo, vld, cdv, vooruit, groen]
+      attends: confidence
+      sitting: 2020-10-03
+      basis: inferred
     confidence: low
     note: our reading; the parties of the cabinet are expected to come
     sources: [rtbf-2021-10]
-  - 2020-10-03: Belgium's parliament confirmed the government of Alexander De Croo (87 in favour, 54 against, 7 abstaining, 2 absent).
+  - date: 2020-10-03
+    ballot:
+      step: confidence
+      candidate: de_croo
+      in_favour: 87
+      against: 54
+      abstaining: 7
+      absent: 2
+      outcome: passed
     note: "in favour the seven parties without one absent member of the PS, and Kir; against N-VA, VB, PVDA-PTB and Dedecker; abstaining cdH 5, DéFI 2. Two reports have one member of CD&V (Bogaert) against; the count closes only if all twelve of CD&V were in favour and one opponent absent"
     sources: [knack-2020-10-03, nieuwsblad-2020-10-03, standaard-2020-10-03, levif-2020-10-03]
-  - 2020-10-13: The office of President of the House of Representatives falls vacant.
+  - date: 2020-10-13
+    office: {speaker: vacant}
     note: a new session; the presidency goes to the PS
     sources: [hln-2020-10-13]
-  - 2020-10-13: Belgium's parliament elected Eliane Tillieux speaker (Eliane Tillieux 91, Valerie Van Peel 40).
+  - date: 2020-10-13
+    ballot: {step: speaker, elected: tillieux, votes: {tillieux: 91, van_peel: 40}, outcome: passed}
     sources: [hln-2020-10-13]
 sources:
   standaard-2019-05-27: {title: De Wever on talks with Vlaams Belang, publisher: De Standaard, date: 2019-05-27, url: "http://www.standaard.be/cnt/dmf20190527_04432185"}

@@ -35,69 +35,82 @@ people:
   prevot: {name: Maxime Prévot, pronoun: he, party: engages}
   de_roover: {name: Peter De Roover, surname: De Roover, pronoun: he, party: nva}
 events:
-  - 2024-06-09: N-VA will take no part in a government with VB.
-    basis: reported
-    says: rules out a coalition with Vlaams Belang
+  - date: 2024-06-09
+    commits:
+      id: nva-never-with-vb
+      by: [nva]
+      never_with: [vb]
+      basis: reported
+      says: rules out a coalition with Vlaams Belang
     note: De Wever, in October 2021 of the election of 2024
     known_why: "said in October 2021"
     sources: [hln-2021-10-14]
-  - 2024-06-09: Vooruit will take no part in a government with VB.
-    firmness: red line
-    basis: inferred
+  - date: 2024-06-09
+    commits: {id: vooruit-never-with-vb, by: [vooruit], never_with: [vb], firmness: red line, basis: inferred}
     confidence: low
     note: the cordon sanitaire around Vlaams Belang, kept by all other parties since 1991
     known_why: "the cordon sanitaire has stood for decades; the report is of May 2019"
     sources: [knack-2019-05]
-  - 2024-06-09: CD&V will take no part in a government with VB.
-    firmness: red line
-    basis: inferred
+  - date: 2024-06-09
+    commits: {id: cdv-never-with-vb, by: [cdv], never_with: [vb], firmness: red line, basis: inferred}
     confidence: low
     note: the cordon sanitaire
     known_why: "the cordon sanitaire has stood for decades; the report is of May 2019"
     sources: [knack-2019-05]
-  - 2024-06-09: MR will take no part in a government with VB.
-    firmness: red line
-    basis: inferred
+  - date: 2024-06-09
+    commits: {id: mr-never-with-vb, by: [mr], never_with: [vb], firmness: red line, basis: inferred}
     confidence: low
     note: the cordon sanitaire
     known_why: "the cordon sanitaire has stood for decades; the report is of May 2019"
     sources: [knack-2019-05]
-  - 2024-06-09: Les Engagés will take no part in a government with VB.
-    firmness: red line
-    basis: inferred
+  - date: 2024-06-09
+    commits: {id: engages-never-with-vb, by: [engages], never_with: [vb], firmness: red line, basis: inferred}
     confidence: low
     note: the cordon sanitaire
     known_why: "the cordon sanitaire has stood for decades; the report is of May 2019"
     sources: [knack-2019-05]
-  - 2024-06-09: Open VLD will stay in opposition.
-    says: the voters gave us no mandate to govern
+  - date: 2024-06-09
+    commits: {id: vld-opposition-free, by: [vld], opposition: free, says: the voters gave us no mandate to govern}
     note: Ongena had said before that below ten per cent the party would stay out
     sources: [rtl-2024-06-09, rtl-2024-06-11]
-  - 2024-06-10: PS will stay in opposition.
-    says: into opposition everywhere, since the wave went to the right
+  - date: 2024-06-10
+    commits:
+      id: ps-opposition-free
+      by: [ps]
+      opposition: free
+      says: into opposition everywhere, since the wave went to the right
     sources: [rtl-2024-06-10, rtbf-2024-06-10]
-  - 2024-06-10: PVDA-PTB will stay in opposition and vote against the government.
-    basis: inferred
+  - date: 2024-06-10
+    commits: {id: ptb-opposition-against, by: [ptb], opposition: against, basis: inferred}
     confidence: low
     note: our reading, as in 2019; in nobody's plans for a government
     # with hindsight: and against this one
     sources: [businessam-2025-02-07]
-  - 2024-06-10: The government offers to resign.
+  - date: 2024-06-10
+    notice: {}
     note: the King accepts the resignation of De Croo's government, which carries on
     sources: [rtbf-2024-06-10]
-  - 2024-06-12: The king asked Bart De Wever to lead coalition talks.
-    of: nva
+  - date: 2024-06-12
+    act: {step: mission, whom: de_wever, of: nva}
     note: as informateur
     sources: [rtl-2024-06-25]
-  - 2024-06-17: 'MR will act as one: MR and Les Engagés.'
-    basis: reported
-    says: together into the federal government whatever happens
+  - date: 2024-06-17
+    commits:
+      id: mr-together-mr
+      by: [mr]
+      together: [mr, engages]
+      basis: reported
+      says: together into the federal government whatever happens
     confidence: medium
     note: said in the days before; 17 June is the day on which their talks in Wallonia begin
     sources: [levif-2024-06]
-  - 2024-06-17: 'Les Engagés will act as one: MR and Les Engagés.'
-    basis: reported
-    says: together into the federal government whatever happens
+  - date: 2024-06-17
+    commits:
+      id: engages-together-mr
+      by: [engages]
+      together: [mr, engages]
+      basis: reported
+      says: together into the federal government whatever happens
     confidence: medium
     sources: [levif-2024-06]
   - date: 2024-06-26
@@ -111,16 +124,21 @@ events:
     statement: the king named Bart De Wever formateur, to build a coalition of five parties
     news: true
     sources: [bx1-2024-07-10]
-  - 2024-07-10: Bart De Wever is put forward by N-VA for the appointment of the government.
+  - date: 2024-07-10
+    nominates: {candidate: de_wever, by: [nva], step: oath}
     note: he is ready to be prime minister, and none of the other four objects
     sources: [businessam-2024-07-10, bx1-2024-07-10]
   - date: 2024-07-10
     ballot: {step: speaker, votes: {de_roover: {used: null, why: no count found}}, outcome: passed, elected: de_roover}
     sources: [rtl-2024-07-10]
-  - 2024-08-22: Bart De Wever returns the mandate.
+  - date: 2024-08-22
+    act:
+      step: mission
+      whom: de_wever
+      outcome: returned
+      result: failed
+      why: MR refused a tax on capital gains that Vooruit wanted
     note: he calls it the greatest political disappointment of his life
-    result: failed
-    why: MR refused a tax on capital gains that Vooruit wanted
     sources: [rtl-2024-08-22, rtl-2024-08-25]
   - date: 2024-08-22
     id: tax-dispute
@@ -130,16 +148,16 @@ events:
       about: taxes on wealth and the budget
       says: the Flemish socialists of Vooruit want the wealthy to pay more towards repairing the budget, while the French-speaking liberal MR resists new taxes
     sources: [rtl-2024-08-22, rtl-2024-08-25, rtl-2024-11-04, lespecialiste-2024-11-04, rtl-2024-12-09, rtl-2025-01-06]
-  - 2024-08-23: The king asked Maxime Prévot to lead coalition talks.
-    of: engages
+  - date: 2024-08-23
+    act: {step: mission, whom: prevot, of: engages}
     note: as mediator among the same five parties
     sources: [bx1-2024-08-23]
-  - 2024-09-02: Maxime Prévot returns the mandate.
+  - date: 2024-09-02
+    act: {step: mission, whom: prevot, outcome: returned, result: completed}
     note: all five want to go on
-    result: completed
     sources: [bx1-2024-09-02]
-  - 2024-09-02: The king asked Bart De Wever to lead coalition talks.
-    of: nva
+  - date: 2024-09-02
+    act: {step: mission, whom: de_wever, of: nva}
     note: as formateur
     sources: [bx1-2024-09-02]
   - date: 2024-10-25
@@ -148,8 +166,13 @@ events:
     note: the reports are of the days after
     news: true
     sources: [rtl-2024-10-26, rtl-2024-10-27]
-  - 2024-11-04: Vooruit will not vote for Bart De Wever as prime minister.
-    says: no part in a government on this note, which asks too little of the largest fortunes
+  - date: 2024-11-04
+    commits:
+      id: vooruit-refuses-de-wever
+      by: [vooruit]
+      refuses: {candidate: [de_wever], office: prime_minister}
+      says: no part in a government on this note, which asks too little of the largest fortunes
+      depth: vote
     note: Rousseau leaves the meeting and the door open
     sources: [rtl-2024-11-04, lespecialiste-2024-11-04]
   - date: 2024-11-04
@@ -164,7 +187,8 @@ events:
     confidence: medium
     note: the day is the eve of De Wever's audience
     sources: [rtl-2024-11-tag, focus-2024-11]
-  - 2024-11-15: Vooruit's refusal of Bart De Wever as prime minister ends.
+  - date: 2024-11-15
+    lifts: {id: vooruit-refuses-de-wever}
     note: after a new proposal, with more from the largest fortunes
     sources: [lecho-2024-11-15, rtl-2024-11-25]
   - date: 2024-11-15
@@ -180,23 +204,31 @@ events:
   - date: 2025-01-31
     settles: tax-dispute
     sources: [kw-2025-01-31, medi1-2025-02-07]
-  - 2025-02-01: Vooruit will vote for Bart De Wever as prime minister.
-    says: its congress approves the agreement, by 88 per cent
+  - date: 2025-02-01
+    commits:
+      id: vooruit-backs-de-wever
+      by: [vooruit]
+      backs: {candidate: [de_wever], office: prime_minister}
+      says: its congress approves the agreement, by 88 per cent
+      depth: vote
     sources: [belga-2025-02, tvoost-2025-02]
-  - 2025-02-02: N-VA, MR, Les Engagés, Vooruit and CD&V sign a deal to govern under Bart De Wever.
+  - date: 2025-02-02
+    agreement: {parties: [nva, mr, engages, vooruit, cdv], under: de_wever}
     note: the text of 31 January is final once the congresses of N-VA, CD&V, MR and Les Engagés approve it, a day after that of Vooruit
     sources: [belga-2025-02, rtl-2025-02-02]
-  - 2025-02-03: The king appointed Bart De Wever prime minister; cabinet of N-VA, MR, Les Engagés, Vooruit and CD&V.
-    of: nva
+  - date: 2025-02-03
+    act: {step: oath, whom: de_wever, cabinet: [nva, mr, engages, vooruit, cdv], of: nva}
     sources: [crisp-2025, rtl-2025-02-03]
-  - 2025-02-03: The office of Prime Minister goes to Bart De Wever.
+  - date: 2025-02-03
+    office: {prime_minister: de_wever}
     sources: [rtl-2025-02-03]
-  - 2025-02-04: The vote on the government is called for 6 February 2025.
+  - date: 2025-02-04
+    calls: {step: confidence, sitting: 2025-02-06}
     note: after the government's statement
     # with hindsight: the debate lasts forty hours, and the vote falls in the night
     sources: [businessam-2025-02-07]
-  - 2025-02-07: Belgium's parliament confirmed the government (81 in favour, 66 against, 3 absent).
-    abstaining: 0
+  - date: 2025-02-07
+    ballot: {step: confidence, in_favour: 81, against: 66, absent: 3, outcome: passed, abstaining: 0}
     note: shortly after two in the morning, the five parties against all others
     sources: [rtl-2025-02-07, businessam-2025-02-07, medi1-2025-02-07]
 sources:

@@ -20,7 +20,8 @@ people:
   wegner: {}
   eralp: {name: Elif Eralp, pronoun: she, party: linke}
 events:
-  - 2026-09-20: The Left nominates Elif Eralp as governing mayor.
+  - date: 2026-09-20
+    nominates: {by: [linke], candidate: eralp, step: election}
     note: its lead candidate; no formal nomination is on record
     known_why: named before the election
     unchecked: true

@@ -95,67 +95,97 @@ events:
     known_why: public that day; the sources found are later accounts
     note: the house is convened without them
     sources: [eurasia-2011-03-22]
-  - 2011-03-22: HDZ will take part in a government only with somebody of HDZ or somebody of HDZ 1990 as prime minister.
-    firmness: red line
-    basis: reported
-    says: all posts reserved for Croats, at the state too, go to the two HDZ
+  - date: 2011-03-22
+    commits:
+      id: hdz-demands-chair
+      by: [hdz]
+      demands: {office: chair, in: [hdz, hdz1990]}
+      firmness: red line
+      basis: reported
+      says: all posts reserved for Croats, at the state too, go to the two HDZ
     confidence: medium
     note: said in the quarrel about the Federation's government, which was formed without them on 17 March
     sources: [eurasia-2011-03-22]
-  - 2011-03-22: HDZ 1990 will take part in a government only with somebody of HDZ or somebody of HDZ 1990 as prime minister.
-    firmness: red line
-    basis: reported
-    says: all posts reserved for Croats, at the state too, go to the two HDZ
+  - date: 2011-03-22
+    commits:
+      id: hdz1990-demands-chair
+      by: [hdz1990]
+      demands: {office: chair, in: [hdz, hdz1990]}
+      firmness: red line
+      basis: reported
+      says: all posts reserved for Croats, at the state too, go to the two HDZ
     confidence: medium
     sources: [eurasia-2011-03-22]
-  - 2011-06-13: Slavo Kukić is put forward by SDP for the vote on a prime minister.
+  - date: 2011-06-13
+    nominates: {candidate: kukic, by: [sdp], step: confirmation}
     confidence: medium
     note: with SDA, HSP and NSRzB; he stands as independent and is a member of a council of SDP, so he counts as its candidate here
     sources: [mojenovosti-2011-06-14, eurasiareview-2011-06-24, hercegovina-2012-01]
-  - 2011-06-13: Borjana Krišto is put forward by HDZ for the vote on a prime minister.
+  - date: 2011-06-13
+    nominates: {candidate: kristo, by: [hdz], step: confirmation}
     confidence: medium
     note: the candidate of the two HDZ, whom the Presidency passes over
     sources: [mojenovosti-2011-06-14, eurasiareview-2011-06-24]
-  - 2011-06-13: Bosnia's presidency nominated Slavo Kukić as prime minister (2 in favour, 1 against).
+  - date: 2011-06-13
+    ballot: {step: nomination, candidate: kukic, in_favour: 2, against: 1, outcome: passed}
     confidence: medium
     note: "Izetbegović and Komšić against Radmanović; after a rating of three candidates, 7 points for Kukić, 6 for Lijanović, 5 for Krišto; the day may be the 14th"
     sources: [mojenovosti-2011-06-14, hercegovina-2012-01]
-  - 2011-06-24: SNSD will take part in a government only with somebody of HDZ or somebody of HDZ 1990 as prime minister.
-    firmness: red line
-    says: supports only a member of one of the main Croat parties
+  - date: 2011-06-24
+    commits:
+      id: snsd-demands-chair
+      by: [snsd]
+      demands: {office: chair, in: [hdz, hdz1990]}
+      firmness: red line
+      says: supports only a member of one of the main Croat parties
     sources: [eurasiareview-2011-06-24]
-  - 2011-06-24: HDZ will not vote for Slavo Kukić as prime minister.
-    firmness: red line
-    basis: reported
-    says: refuses even to talk to him
+  - date: 2011-06-24
+    commits:
+      id: hdz-refuses-kukic
+      by: [hdz]
+      refuses: {candidate: [kukic], office: chair}
+      firmness: red line
+      basis: reported
+      says: refuses even to talk to him
+      depth: vote
     sources: [eurasiareview-2011-06-24]
-  - 2011-06-24: HDZ 1990 will not vote for Slavo Kukić as prime minister.
-    firmness: red line
-    basis: reported
-    says: refuses even to talk to him
+  - date: 2011-06-24
+    commits:
+      id: hdz1990-refuses-kukic
+      by: [hdz1990]
+      refuses: {candidate: [kukic], office: chair}
+      firmness: red line
+      basis: reported
+      says: refuses even to talk to him
+      depth: vote
     sources: [eurasiareview-2011-06-24]
-  - 2011-06-24: SDP will vote for Slavo Kukić.
-    basis: reported
+  - date: 2011-06-24
+    commits: {id: sdp-backs-kukic, by: [sdp], backs: {candidate: [kukic]}, basis: reported, depth: vote}
     sources: [eurasiareview-2011-06-24]
-  - 2011-06-24: SDA will vote for Slavo Kukić.
-    basis: reported
+  - date: 2011-06-24
+    commits: {id: sda-backs-kukic, by: [sda], backs: {candidate: [kukic]}, basis: reported, depth: vote}
     note: partner in the coalition that put him forward
     sources: [eurasiareview-2011-06-24]
-  - 2011-06-24: HSP will vote for Slavo Kukić.
-    basis: reported
+  - date: 2011-06-24
+    commits: {id: hsp-backs-kukic, by: [hsp], backs: {candidate: [kukic]}, basis: reported, depth: vote}
     note: partner in the coalition that put him forward
     sources: [eurasiareview-2011-06-24]
-  - 2011-06-24: NSRzB will vote for Slavo Kukić.
-    basis: reported
+  - date: 2011-06-24
+    commits: {id: nsrzb-backs-kukic, by: [nsrzb], backs: {candidate: [kukic]}, basis: reported, depth: vote}
     note: partner in the coalition that put him forward
     sources: [eurasiareview-2011-06-24]
-  - 2011-06-24: SBiH will stay in opposition and vote against the government.
-    says: votes against Kukić and any other candidate, since it will work from the opposition
+  - date: 2011-06-24
+    commits:
+      id: sbih-opposition-against
+      by: [sbih]
+      opposition: against
+      says: votes against Kukić and any other candidate, since it will work from the opposition
     known_why: said after Kukić's talk with the party, in the days before the vote
     confidence: medium
     note: the day is not in the reports
     sources: [depo-44687, informer-kukic]
-  - 2011-06-24: The vote on a prime minister is called for 28 June 2011, with Slavo Kukić as the candidate.
+  - date: 2011-06-24
+    calls: {step: confirmation, sitting: 2011-06-28, candidate: kukic}
     confidence: low
     note: first meant for 17 June and put off by a week at his request; the day of the call for the 28th was not found
     sources: [eurasiareview-2011-06-24, kliker-2011-06-29]
@@ -164,51 +194,74 @@ events:
     ballot: {step: confirmation, ballot: first, candidate: kukic, in_favour: 21, against: 14, groups: {rs: {in_favour: 0}}, outcome: failed}
     note: "in favour SDP, SDA, SBB, HSP, NSRzB and DNZ; against both HDZ, SBiH and all from Republika Srpska who voted; the general majority was there, the entity third was not"
     sources: [kliker-2011-06-29, dewiki-kukic]
-  - 2011-06-29: SDS will not vote for any candidate of SDP, SDA, HSP or NSRzB as prime minister.
-    firmness: red line
-    basis: reported
-    says: no candidate proposed by outvoting the Serb member of the Presidency
+  - date: 2011-06-29
+    commits:
+      id: sds-refuses-sdp
+      by: [sds]
+      refuses: {of: [sdp, sda, hsp, nsrzb], office: chair}
+      firmness: red line
+      basis: reported
+      says: no candidate proposed by outvoting the Serb member of the Presidency
+      depth: vote
     note: reported as the categorical position of SDS and SNSD, so of any candidate of the coalition led by SDP; the paper sees a chance only if one of them
       abstains
     sources: [kliker-2011-06-29]
-  - 2011-07-13: The vote on a prime minister is called for 14 July 2011, with Slavo Kukić as the candidate.
+  - date: 2011-07-13
+    calls: {step: confirmation, sitting: 2011-07-14, candidate: kukic}
     known_why: a second vote was due within days of the first; the report is of the day itself
     confidence: low
     note: the day on which it was called was not found
     sources: [kliker-2011-06-29, eurasia-2011-07-14]
-  - 2011-07-14: Bosnia's parliament failed to confirm Slavo Kukić as prime minister.
-    ballot: second
-    in_favour: {used: null, why: no count found}
-    groups: {rs: {against: {at_least: 10}}}
+  - date: 2011-07-14
+    ballot:
+      step: confirmation
+      candidate: kukic
+      outcome: failed
+      ballot: second
+      in_favour: {used: null, why: no count found}
+      groups: {rs: {against: {at_least: 10}}}
     note: "two-thirds of the members from Republika Srpska against, as the chair of the House announces; 13 July in some accounts"
     sources: [eurasia-2011-07-14, peacereporter-2011-07]
-  - 2011-07-14: Slavo Kukić no longer stands.
+  - date: 2011-07-14
+    withdraws: {candidate: kukic, step: confirmation}
     confidence: low
     note: rejected
     sources: [eurasia-2011-07-14]
-  - 2011-07-14: SDP's support for Slavo Kukić ends.
+  - date: 2011-07-14
+    lifts: {id: sdp-backs-kukic}
     confidence: low
     note: without an object after the vote; likewise for its partners below
     sources: [eurasia-2011-07-14]
-  - 2011-07-14: SDA's support for Slavo Kukić ends.
+  - date: 2011-07-14
+    lifts: {id: sda-backs-kukic}
     confidence: low
     sources: [eurasia-2011-07-14]
-  - 2011-07-14: HSP's support for Slavo Kukić ends.
+  - date: 2011-07-14
+    lifts: {id: hsp-backs-kukic}
     confidence: low
     sources: [eurasia-2011-07-14]
-  - 2011-07-14: NSRzB's support for Slavo Kukić ends.
+  - date: 2011-07-14
+    lifts: {id: nsrzb-backs-kukic}
     confidence: low
     sources: [eurasia-2011-07-14]
-  - 2011-07-15: SDP will take part in a government only with somebody of SDP as prime minister.
-    basis: reported
-    says: the chair goes to the party with most votes
+  - date: 2011-07-15
+    commits:
+      id: sdp-demands-chair
+      by: [sdp]
+      demands: {office: chair, in: [sdp]}
+      basis: reported
+      says: the chair goes to the party with most votes
     known_why: the position behind the vote of the day before; the account is later
     confidence: low
     # the account says so of the coalition led by SDP over the whole autumn
     sources: [absoluteastronomy-2011]
-  - 2011-07-15: SDA will take part in a government only with somebody of SDP as prime minister.
-    basis: reported
-    says: the chair goes to the party with most votes
+  - date: 2011-07-15
+    commits:
+      id: sda-demands-chair
+      by: [sda]
+      demands: {office: chair, in: [sdp]}
+      basis: reported
+      says: the chair goes to the party with most votes
     known_why: the position behind the vote of the day before; the account is later
     confidence: low
     note: as partner in the coalition led by SDP
@@ -234,39 +287,72 @@ events:
     talks: {parties: [sdp, sda, snsd, sds, hdz, hdz1990], do: end, why: they could not agree on how to share the ministries}
     known_why: public that day; the sources found are later accounts
     sources: [setimes-2011-09-27]
-  - 2011-12-28: SDP's demand for somebody of SDP as prime minister ends.
+  - date: 2011-12-28
+    lifts: {id: sdp-demands-chair}
     note: "the leaders of SDP, SDA, SNSD, SDS, HDZ and HDZ 1990 agree: ten posts, four Bosniak, three Serb, three Croat, and HDZ names the chair"
     sources: [eurasiareview-2011-12-28, france24-2011-12-28, hercegovina-2012-01]
-  - 2011-12-28: SDA's demand for somebody of SDP as prime minister ends.
+  - date: 2011-12-28
+    lifts: {id: sda-demands-chair}
     sources: [eurasiareview-2011-12-28, france24-2011-12-28, hercegovina-2012-01]
-  - 2011-12-28: Borjana Krišto no longer stands.
+  - date: 2011-12-28
+    withdraws: {candidate: kristo, step: confirmation}
     confidence: low
     note: HDZ is to name the chair
     sources: [eurasiareview-2011-12-28, dw-2011-12-29]
     known_why: the agreement leaves the name open
-  - 2011-12-28: SDP will vote for any candidate of HDZ.
-    basis: reported
-    says: the agreement of the six
+  - date: 2011-12-28
+    commits:
+      id: sdp-backs-hdz
+      by: [sdp]
+      backs: {of: [hdz]}
+      basis: reported
+      says: the agreement of the six
+      depth: vote
     sources: [eurasiareview-2011-12-28, tportal-2011-12-30]
-  - 2011-12-28: SDA will vote for any candidate of HDZ.
-    basis: reported
-    says: the agreement of the six
+  - date: 2011-12-28
+    commits:
+      id: sda-backs-hdz
+      by: [sda]
+      backs: {of: [hdz]}
+      basis: reported
+      says: the agreement of the six
+      depth: vote
     sources: [eurasiareview-2011-12-28, tportal-2011-12-30]
-  - 2011-12-28: SNSD will vote for any candidate of HDZ.
-    basis: reported
-    says: the agreement of the six
+  - date: 2011-12-28
+    commits:
+      id: snsd-backs-hdz
+      by: [snsd]
+      backs: {of: [hdz]}
+      basis: reported
+      says: the agreement of the six
+      depth: vote
     sources: [eurasiareview-2011-12-28, tportal-2011-12-30]
-  - 2011-12-28: SDS will vote for any candidate of HDZ.
-    basis: reported
-    says: the agreement of the six
+  - date: 2011-12-28
+    commits:
+      id: sds-backs-hdz
+      by: [sds]
+      backs: {of: [hdz]}
+      basis: reported
+      says: the agreement of the six
+      depth: vote
     sources: [eurasiareview-2011-12-28, tportal-2011-12-30]
-  - 2011-12-28: HDZ will vote for any candidate of HDZ.
-    basis: reported
-    says: the agreement of the six
+  - date: 2011-12-28
+    commits:
+      id: hdz-backs-hdz
+      by: [hdz]
+      backs: {of: [hdz]}
+      basis: reported
+      says: the agreement of the six
+      depth: vote
     sources: [eurasiareview-2011-12-28, tportal-2011-12-30]
-  - 2011-12-28: HDZ 1990 will vote for any candidate of HDZ.
-    basis: reported
-    says: the agreement of the six
+  - date: 2011-12-28
+    commits:
+      id: hdz1990-backs-hdz
+      by: [hdz1990]
+      backs: {of: [hdz]}
+      basis: reported
+      says: the agreement of the six
+      depth: vote
     sources: [eurasiareview-2011-12-28, tportal-2011-12-30]
   - date: 2011-12-28
     settles: croat-posts-dispute
@@ -278,24 +364,34 @@ events:
     incident: the leaders of the six main parties agreed on a government, with HDZ to name the prime minister
     news: true
     sources: [eurasiareview-2011-12-28, france24-2011-12-28]
-  - 2011-12-29: Vjekoslav Bevanda is put forward by HDZ for the vote on a prime minister.
+  - date: 2011-12-29
+    nominates: {candidate: bevanda, by: [hdz], step: confirmation}
     sources: [dw-2011-12-29, tportal-2011-12-30]
-  - 2012-01-05: Bosnia's presidency nominated Vjekoslav Bevanda as prime minister.
-    in_favour: {used: null, why: no count reported}
+  - date: 2012-01-05
+    ballot: {step: nomination, candidate: bevanda, outcome: passed, in_favour: {used: null, why: no count reported}}
     confidence: medium
     note: after the vetting by the police agency, begun on 29 December
     sources: [hercegovina-2012-01]
-  - 2012-01-11: The vote on a prime minister is called for 12 January 2012, with Vjekoslav Bevanda as the candidate.
+  - date: 2012-01-11
+    calls: {step: confirmation, sitting: 2012-01-12, candidate: bevanda}
     known_why: a sitting of the House is called beforehand; the reports are of the day itself
     confidence: low
     note: the day on which it was called was not found
     sources: [dw-2012-01-12]
-  - 2012-01-12: Bosnia's parliament confirmed Vjekoslav Bevanda as prime minister (31 in favour, 2 against, 3 abstaining).
-    ballot: first
+  - date: 2012-01-12
+    ballot:
+      step: confirmation
+      candidate: bevanda
+      elected: bevanda
+      in_favour: 31
+      against: 2
+      abstaining: 3
+      outcome: passed
+      ballot: first
     note: "of 36 present; at least 3 of the 31 are from Republika Srpska, which decides it as the text reads and not as the chambers read it, which takes 5"
     sources: [dw-2012-01-12, fakti-2012-01, intellinews-2012-01-13, taz-2012-01]
-  - 2012-02-10: Bosnia's parliament confirmed the ministers (26 in favour, 7 against, 1 abstaining).
-    ballot: first
+  - date: 2012-02-10
+    ballot: {step: ministers, in_favour: 26, against: 7, abstaining: 1, outcome: passed, ballot: first}
     note: the split by entity is not in the reports
     sources: [eurasiareview-2012-02-10]
 sources:

@@ -65,23 +65,36 @@ events:
   - date: 2018-12-06
     incident: the House of Representatives is constituted; Krišto presides, with Zvizdić and Radmanović
     sources: [atv-2018-12-06]
-  - 2018-12-27: SDA will not vote for any candidate of SNSD, unless the annual programme goes to NATO.
-    basis: reported
-    says: no chair who does not commit himself to the road to NATO
+  - date: 2018-12-27
+    commits:
+      id: sda-refuses-snsd
+      by: [sda]
+      refuses: {of: [snsd]}
+      unless: the annual programme goes to NATO
+      basis: reported
+      says: no chair who does not commit himself to the road to NATO
+      depth: vote
     # Džaferović in the Presidency; on 14 August 2019 his party says that the annual programme is the condition of the whole agreement
     note: Džaferović in the Presidency
     sources: [atv-2018-12-27, atv-2019-08-14]
-  - 2018-12-27: DF will not vote for any candidate of SNSD, unless the annual programme goes to NATO.
-    says: support only if he accepts the decisions on the action plan for NATO
+  - date: 2018-12-27
+    commits:
+      id: df-refuses-snsd
+      by: [df]
+      refuses: {of: [snsd]}
+      unless: the annual programme goes to NATO
+      says: support only if he accepts the decisions on the action plan for NATO
+      depth: vote
     # Komšić in the Presidency; on 19 August 2019 again, if Dodik rejects every way
     note: Komšić in the Presidency
     sources: [atv-2018-12-27, kliker-2019-08]
-  - 2018-12-27: SNSD will take part in a government only with Zoran Tegeltija as prime minister.
-    basis: inferred
+  - date: 2018-12-27
+    commits: {id: snsd-demands-chair, by: [snsd], demands: {office: chair, in: [tegeltija]}, basis: inferred}
     confidence: medium
     note: it names no other candidate
     sources: [atv-2018-12-27, n1-2019-08-19]
-  - 2018-12-27: Zoran Tegeltija is put forward by SNSD for the vote on a prime minister.
+  - date: 2018-12-27
+    nominates: {candidate: tegeltija, by: [snsd], step: confirmation}
     sources: [atv-2018-12-27]
   - date: 2018-12-27
     id: nato-dispute
@@ -104,48 +117,55 @@ events:
     incident: the leaders of SDA, SNSD and HDZ agreed to form a government within 30 days, leaving the question of NATO open
     news: true
     sources: [n1-2019-08-05, n1-2019-08-08]
-  - 2019-08-15: The nomination of a prime minister is called for 20 August 2019, with Zoran Tegeltija as the candidate.
+  - date: 2019-08-15
+    calls: {step: nomination, sitting: 2019-08-20, candidate: tegeltija}
     confidence: medium
     note: an ordinary sitting on the programme for NATO, then an extraordinary one on the chair
     sources: [slobodnaevropa-2019-08, kliker-2019-08]
-  - 2019-08-20: The nomination of a prime minister on 20 August 2019 is called off, with Zoran Tegeltija as the candidate.
+  - date: 2019-08-20
+    calls: {step: nomination, sitting: 2019-08-20, cancels: true, candidate: tegeltija}
     note: the three know a quarter of an hour before that there is no agreement; Komšić says that he and Džaferović did not want to vote against
     sources: [sata-2019-08-20, n1-2019-08-20]
-  - 2019-08-26: The nomination of a prime minister is called for 27 August 2019, with Zoran Tegeltija as the candidate.
+  - date: 2019-08-26
+    calls: {step: nomination, sitting: 2019-08-27, candidate: tegeltija}
     sources: [rtrs-2019-08-26]
-  - 2019-08-27: The nomination of a prime minister on 27 August 2019 is called off, with Zoran Tegeltija as the candidate.
+  - date: 2019-08-27
+    calls: {step: nomination, sitting: 2019-08-27, cancels: true, candidate: tegeltija}
     note: at Dodik's request; Džaferović and Komšić would have voted against
     sources: [infobalkans-2019-08-27]
-  - 2019-11-18: The nomination of a prime minister is called for 19 November 2019, with Zoran Tegeltija as the candidate.
+  - date: 2019-11-18
+    calls: {step: nomination, sitting: 2019-11-19, candidate: tegeltija}
     known_why: an extraordinary sitting is called beforehand; the reports are of the day itself
     confidence: low
     note: the day of the call was not found; in the days before, Čović and Dodik had met and SNSD had let the commissions of parliament be formed
     sources: [n1-2019-11-19, sarajevotimes-2019-11-19]
-  - 2019-11-19: SDA's refusal of any candidate of SNSD ends.
+  - date: 2019-11-19
+    lifts: {id: sda-refuses-snsd}
     note: a Reform Programme goes to NATO once chair and ministers are confirmed; each side says that it got what it wanted
     sources: [n1-2019-11-19, sarajevotimes-2019-11-19]
-  - 2019-11-19: DF's refusal of any candidate of SNSD ends.
+  - date: 2019-11-19
+    lifts: {id: df-refuses-snsd}
     sources: [n1-2019-11-19, sarajevotimes-2019-11-19]
-  - 2019-11-19: Bosnia's presidency nominated Zoran Tegeltija as prime minister (3 in favour, 0 against).
-    abstaining: 0
+  - date: 2019-11-19
+    ballot: {step: nomination, candidate: tegeltija, in_favour: 3, against: 0, outcome: passed, abstaining: 0}
     note: SNSD's spokesman says that all three members support him
     sources: [n1-2019-11-19, docslib-2019-11]
-  - 2019-11-19: SNSD will vote for Zoran Tegeltija.
-    basis: inferred
+  - date: 2019-11-19
+    commits: {id: snsd-backs-tegeltija, by: [snsd], backs: {candidate: [tegeltija]}, basis: inferred, depth: vote}
     note: its own candidate
     sources: [n1-2019-11-19]
-  - 2019-11-19: HDZ will vote for Zoran Tegeltija.
-    basis: inferred
+  - date: 2019-11-19
+    commits: {id: hdz-backs-tegeltija, by: [hdz], backs: {candidate: [tegeltija]}, basis: inferred, depth: vote}
     confidence: medium
     note: Čović and Dodik had met in Mostar the week before and agreed on the whole formation
     sources: [docslib-2019-11, total-croatia-2018-11-12]
-  - 2019-11-19: SDA will vote for Zoran Tegeltija.
-    basis: inferred
+  - date: 2019-11-19
+    commits: {id: sda-backs-tegeltija, by: [sda], backs: {candidate: [tegeltija]}, basis: inferred, depth: vote}
     confidence: medium
     note: its member of the Presidency has just supported him
     sources: [n1-2019-11-19, docslib-2019-11]
-  - 2019-11-19: DF will vote for Zoran Tegeltija.
-    basis: inferred
+  - date: 2019-11-19
+    commits: {id: df-backs-tegeltija, by: [df], backs: {candidate: [tegeltija]}, basis: inferred, depth: vote}
     confidence: medium
     note: its leader, a member of the Presidency, has just supported him
     sources: [n1-2019-11-19]
@@ -161,26 +181,41 @@ events:
     confidence: medium
     note: the day follows from the report of the day before
     sources: [atv-2019-11-25, nezavisne-2019-11]
-  - 2019-12-04: The vote on a prime minister is called for 5 December 2019, with Zoran Tegeltija as the candidate.
+  - date: 2019-12-04
+    calls: {step: confirmation, sitting: 2019-12-05, candidate: tegeltija}
     known_why: the broadcaster reports the agreement to hold the urgent sitting before it takes place
     confidence: medium
     sources: [bhrt-2019-12]
-  - 2019-12-04: SDP will not vote for Zoran Tegeltija as prime minister.
-    basis: reported
-    says: no confirmation until he answers on NATO and the reform programme
+  - date: 2019-12-04
+    commits:
+      id: sdp-refuses-tegeltija
+      by: [sdp]
+      refuses: {candidate: [tegeltija], office: chair}
+      basis: reported
+      says: no confirmation until he answers on NATO and the reform programme
+      depth: vote
     known_why: said to the broadcaster before the sitting
     sources: [bhrt-2019-12]
-  - 2019-12-05: Bosnia's parliament confirmed Zoran Tegeltija as prime minister (28 in favour, 8 against, 2 abstaining, 4 absent).
-    ballot: first
-    in_favour: {used: 28, why: 'the count of the day, with all the names', others: [{value: 29, sources: [news680-2019-12-05]}]}
-    groups: {rs: {in_favour: {at_least: 8}}}
+  - date: 2019-12-05
+    ballot:
+      step: confirmation
+      candidate: tegeltija
+      elected: tegeltija
+      in_favour: {used: 28, why: 'the count of the day, with all the names', others: [{value: 29, sources: [news680-2019-12-05]}]}
+      against: 8
+      abstaining: 2
+      absent: 4
+      outcome: passed
+      ballot: first
+      groups: {rs: {in_favour: {at_least: 8}}}
     note: "in favour SDA, SNSD, HDZ, SBB, DF and the Serb club; against SDP, NS, PDP and SDS; the chair announces the general and the entity majority; at least eight of the names are members from Republika Srpska"
     sources: [avaz-2019-12-05, artinfo-2019-12-06, klix-2019-12-05]
-  - 2019-12-23: The vote on the ministers is called for 23 December 2019.
+  - date: 2019-12-23
+    calls: {step: ministers, sitting: 2019-12-23}
     known_why: the commission gave its opinion at noon that day
     sources: [balkaniyum-2019-12-23]
-  - 2019-12-23: Bosnia's parliament confirmed the ministers (29 in favour, 8 against, 1 abstaining, 4 absent).
-    ballot: first
+  - date: 2019-12-23
+    ballot: {step: ministers, in_favour: 29, against: 8, abstaining: 1, absent: 4, outcome: passed, ballot: first}
     note: "SNSD, HDZ, SDA, SBB, DF and DNS; the chair announces the general and the entity majority, without the split; one ministry stays open"
     sources: [atv-2019-12-23, wikipedia-tegeltija]
 sources:

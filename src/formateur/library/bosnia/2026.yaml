@@ -26,9 +26,14 @@ people:
 customs:
   - {id: bosniak-turn, by: polity, custom: {office: chair, community: bosniak}, basis: inferred, says: "the post of prime minister rotates among Bosniaks, Serbs and Croats, and the last two were a Serb and a Croat", firmness: presumed}
 events:
-  - 2026-10-04: SDP will take no part in a government with SNSD (preference).
-    basis: inferred
-    says: ended its coalition with SNSD in January 2025, over two laws that the EU asks for
+  - date: 2026-10-04
+    commits:
+      id: sdp-never-with-snsd
+      by: [sdp]
+      never_with: [snsd]
+      firmness: preference
+      basis: inferred
+      says: ended its coalition with SNSD in January 2025, over two laws that the EU asks for
     confidence: low
     note: "our reading; whether it still holds after the election was not found"
     sources: [aljazeera-2025-01-23]

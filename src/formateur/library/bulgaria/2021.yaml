@@ -42,110 +42,180 @@ events:
       about: governing with the established parties
       says: Boyko Borissov's GERB finds no partner, and the anti-establishment runner-up, ITN, refuses any deal with GERB, the BSP or the DPS
     sources: [rferl-borisov, exbulletin-2021-04-26]
-  - 2021-04-13: The election of a speaker is called for 15 April 2021.
+  - date: 2021-04-13
+    calls: {step: speaker, sitting: 2021-04-15}
     sources: [sofiaglobe-2021-04-13]
-  - 2021-04-15: The oldest member present opened the first sitting.
+  - date: 2021-04-15
+    act: {step: first_sitting}
     sources: [sofiaglobe-2021-04-13, zonanews-2021-04-15]
-  - 2021-04-15: Iva Miteva is put forward by ITN for the election of a speaker.
+  - date: 2021-04-15
+    nominates: {candidate: miteva, by: [itn], step: speaker}
     sources: [zonanews-2021-04-15]
-  - 2021-04-15: Tsveta Karayancheva is put forward by GERB for the election of a speaker.
+  - date: 2021-04-15
+    nominates: {candidate: karayancheva, by: [gerb], step: speaker}
     sources: [zonanews-2021-04-15]
-  - 2021-04-15: Bulgaria's parliament failed to elect Tsveta Karayancheva speaker (75 in favour, 162 against).
+  - date: 2021-04-15
+    ballot: {step: speaker, candidate: karayancheva, in_favour: 75, against: 162, outcome: failed}
     note: put before or after her rival; the order is not reported
     sources: [zonanews-2021-04-15]
-  - 2021-04-15: Bulgaria's parliament elected Iva Miteva speaker (163 in favour, 0 against, 75 abstaining).
+  - date: 2021-04-15
+    ballot:
+      step: speaker
+      candidate: miteva
+      elected: miteva
+      in_favour: 163
+      against: 0
+      abstaining: 75
+      outcome: passed
     note: every group but GERB in favour
     sources: [zonanews-2021-04-15]
-  - 2021-04-20: The president asked Daniel Mitov to form a government.
-    of: gerb
+  - date: 2021-04-20
+    act: {step: mandate, whom: mitov, of: gerb}
     sources: [sofiaglobe-2021-04-20]
-  - 2021-04-20: Daniel Mitov is put forward by GERB for the election of a prime minister.
+  - date: 2021-04-20
+    nominates: {candidate: mitov, by: [gerb], step: prime_minister}
     sources: [sofiaglobe-2021-04-20]
-  - 2021-04-20: ITN will take no part in a government with GERB until 12 May 2021.
-    firmness: red line
-    basis: reported
-    says: no support for a new government of GERB
+  - date: 2021-04-20
+    commits:
+      id: itn-never-with-gerb
+      by: [itn]
+      never_with: [gerb]
+      until: 2021-05-12
+      firmness: red line
+      basis: reported
+      says: no support for a new government of GERB
     note: said of all five groups by the report; held since the election
     sources: [sofiaglobe-2021-04-20]
-  - 2021-04-20: The BSP will take no part in a government with GERB until 12 May 2021.
-    firmness: red line
-    basis: reported
-    says: no support for a new government of GERB
+  - date: 2021-04-20
+    commits:
+      id: bsp-never-with-gerb
+      by: [bsp]
+      never_with: [gerb]
+      until: 2021-05-12
+      firmness: red line
+      basis: reported
+      says: no support for a new government of GERB
     note: said of all five groups by the report; held since the election
     sources: [sofiaglobe-2021-04-20]
-  - 2021-04-20: The DPS will take no part in a government with GERB until 12 May 2021.
-    firmness: red line
-    basis: reported
-    says: no support for a new government of GERB
+  - date: 2021-04-20
+    commits:
+      id: dps-never-with-gerb
+      by: [dps]
+      never_with: [gerb]
+      until: 2021-05-12
+      firmness: red line
+      basis: reported
+      says: no support for a new government of GERB
     note: said of all five groups by the report; held since the election
     sources: [sofiaglobe-2021-04-20]
-  - 2021-04-20: Democratic Bulgaria will take no part in a government with GERB until 12 May 2021.
-    firmness: red line
-    basis: reported
-    says: no support for a new government of GERB
+  - date: 2021-04-20
+    commits:
+      id: db-never-with-gerb
+      by: [db]
+      never_with: [gerb]
+      until: 2021-05-12
+      firmness: red line
+      basis: reported
+      says: no support for a new government of GERB
     note: said of all five groups by the report; held since the election
     sources: [sofiaglobe-2021-04-20]
-  - 2021-04-20: ISMV will take no part in a government with GERB until 12 May 2021.
-    firmness: red line
-    basis: reported
-    says: no support for a new government of GERB
+  - date: 2021-04-20
+    commits:
+      id: ismv-never-with-gerb
+      by: [ismv]
+      never_with: [gerb]
+      until: 2021-05-12
+      firmness: red line
+      basis: reported
+      says: no support for a new government of GERB
     note: said of all five groups by the report; held since the election
     sources: [sofiaglobe-2021-04-20]
-  - 2021-04-20: The BSP will not support a government that relies on the DPS until 12 May 2021 (preference).
-    basis: reported
-    says: a coalition led by Trifonov without GERB and DPS
+  - date: 2021-04-20
+    commits:
+      id: bsp-not-relying-on-dps
+      by: [bsp]
+      not_relying_on: [dps]
+      until: 2021-05-12
+      firmness: preference
+      basis: reported
+      says: a coalition led by Trifonov without GERB and DPS
     confidence: medium
     note: its offer to ITN; the report has no day and is of the weeks after the election
     sources: [republika-bsp]
-  - 2021-04-23: The mandate is returned.
-    result: failed
-    why: no other party would support a government of GERB
+  - date: 2021-04-23
+    act: {step: mandate, outcome: returned, result: failed, why: no other party would support a government of GERB}
     sources: [nova-2021-04-23, sofiaglobe-2021-04-20]
-  - 2021-04-23: Daniel Mitov no longer stands.
+  - date: 2021-04-23
+    withdraws: {candidate: mitov, step: prime_minister}
     sources: [nova-2021-04-23]
-  - 2021-04-26: ITN will not support a government that relies on GERB, the BSP or the DPS until 12 May 2021.
-    firmness: red line
-    says: the support offered is not support but dependence
+  - date: 2021-04-26
+    commits:
+      id: itn-not-relying-on-gerb
+      by: [itn]
+      not_relying_on: [gerb, bsp, dps]
+      until: 2021-05-12
+      firmness: red line
+      says: the support offered is not support but dependence
     confidence: medium
     note: Trifonov names no party and speaks of harmful and compromised forces; which are meant is our reading
     sources: [exbulletin-2021-04-26]
-  - 2021-04-26: ITN will not vote for any candidate of GERB, the BSP or the DPS as prime minister until 12 May 2021.
-    basis: inferred
-    says: no part in unprincipled coalitions
+  - date: 2021-04-26
+    commits:
+      id: itn-refuses-gerb
+      by: [itn]
+      refuses: {of: [gerb, bsp, dps], office: prime_minister}
+      until: 2021-05-12
+      basis: inferred
+      says: no part in unprincipled coalitions
+      depth: vote
     confidence: low
     note: of a prime minister from the older parties, our reading
     # with hindsight: said again when the mandate was returned on 28 April; of a prime minister from the older parties, our reading
     sources: [exbulletin-2021-04-26]
-  - 2021-04-26: ITN will stay in opposition until 12 May 2021.
-    says: Stefanova will return the mandate immediately
+  - date: 2021-04-26
+    commits:
+      id: itn-opposition-free
+      by: [itn]
+      opposition: free
+      until: 2021-05-12
+      says: Stefanova will return the mandate immediately
     note: it leads no government; whether it would let another one pass is not said
     sources: [exbulletin-2021-04-26]
-  - 2021-04-28: The president asked Antoaneta Stefanova to form a government.
-    of: itn
+  - date: 2021-04-28
+    act: {step: mandate, whom: stefanova, of: itn}
     sources: [nova-2021-04-28]
-  - 2021-04-28: The mandate is returned.
-    result: failed
-    why: ITN refused to depend on the support of the established parties
+  - date: 2021-04-28
+    act:
+      step: mandate
+      outcome: returned
+      result: failed
+      why: ITN refused to depend on the support of the established parties
     sources: [nova-2021-04-28, exbulletin-2021-04-26]
-  - 2021-05-04: The BSP will stay in opposition until 12 May 2021.
-    basis: reported
-    says: will refuse to form a government
+  - date: 2021-05-04
+    commits:
+      id: bsp-opposition-free
+      by: [bsp]
+      opposition: free
+      until: 2021-05-12
+      basis: reported
+      says: will refuse to form a government
     confidence: medium
     note: announced before she was given the mandate; the day is not in the report
     sources: [cinarinsesi-2021-05]
-  - 2021-05-05: The president asked Korneliya Ninova to form a government.
-    of: bsp
+  - date: 2021-05-05
+    act: {step: mandate, whom: ninova, of: bsp}
     sources: [cinarinsesi-2021-05, sputnik-2021-05-05]
-  - 2021-05-05: The mandate is returned.
+  - date: 2021-05-05
+    act: {step: mandate, outcome: returned, result: failed, why: the BSP declined to try}
     note: returned at once, as she had announced
-    result: failed
-    why: the BSP declined to try
     sources: [cinarinsesi-2021-05, sputnik-2021-05-05]
-  - 2021-05-12: The president appointed Stefan Yanev caretaker prime minister.
+  - date: 2021-05-12
+    act: {step: caretaker, whom: yanev}
     note: decrees of 11 May; election on 11 July
     sources: [famagusta-2021-05-11]
   # At the head of a caretaker government, which goes on until December
-  - 2021-05-12: The office of Prime Minister goes to Stefan Yanev.
+  - date: 2021-05-12
+    office: {prime_minister: yanev}
     note: at the head of a caretaker government
     sources: [famagusta-2021-05-11]
   - date: 2021-05-12
@@ -153,33 +223,59 @@ events:
     note: parliament is dissolved
     confidence: medium
     sources: [famagusta-2021-05-11]
-  - 2021-07-11: ITN will take no part in a government with GERB until 16 September 2021.
-    firmness: red line
-    basis: reported
+  - date: 2021-07-11
+    commits:
+      id: itn-never-with-gerb-2
+      by: [itn]
+      never_with: [gerb]
+      until: 2021-09-16
+      firmness: red line
+      basis: reported
     note: said after the election of April; that it was repeated in the campaign is from general knowledge
     unchecked: true
     sources: [sofiaglobe-2021-04-20]
-  - 2021-07-11: ITN will sit in no cabinet with GERB, the BSP or the DPS until 16 September 2021.
-    firmness: red line
-    basis: reported
-    says: a coalition only with the two other groups of the protests
+  - date: 2021-07-11
+    commits:
+      id: itn-never-with-gerb-3
+      by: [itn]
+      never_with: [gerb, bsp, dps]
+      cabinet_only: true
+      until: 2021-09-16
+      firmness: red line
+      basis: reported
+      says: a coalition only with the two other groups of the protests
     known_why: declared before the election
     sources: [washingtonpost-2021-07-21]
-  - 2021-07-11: The BSP will take no part in a government with GERB until 16 September 2021.
-    firmness: red line
-    basis: reported
+  - date: 2021-07-11
+    commits:
+      id: bsp-never-with-gerb-2
+      by: [bsp]
+      never_with: [gerb]
+      until: 2021-09-16
+      firmness: red line
+      basis: reported
     note: said after the election of April; that it was repeated in the campaign is from general knowledge
     unchecked: true
     sources: [sofiaglobe-2021-04-20]
-  - 2021-07-11: Democratic Bulgaria will take no part in a government with GERB until 16 September 2021.
-    firmness: red line
-    basis: reported
+  - date: 2021-07-11
+    commits:
+      id: db-never-with-gerb-2
+      by: [db]
+      never_with: [gerb]
+      until: 2021-09-16
+      firmness: red line
+      basis: reported
     note: said after the election of April; that it was repeated in the campaign is from general knowledge
     unchecked: true
     sources: [sofiaglobe-2021-04-20]
-  - 2021-07-11: ISMV will take no part in a government with GERB until 16 September 2021.
-    firmness: red line
-    basis: reported
+  - date: 2021-07-11
+    commits:
+      id: ismv-never-with-gerb-2
+      by: [ismv]
+      never_with: [gerb]
+      until: 2021-09-16
+      firmness: red line
+      basis: reported
     note: said after the election of April; that it was repeated in the campaign is from general knowledge
     unchecked: true
     sources: [sofiaglobe-2021-04-20]
@@ -191,41 +287,80 @@ events:
       about: ITN's plan to govern alone
       says: Slavi Trifonov's ITN rejects a coalition and wants its own minority cabinet, which the two other protest parties have not agreed to support
     sources: [bne-2021-08-04, euractiv-trifonov, nova-2021-08-10]
-  - 2021-07-16: The election of a speaker is called for 21 July 2021.
+  - date: 2021-07-16
+    calls: {step: speaker, sitting: 2021-07-21}
     sources: [sofiaglobe-2021-07-16]
-  - 2021-07-21: The oldest member present opened the first sitting.
+  - date: 2021-07-21
+    act: {step: first_sitting}
     sources: [far-2021-07-21]
-  - 2021-07-21: Iva Miteva is put forward by ITN for the election of a speaker.
+  - date: 2021-07-21
+    nominates: {candidate: miteva, by: [itn], step: speaker}
     sources: [far-2021-07-21]
-  - 2021-07-21: Kristian Vigenin is put forward by the BSP for the election of a speaker.
+  - date: 2021-07-21
+    nominates: {candidate: vigenin, by: [bsp], step: speaker}
     sources: [far-2021-07-21]
-  - 2021-07-21: Bulgaria's parliament failed to elect Kristian Vigenin speaker (35 in favour, 60 against, 137 abstaining).
+  - date: 2021-07-21
+    ballot: {step: speaker, candidate: vigenin, in_favour: 35, against: 60, abstaining: 137, outcome: failed}
     sources: [far-2021-07-21]
-  - 2021-07-21: Bulgaria's parliament elected Iva Miteva speaker (137 in favour, 1 against, 99 abstaining).
+  - date: 2021-07-21
+    ballot:
+      step: speaker
+      candidate: miteva
+      elected: miteva
+      in_favour: 137
+      against: 1
+      abstaining: 99
+      outcome: passed
     note: ITN, DB, Stand Up and DPS in favour; GERB and BSP abstain
     sources: [far-2021-07-21]
-  - 2021-07-30: The president asked Plamen Nikolov to form a government.
-    of: itn
+  - date: 2021-07-30
+    act: {step: mandate, whom: nikolov, of: itn}
     sources: [novinite-2021-07-30, wiki-46]
-  - 2021-08-06: Plamen Nikolov is put forward by ITN for the election of a prime minister.
+  - date: 2021-08-06
+    nominates: {candidate: nikolov, by: [itn], step: prime_minister}
     sources: [bnr-2021-08-06]
-  - 2021-08-06: The nominee proposed a government.
+  - date: 2021-08-06
+    act: {step: proposal}
     sources: [bnr-2021-08-06]
-  - 2021-08-10: GERB will not vote for Plamen Nikolov as prime minister until 12 August 2021.
-    basis: reported
-    says: will come and vote against
+  - date: 2021-08-10
+    commits:
+      id: gerb-refuses-nikolov
+      by: [gerb]
+      refuses: {candidate: [nikolov], office: prime_minister}
+      until: 2021-08-12
+      basis: reported
+      says: will come and vote against
+      depth: vote
     sources: [novinite-2021-08-10]
-  - 2021-08-10: Democratic Bulgaria will not vote for Plamen Nikolov as prime minister until 12 August 2021.
-    basis: reported
-    says: will not support the cabinet
+  - date: 2021-08-10
+    commits:
+      id: db-refuses-nikolov
+      by: [db]
+      refuses: {candidate: [nikolov], office: prime_minister}
+      until: 2021-08-12
+      basis: reported
+      says: will not support the cabinet
+      depth: vote
     sources: [novinite-2021-08-10]
-  - 2021-08-10: ISMV will not vote for Plamen Nikolov as prime minister until 12 August 2021.
-    basis: reported
-    says: will not support the cabinet
+  - date: 2021-08-10
+    commits:
+      id: ismv-refuses-nikolov
+      by: [ismv]
+      refuses: {candidate: [nikolov], office: prime_minister}
+      until: 2021-08-12
+      basis: reported
+      says: will not support the cabinet
+      depth: vote
     sources: [novinite-2021-08-10]
-  - 2021-08-10: The BSP will not vote for Plamen Nikolov as prime minister until 12 August 2021.
-    basis: reported
-    says: would abstain
+  - date: 2021-08-10
+    commits:
+      id: bsp-refuses-nikolov
+      by: [bsp]
+      refuses: {candidate: [nikolov], office: prime_minister}
+      until: 2021-08-12
+      basis: reported
+      says: would abstain
+      depth: vote
     note: an abstention counts like a vote against
     sources: [novinite-2021-08-10]
   - date: 2021-08-10
@@ -233,102 +368,161 @@ events:
     note: Nikolov withdraws
     news: true
     sources: [nova-2021-08-10, novinite-2021-08-10]
-  - 2021-08-12: Plamen Nikolov no longer stands.
+  - date: 2021-08-12
+    withdraws: {candidate: nikolov, step: prime_minister}
     sources: [mia-2021-08-12]
-  - 2021-08-12: The mandate is returned.
+  - date: 2021-08-12
+    act:
+      step: mandate
+      outcome: returned
+      result: failed
+      why: ITN's would-be allies refused to back its minority cabinet
     note: the Assembly accepts the withdrawal and declares the mandate ended by 106 to 60 with one abstention, ITN staying out; a first vote had lost its quorum
-    result: failed
-    why: ITN's would-be allies refused to back its minority cabinet
     sources: [mia-2021-08-12, novinite-2021-08-12, nova-2021-08-10]
   - date: 2021-08-12
     settles: itn-cabinet-dispute
     sources: [mia-2021-08-12, novinite-2021-08-12]
-  - 2021-08-19: ITN will stay in opposition and vote against the government until 16 September 2021.
-    firmness: red line
-    basis: reported
-    says: supports no cabinet of the third mandate
+  - date: 2021-08-19
+    commits:
+      id: itn-opposition-against
+      by: [itn]
+      opposition: against
+      until: 2021-09-16
+      firmness: red line
+      basis: reported
+      says: supports no cabinet of the third mandate
     sources: [sofiaglobe-2021-08-19]
-  - 2021-08-19: GERB will stay in opposition and vote against the government until 16 September 2021.
-    basis: reported
-    says: supports no cabinet of the third mandate
+  - date: 2021-08-19
+    commits:
+      id: gerb-opposition-against
+      by: [gerb]
+      opposition: against
+      until: 2021-09-16
+      basis: reported
+      says: supports no cabinet of the third mandate
     sources: [sofiaglobe-2021-08-19]
-  - 2021-08-19: The BSP will now take no part in a government with GERB until 16 September 2021.
-    firmness: red line
-    basis: reported
-    says: no support for a new government of GERB
+  - date: 2021-08-19
+    changes:
+      id: bsp-never-with-gerb-2
+      never_with: [gerb]
+      until: 2021-09-16
+      firmness: red line
+      basis: reported
+      says: no support for a new government of GERB
     note: said after the election of April and unchanged after that of July
     sources: [sofiaglobe-2021-08-19]
-  - 2021-08-19: The DPS will take no part in a government with GERB until 16 September 2021.
-    firmness: red line
-    basis: reported
-    says: no support for a new government of GERB
+  - date: 2021-08-19
+    commits:
+      id: dps-never-with-gerb-2
+      by: [dps]
+      never_with: [gerb]
+      until: 2021-09-16
+      firmness: red line
+      basis: reported
+      says: no support for a new government of GERB
     note: said after the election of April and unchanged after that of July
     sources: [sofiaglobe-2021-08-19]
-  - 2021-08-19: Democratic Bulgaria will now take no part in a government with GERB until 16 September 2021.
-    firmness: red line
-    basis: reported
-    says: no support for a new government of GERB
+  - date: 2021-08-19
+    changes:
+      id: db-never-with-gerb-2
+      never_with: [gerb]
+      until: 2021-09-16
+      firmness: red line
+      basis: reported
+      says: no support for a new government of GERB
     note: said after the election of April and unchanged after that of July
     sources: [sofiaglobe-2021-08-19]
-  - 2021-08-19: ISMV will now take no part in a government with GERB until 16 September 2021.
-    firmness: red line
-    basis: reported
-    says: no support for a new government of GERB
+  - date: 2021-08-19
+    changes:
+      id: ismv-never-with-gerb-2
+      never_with: [gerb]
+      until: 2021-09-16
+      firmness: red line
+      basis: reported
+      says: no support for a new government of GERB
     note: said after the election of April and unchanged after that of July
     sources: [sofiaglobe-2021-08-19]
-  - 2021-08-20: The president asked Daniel Mitov to form a government.
-    of: gerb
+  - date: 2021-08-20
+    act: {step: mandate, whom: mitov, of: gerb}
     sources: [novinite-2021-08-20]
-  - 2021-08-20: The mandate is returned.
-    result: failed
-    why: no other party would support a government of GERB
+  - date: 2021-08-20
+    act: {step: mandate, outcome: returned, result: failed, why: no other party would support a government of GERB}
     sources: [novinite-2021-08-20, sofiaglobe-2021-08-19]
-  - 2021-08-20: Daniel Mitov no longer stands.
-    step: prime_minister
+  - date: 2021-08-20
+    withdraws: {candidate: mitov, step: prime_minister}
     note: the mandate is returned
     sources: [novinite-2021-08-20]
-  - 2021-08-27: The president asked a nominee of the BSP to form a government.
-    of: bsp
+  - date: 2021-08-27
+    act: {step: mandate, whom: bsp_nominee, of: bsp}
     note: given to the group; no nominee was named
     sources: [novinite-2021-08-27]
-  - 2021-08-27: Democratic Bulgaria will take no part in a government with the BSP until 16 September 2021.
-    basis: reported
-    says: backs no government on a Socialist mandate
+  - date: 2021-08-27
+    commits:
+      id: db-never-with-bsp
+      by: [db]
+      never_with: [bsp]
+      until: 2021-09-16
+      basis: reported
+      says: backs no government on a Socialist mandate
     note: stated of the mandate; read as no help to a government with the BSP
     sources: [novinite-2021-08-27]
-  - 2021-08-27: The BSP will not support a government that relies on GERB or the DPS until 16 September 2021.
-    basis: reported
-    says: kept out of any talks
+  - date: 2021-08-27
+    commits:
+      id: bsp-not-relying-on-gerb
+      by: [bsp]
+      not_relying_on: [gerb, dps]
+      until: 2021-09-16
+      basis: reported
+      says: kept out of any talks
     confidence: medium
     note: the report says that GERB and DPS have been kept out of any talks by the other four
     sources: [novinite-2021-08-27]
-  - 2021-08-27: Democratic Bulgaria will not support a government that relies on GERB or the DPS until 16 September 2021.
-    basis: reported
-    says: kept out of any talks
+  - date: 2021-08-27
+    commits:
+      id: db-not-relying-on-gerb
+      by: [db]
+      not_relying_on: [gerb, dps]
+      until: 2021-09-16
+      basis: reported
+      says: kept out of any talks
     confidence: medium
     note: the report says that GERB and DPS have been kept out of any talks by the other four
     sources: [novinite-2021-08-27]
-  - 2021-08-27: ISMV will not support a government that relies on GERB or the DPS until 16 September 2021.
-    basis: reported
-    says: kept out of any talks
+  - date: 2021-08-27
+    commits:
+      id: ismv-not-relying-on-gerb
+      by: [ismv]
+      not_relying_on: [gerb, dps]
+      until: 2021-09-16
+      basis: reported
+      says: kept out of any talks
     confidence: medium
     note: the report says that GERB and DPS have been kept out of any talks by the other four
     sources: [novinite-2021-08-27]
-  - 2021-09-02: ISMV will take no part in a government with the BSP until 16 September 2021.
-    basis: reported
-    says: no to a government of the Socialists
+  - date: 2021-09-02
+    commits:
+      id: ismv-never-with-bsp
+      by: [ismv]
+      never_with: [bsp]
+      until: 2021-09-16
+      basis: reported
+      says: no to a government of the Socialists
     confidence: medium
     note: the day is inferred from reports of the 3rd
     sources: [dip-2021-09-03]
-  - 2021-09-07: The mandate is returned.
-    result: failed
-    why: the protest parties refused to back the BSP, which held the third and last mandate
+  - date: 2021-09-07
+    act:
+      step: mandate
+      outcome: returned
+      result: failed
+      why: the protest parties refused to back the BSP, which held the third and last mandate
     sources: [sofiaglobe-2021-09-07, sofiaglobe-2021-08-19, dip-2021-09-03]
   - date: 2021-09-13
     statement: President Rumen Radev announced that he would dissolve parliament on 16 September, for an election on 14 November
     news: true
     sources: [sofiaglobe-2021-09-13, novinite-2021-09-13]
-  - 2021-09-16: The president appointed Stefan Yanev caretaker prime minister.
+  - date: 2021-09-16
+    act: {step: caretaker, whom: yanev}
     note: election on 14 November
     sources: [novinite-2021-09-13, wiki-46]
   - date: 2021-11-23
@@ -336,53 +530,87 @@ events:
     note: the report is of that week; the first day is from general knowledge
     unchecked: true
     sources: [bnr-2021-11]
-  - 2021-11-29: The election of a speaker is called for 3 December 2021.
+  - date: 2021-11-29
+    calls: {step: speaker, sitting: 2021-12-03}
     sources: [infobalkans-2021-11-29]
-  - 2021-12-03: The oldest member present opened the first sitting.
+  - date: 2021-12-03
+    act: {step: first_sitting}
     sources: [bnr-2021-12-03]
-  - 2021-12-03: Nikola Minchev is put forward by We Continue the Change for the election of a speaker.
+  - date: 2021-12-03
+    nominates: {candidate: minchev, by: [pp], step: speaker}
     sources: [varna24-2021-12-03]
-  - 2021-12-03: Tsoncho Ganev is put forward by Vazrazhdane for the election of a speaker.
+  - date: 2021-12-03
+    nominates: {candidate: ganev, by: [vaz], step: speaker}
     sources: [varna24-2021-12-03]
-  - 2021-12-03: Bulgaria's parliament failed to elect Tsoncho Ganev speaker (13 in favour, 91 against, 88 abstaining).
+  - date: 2021-12-03
+    ballot: {step: speaker, candidate: ganev, in_favour: 13, against: 91, abstaining: 88, outcome: failed}
     note: entered before his rival, whose election ends the vote; the order is not reported
     sources: [varna24-2021-12-03]
-  - 2021-12-03: Bulgaria's parliament elected Nikola Minchev speaker (158 in favour, 1 against, 72 abstaining).
+  - date: 2021-12-03
+    ballot:
+      step: speaker
+      candidate: minchev
+      elected: minchev
+      in_favour: 158
+      against: 1
+      abstaining: 72
+      outcome: passed
     note: PP, ITN, DB, BSP and DPS in favour
     sources: [varna24-2021-12-03, bnr-2021-12-03]
   - date: 2021-12-09
     statement: the three parties of Democratic Bulgaria support the coalition agreement
     sources: [novinite-2021-12-09]
-  - 2021-12-10: Kiril Petkov is put forward by We Continue the Change, the BSP, ITN and Democratic Bulgaria for the election of a prime minister.
+  - date: 2021-12-10
+    nominates: {candidate: petkov, by: [pp, bsp, itn, db], step: prime_minister}
     sources: [anadolu-2021-12-11]
-  - 2021-12-10: We Continue the Change, the BSP, ITN and Democratic Bulgaria sign a deal to govern under Kiril Petkov.
+  - date: 2021-12-10
+    agreement: {parties: [pp, bsp, itn, db], under: petkov}
     sources: [anadolu-2021-12-11]
-  - 2021-12-11: The president asked Kiril Petkov to form a government.
-    of: pp
+  - date: 2021-12-11
+    act: {step: mandate, whom: petkov, of: pp}
     sources: [worldbulletin-2021-12-11]
-  - 2021-12-11: The nominee proposed a government.
+  - date: 2021-12-11
+    act: {step: proposal}
     note: the list was announced that day
     sources: [sofiaglobe-2021-12-13, worldbulletin-2021-12-11]
-  - 2021-12-11: The election of a prime minister is called for 13 December 2021, with Kiril Petkov as the candidate.
+  - date: 2021-12-11
+    calls: {step: prime_minister, sitting: 2021-12-13, candidate: petkov}
     confidence: medium
     note: the day of the call is inferred from the report, which has none
     sources: [bgvoice-2021-12]
-  - 2021-12-11: We Continue the Change, the BSP, ITN and Democratic Bulgaria will come to the election of a prime minister on 13 December 2021.
-    basis: inferred
+  - date: 2021-12-11
+    commits:
+      id: pp-attends-prime-minister
+      by: [pp, bsp, itn, db]
+      attends: prime_minister
+      sitting: 2021-12-13
+      basis: inferred
     note: "our reading: those who have promised their votes will come"
     sources: [worldbulletin-2021-12-11]
-  - 2021-12-13: Vazrazhdane will not vote for Kiril Petkov as prime minister.
-    says: will not support the cabinet
+  - date: 2021-12-13
+    commits:
+      id: vaz-refuses-petkov
+      by: [vaz]
+      refuses: {candidate: [petkov], office: prime_minister}
+      says: will not support the cabinet
+      depth: vote
     sources: [novinite-2021-12-13]
-  - 2021-12-13: Bulgaria's parliament elected Kiril Petkov prime minister (134 in favour, 104 against).
-    abstaining: 0
+  - date: 2021-12-13
+    ballot:
+      step: prime_minister
+      candidate: petkov
+      elected: petkov
+      in_favour: 134
+      against: 104
+      outcome: passed
+      abstaining: 0
     note: PP, BSP, ITN and DB in favour; GERB, DPS and Vazrazhdane against
     sources: [sofiaglobe-2021-12-13]
-  - 2021-12-13: Bulgaria's parliament approved the structure of the government (134 in favour, 104 against).
-    abstaining: 0
+  - date: 2021-12-13
+    ballot: {step: structure, in_favour: 134, against: 104, outcome: passed, abstaining: 0}
     sources: [sofiaglobe-2021-12-13]
-  - 2021-12-13: Bulgaria's parliament confirmed the ministers (134 in favour, 104 against).
-    abstaining: 0
+  - date: 2021-12-13
+    ballot: {step: cabinet, in_favour: 134, against: 104, outcome: passed, abstaining: 0}
     sources: [sofiaglobe-2021-12-13]
 sources:
   sofiaglobe-2021-04-13: {title: "The 45th Assembly is convened; its seats", publisher: "The Sofia Globe", date: 2021-04-13, url: "https://sofiaglobe.com/2021/04/13/bulgarias-newly-elected-parliament-to-hold-first-sitting-on-april-15/"}

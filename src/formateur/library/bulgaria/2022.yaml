@@ -40,114 +40,174 @@ people:
   donev: {}
 holders: {speaker: minchev}
 events:
-  - 2022-06-08: ITN leaves the cabinet.
+  - date: 2022-06-08
+    cabinet: {parties: [itn], do: leave}
     note: Trifonov withdraws its ministers
     sources: [reuters-2022-06-08]
-  - 2022-06-08: ITN will take no part in a government with We Continue the Change until 2 August 2022.
-    says: puts an end to this coalition
+  - date: 2022-06-08
+    commits:
+      id: itn-never-with-pp
+      by: [itn]
+      never_with: [pp]
+      until: 2022-08-02
+      says: puts an end to this coalition
     confidence: medium
     note: said of the coalition led by PP, and read as holding for another one of PP's
     sources: [reuters-2022-06-08]
-  - 2022-06-13: 6 seats go from ITN to members who left ITN.
+  - date: 2022-06-13
+    seats: {itn: -6, itn_out: 6}
     note: six members leave the group
     # with hindsight: on 16 June one report counts five
     sources: [plevnapatriot-itn, sofiaglobe-2022-06-22]
-  - 2022-06-15: GERB will not vote for Kiril Petkov as prime minister until 2 August 2022.
+  - date: 2022-06-15
+    commits:
+      id: gerb-refuses-petkov
+      by: [gerb]
+      refuses: {candidate: [petkov], office: prime_minister}
+      until: 2022-08-02
+      depth: vote
     note: all 59 members sign a motion of no confidence
     sources: [vienna-2022-06-15]
-  - 2022-06-15: The DPS will not vote for Kiril Petkov as prime minister until 2 August 2022.
-    says: the most important measure is for this government to leave
+  - date: 2022-06-15
+    commits:
+      id: dps-refuses-petkov
+      by: [dps]
+      refuses: {candidate: [petkov], office: prime_minister}
+      until: 2022-08-02
+      says: the most important measure is for this government to leave
+      depth: vote
     sources: [novinite-2022-06-15]
-  - 2022-06-15: Vazrazhdane will not vote for Kiril Petkov as prime minister until 2 August 2022.
-    says: we will do everything possible to stop this government
+  - date: 2022-06-15
+    commits:
+      id: vaz-refuses-petkov
+      by: [vaz]
+      refuses: {candidate: [petkov], office: prime_minister}
+      until: 2022-08-02
+      says: we will do everything possible to stop this government
+      depth: vote
     sources: [novinite-2022-06-15]
-  - 2022-06-16: Bulgaria's parliament removed the speaker (125 in favour, 113 against, 1 abstaining).
+  - date: 2022-06-16
+    ballot: {step: motions.speaker_removal, in_favour: 125, against: 113, abstaining: 1, outcome: passed}
     note: for it GERB, DPS, ITN and Vazrazhdane; put again with the same result
     sources: [novinite-2022-06-16, sofiaglobe-2022-06-16]
-  - 2022-06-16: The office of Speaker of the National Assembly falls vacant.
+  - date: 2022-06-16
+    office: {speaker: vacant}
     sources: [novinite-2022-06-16]
-  - 2022-06-17: The motion of no confidence is called for 22 June 2022.
+  - date: 2022-06-17
+    calls: {step: motions.no_confidence, sitting: 2022-06-22}
     sources: [balkaninsight-2022-06-17]
-  - 2022-06-18: ITN will not vote for Kiril Petkov as prime minister until 2 August 2022.
-    basis: reported
+  - date: 2022-06-18
+    commits:
+      id: itn-refuses-petkov
+      by: [itn]
+      refuses: {candidate: [petkov], office: prime_minister}
+      until: 2022-08-02
+      basis: reported
+      depth: vote
     note: the groups that have declared for the motion have 125 members; Petkov looks for six more in ITN
     sources: [sofiaglobe-2022-06-18]
-  - 2022-06-22: Bulgaria's parliament brought down the government (123 in favour, 116 against).
-    abstaining: 0
+  - date: 2022-06-22
+    ballot: {step: motions.no_confidence, in_favour: 123, against: 116, outcome: passed, abstaining: 0}
     note: for it GERB, DPS, ITN and Vazrazhdane; against it PP, BSP, DB and those who had left ITN
     sources: [sofiaglobe-2022-06-22]
-  - 2022-06-22: We Continue the Change will not support a government that relies on GERB, the DPS or Vazrazhdane until 2 August 2022.
-    firmness: red line
-    basis: reported
-    says: no coalition talks with the opposition parties
+  - date: 2022-06-22
+    commits:
+      id: pp-not-relying-on-gerb
+      by: [pp]
+      not_relying_on: [gerb, dps, vaz]
+      until: 2022-08-02
+      firmness: red line
+      basis: reported
+      says: no coalition talks with the opposition parties
     sources: [newsbreak-2022-06-22]
-  - 2022-06-22: The BSP will take part in a government only with We Continue the Change until 2 August 2022.
-    basis: reported
-    says: remains part of the coalition led by PP
+  - date: 2022-06-22
+    commits:
+      id: bsp-only-with-pp
+      by: [bsp]
+      only_with: [pp]
+      until: 2022-08-02
+      basis: reported
+      says: remains part of the coalition led by PP
     sources: [sofiaglobe-2022-06-22]
-  - 2022-06-22: Democratic Bulgaria will take part in a government only with We Continue the Change until 2 August 2022.
-    basis: reported
-    says: remains part of the coalition led by PP
+  - date: 2022-06-22
+    commits:
+      id: db-only-with-pp
+      by: [db]
+      only_with: [pp]
+      until: 2022-08-02
+      basis: reported
+      says: remains part of the coalition led by PP
     sources: [sofiaglobe-2022-06-22]
-  - 2022-06-27: The government offers to resign.
+  - date: 2022-06-27
+    notice: {}
     note: Petkov hands in its resignation
     sources: [zarata-2022]
-  - 2022-07-01: The president asked Asen Vassilev to form a government.
-    of: pp
+  - date: 2022-07-01
+    act: {step: mandate, whom: vassilev, of: pp}
     confidence: low
     note: the day is inferred
     # with hindsight: the day is inferred from the seven days that ended on 8 July
     sources: [vienna-2022-07-08]
-  - 2022-07-08: The mandate is returned.
-    result: failed
+  - date: 2022-07-08
+    act: {step: mandate, outcome: returned, result: failed}
     sources: [vienna-2022-07-08]
-  - 2022-07-08: GERB will stay in opposition and vote against the government until 2 August 2022.
-    basis: reported
-    says: will return the mandate at once
+  - date: 2022-07-08
+    commits:
+      id: gerb-opposition-against
+      by: [gerb]
+      opposition: against
+      until: 2022-08-02
+      basis: reported
+      says: will return the mandate at once
     sources: [vienna-2022-07-08]
   # The day was not found; it lies between 8 and 15 July
-  - 2022-07-13: The president asked a nominee of GERB to form a government.
-    of: gerb
+  - date: 2022-07-13
+    act: {step: mandate, whom: gerb_nominee, of: gerb}
     confidence: low
     note: the day was not found
     # with hindsight: the day was not found; it lies between 8 July and the consultations of the 15th, which is why a day between stands here
     sources: [plevnapatriot-bsp]
-  - 2022-07-13: The mandate is returned.
+  - date: 2022-07-13
+    act: {step: mandate, outcome: returned, result: failed, why: GERB declined to try}
     confidence: low
     note: returned at once
-    result: failed
-    why: GERB declined to try
     sources: [plevnapatriot-bsp, vienna-2022-07-08]
-  - 2022-07-18: The president asked a nominee of the BSP to form a government.
-    of: bsp
+  - date: 2022-07-18
+    act: {step: mandate, whom: bsp_nominee, of: bsp}
     note: the BSP wants a prime minister from PP
     # with hindsight: it names nobody in the end
     sources: [nova-2022-07-18, plevnapatriot-bsp]
   - date: 2022-07-27
     incident: ITN, Vazrazhdane, GERB and DPS strike the BSP's legislative programme from the agenda
     sources: [nova-2022-07-27]
-  - 2022-07-28: The mandate is returned.
-    result: failed
-    why: parliament had refused to take up the BSP's programme
+  - date: 2022-07-28
+    act: {step: mandate, outcome: returned, result: failed, why: parliament had refused to take up the BSP's programme}
     sources: [bnt-2022-07-28, nova-2022-07-27]
-  - 2022-08-02: The president appointed Galab Donev caretaker prime minister.
+  - date: 2022-08-02
+    act: {step: caretaker, whom: donev}
     note: decree of 1 August, in force on the 2nd; election on 2 October
     sources: [sofiaglobe-2022-08-01]
   # At the head of a caretaker government, which goes on until June 2023
-  - 2022-08-02: The office of Prime Minister goes to Galab Donev.
+  - date: 2022-08-02
+    office: {prime_minister: donev}
     note: at the head of a caretaker government
     sources: [sofiaglobe-2022-08-01]
-  - 2022-10-02: We Continue the Change will take no part in a government with GERB until 3 February 2023.
-    firmness: red line
-    says: we will not enter into a coalition with GERB
+  - date: 2022-10-02
+    commits:
+      id: pp-never-with-gerb
+      by: [pp]
+      never_with: [gerb]
+      until: 2023-02-03
+      firmness: red line
+      says: we will not enter into a coalition with GERB
     known_why: said to the press on the night of the election
     sources: [tass-2022-10-03]
-  - 2022-10-02: Democratic Bulgaria will take no part in a government with GERB until 3 February 2023.
-    firmness: red line
+  - date: 2022-10-02
+    commits: {id: db-never-with-gerb, by: [db], never_with: [gerb], until: 2023-02-03, firmness: red line}
     note: its line throughout the campaign
     unchecked: true
-  - 2022-10-02: Vazrazhdane will take no part in a government with GERB until 3 February 2023.
-    firmness: red line
+  - date: 2022-10-02
+    commits: {id: vaz-never-with-gerb, by: [vaz], never_with: [gerb], until: 2023-02-03, firmness: red line}
     note: its line throughout the campaign
     unchecked: true
   - date: 2022-10-02
@@ -158,41 +218,54 @@ events:
       about: governing with GERB
       says: the runner-up, We Continue the Change, refuses to govern with the election winner, Boyko Borissov's GERB, and neither has a majority with other partners
     sources: [bnr-no-coalition, tass-2022-10-03, novinite-2022-12-12, novinite-2022-12-15]
-  - 2022-10-10: The election of a speaker is called for 19 October 2022.
+  - date: 2022-10-10
+    calls: {step: speaker, sitting: 2022-10-19}
     sources: [nova-2022-10-10]
-  - 2022-10-18: Kristian Vigenin is put forward by the BSP for the election of a speaker.
+  - date: 2022-10-18
+    nominates: {candidate: vigenin, by: [bsp], step: speaker}
     sources: [sofiaglobe-2022-10-18]
-  - 2022-10-18: Nikola Minchev is put forward by We Continue the Change for the election of a speaker.
+  - date: 2022-10-18
+    nominates: {candidate: minchev, by: [pp], step: speaker}
     sources: [sofiaglobe-2022-10-18]
-  - 2022-10-18: Petar Petrov is put forward by Vazrazhdane for the election of a speaker.
+  - date: 2022-10-18
+    nominates: {candidate: petrov, by: [vaz], step: speaker}
     sources: [sofiaglobe-2022-10-18]
-  - 2022-10-18: Rosen Zhelyazkov is put forward by GERB for the election of a speaker.
+  - date: 2022-10-18
+    nominates: {candidate: zhelyazkov, by: [gerb], step: speaker}
     sources: [sofiaglobe-2022-10-18]
-  - 2022-10-19: The oldest member present opened the first sitting.
+  - date: 2022-10-19
+    act: {step: first_sitting}
     sources: [frognews-2022-10-19]
-  - 2022-10-19: Bulgaria's parliament failed to elect Kristian Vigenin speaker (27 in favour, 31 against, 181 abstaining).
+  - date: 2022-10-19
+    ballot: {step: speaker, candidate: vigenin, in_favour: 27, against: 31, abstaining: 181, outcome: failed}
     note: first vote
     sources: [frognews-2022-10-19, bgvoice-2022-10-19]
-  - 2022-10-19: Bulgaria's parliament failed to elect Nikola Minchev speaker (74 in favour, 29 against, 135 abstaining).
+  - date: 2022-10-19
+    ballot: {step: speaker, candidate: minchev, in_favour: 74, against: 29, abstaining: 135, outcome: failed}
     note: first vote
     sources: [frognews-2022-10-19, bgvoice-2022-10-19]
-  - 2022-10-19: Bulgaria's parliament failed to elect Petar Petrov speaker (27 in favour, 94 against, 118 abstaining).
+  - date: 2022-10-19
+    ballot: {step: speaker, candidate: petrov, in_favour: 27, against: 94, abstaining: 118, outcome: failed}
     note: first vote
     sources: [frognews-2022-10-19, bgvoice-2022-10-19]
-  - 2022-10-19: Bulgaria's parliament failed to elect Rosen Zhelyazkov speaker (103 in favour, 86 against, 51 abstaining).
+  - date: 2022-10-19
+    ballot: {step: speaker, candidate: zhelyazkov, in_favour: 103, against: 86, abstaining: 51, outcome: failed}
     note: first vote
     sources: [frognews-2022-10-19, bgvoice-2022-10-19]
-  - 2022-10-19: Bulgaria's parliament failed to elect Nikola Minchev speaker (98 in favour, 32 against, 110 abstaining).
+  - date: 2022-10-19
+    ballot: {step: speaker, candidate: minchev, in_favour: 98, against: 32, abstaining: 110, outcome: failed}
     note: "run-off: more for than against by far, and not elected"
     sources: [frognews-2022-10-19]
-  - 2022-10-19: Bulgaria's parliament failed to elect Rosen Zhelyazkov speaker (103 in favour, 85 against, 52 abstaining).
+  - date: 2022-10-19
+    ballot: {step: speaker, candidate: zhelyazkov, in_favour: 103, against: 85, abstaining: 52, outcome: failed}
     note: run-off
     sources: [frognews-2022-10-19]
   - date: 2022-10-19
     incident: a second procedure that day, with Tsonev of DPS as a fifth name, ends without a Speaker
     note: its counts were not found
     sources: [bnt-2022-10-19]
-  - 2022-10-19: The election of a speaker is called for 20 October 2022.
+  - date: 2022-10-19
+    calls: {step: speaker, sitting: 2022-10-20}
     confidence: medium
     note: the sitting goes on the next day
     sources: [bnt-2022-10-19, petel-2022-10-20]
@@ -205,34 +278,56 @@ events:
       says: the parties back rival candidates for speaker, none of whom has a majority
       office: speaker
     sources: [nova-2022-10-20, frognews-2022-10-19, bgvoice-2022-10-19]
-  - 2022-10-20: Bulgaria's parliament failed to elect Rosen Zhelyazkov speaker.
-    in_favour: {used: null, why: counts of the morning run-off not found}
+  - date: 2022-10-20
+    ballot:
+      step: speaker
+      candidate: zhelyazkov
+      outcome: failed
+      in_favour: {used: null, why: counts of the morning run-off not found}
     note: run-off of the morning; PP had withdrawn Minchev
     sources: [petel-2022-10-20]
-  - 2022-10-20: Bulgaria's parliament failed to elect Yordan Tsonev speaker.
-    in_favour: {used: null, why: counts of the morning run-off not found}
+  - date: 2022-10-20
+    ballot:
+      step: speaker
+      candidate: tsonev
+      outcome: failed
+      in_favour: {used: null, why: counts of the morning run-off not found}
     note: run-off of the morning; PP had withdrawn Minchev
     sources: [petel-2022-10-20]
-  - 2022-10-20: Bulgaria's parliament failed to elect Yordan Tsonev speaker (102 in favour).
+  - date: 2022-10-20
+    ballot: {step: speaker, candidate: tsonev, in_favour: 102, outcome: failed}
     note: first vote of the last procedure; the other figures were not found
     sources: [novinite-2022-10-20]
-  - 2022-10-20: Bulgaria's parliament failed to elect Kristian Vigenin speaker (74 in favour).
+  - date: 2022-10-20
+    ballot: {step: speaker, candidate: vigenin, in_favour: 74, outcome: failed}
     note: first vote
     sources: [novinite-2022-10-20]
-  - 2022-10-20: Bulgaria's parliament failed to elect Tsveta Rangelova speaker (27 in favour).
+  - date: 2022-10-20
+    ballot: {step: speaker, candidate: rangelova, in_favour: 27, outcome: failed}
     note: first vote
     sources: [novinite-2022-10-20]
-  - 2022-10-20: Bulgaria's parliament failed to elect Yordan Tsonev speaker (102 in favour).
+  - date: 2022-10-20
+    ballot: {step: speaker, candidate: tsonev, in_favour: 102, outcome: failed}
     note: run-off
     sources: [novinite-2022-10-20]
-  - 2022-10-20: Bulgaria's parliament failed to elect Kristian Vigenin speaker (73 in favour).
+  - date: 2022-10-20
+    ballot: {step: speaker, candidate: vigenin, in_favour: 73, outcome: failed}
     note: run-off
     sources: [novinite-2022-10-20]
-  - 2022-10-20: The election of a speaker is called for 21 October 2022.
+  - date: 2022-10-20
+    calls: {step: speaker, sitting: 2022-10-21}
     confidence: medium
     note: the sitting goes on the next day
     sources: [novinite-2022-10-20, novinite-2022-10-21]
-  - 2022-10-21: Bulgaria's parliament elected Vezhdi Rashidov speaker (139 in favour, 73 against, 27 abstaining).
+  - date: 2022-10-21
+    ballot:
+      step: speaker
+      candidate: rashidov
+      elected: rashidov
+      in_favour: 139
+      against: 73
+      abstaining: 27
+      outcome: passed
     note: put forward by the BSP's leader for GERB, BSP, DPS and Bulgarian Rise; an earlier vote of the day, without figures, had failed
     sources: [novinite-2022-10-21]
   - date: 2022-10-25
@@ -244,11 +339,12 @@ events:
       says: President Rumen Radev is drawing out consultations before offering a mandate, while We Continue the Change refuses to govern with the election winner, GERB
       replaces: gerb-dispute
     sources: [sofiaglobe-2022-10-25, sofiaglobe-2022-12-29, bnr-no-coalition]
-  - 2022-12-05: Nikolay Gabrovski is put forward by GERB for the election of a prime minister.
+  - date: 2022-12-05
+    nominates: {candidate: gabrovski, by: [gerb], step: prime_minister}
     confidence: medium
     sources: [bnr-gabrovski]
-  - 2022-12-05: The president asked Nikolay Gabrovski to form a government.
-    of: gerb
+  - date: 2022-12-05
+    act: {step: mandate, whom: gabrovski, of: gerb}
     confidence: medium
     note: the day is inferred
     # with hindsight: the day is inferred: a Monday, seven days before the list of 12 December
@@ -262,66 +358,107 @@ events:
       says: the runner-up, We Continue the Change, refuses to govern with the election winner, Boyko Borissov's GERB, and neither has a majority with other partners
       replaces: consultations-dispute
     sources: [bnr-no-coalition, novinite-2022-12-12, novinite-2022-12-15]
-  - 2022-12-12: The nominee proposed a government.
+  - date: 2022-12-12
+    act: {step: proposal}
     sources: [novinite-2022-12-12]
-  - 2022-12-12: We Continue the Change will now take no part in a government with GERB until 3 February 2023.
-    firmness: red line
-    basis: reported
-    says: does not support a cabinet of GERB whatever its composition
+  - date: 2022-12-12
+    changes:
+      id: pp-never-with-gerb
+      never_with: [gerb]
+      until: 2023-02-03
+      firmness: red line
+      basis: reported
+      says: does not support a cabinet of GERB whatever its composition
     sources: [novinite-2022-12-12]
-  - 2022-12-12: Democratic Bulgaria will now take no part in a government with GERB until 3 February 2023.
-    basis: reported
-    says: its position is unchanged
+  - date: 2022-12-12
+    changes:
+      id: db-never-with-gerb
+      never_with: [gerb]
+      until: 2023-02-03
+      basis: reported
+      says: its position is unchanged
     confidence: medium
     sources: [novinite-2022-12-12]
-  - 2022-12-12: The BSP will take no part in a government with GERB until 3 February 2023.
-    basis: reported
-    says: its position is unchanged
+  - date: 2022-12-12
+    commits:
+      id: bsp-never-with-gerb
+      by: [bsp]
+      never_with: [gerb]
+      until: 2023-02-03
+      basis: reported
+      says: its position is unchanged
     confidence: medium
     sources: [novinite-2022-12-12]
-  - 2022-12-12: Vazrazhdane will now take no part in a government with GERB until 3 February 2023.
-    basis: reported
-    says: its position is unchanged
+  - date: 2022-12-12
+    changes:
+      id: vaz-never-with-gerb
+      never_with: [gerb]
+      until: 2023-02-03
+      basis: reported
+      says: its position is unchanged
     confidence: medium
     sources: [novinite-2022-12-12]
   # The day of the sitting is from the later reports of the vote
-  - 2022-12-12: The election of a prime minister is called for 14 December 2022, with Nikolay Gabrovski as the candidate.
+  - date: 2022-12-12
+    calls: {step: prime_minister, sitting: 2022-12-14, candidate: gabrovski}
     confidence: medium
     sources: [novinite-2022-12-12]
-  - 2022-12-14: Bulgaria's parliament failed to elect Nikolay Gabrovski prime minister (113 in favour, 125 against).
-    abstaining: 0
+  - date: 2022-12-14
+    ballot: {step: prime_minister, candidate: gabrovski, in_favour: 113, against: 125, outcome: failed, abstaining: 0}
     note: in favour GERB 67, DPS 35 and Bulgarian Rise 11; 238 voted
     sources: [sofiaglobe-2022-12-14, nova-2022-12-14]
-  - 2022-12-14: Nikolay Gabrovski no longer stands.
+  - date: 2022-12-14
+    withdraws: {candidate: gabrovski, step: prime_minister}
     note: his mandate is spent with the vote
     sources: [nova-2022-12-14]
-  - 2022-12-14: Vazrazhdane will stay in opposition and vote against the government until 3 February 2023.
-    says: the only mandate it will support is its own
+  - date: 2022-12-14
+    commits:
+      id: vaz-opposition-against
+      by: [vaz]
+      opposition: against
+      until: 2023-02-03
+      says: the only mandate it will support is its own
     sources: [novinite-2022-12-14]
-  - 2022-12-15: GERB will take no part in a government with We Continue the Change until 3 February 2023.
-    says: no support for the second mandate and no joint government with PP
+  - date: 2022-12-15
+    commits:
+      id: gerb-never-with-pp
+      by: [gerb]
+      never_with: [pp]
+      until: 2023-02-03
+      says: no support for the second mandate and no joint government with PP
     sources: [novinite-2022-12-15]
   - date: 2022-12-18
     incident: President Rumen Radev said that the second of three mandates to form a government would not be offered before the new year
     news: true
     confidence: medium
     sources: [novinite-2022-12-19]
-  - 2023-01-03: The president asked Nikolai Denkov to form a government.
-    of: pp
+  - date: 2023-01-03
+    act: {step: mandate, whom: denkov, of: pp}
     sources: [novinite-2023-01-03]
-  - 2023-01-03: Nikolai Denkov is put forward by We Continue the Change for the election of a prime minister.
+  - date: 2023-01-03
+    nominates: {candidate: denkov, by: [pp], step: prime_minister}
     sources: [novinite-2023-01-03]
-  - 2023-01-03: We Continue the Change will vote for Nikolai Denkov.
-    basis: inferred
+  - date: 2023-01-03
+    commits: {id: pp-backs-denkov, by: [pp], backs: {candidate: [denkov]}, basis: inferred, depth: vote}
     note: its own nominee
     sources: [novinite-2023-01-03]
-  - 2023-01-03: GERB will not vote for Nikolai Denkov as prime minister.
-    basis: inferred
+  - date: 2023-01-03
+    commits:
+      id: gerb-refuses-denkov
+      by: [gerb]
+      refuses: {candidate: [denkov], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: it had refused the second mandate beforehand; of the nominee, our reading
     sources: [novinite-2022-12-15]
-  - 2023-01-06: The BSP will not vote for Nikolai Denkov as prime minister.
-    basis: reported
-    says: does not support the declaration of PP
+  - date: 2023-01-06
+    commits:
+      id: bsp-refuses-denkov
+      by: [bsp]
+      refuses: {candidate: [denkov], office: prime_minister}
+      basis: reported
+      says: does not support the declaration of PP
+      depth: vote
     confidence: low
     note: PP had made its cabinet depend on the declaration, over the war in Ukraine and voting; read as a refusal of that cabinet
     sources: [slobodnaevropa-2023-01]
@@ -330,30 +467,41 @@ events:
     note: 63 in favour, 84 against and 30 abstaining by a figure that an encyclopaedia gives for a vote on Denkov himself, which was not held
     news: true
     sources: [nova-2023-01-09]
-  - 2023-01-09: The mandate is returned.
-    result: failed
-    why: parliament had rejected the goals on which Nikolai Denkov's cabinet depended
+  - date: 2023-01-09
+    act:
+      step: mandate
+      outcome: returned
+      result: failed
+      why: parliament had rejected the goals on which Nikolai Denkov's cabinet depended
     sources: [nova-2023-01-09]
-  - 2023-01-09: Nikolai Denkov no longer stands.
+  - date: 2023-01-09
+    withdraws: {candidate: denkov, step: prime_minister}
     note: his mandate is returned
     sources: [nova-2023-01-09]
-  - 2023-01-09: We Continue the Change's support for Nikolai Denkov ends.
+  - date: 2023-01-09
+    lifts: {id: pp-backs-denkov}
     note: his mandate is returned
     sources: [nova-2023-01-09]
-  - 2023-01-09: GERB's refusal of Nikolai Denkov as prime minister ends.
+  - date: 2023-01-09
+    lifts: {id: gerb-refuses-denkov}
     note: his mandate is returned
     sources: [nova-2023-01-09]
-  - 2023-01-09: The BSP's refusal of Nikolai Denkov as prime minister ends.
+  - date: 2023-01-09
+    lifts: {id: bsp-refuses-denkov}
     note: his mandate is returned
     sources: [nova-2023-01-09]
-  - 2023-01-16: The president asked a nominee of the BSP to form a government.
-    of: bsp
+  - date: 2023-01-16
+    act: {step: mandate, whom: bsp_nominee, of: bsp}
     sources: [sofiaglobe-2023-01-15, sofiaglobe-2023-01-20]
-  - 2023-01-24: The mandate is returned.
-    result: failed
-    why: the BSP found no majority for the third and last mandate, forcing a new election
+  - date: 2023-01-24
+    act:
+      step: mandate
+      outcome: returned
+      result: failed
+      why: the BSP found no majority for the third and last mandate, forcing a new election
     sources: [sofiaglobe-2023-01-20, devdiscourse-2023-01-24]
-  - 2023-02-03: The president appointed Galab Donev caretaker prime minister.
+  - date: 2023-02-03
+    act: {step: caretaker, whom: donev}
     note: election on 2 April
     sources: [devdiscourse-2023-01-24, anadolu-2023-02-02]
   - date: 2023-02-03
@@ -368,108 +516,172 @@ events:
       about: a joint government
       says: the reformist runner-up, PP-DB, refuses to back any cabinet that the election winner, Boyko Borissov's GERB, proposes or joins
     sources: [sofiaglobe-2023-04-07, sofiaglobe-2023-05-16, birn-2023-05-04, globe-borissov]
-  - 2023-04-10: The election of a speaker is called for 12 April 2023.
+  - date: 2023-04-10
+    calls: {step: speaker, sitting: 2023-04-12}
     sources: [vratzaplus-2023-04-10]
-  - 2023-04-12: The oldest member present opened the first sitting.
+  - date: 2023-04-12
+    act: {step: first_sitting}
     sources: [novinite-2023-04-12]
-  - 2023-04-12: Petar Petrov is put forward by Vazrazhdane for the election of a speaker.
+  - date: 2023-04-12
+    nominates: {candidate: petrov, by: [vaz], step: speaker}
     sources: [novinite-2023-04-12]
-  - 2023-04-12: Rosen Zhelyazkov is put forward by GERB for the election of a speaker.
+  - date: 2023-04-12
+    nominates: {candidate: zhelyazkov, by: [gerb], step: speaker}
     sources: [novinite-2023-04-12]
-  - 2023-04-12: Bulgaria's parliament failed to elect Petar Petrov speaker (37 in favour, 88 against, 39 abstaining).
+  - date: 2023-04-12
+    ballot: {step: speaker, candidate: petrov, in_favour: 37, against: 88, abstaining: 39, outcome: failed}
     note: the figures add up to 164, those for his rival to 231; one of them is probably misprinted
     sources: [novinite-2023-04-12]
-  - 2023-04-12: Bulgaria's parliament failed to elect Rosen Zhelyazkov speaker (79 in favour, 8 against, 144 abstaining).
+  - date: 2023-04-12
+    ballot: {step: speaker, candidate: zhelyazkov, in_favour: 79, against: 8, abstaining: 144, outcome: failed}
     note: "79 for and 8 against, and not elected: abstentions count"
     sources: [novinite-2023-04-12]
-  - 2023-04-18: The election of a speaker is called for 19 April 2023.
+  - date: 2023-04-18
+    calls: {step: speaker, sitting: 2023-04-19}
     confidence: medium
     note: the day is that of the agreement; when the sitting was set was not found
     sources: [infobalkans-2023-04-18, sofiaglobe-2023-04-19]
-  - 2023-04-18: PP-DB will vote for Rosen Zhelyazkov as speaker on 19 April 2023.
-    basis: reported
-    says: an agreement that the posts rotate after three months
+  - date: 2023-04-18
+    commits:
+      id: ppdb-backs-zhelyazkov
+      by: [ppdb]
+      backs: {candidate: [zhelyazkov], office: speaker}
+      sitting: 2023-04-19
+      basis: reported
+      says: an agreement that the posts rotate after three months
+      depth: vote
     sources: [infobalkans-2023-04-18]
-  - 2023-04-19: Bulgaria's parliament failed to elect Petar Petrov speaker (36 in favour).
+  - date: 2023-04-19
+    ballot: {step: speaker, candidate: petrov, in_favour: 36, outcome: failed}
     note: put first; the other figures were not found
     sources: [suprimeo-2023-04-19, sofiaglobe-2023-04-19]
-  - 2023-04-19: Bulgaria's parliament elected Rosen Zhelyazkov speaker (136 in favour, 0 against, 94 abstaining).
+  - date: 2023-04-19
+    ballot:
+      step: speaker
+      candidate: zhelyazkov
+      elected: zhelyazkov
+      in_favour: 136
+      against: 0
+      abstaining: 94
+      outcome: passed
     note: GERB 67, PP-DB 58 and ITN 11
     sources: [sofiaglobe-2023-04-19]
-  - 2023-05-15: Mariya Gabriel is put forward by GERB for the election of a prime minister.
+  - date: 2023-05-15
+    nominates: {candidate: gabriel, by: [gerb], step: prime_minister}
     sources: [sofiaglobe-2023-05-16]
-  - 2023-05-15: The president asked Mariya Gabriel to form a government.
-    of: gerb
+  - date: 2023-05-15
+    act: {step: mandate, whom: gabriel, of: gerb}
     sources: [sofiaglobe-2023-05-16]
-  - 2023-05-16: PP-DB will take no part in a government with GERB.
-    firmness: red line
-    says: no backing for a government nominated by GERB or with GERB in it
+  - date: 2023-05-16
+    commits:
+      id: ppdb-never-with-gerb
+      by: [ppdb]
+      never_with: [gerb]
+      firmness: red line
+      says: no backing for a government nominated by GERB or with GERB in it
     note: held before and after the election
     sources: [sofiaglobe-2023-05-16]
-  - 2023-05-17: GERB will not vote for any candidate of PP-DB as prime minister.
-    basis: reported
-    says: will not back a PP-DB government
+  - date: 2023-05-17
+    commits:
+      id: gerb-refuses-ppdb
+      by: [gerb]
+      refuses: {of: [ppdb], office: prime_minister}
+      basis: reported
+      says: will not back a PP-DB government
+      depth: vote
     confidence: medium
     note: the day is chosen, the refusal being older
     sources: [intellinews-2023-05-22]
-  - 2023-05-19: The DPS will vote for Mariya Gabriel.
-    basis: reported
+  - date: 2023-05-19
+    commits: {id: dps-backs-gabriel, by: [dps], backs: {candidate: [gabriel]}, basis: reported, depth: vote}
     note: Gabriel thanks DPS and ITN for their support; the three groups have 116 members
     sources: [worldtoday-2023-05-19]
-  - 2023-05-19: ITN will vote for Mariya Gabriel.
-    basis: reported
-    says: we will support an expert cabinet
+  - date: 2023-05-19
+    commits:
+      id: itn-backs-gabriel
+      by: [itn]
+      backs: {candidate: [gabriel]}
+      basis: reported
+      says: we will support an expert cabinet
+      depth: vote
     sources: [worldtoday-2023-05-19]
-  - 2023-05-19: The BSP will not vote for Mariya Gabriel as prime minister.
-    basis: reported
+  - date: 2023-05-19
+    commits:
+      id: bsp-refuses-gabriel
+      by: [bsp]
+      refuses: {candidate: [gabriel], office: prime_minister}
+      basis: reported
+      depth: vote
     note: has announced that it will not support the first mandate
     sources: [worldtoday-2023-05-19, novinite-2023-05-22]
-  - 2023-05-21: ITN's support for Mariya Gabriel ends.
+  - date: 2023-05-21
+    lifts: {id: itn-backs-gabriel}
     confidence: low
     note: the day is inferred
     sources: [bnr-itn-2023]
-  - 2023-05-21: ITN will not vote for Mariya Gabriel as prime minister.
-    says: neither takes part in nor supports a cabinet with the first mandate
+  - date: 2023-05-21
+    commits:
+      id: itn-refuses-gabriel
+      by: [itn]
+      refuses: {candidate: [gabriel], office: prime_minister}
+      says: neither takes part in nor supports a cabinet with the first mandate
+      depth: vote
     confidence: low
     note: the day is inferred; the week before it had promised support
     sources: [bnr-itn-2023]
-  - 2023-05-21: Vazrazhdane will stay in opposition and vote against the government.
-    basis: inferred
+  - date: 2023-05-21
+    commits: {id: vaz-opposition-against-2, by: [vaz], opposition: against, basis: inferred}
     confidence: low
     note: our reading
     # with hindsight: said of the second mandate by 5 June; that it held before is our reading
     sources: [fakti-2023-06-06]
-  - 2023-05-22: The mandate is returned.
-    why: GERB and PP-DB agreed on a government with a rotating prime minister instead
+  - date: 2023-05-22
+    act:
+      step: mandate
+      outcome: returned
+      why: GERB and PP-DB agreed on a government with a rotating prime minister instead
     sources: [novinite-2023-05-22, intellinews-2023-05-22]
-  - 2023-05-22: GERB's refusal of any candidate of PP-DB as prime minister ends.
+  - date: 2023-05-22
+    lifts: {id: gerb-refuses-ppdb}
     sources: [intellinews-2023-05-22, novinite-2023-05-22]
-  - 2023-05-22: PP-DB's refusal to govern with GERB ends.
+  - date: 2023-05-22
+    lifts: {id: ppdb-never-with-gerb}
     sources: [intellinews-2023-05-22, novinite-2023-05-22]
-  - 2023-05-22: Mariya Gabriel no longer stands.
+  - date: 2023-05-22
+    withdraws: {candidate: gabriel, step: prime_minister}
     sources: [novinite-2023-05-22]
-  - 2023-05-22: The DPS's support for Mariya Gabriel ends.
+  - date: 2023-05-22
+    lifts: {id: dps-backs-gabriel}
     note: the first mandate is returned
     sources: [novinite-2023-05-22]
-  - 2023-05-22: ITN's refusal of Mariya Gabriel as prime minister ends.
+  - date: 2023-05-22
+    lifts: {id: itn-refuses-gabriel}
     note: the first mandate is returned
     sources: [novinite-2023-05-22]
-  - 2023-05-22: The BSP's refusal of Mariya Gabriel as prime minister ends.
+  - date: 2023-05-22
+    lifts: {id: bsp-refuses-gabriel}
     note: the first mandate is returned
     sources: [novinite-2023-05-22]
-  - 2023-05-22: Nikolai Denkov is put forward by PP-DB and GERB for the election of a prime minister.
+  - date: 2023-05-22
+    nominates: {candidate: denkov, by: [ppdb, gerb], step: prime_minister}
     sources: [intellinews-2023-05-22]
-  - 2023-05-22: PP-DB will vote for Nikolai Denkov.
-    basis: inferred
+  - date: 2023-05-22
+    commits: {id: ppdb-backs-denkov, by: [ppdb], backs: {candidate: [denkov]}, basis: inferred, depth: vote}
     note: its own nominee
     sources: [intellinews-2023-05-22]
-  - 2023-05-22: GERB will vote for Nikolai Denkov.
-    says: a government with the second mandate, its prime minister changing after nine months
+  - date: 2023-05-22
+    commits:
+      id: gerb-backs-denkov
+      by: [gerb]
+      backs: {candidate: [denkov]}
+      says: a government with the second mandate, its prime minister changing after nine months
+      depth: vote
     sources: [intellinews-2023-05-22, novinite-2023-05-22]
   - date: 2023-05-22
     settles: joint-cabinet-dispute
     sources: [intellinews-2023-05-22, novinite-2023-05-22]
-  - 2023-05-27: GERB will now vote for Nikolai Denkov (preference).
+  - date: 2023-05-27
+    changes: {id: gerb-backs-denkov, backs: {candidate: [denkov]}, firmness: preference}
     note: GERB suspends the talks after a recording of PP's leaders leaks
     sources: [newsreel-2023-05-29]
   - date: 2023-05-27
@@ -486,45 +698,74 @@ events:
       says: GERB has frozen talks with PP-DB and demands an apology and guarantees, after a leaked recording in which PP-DB's leaders disparage it
     confidence: medium
     sources: [sofiaglobe-2023-05-27]
-  - 2023-05-29: The president asked Nikolai Denkov to form a government.
-    of: ppdb
+  - date: 2023-05-29
+    act: {step: mandate, whom: denkov, of: ppdb}
     sources: [devdiscourse-2023-05-29, newsreel-2023-05-29]
   - date: 2023-05-31
     settles: recording-dispute
     sources: [novinite-2023-05-31]
-  - 2023-06-02: GERB will now vote for Nikolai Denkov.
-    firmness: pledge
+  - date: 2023-06-02
+    changes: {id: gerb-backs-denkov, backs: {candidate: [denkov]}, firmness: pledge}
     note: both present the list of ministers
     sources: [novinite-2023-06-05]
-  - 2023-06-05: The nominee proposed a government.
+  - date: 2023-06-05
+    act: {step: proposal}
     sources: [novinite-2023-06-05, sofiaglobe-2023-06-05]
-  - 2023-06-05: The election of a prime minister is called for 6 June 2023, with Nikolai Denkov as the candidate.
+  - date: 2023-06-05
+    calls: {step: prime_minister, sitting: 2023-06-06, candidate: denkov}
     sources: [nineteenmin-2023-06-05]
-  - 2023-06-05: ITN will not vote for Nikolai Denkov as prime minister.
-    basis: reported
-    says: will vote against
+  - date: 2023-06-05
+    commits:
+      id: itn-refuses-denkov
+      by: [itn]
+      refuses: {candidate: [denkov], office: prime_minister}
+      basis: reported
+      says: will vote against
+      depth: vote
     sources: [sofiaglobe-2023-06-05]
-  - 2023-06-05: Vazrazhdane will not vote for Nikolai Denkov as prime minister.
-    basis: reported
-    says: will vote against
+  - date: 2023-06-05
+    commits:
+      id: vaz-refuses-denkov
+      by: [vaz]
+      refuses: {candidate: [denkov], office: prime_minister}
+      basis: reported
+      says: will vote against
+      depth: vote
     sources: [sofiaglobe-2023-06-05]
-  - 2023-06-05: The BSP will not vote for Nikolai Denkov as prime minister.
-    basis: reported
-    says: will vote against
+  - date: 2023-06-05
+    commits:
+      id: bsp-refuses-denkov-2
+      by: [bsp]
+      refuses: {candidate: [denkov], office: prime_minister}
+      basis: reported
+      says: will vote against
+      depth: vote
     sources: [sofiaglobe-2023-06-05]
-  - 2023-06-05: GERB and PP-DB will come to the election of a prime minister on 6 June 2023.
-    basis: inferred
+  - date: 2023-06-05
+    commits:
+      id: gerb-attends-prime-minister
+      by: [gerb, ppdb]
+      attends: prime_minister
+      sitting: 2023-06-06
+      basis: inferred
     note: "our reading: those who have promised their votes will come"
     sources: [sofiaglobe-2023-06-05]
-  - 2023-06-06: Bulgaria's parliament elected Nikolai Denkov prime minister (132 in favour, 69 against).
-    abstaining: 0
+  - date: 2023-06-06
+    ballot:
+      step: prime_minister
+      candidate: denkov
+      elected: denkov
+      in_favour: 132
+      against: 69
+      outcome: passed
+      abstaining: 0
     note: GERB but one, PP-DB and two of DPS in favour; the rest of DPS took no part
     sources: [novinite-2023-06-06]
-  - 2023-06-06: Bulgaria's parliament approved the structure of the government (132 in favour, 69 against).
-    abstaining: 0
+  - date: 2023-06-06
+    ballot: {step: structure, in_favour: 132, against: 69, outcome: passed, abstaining: 0}
     sources: [chasa-2023-06]
-  - 2023-06-06: Bulgaria's parliament confirmed the ministers (131 in favour, 69 against).
-    abstaining: 0
+  - date: 2023-06-06
+    ballot: {step: cabinet, in_favour: 131, against: 69, outcome: passed, abstaining: 0}
     sources: [novinite-2023-06-06, pressingtv-2023-06]
 sources:
   reuters-2022-06-08: {title: "ITN leaves the coalition", publisher: "Reuters, printed by Devdiscourse", date: 2022-06-08, url: "https://www.devdiscourse.com/article/politics/2065841-bulgarias-itn-party-exits-coalition-government"}

@@ -49,11 +49,12 @@ people:
   gyurov: {}
 holders: {speaker: zhelyazkov}
 events:
-  - 2024-03-05: The government offers to resign.
+  - date: 2024-03-05
+    notice: {}
     note: Denkov hands in its resignation, so that Gabriel may take over under the rotation agreed in 2023
     sources: [infobae-2024-03-05, sofiaglobe-2024-03-06]
-  - 2024-03-06: Bulgaria's parliament accepted the resignation of the government (216 in favour, 0 against).
-    abstaining: 0
+  - date: 2024-03-06
+    ballot: {step: motions.resignation, in_favour: 216, against: 0, outcome: passed, abstaining: 0}
     sources: [sofiaglobe-2024-03-06, nova-2024-03-06]
   - date: 2024-03-06
     talks: {parties: [gerb, ppdb], do: begin}
@@ -67,12 +68,13 @@ events:
       about: the ministries in a rotated cabinet
       says: GERB and PP-DB, which had agreed to rotate the premiership, cannot agree on how to share the ministries
     sources: [novinite-rotation, globe-gabriel]
-  - 2024-03-19: The president asked Mariya Gabriel to form a government.
-    of: gerb
+  - date: 2024-03-19
+    act: {step: mandate, whom: gabriel, of: gerb}
     confidence: medium
     note: the day of the President's decree proposing her; when the folder changed hands was not found
     sources: [novini-gabriel]
-  - 2024-03-19: The nominee proposed a government.
+  - date: 2024-03-19
+    act: {step: proposal}
     confidence: medium
     note: decree 74
     sources: [novini-gabriel]
@@ -84,101 +86,154 @@ events:
     talks: {parties: [gerb, ppdb], do: end, why: they could not agree on sharing the ministries}
     confidence: medium
     sources: [globe-gabriel]
-  - 2024-03-26: The mandate is returned.
+  - date: 2024-03-26
+    act:
+      step: mandate
+      outcome: returned
+      result: failed
+      why: GERB and PP-DB could not agree on sharing the ministries
     note: the Assembly takes note by 226 votes, none against and one abstention, that the first mandate has ended
-    result: failed
-    why: GERB and PP-DB could not agree on sharing the ministries
     sources: [bta-gabriel, globe-gabriel]
-  - 2024-03-26: GERB will stay in opposition and vote against the government until 9 April 2024.
-    basis: reported
-    says: no government with the second mandate
+  - date: 2024-03-26
+    commits:
+      id: gerb-opposition-against
+      by: [gerb]
+      opposition: against
+      until: 2024-04-09
+      basis: reported
+      says: no government with the second mandate
     # with hindsight: the next day's report adds the third mandate
     sources: [novinite-2024-03-26, nova-2024-03-27]
-  - 2024-03-27: The president asked Nikolai Denkov to form a government.
-    of: ppdb
+  - date: 2024-03-27
+    act: {step: mandate, whom: denkov, of: ppdb}
     sources: [nova-2024-03-27]
-  - 2024-03-27: The mandate is returned.
-    result: failed
-    why: GERB refused to support a government on PP-DB's mandate
+  - date: 2024-03-27
+    act:
+      step: mandate
+      outcome: returned
+      result: failed
+      why: GERB refused to support a government on PP-DB's mandate
     sources: [nova-2024-03-27, novinite-2024-03-26]
   - date: 2024-03-27
     settles: rotation-dispute
     note: dropped; both have returned their mandates
     confidence: medium
     sources: [nova-2024-03-27]
-  - 2024-03-28: The president asked a nominee of There Is Such a People to form a government.
-    of: itn
+  - date: 2024-03-28
+    act: {step: mandate, whom: itn_nominee, of: itn}
     confidence: low
     note: the day is inferred; no nominee was named
     # with hindsight: the day is inferred, it lies between the second mandate and the charge of 30 March; no nominee was named
     sources: [novinite-itn-2024]
-  - 2024-03-28: The mandate is returned.
+  - date: 2024-03-28
+    act:
+      step: mandate
+      outcome: returned
+      result: failed
+      why: ITN declined the third and last mandate, forcing a new election
     confidence: low
     note: returned at once
-    result: failed
-    why: ITN declined the third and last mandate, forcing a new election
     sources: [novinite-itn-2024]
-  - 2024-03-30: The president chose Dimitar Glavchev as caretaker prime minister.
+  - date: 2024-03-30
+    act: {step: caretaker_candidate, whom: glavchev}
     note: President of the Court of Audit
     sources: [bnt-glavchev]
-  - 2024-04-09: The president appointed Dimitar Glavchev caretaker prime minister.
+  - date: 2024-04-09
+    act: {step: caretaker, whom: glavchev, choice: appoints}
     note: the election is set for 9 June
     sources: [ians-2024-08-09]
-  - 2024-04-09: The office of Prime Minister goes to Dimitar Glavchev.
+  - date: 2024-04-09
+    office: {prime_minister: glavchev}
     note: at the head of a caretaker government
     sources: [ians-2024-08-09]
-  - 2024-04-25: Bulgaria's parliament removed the speaker (129 in favour, 103 against).
+  - date: 2024-04-25
+    ballot: {step: motions.speaker_removal, in_favour: 129, against: 103, outcome: passed}
     note: for it PP-DB, Vazrazhdane, BSP and ITN; against it GERB and DPS. The Assembly sits on beside the caretaker government
     sources: [sofiaglobe-2024-04-25]
-  - 2024-04-25: The office of Speaker of the National Assembly falls vacant.
+  - date: 2024-04-25
+    office: {speaker: vacant}
     sources: [sofiaglobe-2024-04-25]
-  - 2024-06-17: The election of a speaker is called for 19 June 2024.
+  - date: 2024-06-17
+    calls: {step: speaker, sitting: 2024-06-19}
     sources: [bnt-2024-06-17]
-  - 2024-06-19: The oldest member present opened the first sitting.
+  - date: 2024-06-19
+    act: {step: first_sitting}
     sources: [nova-2024-06-19]
-  - 2024-06-19: Bulgaria's parliament failed to elect Raya Nazaryan speaker (116 in favour, 69 against, 53 abstaining).
+  - date: 2024-06-19
+    ballot: {step: speaker, candidate: nazaryan, in_favour: 116, against: 69, abstaining: 53, outcome: failed}
     note: first vote; the figures of the other three names were not found
     sources: [insider-2024-06, nova-2024-06-19]
-  - 2024-06-19: Bulgaria's parliament failed to elect Raya Nazaryan speaker (115 in favour, 69 against, 53 abstaining).
+  - date: 2024-06-19
+    ballot: {step: speaker, candidate: nazaryan, in_favour: 115, against: 69, abstaining: 53, outcome: failed}
     note: run-off
     sources: [nova-2024-06-19]
-  - 2024-06-19: Bulgaria's parliament failed to elect Petar Petrov speaker (41 in favour, 112 against, 85 abstaining).
+  - date: 2024-06-19
+    ballot: {step: speaker, candidate: petrov, in_favour: 41, against: 112, abstaining: 85, outcome: failed}
     note: run-off
     sources: [nova-2024-06-19]
-  - 2024-06-19: The election of a speaker is called for 20 June 2024.
+  - date: 2024-06-19
+    calls: {step: speaker, sitting: 2024-06-20}
     confidence: medium
     note: the sitting goes on the next day
     sources: [nova-2024-06-19, mirrorspectator-2024-06-27]
-  - 2024-06-20: Bulgaria's parliament elected Raya Nazaryan speaker (131 in favour, 66 against, 39 abstaining).
+  - date: 2024-06-20
+    ballot:
+      step: speaker
+      candidate: nazaryan
+      elected: nazaryan
+      in_favour: 131
+      against: 66
+      abstaining: 39
+      outcome: passed
     note: GERB, DPS and ITN in favour; ITN had announced that it would support every name
     sources: [mirrorspectator-2024-06-27]
-  - 2024-07-01: The president asked Rosen Zhelyazkov to form a government.
-    of: gerb
+  - date: 2024-07-01
+    act: {step: mandate, whom: zhelyazkov, of: gerb}
     sources: [bta-2024-07-03]
-  - 2024-07-01: The nominee proposed a government.
+  - date: 2024-07-01
+    act: {step: proposal}
     sources: [bta-2024-07-03]
-  - 2024-07-02: PP-DB will not vote for Rosen Zhelyazkov as prime minister until 3 July 2024.
-    basis: reported
-    says: no to a GERB-DPS government
+  - date: 2024-07-02
+    commits:
+      id: ppdb-refuses-zhelyazkov
+      by: [ppdb]
+      refuses: {candidate: [zhelyazkov], office: prime_minister}
+      until: 2024-07-03
+      basis: reported
+      says: no to a GERB-DPS government
+      depth: vote
     confidence: medium
     note: the day is inferred
     # with hindsight: the day is inferred: the report stands between the list of 1 July and the vote of the 3rd
     sources: [bnr-2024-07]
-  - 2024-07-02: Vazrazhdane will not vote for Rosen Zhelyazkov as prime minister until 3 July 2024.
-    basis: reported
-    says: takes no part in a government of GERB
+  - date: 2024-07-02
+    commits:
+      id: vaz-refuses-zhelyazkov
+      by: [vaz]
+      refuses: {candidate: [zhelyazkov], office: prime_minister}
+      until: 2024-07-03
+      basis: reported
+      says: takes no part in a government of GERB
+      depth: vote
     confidence: medium
     note: the day is inferred
     # with hindsight: the day is inferred: the report stands between the list of 1 July and the vote of the 3rd
     sources: [bnr-2024-07]
-  - 2024-07-02: The BSP will not vote for Rosen Zhelyazkov as prime minister until 3 July 2024.
-    basis: reported
-    says: no vote for this cabinet
+  - date: 2024-07-02
+    commits:
+      id: bsp-refuses-zhelyazkov
+      by: [bsp]
+      refuses: {candidate: [zhelyazkov], office: prime_minister}
+      until: 2024-07-03
+      basis: reported
+      says: no vote for this cabinet
+      depth: vote
     confidence: medium
     note: the day is inferred
     # with hindsight: the day is inferred: the report stands between the list of 1 July and the vote of the 3rd
     sources: [bnr-2024-07]
-  - 2024-07-02: The election of a prime minister is called for 3 July 2024, with Rosen Zhelyazkov as the candidate.
+  - date: 2024-07-02
+    calls: {step: prime_minister, sitting: 2024-07-03, candidate: zhelyazkov}
     confidence: medium
     note: the day is that of the vote; when it was set was not found
     sources: [bnr-2024-07, bta-2024-07-03]
@@ -186,21 +241,29 @@ events:
     statement: the DPS split over GERB's cabinet, with Ahmed Dogan advising its members not to support it and Delyan Peevski defying him
     news: true
     sources: [bta-2024-07-03]
-  - 2024-07-03: Bulgaria's parliament failed to elect Rosen Zhelyazkov prime minister (98 in favour, 138 against, 2 abstaining).
+  - date: 2024-07-03
+    ballot: {step: prime_minister, candidate: zhelyazkov, in_favour: 98, against: 138, abstaining: 2, outcome: failed}
     note: in favour all 68 of GERB and 30 of 45 in DPS; 14 of DPS against and one abstaining
     sources: [bta-2024-07-03, sofiaglobe-2024-07-03]
   # The day is that of the report on the day after the vote
-  - 2024-07-04: GERB will stay in opposition and vote against the government until 27 August 2024.
-    basis: reported
-    says: no talks on a second or third mandate
+  - date: 2024-07-04
+    commits:
+      id: gerb-opposition-against-2
+      by: [gerb]
+      opposition: against
+      until: 2024-08-27
+      basis: reported
+      says: no talks on a second or third mandate
     confidence: medium
     sources: [novinite-2024-07-04-gerb]
-  - 2024-07-04: 3 seats go from the DPS to members who left the DPS group.
+  - date: 2024-07-04
+    seats: {dps: -3, dps_out: 3}
     confidence: medium
     note: one expelled on 4 July; two had left by then
     # with hindsight: one expelled on 4 July; two had left by then, the group having 44 on the eve of 11 July
     sources: [novinite-2024-07-04, frognews-2024-07-11]
-  - 2024-07-11: 19 seats go from the DPS to members who left the DPS group.
+  - date: 2024-07-11
+    seats: {dps: -19, dps_out: 19}
     confidence: medium
     note: 17 expelled, two more leave; reports differ between 25 and 26 left that day
     sources: [nova-2024-07-11, frognews-2024-07-11]
@@ -209,31 +272,43 @@ events:
     confidence: medium
     note: the DPS group is down to 22; Velichie's group, left by six, no longer has the ten members a group needs. The days of the single moves were not found
     sources: [ians-2024-07-22]
-  - 2024-07-22: The president asked Nikolai Denkov to form a government.
-    of: ppdb
+  - date: 2024-07-22
+    act: {step: mandate, whom: denkov, of: ppdb}
     note: second by the split of DPS
     sources: [novinite-2024-07-22]
-  - 2024-07-22: The mandate is returned.
-    result: failed
-    why: PP-DB found no support for passing laws against corruption before discussing a cabinet
+  - date: 2024-07-22
+    act:
+      step: mandate
+      outcome: returned
+      result: failed
+      why: PP-DB found no support for passing laws against corruption before discussing a cabinet
     sources: [nova-2024-07-18, novinite-2024-07-22, ians-2024-07-22]
-  - 2024-07-22: Vazrazhdane will stay in opposition and vote against the government until 27 August 2024.
-    basis: reported
-    says: no government is possible in this parliament
+  - date: 2024-07-22
+    commits:
+      id: vaz-opposition-against
+      by: [vaz]
+      opposition: against
+      until: 2024-08-27
+      basis: reported
+      says: no government is possible in this parliament
     note: it no longer wants the third mandate, since PP-DB refuses to work with it
     sources: [novinite-2024-07-22]
   - date: 2024-07-26
     incident: the Constitutional Court strikes down most of the amendments of December 2023 but leaves those on the caretaker government and on the sitting Assembly in force (13/2024)
     sources: [bnt-2024-07-26]
-  - 2024-07-29: The president asked a nominee of There Is Such a People to form a government.
-    of: itn
+  - date: 2024-07-29
+    act: {step: mandate, whom: itn_nominee, of: itn}
     note: one report prints 29 June by mistake
     sources: [novinite-2024-07-30, kathimerini-2024-08]
-  - 2024-08-05: The mandate is returned.
-    result: failed
-    why: ITN found no majority for the third and last mandate, forcing a new election
+  - date: 2024-08-05
+    act:
+      step: mandate
+      outcome: returned
+      result: failed
+      why: ITN found no majority for the third and last mandate, forcing a new election
     sources: [aljazeera-2024-08-05, kathimerini-2024-08, wiki-june-2024]
-  - 2024-08-09: The president chose Goritsa Grancharova-Kozhareva as caretaker prime minister.
+  - date: 2024-08-09
+    act: {step: caretaker_candidate, whom: grancharova}
     note: Vice-President of the Court of Audit; Glavchev had withdrawn
     sources: [president-2024-08-09, ians-2024-08-09]
   - date: 2024-08-09
@@ -241,30 +316,40 @@ events:
     news: true
     confidence: medium
     sources: [novinite-2024-08-09]
-  - 2024-08-19: The president declined.
+  - date: 2024-08-19
+    act:
+      step: caretaker
+      choice: declines
+      why: Goritsa Grancharova-Kozhareva would not replace the interior minister on her list
     note: the President would not appoint the interior minister on her list; she would not replace him
-    why: Goritsa Grancharova-Kozhareva would not replace the interior minister on her list
     sources: [nova-2024-08-26, novinite-2024-08-22]
   - date: 2024-08-19
     incident: the election was put off after President Rumen Radev rejected a caretaker cabinet that kept Kalin Stoyanov as interior minister
     news: true
     confidence: medium
     sources: [bnr-2024-08-19]
-  - 2024-08-22: The president chose Dimitar Glavchev as caretaker prime minister.
+  - date: 2024-08-22
+    act: {step: caretaker_candidate, whom: glavchev}
     sources: [novinite-2024-08-22, nova-2024-08-26]
   - date: 2024-08-22
     incident: President Rumen Radev turned to Dimitar Glavchev, three days after rejecting Goritsa Grancharova-Kozhareva's caretaker cabinet over its interior minister, which delayed the election
     news: true
     sources: [bnr-2024-08-19, novinite-2024-08-22]
-  - 2024-08-27: The president appointed Dimitar Glavchev caretaker prime minister.
+  - date: 2024-08-27
+    act: {step: caretaker, whom: glavchev, choice: appoints}
     note: the election is set for 27 October
     sources: [silistra-2024-08-27]
-  - 2024-08-27: The office of Prime Minister goes to Dimitar Glavchev.
+  - date: 2024-08-27
+    office: {prime_minister: glavchev}
     note: at the head of a second caretaker government
     sources: [silistra-2024-08-27]
-  - 2024-11-02: PP-DB will not support a government that relies on DPS-NN.
-    firmness: red line
-    says: no majority with Peevski's group
+  - date: 2024-11-02
+    commits:
+      id: ppdb-not-relying-on-dps-nn
+      by: [ppdb]
+      not_relying_on: [dps_nn]
+      firmness: red line
+      says: no majority with Peevski's group
     note: a declaration sent to the other groups; it names Vazrazhdane too in the first reports
     sources: [bulnews-2024-11-02, mirogled-2024-11-03]
   - date: 2024-11-02
@@ -275,53 +360,79 @@ events:
       about: isolating Delyan Peevski
       says: PP-DB demands a pledge to isolate Delyan Peevski, a party leader under US sanctions, which GERB has not signed
     sources: [bulnews-2024-11-02, mirogled-2024-11-03, bne-speaker]
-  - 2024-11-05: The election of a speaker is called for 11 November 2024.
+  - date: 2024-11-05
+    calls: {step: speaker, sitting: 2024-11-11}
     sources: [nova-2024-11-05]
-  - 2024-11-11: The oldest member present opened the first sitting.
+  - date: 2024-11-11
+    act: {step: first_sitting}
     note: Silvi Kirilov (ITN), the oldest member, presides
     sources: [novinite-2024-11-11]
-  - 2024-11-11: Raya Nazaryan is put forward by GERB for the election of a speaker.
+  - date: 2024-11-11
+    nominates: {candidate: nazaryan, by: [gerb], step: speaker}
     sources: [dnes-2024-11-11, bta-2024-11-11]
-  - 2024-11-11: Andrey Tsekov is put forward by PP-DB for the election of a speaker.
+  - date: 2024-11-11
+    nominates: {candidate: tsekov, by: [ppdb], step: speaker}
     sources: [dnes-2024-11-11, bta-2024-11-11]
-  - 2024-11-11: Petar Petrov is put forward by Vazrazhdane for the election of a speaker.
+  - date: 2024-11-11
+    nominates: {candidate: petrov, by: [vaz], step: speaker}
     sources: [dnes-2024-11-11, bta-2024-11-11]
-  - 2024-11-11: Nataliya Kiselova is put forward by the BSP for the election of a speaker.
+  - date: 2024-11-11
+    nominates: {candidate: kiselova, by: [bsp], step: speaker}
     sources: [dnes-2024-11-11, bta-2024-11-11]
-  - 2024-11-11: Nikoleta Kuzmanova is put forward by ITN for the election of a speaker.
+  - date: 2024-11-11
+    nominates: {candidate: kuzmanova, by: [itn], step: speaker}
     sources: [dnes-2024-11-11, bta-2024-11-11]
-  - 2024-11-11: GERB will sit in no cabinet with DPS-NN, APS, Vazrazhdane or MECH (preference).
-    basis: reported
-    says: a government can be made without these four
+  - date: 2024-11-11
+    commits:
+      id: gerb-never-with-dps-nn
+      by: [gerb]
+      never_with: [dps_nn, aps, vaz, mech]
+      cabinet_only: true
+      firmness: preference
+      basis: reported
+      says: a government can be made without these four
     sources: [novinite-2024-11-11b]
-  - 2024-11-11: Vazrazhdane will not vote for any candidate of GERB as prime minister.
-    basis: inferred
-    says: a government without GERB, Peevski and Dogan is possible
+  - date: 2024-11-11
+    commits:
+      id: vaz-refuses-gerb
+      by: [vaz]
+      refuses: {of: [gerb], office: prime_minister}
+      basis: inferred
+      says: a government without GERB, Peevski and Dogan is possible
+      depth: vote
     confidence: low
     note: its leader's alternative, read as a refusal of a prime minister from GERB
     sources: [novinite-2024-11-11b]
-  - 2024-11-11: Bulgaria's parliament failed to elect Andrey Tsekov speaker (67 in favour, 47 against).
+  - date: 2024-11-11
+    ballot: {step: speaker, candidate: tsekov, in_favour: 67, against: 47, outcome: failed}
     note: first vote; the report leaves the abstentions out
     sources: [dnes-2024-11-11]
-  - 2024-11-11: Bulgaria's parliament failed to elect Nataliya Kiselova speaker (51 in favour, 50 against, 137 abstaining).
+  - date: 2024-11-11
+    ballot: {step: speaker, candidate: kiselova, in_favour: 51, against: 50, abstaining: 137, outcome: failed}
     note: first vote
     sources: [dnes-2024-11-11]
-  - 2024-11-11: Bulgaria's parliament failed to elect Nikoleta Kuzmanova speaker (49 in favour, 35 against, 155 abstaining).
+  - date: 2024-11-11
+    ballot: {step: speaker, candidate: kuzmanova, in_favour: 49, against: 35, abstaining: 155, outcome: failed}
     note: first vote
     sources: [dnes-2024-11-11]
-  - 2024-11-11: Bulgaria's parliament failed to elect Petar Petrov speaker (47 in favour, 53 against, 139 abstaining).
+  - date: 2024-11-11
+    ballot: {step: speaker, candidate: petrov, in_favour: 47, against: 53, abstaining: 139, outcome: failed}
     note: first vote
     sources: [dnes-2024-11-11]
-  - 2024-11-11: Bulgaria's parliament failed to elect Raya Nazaryan speaker (68 in favour, 116 against, 55 abstaining).
+  - date: 2024-11-11
+    ballot: {step: speaker, candidate: nazaryan, in_favour: 68, against: 116, abstaining: 55, outcome: failed}
     note: first vote
     sources: [dnes-2024-11-11]
-  - 2024-11-11: Bulgaria's parliament failed to elect Andrey Tsekov speaker (68 in favour, 86 against, 85 abstaining).
+  - date: 2024-11-11
+    ballot: {step: speaker, candidate: tsekov, in_favour: 68, against: 86, abstaining: 85, outcome: failed}
     note: run-off
     sources: [dnes-2024-11-11, novinite-2024-11-11]
-  - 2024-11-11: Bulgaria's parliament failed to elect Raya Nazaryan speaker (68 in favour, 121 against, 50 abstaining).
+  - date: 2024-11-11
+    ballot: {step: speaker, candidate: nazaryan, in_favour: 68, against: 121, abstaining: 50, outcome: failed}
     note: run-off
     sources: [dnes-2024-11-11, novinite-2024-11-11]
-  - 2024-11-11: The election of a speaker is called for 13 November 2024.
+  - date: 2024-11-11
+    calls: {step: speaker, sitting: 2024-11-13}
     confidence: medium
     note: the sitting is adjourned; to which day is seen from the next report
     sources: [novinite-2024-11-11, novinite-2024-11-13]
@@ -334,230 +445,359 @@ events:
       says: GERB, the largest party, and its rivals cannot agree on a speaker, and neither GERB's Raya Nazaryan nor anybody else has a majority
       office: speaker
     sources: [novinite-2024-11-27, bne-speaker, dnes-2024-11-11, novinite-2024-11-11]
-  - 2024-11-12: APS will not support a government that relies on DPS-NN.
-    firmness: red line
-    says: APS will sign the declaration
+  - date: 2024-11-12
+    commits:
+      id: aps-not-relying-on-dps-nn
+      by: [aps]
+      not_relying_on: [dps_nn]
+      firmness: red line
+      says: APS will sign the declaration
     sources: [eurocom-2024-11-12]
-  - 2024-11-12: ITN will not support a government that relies on DPS-NN.
-    basis: reported
-    says: supports the declaration on isolating Peevski
+  - date: 2024-11-12
+    commits:
+      id: itn-not-relying-on-dps-nn
+      by: [itn]
+      not_relying_on: [dps_nn]
+      basis: reported
+      says: supports the declaration on isolating Peevski
     confidence: medium
     note: 86 supporters are the groups of PP-DB, APS, ITN and MECH
     sources: [eurocom-2024-11-12, boulevard-cordon]
-  - 2024-11-12: MECH will not support a government that relies on DPS-NN.
-    basis: inferred
+  - date: 2024-11-12
+    commits: {id: mech-not-relying-on-dps-nn, by: [mech], not_relying_on: [dps_nn], basis: inferred}
     confidence: low
     note: 86 supporters are the groups of PP-DB, APS, ITN and MECH; MECH's own words were not found
     sources: [eurocom-2024-11-12]
-  - 2024-11-13: Bulgaria's parliament failed to elect Raya Nazaryan speaker.
-    in_favour: {used: null, why: counts of the second day not found}
+  - date: 2024-11-13
+    ballot:
+      step: speaker
+      candidate: nazaryan
+      outcome: failed
+      in_favour: {used: null, why: counts of the second day not found}
     note: run-off of the second attempt
     sources: [novinite-2024-11-15]
-  - 2024-11-13: Bulgaria's parliament failed to elect Andrey Tsekov speaker.
-    in_favour: {used: null, why: counts of the second day not found}
+  - date: 2024-11-13
+    ballot:
+      step: speaker
+      candidate: tsekov
+      outcome: failed
+      in_favour: {used: null, why: counts of the second day not found}
     note: run-off of the second attempt
     sources: [novinite-2024-11-15]
-  - 2024-11-13: The election of a speaker is called for 15 November 2024.
+  - date: 2024-11-13
+    calls: {step: speaker, sitting: 2024-11-15}
     note: the sitting is adjourned to that day
     sources: [novinite-2024-11-13]
-  - 2024-11-15: Nikoleta Kuzmanova no longer stands.
+  - date: 2024-11-15
+    withdraws: {candidate: kuzmanova, step: speaker}
     note: ITN puts the oldest member forward instead
     sources: [investor-2024-11-15]
-  - 2024-11-15: Silvi Kirilov is put forward by ITN for the election of a speaker.
+  - date: 2024-11-15
+    nominates: {candidate: kirilov, by: [itn], step: speaker}
     sources: [investor-2024-11-15]
-  - 2024-11-15: Bulgaria's parliament failed to elect Petar Petrov speaker (36 in favour, 61 against, 142 abstaining).
+  - date: 2024-11-15
+    ballot: {step: speaker, candidate: petrov, in_favour: 36, against: 61, abstaining: 142, outcome: failed}
     note: first vote
     sources: [novinite-2024-11-15]
-  - 2024-11-15: Bulgaria's parliament failed to elect Nataliya Kiselova speaker (38 in favour, 51 against, 150 abstaining).
+  - date: 2024-11-15
+    ballot: {step: speaker, candidate: kiselova, in_favour: 38, against: 51, abstaining: 150, outcome: failed}
     note: first vote
     sources: [novinite-2024-11-15]
-  - 2024-11-15: Bulgaria's parliament failed to elect Silvi Kirilov speaker (37 in favour, 35 against, 167 abstaining).
+  - date: 2024-11-15
+    ballot: {step: speaker, candidate: kirilov, in_favour: 37, against: 35, abstaining: 167, outcome: failed}
     note: first vote; put forward as a temporary Speaker
     sources: [novinite-2024-11-15]
-  - 2024-11-15: Bulgaria's parliament failed to elect Raya Nazaryan speaker (69 in favour, 132 against, 37 abstaining).
+  - date: 2024-11-15
+    ballot: {step: speaker, candidate: nazaryan, in_favour: 69, against: 132, abstaining: 37, outcome: failed}
     note: run-off
     sources: [novinite-2024-11-15]
-  - 2024-11-15: Bulgaria's parliament failed to elect Andrey Tsekov speaker (56 in favour, 115 against, 68 abstaining).
+  - date: 2024-11-15
+    ballot: {step: speaker, candidate: tsekov, in_favour: 56, against: 115, abstaining: 68, outcome: failed}
     note: run-off
     sources: [novinite-2024-11-15]
-  - 2024-11-15: The election of a speaker is called for 20 November 2024.
+  - date: 2024-11-15
+    calls: {step: speaker, sitting: 2024-11-20}
     confidence: medium
     note: the sitting is adjourned; to which day is seen from the next report
     sources: [novinite-2024-11-15, bnt-2024-11-20]
-  - 2024-11-20: The BSP will not vote for Silvi Kirilov as speaker.
-    basis: reported
-    says: abstains even if Kirilov reaches the run-off
+  - date: 2024-11-20
+    commits:
+      id: bsp-refuses-kirilov
+      by: [bsp]
+      refuses: {candidate: [kirilov], office: speaker}
+      basis: reported
+      says: abstains even if Kirilov reaches the run-off
+      depth: vote
     confidence: medium
     note: an abstention counts like a vote against; the report has no day and stands beside that of the fourth attempt
     sources: [dnevnik-2024-11-20]
-  - 2024-11-20: Andrey Tsekov no longer stands.
+  - date: 2024-11-20
+    withdraws: {candidate: tsekov, step: speaker}
     note: PP-DB drops him for Kirilov
     sources: [novinite-2024-11-20]
-  - 2024-11-20: GERB will vote for Raya Nazaryan as speaker.
-    says: we will vote for Raya Nazaryan
+  - date: 2024-11-20
+    commits:
+      id: gerb-backs-nazaryan
+      by: [gerb]
+      backs: {candidate: [nazaryan], office: speaker}
+      says: we will vote for Raya Nazaryan
+      depth: vote
     note: Borissov, and for nobody else
     sources: [novinite-2024-11-20]
-  - 2024-11-20: PP-DB will vote for Silvi Kirilov as speaker (20 of its members excepted).
-    basis: reported
+  - date: 2024-11-20
+    commits:
+      id: ppdb-backs-kirilov
+      by: [ppdb]
+      backs: {candidate: [kirilov], office: speaker}
+      except: 20
+      basis: reported
+      depth: vote
     note: announced for the whole group; 17 of its members vote for him that day, those of PP
     sources: [novinite-2024-11-20, bnt-2024-11-20]
-  - 2024-11-20: Bulgaria's parliament failed to elect Raya Nazaryan speaker (69 in favour, 130 against, 38 abstaining).
+  - date: 2024-11-20
+    ballot: {step: speaker, candidate: nazaryan, in_favour: 69, against: 130, abstaining: 38, outcome: failed}
     note: run-off of the fourth attempt; a further procedure that afternoon led to nothing either
     sources: [bnt-2024-11-20]
-  - 2024-11-20: Bulgaria's parliament failed to elect Silvi Kirilov speaker (101 in favour).
+  - date: 2024-11-20
+    ballot: {step: speaker, candidate: kirilov, in_favour: 101, outcome: failed}
     note: run-off; ITN 18, Vazrazhdane 35, APS 19, MECH 12 and 17 of PP-DB; the other figures were not found
     sources: [bnt-2024-11-20]
-  - 2024-11-20: The election of a speaker is called for 22 November 2024.
+  - date: 2024-11-20
+    calls: {step: speaker, sitting: 2024-11-22}
     confidence: medium
     note: the sitting is adjourned; to which day is seen from the next report
     sources: [bnt-2024-11-20, bnt-2024-11-22]
-  - 2024-11-22: Bulgaria's parliament failed to elect Raya Nazaryan speaker (68 in favour, 150 against, 20 abstaining).
+  - date: 2024-11-22
+    ballot: {step: speaker, candidate: nazaryan, in_favour: 68, against: 150, abstaining: 20, outcome: failed}
     note: run-off of the fifth attempt; for and against as in the chamber's own count
     sources: [bnt-2024-11-22]
-  - 2024-11-22: Bulgaria's parliament failed to elect Silvi Kirilov speaker (101 in favour, 99 against, 37 abstaining).
+  - date: 2024-11-22
+    ballot: {step: speaker, candidate: kirilov, in_favour: 101, against: 99, abstaining: 37, outcome: failed}
     note: "run-off: more for than against, and yet not elected"
     sources: [bnt-2024-11-22]
-  - 2024-11-22: The election of a speaker is called for 27 November 2024.
+  - date: 2024-11-22
+    calls: {step: speaker, sitting: 2024-11-27}
     confidence: medium
     note: the sitting is adjourned; to which day is seen from the next report
     sources: [bnt-2024-11-22, bnt-2024-11-27]
-  - 2024-11-27: Bulgaria's parliament failed to elect Raya Nazaryan speaker (69 in favour, 164 against, 5 abstaining).
+  - date: 2024-11-27
+    ballot: {step: speaker, candidate: nazaryan, in_favour: 69, against: 164, abstaining: 5, outcome: failed}
     note: first vote
     sources: [bnt-2024-11-27]
-  - 2024-11-27: Bulgaria's parliament failed to elect Silvi Kirilov speaker (66 in favour, 115 against, 57 abstaining).
+  - date: 2024-11-27
+    ballot: {step: speaker, candidate: kirilov, in_favour: 66, against: 115, abstaining: 57, outcome: failed}
     note: first vote
     sources: [bnt-2024-11-27]
-  - 2024-11-27: Bulgaria's parliament failed to elect Nataliya Kiselova speaker (50 in favour, 113 against, 75 abstaining).
+  - date: 2024-11-27
+    ballot: {step: speaker, candidate: kiselova, in_favour: 50, against: 113, abstaining: 75, outcome: failed}
     note: first vote
     sources: [bnt-2024-11-27]
-  - 2024-11-27: Bulgaria's parliament failed to elect Petar Petrov speaker (46 in favour, 128 against, 64 abstaining).
+  - date: 2024-11-27
+    ballot: {step: speaker, candidate: petrov, in_favour: 46, against: 128, abstaining: 64, outcome: failed}
     note: first vote
     sources: [bnt-2024-11-27]
-  - 2024-11-27: Bulgaria's parliament failed to elect Raya Nazaryan speaker (69 in favour, 147 against, 4 abstaining).
+  - date: 2024-11-27
+    ballot: {step: speaker, candidate: nazaryan, in_favour: 69, against: 147, abstaining: 4, outcome: failed}
     note: run-off; the figures add up to 220, the others of that day to 238
     sources: [bnt-2024-11-27]
-  - 2024-11-27: Bulgaria's parliament failed to elect Silvi Kirilov speaker (100 in favour, 101 against, 16 abstaining).
+  - date: 2024-11-27
+    ballot: {step: speaker, candidate: kirilov, in_favour: 100, against: 101, abstaining: 16, outcome: failed}
     note: run-off; the figures add up to 217
     sources: [bnt-2024-11-27]
-  - 2024-11-27: The election of a speaker is called for 28 November 2024.
+  - date: 2024-11-27
+    calls: {step: speaker, sitting: 2024-11-28}
     confidence: medium
     note: the sitting is adjourned; to which day is seen from the next report
     sources: [bnt-2024-11-27, bnt-2024-11-28]
-  - 2024-11-28: Bulgaria's parliament failed to elect Raya Nazaryan speaker (69 in favour, 161 against, 8 abstaining).
+  - date: 2024-11-28
+    ballot: {step: speaker, candidate: nazaryan, in_favour: 69, against: 161, abstaining: 8, outcome: failed}
     note: first vote
     sources: [bnt-2024-11-28]
-  - 2024-11-28: Bulgaria's parliament failed to elect Silvi Kirilov speaker (66 in favour, 114 against, 58 abstaining).
+  - date: 2024-11-28
+    ballot: {step: speaker, candidate: kirilov, in_favour: 66, against: 114, abstaining: 58, outcome: failed}
     note: first vote
     sources: [bnt-2024-11-28]
-  - 2024-11-28: Bulgaria's parliament failed to elect Nataliya Kiselova speaker (50 in favour, 113 against, 74 abstaining).
+  - date: 2024-11-28
+    ballot: {step: speaker, candidate: kiselova, in_favour: 50, against: 113, abstaining: 74, outcome: failed}
     note: first vote
     sources: [bnt-2024-11-28]
-  - 2024-11-28: Bulgaria's parliament failed to elect Petar Petrov speaker (46 in favour, 130 against, 62 abstaining).
+  - date: 2024-11-28
+    ballot: {step: speaker, candidate: petrov, in_favour: 46, against: 130, abstaining: 62, outcome: failed}
     note: first vote
     sources: [bnt-2024-11-28]
-  - 2024-11-28: Bulgaria's parliament failed to elect Raya Nazaryan speaker (69 in favour, 159 against, 10 abstaining).
+  - date: 2024-11-28
+    ballot: {step: speaker, candidate: nazaryan, in_favour: 69, against: 159, abstaining: 10, outcome: failed}
     note: run-off
     sources: [faktor-2024-11-28]
   - date: 2024-11-28
     statement: DB says that it will support Kirilov once, so that the Assembly can begin to work
     sources: [db-2024-11-28, bnt-2024-11-28]
-  - 2024-11-28: Bulgaria's parliament failed to elect Silvi Kirilov speaker (118 in favour, 103 against, 17 abstaining).
+  - date: 2024-11-28
+    ballot: {step: speaker, candidate: kirilov, in_favour: 118, against: 103, abstaining: 17, outcome: failed}
     note: run-off; the abstentions follow from the 238 who voted; two short of the 120 needed
     sources: [faktor-2024-11-28]
-  - 2024-11-28: Bulgaria's parliament failed to elect Silvi Kirilov speaker (117 in favour, 104 against, 17 abstaining).
+  - date: 2024-11-28
+    ballot: {step: speaker, candidate: kirilov, in_favour: 117, against: 104, abstaining: 17, outcome: failed}
     note: run-off, put again
     sources: [faktor-2024-11-28, bnt-2024-11-28]
-  - 2024-11-28: The election of a speaker is called for 29 November 2024.
+  - date: 2024-11-28
+    calls: {step: speaker, sitting: 2024-11-29}
     note: the sitting is adjourned to that day
     sources: [bnt-2024-11-28]
-  - 2024-11-29: Raya Nazaryan no longer stands.
+  - date: 2024-11-29
+    withdraws: {candidate: nazaryan, step: speaker}
     note: minutes before the sitting, by GERB
     sources: [bnt-2024-11-29]
-  - 2024-11-29: GERB's support for Raya Nazaryan as speaker ends.
+  - date: 2024-11-29
+    lifts: {id: gerb-backs-nazaryan}
     sources: [bnt-2024-11-29]
-  - 2024-11-29: GERB will vote for Nataliya Kiselova as speaker.
-    says: GERB gives its support in the second round, if she has a majority without Vazrazhdane and DPS-New Beginning
+  - date: 2024-11-29
+    commits:
+      id: gerb-backs-kiselova
+      by: [gerb]
+      backs: {candidate: [kiselova], office: speaker}
+      says: GERB gives its support in the second round, if she has a majority without Vazrazhdane and DPS-New Beginning
+      depth: vote
     note: Borissov; it votes for her that day
     # with hindsight: and says so again on 6 December
     sources: [bnr-2024-11-29-gerb, offnews-2024-12-06]
-  - 2024-11-29: Bulgaria's parliament failed to elect Nataliya Kiselova speaker (87 in favour, 60 against, 90 abstaining).
+  - date: 2024-11-29
+    ballot: {step: speaker, candidate: kiselova, in_favour: 87, against: 60, abstaining: 90, outcome: failed}
     note: first vote
     sources: [dunavmost-2024-11-29]
-  - 2024-11-29: Bulgaria's parliament failed to elect Petar Petrov speaker (45 in favour, 137 against, 55 abstaining).
+  - date: 2024-11-29
+    ballot: {step: speaker, candidate: petrov, in_favour: 45, against: 137, abstaining: 55, outcome: failed}
     note: first vote
     sources: [dunavmost-2024-11-29]
-  - 2024-11-29: Bulgaria's parliament failed to elect Silvi Kirilov speaker (65 in favour, 104 against, 68 abstaining).
+  - date: 2024-11-29
+    ballot: {step: speaker, candidate: kirilov, in_favour: 65, against: 104, abstaining: 68, outcome: failed}
     note: first vote
     sources: [dunavmost-2024-11-29]
-  - 2024-11-29: Bulgaria's parliament failed to elect Nataliya Kiselova speaker (87 in favour, 61 against, 88 abstaining).
+  - date: 2024-11-29
+    ballot: {step: speaker, candidate: kiselova, in_favour: 87, against: 61, abstaining: 88, outcome: failed}
     note: "run-off: 87 of 236, more for than against and yet not elected"
     sources: [bnt-2024-11-29, bgonair-2024-11-29]
-  - 2024-11-29: Bulgaria's parliament failed to elect Nataliya Kiselova speaker (87 in favour, 60 against, 90 abstaining).
+  - date: 2024-11-29
+    ballot: {step: speaker, candidate: kiselova, in_favour: 87, against: 60, abstaining: 90, outcome: failed}
     note: run-off, put again
     sources: [bnt-2024-11-29, chernomore-2024-11-29]
-  - 2024-11-29: Bulgaria's parliament failed to elect Silvi Kirilov speaker (99 in favour, 115 against, 23 abstaining).
+  - date: 2024-11-29
+    ballot: {step: speaker, candidate: kirilov, in_favour: 99, against: 115, abstaining: 23, outcome: failed}
     note: "run-off: more votes than his rival, and yet not elected"
     sources: [chernomore-2024-11-29, bgonair-2024-11-29]
-  - 2024-11-29: PP-DB will not vote for any candidate of GERB or the BSP as speaker, unless the candidate's party signs the declaration on a cordon.
-    id: ppdb-no-speaker
-    says: no candidate whose party has not signed the declaration
+  - date: 2024-11-29
+    commits:
+      id: ppdb-no-speaker
+      by: [ppdb]
+      refuses: {of: [gerb, bsp], office: speaker}
+      unless: the candidate's party signs the declaration on a cordon
+      says: no candidate whose party has not signed the declaration
+      depth: vote
     note: said after the eighth attempt
     sources: [bnr-2024-11-29]
-  - 2024-11-29: Vazrazhdane will not vote for Nataliya Kiselova as speaker.
-    basis: inferred
+  - date: 2024-11-29
+    commits:
+      id: vaz-refuses-kiselova
+      by: [vaz]
+      refuses: {candidate: [kiselova], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: low
     note: "our reading: it voted against her or abstained that day, and Kiselova's 87 are GERB and BSP alone"
     sources: [bnt-2024-11-29, chernomore-2024-11-29]
-  - 2024-11-29: MECH will not vote for Nataliya Kiselova as speaker.
-    basis: inferred
+  - date: 2024-11-29
+    commits:
+      id: mech-refuses-kiselova
+      by: [mech]
+      refuses: {candidate: [kiselova], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: low
     note: "our reading: it voted against her that day, and Kiselova's 87 are GERB and BSP alone"
     sources: [bnt-2024-11-29, chernomore-2024-11-29]
-  - 2024-11-29: ITN will not vote for Nataliya Kiselova as speaker.
-    basis: inferred
+  - date: 2024-11-29
+    commits:
+      id: itn-refuses-kiselova
+      by: [itn]
+      refuses: {candidate: [kiselova], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: low
     note: "our reading: it has its own candidate and voted against her that day, and Kiselova's 87 are GERB and BSP alone"
     sources: [bnt-2024-11-29, chernomore-2024-11-29]
-  - 2024-11-29: DPS-NN will not vote for anybody as speaker.
-    basis: inferred
+  - date: 2024-11-29
+    commits: {id: dps-nn-refuses-speaker, by: [dps_nn], refuses: {office: speaker}, basis: inferred, depth: vote}
     confidence: low
     note: "our reading: the group had voted against every candidate since 11 November"
     sources: [bnt-2024-11-29, inews-2024-12-05]
-  - 2024-11-29: GERB will not vote for Silvi Kirilov or Petar Petrov as speaker.
-    basis: inferred
+  - date: 2024-11-29
+    commits:
+      id: gerb-refuses-kirilov
+      by: [gerb]
+      refuses: {candidate: [kirilov, petrov], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: low
     note: "our reading: its members gave neither a vote in any run-off"
     sources: [bnt-2024-11-29, chernomore-2024-11-29]
-  - 2024-11-29: PP-DB will not vote for Petar Petrov as speaker.
-    basis: inferred
+  - date: 2024-11-29
+    commits:
+      id: ppdb-refuses-petrov
+      by: [ppdb]
+      refuses: {candidate: [petrov], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: low
     note: "our reading: his 45 votes are those of Vazrazhdane and MECH alone"
     sources: [dunavmost-2024-11-29]
-  - 2024-11-29: The BSP will not vote for Petar Petrov as speaker.
-    basis: inferred
+  - date: 2024-11-29
+    commits:
+      id: bsp-refuses-petrov
+      by: [bsp]
+      refuses: {candidate: [petrov], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: low
     note: "our reading: his 45 votes are those of Vazrazhdane and MECH alone"
     sources: [dunavmost-2024-11-29]
-  - 2024-11-29: APS will not vote for Petar Petrov as speaker.
-    basis: inferred
+  - date: 2024-11-29
+    commits:
+      id: aps-refuses-petrov
+      by: [aps]
+      refuses: {candidate: [petrov], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: low
     note: "our reading: his 45 votes are those of Vazrazhdane and MECH alone"
     sources: [dunavmost-2024-11-29]
-  - 2024-11-29: ITN will not vote for Petar Petrov as speaker.
-    basis: inferred
+  - date: 2024-11-29
+    commits:
+      id: itn-refuses-petrov
+      by: [itn]
+      refuses: {candidate: [petrov], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: low
     note: "our reading: his 45 votes are those of Vazrazhdane and MECH alone"
     sources: [dunavmost-2024-11-29]
-  - 2024-11-29: PP-DB's support for Silvi Kirilov as speaker ends.
+  - date: 2024-11-29
+    lifts: {id: ppdb-backs-kirilov}
     confidence: low
     note: replaced by the next entry, which leaves the 17 of PP free
     sources: [db-2024-11-28, chernomore-2024-11-29]
-  - 2024-11-29: PP-DB will not vote for Silvi Kirilov as speaker (17 of its members excepted).
-    basis: inferred
+  - date: 2024-11-29
+    commits:
+      id: ppdb-refuses-kirilov
+      by: [ppdb]
+      refuses: {candidate: [kirilov], office: speaker}
+      except: 17
+      basis: inferred
+      depth: vote
     confidence: low
     note: "our reading: DB's support of the day before was for once, and his 99 are back at what he had with PP's 17"
     sources: [db-2024-11-28, chernomore-2024-11-29]
-  - 2024-11-29: The election of a speaker is called for 4 December 2024.
+  - date: 2024-11-29
+    calls: {step: speaker, sitting: 2024-12-04}
     note: the sitting is adjourned to that day
     sources: [bnt-2024-11-29]
   - date: 2024-11-29
@@ -570,105 +810,175 @@ events:
       office: speaker
       replaces: speaker-dispute
     sources: [novinite-2024-11-29, bnr-2024-11-29-gerb, offnews-2024-12-06, bnr-2024-11-29]
-  - 2024-12-04: Atanas Atanasov is put forward by PP-DB for the election of a speaker.
+  - date: 2024-12-04
+    nominates: {candidate: atanasov, by: [ppdb], step: speaker}
     sources: [novini-2024-12-05, faktor-2024-12-04]
-  - 2024-12-04: Bulgaria's parliament failed to elect Atanas Atanasov speaker (56 in favour, 109 against, 73 abstaining).
+  - date: 2024-12-04
+    ballot: {step: speaker, candidate: atanasov, in_favour: 56, against: 109, abstaining: 73, outcome: failed}
     note: first vote; abstentions 65 of GERB and 8 of BSP
     sources: [plovdiv-2024-12-04, faktor-2024-12-04]
-  - 2024-12-04: Bulgaria's parliament failed to elect Nataliya Kiselova speaker (88 in favour, 64 against, 86 abstaining).
+  - date: 2024-12-04
+    ballot: {step: speaker, candidate: kiselova, in_favour: 88, against: 64, abstaining: 86, outcome: failed}
     note: first vote
     sources: [plovdiv-2024-12-04, faktor-2024-12-04]
-  - 2024-12-04: Bulgaria's parliament failed to elect Petar Petrov speaker (45 in favour, 238 present).
+  - date: 2024-12-04
+    ballot: {step: speaker, candidate: petrov, in_favour: 45, present: 238, outcome: failed}
     note: first vote
     sources: [plovdiv-2024-12-04, faktor-2024-12-04]
-  - 2024-12-04: Bulgaria's parliament failed to elect Silvi Kirilov speaker (48 in favour, 238 present).
+  - date: 2024-12-04
+    ballot: {step: speaker, candidate: kirilov, in_favour: 48, present: 238, outcome: failed}
     note: first vote
     sources: [plovdiv-2024-12-04, faktor-2024-12-04]
-  - 2024-12-04: Bulgaria's parliament failed to elect Silvi Kirilov speaker (82 in favour, 238 present).
+  - date: 2024-12-04
+    ballot: {step: speaker, candidate: kirilov, in_favour: 82, present: 238, outcome: failed}
     note: "first vote, put again: Vazrazhdane now votes for him"
     sources: [plovdiv-2024-12-04, faktor-2024-12-04]
-  - 2024-12-04: GERB will not vote for Atanas Atanasov as speaker.
-    basis: inferred
+  - date: 2024-12-04
+    commits:
+      id: gerb-refuses-atanasov
+      by: [gerb]
+      refuses: {candidate: [atanasov], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: low
     note: "our reading: his 56 votes are PP-DB and APS alone"
     sources: [plovdiv-2024-12-04]
-  - 2024-12-04: The BSP will not vote for Atanas Atanasov as speaker.
-    basis: inferred
+  - date: 2024-12-04
+    commits:
+      id: bsp-refuses-atanasov
+      by: [bsp]
+      refuses: {candidate: [atanasov], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: low
     note: "our reading: his 56 votes are PP-DB and APS alone"
     sources: [plovdiv-2024-12-04]
-  - 2024-12-04: Vazrazhdane will not vote for Atanas Atanasov as speaker.
-    basis: inferred
+  - date: 2024-12-04
+    commits:
+      id: vaz-refuses-atanasov
+      by: [vaz]
+      refuses: {candidate: [atanasov], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: low
     note: "our reading: his 56 votes are PP-DB and APS alone"
     sources: [plovdiv-2024-12-04]
-  - 2024-12-04: ITN will not vote for Atanas Atanasov as speaker.
-    basis: inferred
+  - date: 2024-12-04
+    commits:
+      id: itn-refuses-atanasov
+      by: [itn]
+      refuses: {candidate: [atanasov], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: low
     note: "our reading: his 56 votes are PP-DB and APS alone"
     sources: [plovdiv-2024-12-04]
-  - 2024-12-04: MECH will not vote for Atanas Atanasov as speaker.
-    basis: inferred
+  - date: 2024-12-04
+    commits:
+      id: mech-refuses-atanasov
+      by: [mech]
+      refuses: {candidate: [atanasov], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: low
     note: "our reading: his 56 votes are PP-DB and APS alone"
     sources: [plovdiv-2024-12-04]
-  - 2024-12-04: Bulgaria's parliament failed to elect Nataliya Kiselova speaker.
-    in_favour: {used: null, why: counts of the run-off not found}
+  - date: 2024-12-04
+    ballot:
+      step: speaker
+      candidate: kiselova
+      outcome: failed
+      in_favour: {used: null, why: counts of the run-off not found}
     note: run-off of the ninth attempt, put twice
     sources: [faktor-2024-12-04]
-  - 2024-12-04: Bulgaria's parliament failed to elect Silvi Kirilov speaker.
-    in_favour: {used: null, why: counts of the run-off not found}
+  - date: 2024-12-04
+    ballot:
+      step: speaker
+      candidate: kirilov
+      outcome: failed
+      in_favour: {used: null, why: counts of the run-off not found}
     note: run-off of the ninth attempt, put twice
     sources: [faktor-2024-12-04]
-  - 2024-12-04: The election of a speaker is called for 5 December 2024.
+  - date: 2024-12-04
+    calls: {step: speaker, sitting: 2024-12-05}
     confidence: medium
     note: the sitting is adjourned; to which day is seen from the next report
     sources: [faktor-2024-12-04, faktor-2024-12-05]
-  - 2024-12-05: Bulgaria's parliament failed to elect Nataliya Kiselova speaker (89 in favour, 60 against, 88 abstaining).
+  - date: 2024-12-05
+    ballot: {step: speaker, candidate: kiselova, in_favour: 89, against: 60, abstaining: 88, outcome: failed}
     note: run-off; the figures of the first vote were not found
     sources: [faktor-2024-12-05, novini-2024-12-05]
-  - 2024-12-05: DPS-NN's refusal of anybody as speaker ends.
+  - date: 2024-12-05
+    lifts: {id: dps-nn-refuses-speaker}
     note: it votes for a candidate for the first time
     sources: [inews-2024-12-05]
-  - 2024-12-05: Bulgaria's parliament failed to elect Nataliya Kiselova speaker (118 in favour, 30 against, 90 abstaining).
+  - date: 2024-12-05
+    ballot: {step: speaker, candidate: kiselova, in_favour: 118, against: 30, abstaining: 90, outcome: failed}
     note: "run-off, put again: GERB, BSP and DPS-New Beginning; 120 of 238 were needed"
     sources: [faktor-2024-12-05, novini-2024-12-05]
-  - 2024-12-05: Bulgaria's parliament failed to elect Silvi Kirilov speaker (99 in favour, 120 against, 19 abstaining).
+  - date: 2024-12-05
+    ballot: {step: speaker, candidate: kirilov, in_favour: 99, against: 120, abstaining: 19, outcome: failed}
     note: run-off
     sources: [faktor-2024-12-05, novini-2024-12-05]
-  - 2024-12-05: The BSP will not support a government that relies on DPS-NN.
-    says: the whole group has signed PP-DB's declaration
+  - date: 2024-12-05
+    commits:
+      id: bsp-not-relying-on-dps-nn
+      by: [bsp]
+      not_relying_on: [dps_nn]
+      says: the whole group has signed PP-DB's declaration
     sources: [bta-2024-12-05, offnews-2024-12-06]
-  - 2024-12-05: PP-DB will now not vote for any candidate of GERB as speaker, unless the candidate's party signs the declaration on a cordon.
-    id: ppdb-no-speaker
+  - date: 2024-12-05
+    changes:
+      id: ppdb-no-speaker
+      refuses: {of: [gerb], office: speaker}
+      unless: the candidate's party signs the declaration on a cordon
     confidence: medium
     note: its condition is met by BSP; BSP expects PP-DB's votes
     sources: [offnews-2024-12-06]
-  - 2024-12-05: The election of a speaker is called for 6 December 2024.
+  - date: 2024-12-05
+    calls: {step: speaker, sitting: 2024-12-06}
     note: the sitting is adjourned to that day
     sources: [inews-2024-12-05]
-  - 2024-12-06: Bulgaria's parliament failed to elect Atanas Atanasov speaker (56 in favour, 95 against, 85 abstaining).
+  - date: 2024-12-06
+    ballot: {step: speaker, candidate: atanasov, in_favour: 56, against: 95, abstaining: 85, outcome: failed}
     note: first vote
     sources: [nrd-2024-12-06]
-  - 2024-12-06: Bulgaria's parliament failed to elect Nataliya Kiselova speaker (105 in favour, 94 against, 37 abstaining).
+  - date: 2024-12-06
+    ballot: {step: speaker, candidate: kiselova, in_favour: 105, against: 94, abstaining: 37, outcome: failed}
     note: first vote
     sources: [nrd-2024-12-06]
-  - 2024-12-06: Bulgaria's parliament failed to elect Petar Petrov speaker (63 in favour, 134 against, 39 abstaining).
+  - date: 2024-12-06
+    ballot: {step: speaker, candidate: petrov, in_favour: 63, against: 134, abstaining: 39, outcome: failed}
     note: first vote
     sources: [nrd-2024-12-06]
-  - 2024-12-06: Bulgaria's parliament failed to elect Silvi Kirilov speaker (82 in favour).
+  - date: 2024-12-06
+    ballot: {step: speaker, candidate: kirilov, in_favour: 82, outcome: failed}
     note: first vote; the other figures were not found
     sources: [nrd-2024-12-06]
-  - 2024-12-06: Bulgaria's parliament failed to elect Silvi Kirilov speaker (98 in favour, 119 against).
+  - date: 2024-12-06
+    ballot: {step: speaker, candidate: kirilov, in_favour: 98, against: 119, outcome: failed}
     note: run-off; entered before hers, which was put first, because hers ends the election
     sources: [bnt-2024-12-06]
-  - 2024-12-06: Bulgaria's parliament elected Nataliya Kiselova speaker (140 in favour, 93 against).
-    abstaining: 0
+  - date: 2024-12-06
+    ballot:
+      step: speaker
+      candidate: kiselova
+      elected: kiselova
+      in_favour: 140
+      against: 93
+      outcome: passed
+      abstaining: 0
     note: "run-off: GERB, PP-DB, BSP and APS; put again with the same result"
     sources: [bnt-2024-12-06, inews-2024-12-06]
-  - 2024-12-08: PP-DB will not vote for any candidate of GERB as prime minister, unless GERB signs the declaration on a cordon.
-    basis: reported
-    says: no talks with GERB until it signs the declaration
+  - date: 2024-12-08
+    commits:
+      id: ppdb-refuses-gerb
+      by: [ppdb]
+      refuses: {of: [gerb], office: prime_minister}
+      unless: GERB signs the declaration on a cordon
+      basis: reported
+      says: no talks with GERB until it signs the declaration
+      depth: vote
     confidence: medium
     note: said for PP
     # with hindsight: its partner DB negotiates with GERB from 16 December until early January
@@ -708,13 +1018,20 @@ events:
   - date: 2025-01-13
     incident: GERB, BSP and ITN are reported to have settled on Zhelyazkov and on an agreement; APS, whose votes are needed, asks for deputy ministers and a say
     sources: [novinite-2025-01-13]
-  - 2025-01-13: APS will not vote for any candidate of GERB as prime minister, unless its demands are met.
-    basis: reported
-    says: deputy ministers and influence over the cabinet's decisions
+  - date: 2025-01-13
+    commits:
+      id: aps-refuses-gerb
+      by: [aps]
+      refuses: {of: [gerb], office: prime_minister}
+      unless: its demands are met
+      basis: reported
+      says: deputy ministers and influence over the cabinet's decisions
+      depth: vote
     confidence: low
     note: reported as the price of its votes; read as a refusal while it is not paid
     sources: [novinite-2025-01-13]
-  - 2025-01-13: Rosen Zhelyazkov is put forward by GERB, the BSP and ITN for the election of a prime minister.
+  - date: 2025-01-13
+    nominates: {candidate: zhelyazkov, by: [gerb, bsp, itn], step: prime_minister}
     sources: [novinite-2025-01-13]
   - date: 2025-01-13
     settles: peevski-pledge-dispute
@@ -730,43 +1047,66 @@ events:
     statement: Zhelyazkov says that nominating a cabinet depends on the support of the Dogan loyalists
     confidence: medium
     sources: [balkanview-2025-01]
-  - 2025-01-15: APS's refusal of any candidate of GERB as prime minister ends.
+  - date: 2025-01-15
+    lifts: {id: aps-refuses-gerb}
     sources: [newsday-2025-01-15]
-  - 2025-01-15: APS will vote for Rosen Zhelyazkov.
-    basis: reported
-    says: promised to back the government in the vote
+  - date: 2025-01-15
+    commits:
+      id: aps-backs-zhelyazkov
+      by: [aps]
+      backs: {candidate: [zhelyazkov]}
+      basis: reported
+      says: promised to back the government in the vote
+      depth: vote
     sources: [newsday-2025-01-15]
-  - 2025-01-15: GERB, the BSP, ITN and APS will come to the election of a prime minister on 16 January 2025.
-    basis: inferred
+  - date: 2025-01-15
+    commits:
+      id: gerb-attends-prime-minister
+      by: [gerb, bsp, itn, aps]
+      attends: prime_minister
+      sitting: 2025-01-16
+      basis: inferred
     note: "our reading: those who have promised their votes will come"
     sources: [bnt-2025-01-15, newsday-2025-01-15]
-  - 2025-01-15: GERB, the BSP and ITN sign a deal to govern under Rosen Zhelyazkov.
+  - date: 2025-01-15
+    agreement: {parties: [gerb, bsp, itn], under: zhelyazkov}
     note: APS promises its votes, and is no party to the agreement
     sources: [bnt-2025-01-15]
-  - 2025-01-15: The president asked Rosen Zhelyazkov to form a government.
-    of: gerb
+  - date: 2025-01-15
+    act: {step: mandate, whom: zhelyazkov, of: gerb}
     sources: [bnt-2025-01-15]
-  - 2025-01-15: The nominee proposed a government; cabinet of GERB, the BSP and ITN, supported by APS.
+  - date: 2025-01-15
+    act: {step: proposal, cabinet: [gerb, bsp, itn], support: [aps]}
     note: returned fulfilled at once
     sources: [bnt-2025-01-15, newsday-2025-01-15]
-  - 2025-01-15: The election of a prime minister is called for 16 January 2025, with Rosen Zhelyazkov as the candidate.
+  - date: 2025-01-15
+    calls: {step: prime_minister, sitting: 2025-01-16, candidate: zhelyazkov}
     sources: [newsday-2025-01-15]
-  - 2025-01-16: Bulgaria's parliament elected Rosen Zhelyazkov prime minister (125 in favour, 114 against).
-    abstaining: 0
+  - date: 2025-01-16
+    ballot:
+      step: prime_minister
+      candidate: zhelyazkov
+      elected: zhelyazkov
+      in_favour: 125
+      against: 114
+      outcome: passed
+      abstaining: 0
     note: GERB 68, BSP 20, APS 19 and ITN 18 in favour; PP-DB, DPS-New Beginning, Vazrazhdane and MECH against
     sources: [sofiaglobe-2025-01-16, rnews-2025-01-16]
-  - 2025-01-16: Bulgaria's parliament approved the structure of the government (125 in favour, 114 against).
-    abstaining: 0
+  - date: 2025-01-16
+    ballot: {step: structure, in_favour: 125, against: 114, outcome: passed, abstaining: 0}
     confidence: medium
     note: reported as the same proportion
     sources: [zakazanlak-2025-01-16]
-  - 2025-01-16: Bulgaria's parliament confirmed the ministers (125 in favour, 114 against).
-    abstaining: 0
+  - date: 2025-01-16
+    ballot: {step: cabinet, in_favour: 125, against: 114, outcome: passed, abstaining: 0}
     sources: [zovnews-2025-01-16]
-  - 2025-01-16: PP-DB's refusal of any candidate of GERB as prime minister ends.
+  - date: 2025-01-16
+    lifts: {id: ppdb-refuses-gerb}
     note: said of the formation, which is over; it has voted against
     sources: [sofiaglobe-2025-01-16]
-  - 2025-01-16: Vazrazhdane's refusal of any candidate of GERB as prime minister ends.
+  - date: 2025-01-16
+    lifts: {id: vaz-refuses-gerb}
     note: said of the formation, which is over; it has voted against
     sources: [sofiaglobe-2025-01-16]
   - date: 2025-01-16
@@ -783,130 +1123,189 @@ events:
     seats: {gerb: -3, bsp: -1, itn: -1, ppdb: -1, vaz: -2, dps_nn: -1, mech: -1, vel: 10}
     note: the Central Electoral Commission's new count; GERB, BSP, ITN and APS are left with 121
     sources: [delnik-2025-03]
-  - 2025-03-26: Vazrazhdane will not vote for Rosen Zhelyazkov as prime minister.
+  - date: 2025-03-26
+    commits:
+      id: vaz-refuses-zhelyazkov-2
+      by: [vaz]
+      refuses: {candidate: [zhelyazkov], office: prime_minister}
+      depth: vote
     note: signs the motion
     sources: [bta-2025-04-02, bnr-2025-03-26]
-  - 2025-03-26: MECH will not vote for Rosen Zhelyazkov as prime minister.
+  - date: 2025-03-26
+    commits:
+      id: mech-refuses-zhelyazkov
+      by: [mech]
+      refuses: {candidate: [zhelyazkov], office: prime_minister}
+      depth: vote
     note: signs the motion
     sources: [bta-2025-04-02, bnr-2025-03-26]
-  - 2025-03-26: Velichie will not vote for Rosen Zhelyazkov as prime minister.
+  - date: 2025-03-26
+    commits:
+      id: vel-refuses-zhelyazkov
+      by: [vel]
+      refuses: {candidate: [zhelyazkov], office: prime_minister}
+      depth: vote
     note: signs the motion
     sources: [bta-2025-04-02, bnr-2025-03-26]
-  - 2025-04-02: The motion of no confidence is called for 3 April 2025.
+  - date: 2025-04-02
+    calls: {step: motions.no_confidence, sitting: 2025-04-03}
     sources: [bta-2025-04-02]
-  - 2025-04-02: DPS-NN will not vote against Rosen Zhelyazkov.
-    basis: reported
+  - date: 2025-04-02
+    commits: {id: dps-nn-tolerates-zhelyazkov, by: [dps_nn], tolerates: {candidate: [zhelyazkov]}, basis: reported}
     note: in the debate
     # with hindsight: and again before the motions that follow
     sources: [bta-2025-04-02]
-  - 2025-04-02: PP-DB will not vote against Rosen Zhelyazkov.
-    basis: reported
+  - date: 2025-04-02
+    commits: {id: ppdb-tolerates-zhelyazkov, by: [ppdb], tolerates: {candidate: [zhelyazkov]}, basis: reported}
     note: will not help to bring the government down before the accession to the euro is decided
     sources: [bnr-2025-04-03]
-  - 2025-04-03: Bulgaria's parliament failed to bring down the government (54 in favour, 150 against).
+  - date: 2025-04-03
+    ballot: {step: motions.no_confidence, in_favour: 54, against: 150, outcome: failed}
     note: first motion, on foreign policy, by Vazrazhdane
     sources: [zonaburgas-2025-04-03]
-  - 2025-04-16: APS withdraws support from the government.
+  - date: 2025-04-16
+    cabinet: {parties: [aps], do: withdraw}
     confidence: medium
     note: APS had withdrawn its support by then, saying that the cabinet serves Peevski; the day it did so was not found
     sources: [novinite-2025-04-16, boulevard-dps-dogan, bnr-2025-04]
-  - 2025-04-16: APS will not vote for Rosen Zhelyazkov as prime minister.
-    says: will vote in favour of the motion
+  - date: 2025-04-16
+    commits:
+      id: aps-refuses-zhelyazkov
+      by: [aps]
+      refuses: {candidate: [zhelyazkov], office: prime_minister}
+      says: will vote in favour of the motion
+      depth: vote
     sources: [novinite-2025-04-16]
-  - 2025-04-16: The motion of no confidence is called for 17 April 2025.
+  - date: 2025-04-16
+    calls: {step: motions.no_confidence, sitting: 2025-04-17}
     sources: [bnt-2025-04-16]
-  - 2025-04-17: Bulgaria's parliament failed to bring down the government (71 in favour, 131 against).
-    abstaining: 0
+  - date: 2025-04-17
+    ballot: {step: motions.no_confidence, in_favour: 71, against: 131, outcome: failed, abstaining: 0}
     note: second motion, on corruption, by MECH; put again with 72 and 130. PP-DB does not vote
     sources: [bnt-2025-04-17]
-  - 2025-04-17: The BSP's refusal to rely on DPS-NN ends.
+  - date: 2025-04-17
+    lifts: {id: bsp-not-relying-on-dps-nn}
     confidence: low
     note: "our reading: without APS the government lives on the votes of DPS-New Beginning, and it stays in it"
     sources: [bnt-2025-04-17, sofiaglobe-2025-09-18]
-  - 2025-04-17: ITN's refusal to rely on DPS-NN ends.
+  - date: 2025-04-17
+    lifts: {id: itn-not-relying-on-dps-nn}
     confidence: low
     note: "our reading: without APS the government lives on the votes of DPS-New Beginning, and it stays in it"
     sources: [bnt-2025-04-17, sofiaglobe-2025-09-18]
-  - 2025-07-03: The motion of no confidence is called for 4 July 2025.
+  - date: 2025-07-03
+    calls: {step: motions.no_confidence, sitting: 2025-07-04}
     sources: [bnt-2025-07-03]
-  - 2025-07-04: Bulgaria's parliament failed to bring down the government (54 in favour, 130 against).
-    abstaining: 0
+  - date: 2025-07-04
+    ballot: {step: motions.no_confidence, in_favour: 54, against: 130, outcome: failed, abstaining: 0}
     note: third motion, on the budget, by Vazrazhdane
     sources: [bnt-2025-07-04]
-  - 2025-09-12: PP-DB's tolerance of Rosen Zhelyazkov ends.
+  - date: 2025-09-12
+    lifts: {id: ppdb-tolerates-zhelyazkov}
     note: it submits a motion itself
     sources: [bnt-2025-09-18]
-  - 2025-09-12: PP-DB will not vote for Rosen Zhelyazkov as prime minister.
+  - date: 2025-09-12
+    commits:
+      id: ppdb-refuses-zhelyazkov-2
+      by: [ppdb]
+      refuses: {candidate: [zhelyazkov], office: prime_minister}
+      depth: vote
     note: submits the fifth motion
     # with hindsight: and, in December, the sixth
     sources: [bnt-2025-09-18]
-  - 2025-09-17: The motion of no confidence is called for 18 September 2025.
+  - date: 2025-09-17
+    calls: {step: motions.no_confidence, sitting: 2025-09-18}
     sources: [nova-2025-09-17]
-  - 2025-09-18: Bulgaria's parliament failed to bring down the government (101 in favour, 133 against).
-    abstaining: 0
+  - date: 2025-09-18
+    ballot: {step: motions.no_confidence, in_favour: 101, against: 133, outcome: failed, abstaining: 0}
     note: fifth motion; against it GERB 65, DPS-New Beginning 28, BSP 19, ITN 17 and four without a group. Of the fourth no count was found
     sources: [bta-2025-09-18]
   - date: 2025-10-22
     statement: DPS-NN promised to support the cabinet for a full term without joining it
     sources: [eurocom-2025-10-22]
-  - 2025-10-29: The office of Speaker of the National Assembly falls vacant.
+  - date: 2025-10-29
+    office: {speaker: vacant}
     note: Kiselova resigns
     sources: [bta-2025-10-29a]
-  - 2025-10-29: Bulgaria's parliament failed to elect Tsoncho Ganev speaker (41 in favour, 118 against, 62 abstaining).
+  - date: 2025-10-29
+    ballot: {step: speaker, candidate: ganev, in_favour: 41, against: 118, abstaining: 62, outcome: failed}
     sources: [bta-2025-10-29]
-  - 2025-10-29: Bulgaria's parliament elected Raya Nazaryan speaker (129 in favour, 77 against, 14 abstaining).
+  - date: 2025-10-29
+    ballot:
+      step: speaker
+      candidate: nazaryan
+      elected: nazaryan
+      in_favour: 129
+      against: 77
+      abstaining: 14
+      outcome: passed
     note: GERB, DPS-New Beginning, BSP, ITN and four without a group
     sources: [bta-2025-10-29]
-  - 2025-12-10: The motion of no confidence is called for 11 December 2025.
+  - date: 2025-12-10
+    calls: {step: motions.no_confidence, sitting: 2025-12-11}
     sources: [standart-2025-12-10]
-  - 2025-12-11: The government offers to resign.
+  - date: 2025-12-11
+    notice: {}
     note: minutes before the vote on the sixth motion of no confidence, after large protests
     sources: [eurocom-2025-12-11]
-  - 2025-12-11: Bulgaria's parliament failed to bring down the government (106 in favour, 0 against).
-    abstaining: 0
+  - date: 2025-12-11
+    ballot: {step: motions.no_confidence, in_favour: 106, against: 0, outcome: failed, abstaining: 0}
     note: the majority stays out of the hall; 121 were needed
     sources: [eurocom-2025-12-11]
-  - 2025-12-12: Bulgaria's parliament accepted the resignation of the government (227 in favour, 0 against).
-    abstaining: 0
+  - date: 2025-12-12
+    ballot: {step: motions.resignation, in_favour: 227, against: 0, outcome: passed, abstaining: 0}
     note: GERB 62, PP-DB 36, Vazrazhdane 33, DPS-New Beginning 25, BSP 18, ITN 17, APS 14, MECH 10, Velichie 8, without a group 4
     sources: [eurocom-2025-12-12]
-  - 2025-12-12: GERB's support for Rosen Zhelyazkov ends.
+  - date: 2025-12-12
+    lifts: {id: deal-2025-01-15-gerb}
     confidence: medium
     note: the government it was given for is gone
     sources: [eurocom-2025-12-12]
-  - 2025-12-12: The BSP's support for Rosen Zhelyazkov ends.
+  - date: 2025-12-12
+    lifts: {id: deal-2025-01-15-bsp}
     confidence: medium
     note: the government it was given for is gone
     sources: [eurocom-2025-12-12]
-  - 2025-12-12: ITN's support for Rosen Zhelyazkov ends.
+  - date: 2025-12-12
+    lifts: {id: deal-2025-01-15-itn}
     confidence: medium
     note: the government it was given for is gone
     sources: [eurocom-2025-12-12]
-  - 2025-12-12: Vazrazhdane's refusal of Rosen Zhelyazkov as prime minister ends.
+  - date: 2025-12-12
+    lifts: {id: vaz-refuses-zhelyazkov-2}
     note: the government is gone
     sources: [eurocom-2025-12-12]
-  - 2025-12-12: MECH's refusal of Rosen Zhelyazkov as prime minister ends.
+  - date: 2025-12-12
+    lifts: {id: mech-refuses-zhelyazkov}
     note: the government is gone
     sources: [eurocom-2025-12-12]
-  - 2025-12-12: Velichie's refusal of Rosen Zhelyazkov as prime minister ends.
+  - date: 2025-12-12
+    lifts: {id: vel-refuses-zhelyazkov}
     note: the government is gone
     sources: [eurocom-2025-12-12]
-  - 2025-12-12: APS's refusal of Rosen Zhelyazkov as prime minister ends.
+  - date: 2025-12-12
+    lifts: {id: aps-refuses-zhelyazkov}
     note: the government is gone
     sources: [eurocom-2025-12-12]
-  - 2025-12-12: PP-DB's refusal of Rosen Zhelyazkov as prime minister ends.
+  - date: 2025-12-12
+    lifts: {id: ppdb-refuses-zhelyazkov-2}
     note: the government is gone
     sources: [eurocom-2025-12-12]
-  - 2025-12-12: DPS-NN's tolerance of Rosen Zhelyazkov ends.
+  - date: 2025-12-12
+    lifts: {id: dps-nn-tolerates-zhelyazkov}
     note: the government is gone
     sources: [eurocom-2025-12-12]
   - date: 2025-12-12
     lifts: {id: deal-2025-01-15-gerb-as-one}
     note: the government is gone
     sources: [eurocom-2025-12-12]
-  - 2025-12-12: GERB will stay in opposition and vote against the government.
-    basis: reported
-    says: a new cabinet in this parliament is ruled out
+  - date: 2025-12-12
+    commits:
+      id: gerb-opposition-against-3
+      by: [gerb]
+      opposition: against
+      basis: reported
+      says: a new cabinet in this parliament is ruled out
     sources: [eurocom-2025-12-12b]
   - date: 2025-12-15
     id: new-cabinet-dispute
@@ -916,46 +1315,59 @@ events:
       about: governing in this parliament
       says: after protests brought down its government, GERB wants an early election, and its rival PP-DB also refuses to seek a majority in this parliament
     sources: [sofiaglobe-2025-12-15, eurocom-2025-12-11]
-  - 2025-12-18: PP-DB will stay in opposition and vote against the government.
-    basis: reported
-    says: no attempt to form a government
+  - date: 2025-12-18
+    commits:
+      id: ppdb-opposition-against
+      by: [ppdb]
+      opposition: against
+      basis: reported
+      says: no attempt to form a government
     sources: [novinite-2025-12-18]
-  - 2025-12-18: Vazrazhdane will stay in opposition and vote against the government.
-    basis: reported
-    says: elections at the end of March
+  - date: 2025-12-18
+    commits:
+      id: vaz-opposition-against-2
+      by: [vaz]
+      opposition: against
+      basis: reported
+      says: elections at the end of March
     sources: [novinite-2025-12-18]
-  - 2025-12-18: MECH will stay in opposition and vote against the government.
-    basis: reported
-    says: no stable cabinet is possible in this Assembly
+  - date: 2025-12-18
+    commits:
+      id: mech-opposition-against
+      by: [mech]
+      opposition: against
+      basis: reported
+      says: no stable cabinet is possible in this Assembly
     sources: [novinite-2025-12-18]
   - date: 2025-12-18
     statement: DPS-New Beginning says in the consultations that this parliament has come to its end
     sources: [novinite-2025-12-18]
-  - 2026-01-12: The president asked Rosen Zhelyazkov to form a government.
-    of: gerb
+  - date: 2026-01-12
+    act: {step: mandate, whom: zhelyazkov, of: gerb}
     sources: [standart-2026-01-13]
-  - 2026-01-12: The mandate is returned.
-    result: failed
-    why: GERB had ruled out another cabinet in this parliament
+  - date: 2026-01-12
+    act: {step: mandate, outcome: returned, result: failed, why: GERB had ruled out another cabinet in this parliament}
     sources: [standart-2026-01-13, eurocom-2025-12-12b]
-  - 2026-01-12: Rosen Zhelyazkov no longer stands.
-    step: prime_minister
+  - date: 2026-01-12
+    withdraws: {candidate: zhelyazkov, step: prime_minister}
     note: the mandate is returned
     sources: [standart-2026-01-13]
-  - 2026-01-14: The president asked Nadezhda Yordanova to form a government.
-    of: ppdb
+  - date: 2026-01-14
+    act: {step: mandate, whom: yordanova, of: ppdb}
     sources: [standart-2026-01-15]
-  - 2026-01-14: The mandate is returned.
-    result: failed
-    why: PP-DB declined to try
+  - date: 2026-01-14
+    act: {step: mandate, outcome: returned, result: failed, why: PP-DB declined to try}
     sources: [standart-2026-01-15, novinite-2025-12-18]
-  - 2026-01-16: The president asked Hayri Sadakov to form a government.
-    of: aps
+  - date: 2026-01-16
+    act: {step: mandate, whom: sadakov, of: aps}
     note: taken by the chairman of the group; no nominee was named
     sources: [vesti-2026-01-16]
-  - 2026-01-16: The mandate is returned.
-    result: failed
-    why: APS declined the third and last mandate, forcing a new election
+  - date: 2026-01-16
+    act:
+      step: mandate
+      outcome: returned
+      result: failed
+      why: APS declined the third and last mandate, forcing a new election
     sources: [bnt-2026-01-15, vesti-2026-01-16]
   - date: 2026-01-16
     settles: new-cabinet-dispute
@@ -970,17 +1382,20 @@ events:
     incident: Iliana Iotova, president since Rumen Radev resigned, began consultations on a caretaker prime minister, who must be found before the election is called
     news: true
     sources: [novinite-2026-01-27, nova-2026-01-24]
-  - 2026-02-12: The president chose Andrey Gyurov as caretaker prime minister.
+  - date: 2026-02-12
+    act: {step: caretaker_candidate, whom: gyurov}
     note: Deputy Governor of the National Bank; announced on the 11th
     sources: [trud-2026-02-11]
   - date: 2026-02-12
     incident: Andrey Gyurov was given a week to propose a caretaker cabinet that would organise the election
     news: true
     sources: [novinite-2026-02-13, trud-2026-02-11]
-  - 2026-02-19: The president appointed Andrey Gyurov caretaker prime minister.
+  - date: 2026-02-19
+    act: {step: caretaker, whom: gyurov, choice: appoints}
     note: the election is set for 19 April 2026
     sources: [vesti-2026-02-19]
-  - 2026-02-19: The office of Prime Minister goes to Andrey Gyurov.
+  - date: 2026-02-19
+    office: {prime_minister: gyurov}
     sources: [vesti-2026-02-19]
 sources:
   sofiaglobe-2024-03-06: {title: "Parliament accepts the resignation of the Denkov government", publisher: "The Sofia Globe", date: 2024-03-06, url: "https://sofiaglobe.com/2024/03/06/bulgarias-parliament-accepts-resignation-of-denkov-government/"}

@@ -24,46 +24,74 @@ people:
   petrov: {name: Petar Petrov, pronoun: he, party: vaz}
   gyurov: {}
 events:
-  - 2026-04-19: Rumen Radev is put forward by Progressive Bulgaria for the election of a prime minister.
+  - date: 2026-04-19
+    nominates: {candidate: radev, by: [pb], step: prime_minister}
     note: its leader, who had given up the presidency for this election
     sources: [wikipedia-radev]
-  - 2026-04-19: Progressive Bulgaria will vote for Rumen Radev as prime minister.
-    basis: inferred
+  - date: 2026-04-19
+    commits:
+      id: pb-backs-radev
+      by: [pb]
+      backs: {candidate: [radev], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader
     sources: [wikipedia-radev]
-  - 2026-04-30: The oldest member present opened the first sitting.
+  - date: 2026-04-30
+    act: {step: first_sitting}
     sources: [assembly-2026-04-30]
-  - 2026-04-30: Mihaela Dotsova is put forward by Progressive Bulgaria for the election of a speaker.
+  - date: 2026-04-30
+    nominates: {candidate: dotsova, by: [pb], step: speaker}
     sources: [assembly-2026-04-30]
-  - 2026-04-30: Petar Petrov is put forward by Vazrazhdane for the election of a speaker.
+  - date: 2026-04-30
+    nominates: {candidate: petrov, by: [vaz], step: speaker}
     sources: [assembly-2026-04-30]
-  - 2026-04-30: Bulgaria's parliament elected Mihaela Dotsova speaker (188 in favour, 0 against, 49 abstaining).
+  - date: 2026-04-30
+    ballot:
+      step: speaker
+      candidate: dotsova
+      elected: dotsova
+      in_favour: 188
+      against: 0
+      abstaining: 49
+      outcome: passed
     note: the members of PP-DB and Vazrazhdane abstain
     sources: [assembly-2026-04-30]
   - date: 2026-04-30
     statement: "Petar Petrov, the candidate of Vazrazhdane, has 12 votes for him, 174 against him and 50 abstentions"
     sources: [assembly-2026-04-30]
-  - 2026-05-07: The president asked Rumen Radev to form a government.
-    of: pb
+  - date: 2026-05-07
+    act: {step: mandate, whom: radev, of: pb}
     confidence: low
     note: the day was not found
     # with hindsight: it was between the first sitting and the vote of 8 May
     sources: [assembly-2026-05-08]
-  - 2026-05-07: The nominee proposed a government; cabinet of Progressive Bulgaria.
-    whom: radev
+  - date: 2026-05-07
+    act: {step: proposal, cabinet: [pb], whom: radev}
     confidence: low
     note: as above
     sources: [assembly-2026-05-08]
-  - 2026-05-07: The election of a prime minister is called for 8 May 2026, with Rumen Radev as the candidate.
+  - date: 2026-05-07
+    calls: {step: prime_minister, sitting: 2026-05-08, candidate: radev}
     confidence: low
     note: as above
     sources: [assembly-2026-05-08]
-  - 2026-05-08: Bulgaria's parliament elected Rumen Radev prime minister (124 in favour, 70 against, 36 abstaining).
+  - date: 2026-05-08
+    ballot:
+      step: prime_minister
+      candidate: radev
+      elected: radev
+      in_favour: 124
+      against: 70
+      abstaining: 36
+      outcome: passed
     note: "against him, by the size of the groups, PP-DB 37, DPS 21 and Vazrazhdane 12; GERB abstains"
     sources: [assembly-2026-05-08]
-  - 2026-05-08: Bulgaria's parliament approved the structure of the government (124 in favour, 70 against, 36 abstaining).
+  - date: 2026-05-08
+    ballot: {step: structure, in_favour: 124, against: 70, abstaining: 36, outcome: passed}
     sources: [assembly-2026-05-08]
-  - 2026-05-08: Bulgaria's parliament confirmed the ministers (122 in favour, 70 against, 36 abstaining).
+  - date: 2026-05-08
+    ballot: {step: cabinet, in_favour: 122, against: 70, abstaining: 36, outcome: passed}
     sources: [assembly-2026-05-08]
 sources:
   assembly-2026-04-30: {title: "Roll calls of the first sitting of the 52nd National Assembly, read at second hand", publisher: National Assembly of Bulgaria, date: 2026-04-30, url: "https://www.parliament.bg/bg/plenaryst"}

@@ -26,28 +26,54 @@ people:
   babis: {}
   vondracek: {name: Radek Vondráček, pronoun: he, party: ano}
 events:
-  - 2017-10-21: The Pirates will take no part in a government with ANO.
-    firmness: red line
-    says: neither a coalition with ANO nor tacit support of its government
+  - date: 2017-10-21
+    commits:
+      id: pirates-never-with-ano
+      by: [pirates]
+      never_with: [ano]
+      firmness: red line
+      says: neither a coalition with ANO nor tacit support of its government
     sources: [radio-2017-10-21]
-  - 2017-10-21: The Pirates will not vote for Andrej Babiš as prime minister.
-    firmness: red line
-    says: no cooperation while he is charged
+  - date: 2017-10-21
+    commits:
+      id: pirates-refuses-babis
+      by: [pirates]
+      refuses: {candidate: [babis], office: prime_minister}
+      firmness: red line
+      says: no cooperation while he is charged
+      depth: vote
     sources: [radio-2017-10-21]
-  - 2017-10-21: ČSSD will sit in no cabinet with ANO, if Andrej Babiš becomes prime minister.
-    says: cannot imagine sitting in government with any politician who has been charged
+  - date: 2017-10-21
+    commits:
+      id: cssd-never-with-ano
+      by: [cssd]
+      never_with: [ano]
+      cabinet_only: true
+      when: {in: [babis], office: prime_minister}
+      says: cannot imagine sitting in government with any politician who has been charged
     sources: [irishtimes-2017-10-21]
-  - 2017-10-22: Andrej Babiš is put forward by ANO for the appointment of a prime minister.
+  - date: 2017-10-22
+    nominates: {candidate: babis, by: [ano], step: appointment}
     note: the President says that he will charge him; ANO has no other candidate
     sources: [radio-2017-10-22, reuters-2017-10-22]
-  - 2017-10-22: TOP 09 will not vote for Andrej Babiš as prime minister.
-    basis: reported
-    says: will not work with Babiš
+  - date: 2017-10-22
+    commits:
+      id: top-refuses-babis
+      by: [top]
+      refuses: {candidate: [babis], office: prime_minister}
+      basis: reported
+      says: will not work with Babiš
+      depth: vote
     # with hindsight: announces its vote against him before both votes of confidence
     sources: [reuters-2017-10-22, tyden-2018-01-09, pbj-2018-07-10]
-  - 2017-10-22: STAN will not vote for Andrej Babiš as prime minister.
-    basis: reported
-    says: will not work with Babiš
+  - date: 2017-10-22
+    commits:
+      id: stan-refuses-babis
+      by: [stan]
+      refuses: {candidate: [babis], office: prime_minister}
+      basis: reported
+      says: will not work with Babiš
+      depth: vote
     # with hindsight: announces its vote against him before both votes of confidence
     sources: [reuters-2017-10-22, tyden-2018-01-09, pbj-2018-07-10]
   - date: 2017-10-22
@@ -58,72 +84,119 @@ events:
       about: a prime minister accused of fraud
       says: most parties refuse to govern under ANO's leader, Andrej Babiš, who is accused of EU subsidy fraud, which he denies
     sources: [neweurope-minority, radio-2017-10-21, irishtimes-2017-10-21, reuters-2017-10-22, tyden-2018-01-09, afp-2018-04-20]
-  - 2017-10-23: KDU-ČSL will not vote for Andrej Babiš as prime minister.
-    firmness: red line
-    says: does not join or support a government with prosecuted persons
+  - date: 2017-10-23
+    commits:
+      id: kdu-refuses-babis
+      by: [kdu]
+      refuses: {candidate: [babis], office: prime_minister}
+      firmness: red line
+      says: does not join or support a government with prosecuted persons
+      depth: vote
     sources: [praguemonitor-2017-10-24]
-  - 2017-10-24: The ODS will not vote for Andrej Babiš as prime minister.
-    firmness: red line
-    basis: reported
-    says: no work with a prime minister facing a charge
+  - date: 2017-10-24
+    commits:
+      id: ods-refuses-babis
+      by: [ods]
+      refuses: {candidate: [babis], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: no work with a prime minister facing a charge
+      depth: vote
     sources: [intellinews-2017-10-24]
-  - 2017-11-20: Parliament held its first sitting.
+  - date: 2017-11-20
+    act: {step: first_sitting}
     confidence: medium
     # with hindsight: the record of 22 November continues the sitting; that it opened on the 20th is from the account of its first day
     sources: [psp-2017-11-22]
-  - 2017-11-22: Radek Vondráček is put forward by ANO for the election of a speaker.
+  - date: 2017-11-22
+    nominates: {candidate: vondracek, by: [ano], step: speaker}
     sources: [psp-2017-11-22, denik-2017-11-22a]
-  - 2017-11-22: Czechia's parliament elected Radek Vondráček speaker (Radek Vondráček 135, 2 invalid, 3 absent).
-    ballot: first
-    scattered: 14
-    not_voting: 46
+  - date: 2017-11-22
+    ballot:
+      step: speaker
+      elected: vondracek
+      votes: {vondracek: 135}
+      invalid: 2
+      absent: 3
+      outcome: passed
+      ballot: first
+      scattered: 14
+      not_voting: 46
     note: 197 took a paper; 14 crossed out the only name, which stands here as votes for others, and 46, by their own announcement ODS, KDU-ČSL, TOP 09 and STAN, did not hand theirs in; ANO, Pirates, SPD and KSČM had promised 137
     sources: [denik-2017-11-22]
   - date: 2017-11-29
     resigns: {who: sobotka}
     note: he carries on until there is a new government
     sources: [xinhua-2017-11-30]
-  - 2017-12-06: The president appointed Andrej Babiš prime minister.
-    of: ano
+  - date: 2017-12-06
+    act: {step: appointment, whom: babis, of: ano}
     sources: [vienna-2017-12-06]
-  - 2017-12-06: The office of Prime Minister goes to Andrej Babiš.
+  - date: 2017-12-06
+    office: {prime_minister: babis}
     sources: [vienna-2017-12-06]
-  - 2017-12-06: Andrej Babiš is put forward by ANO for the vote on the government.
+  - date: 2017-12-06
+    nominates: {candidate: babis, by: [ano], step: confidence}
     sources: [vienna-2017-12-06]
-  - 2017-12-13: The president appointed the ministers; cabinet of ANO.
+  - date: 2017-12-13
+    act: {step: government, cabinet: [ano]}
     note: the report of the appointment gives the day in advance
     sources: [vienna-2017-12-06]
-  - 2018-01-09: KSČM will not vote for Andrej Babiš as prime minister until 16 January 2018.
-    says: 'votes against: objections to the programme and some ministers'
+  - date: 2018-01-09
+    commits:
+      id: kscm-refuses-babis
+      by: [kscm]
+      refuses: {candidate: [babis], office: prime_minister}
+      until: 2018-01-16
+      says: 'votes against: objections to the programme and some ministers'
+      depth: vote
     sources: [tyden-2018-01-09]
-  - 2018-01-09: SPD will not vote for Andrej Babiš as prime minister until 16 January 2018.
-    says: 'no confidence: SPD was offered no part in the cabinet'
+  - date: 2018-01-09
+    commits:
+      id: spd-refuses-babis
+      by: [spd]
+      refuses: {candidate: [babis], office: prime_minister}
+      until: 2018-01-16
+      says: 'no confidence: SPD was offered no part in the cabinet'
+      depth: vote
     sources: [tyden-2018-01-09]
-  - 2018-01-09: ČSSD will not vote for Andrej Babiš as prime minister until 16 January 2018.
-    basis: reported
-    says: votes against
+  - date: 2018-01-09
+    commits:
+      id: cssd-refuses-babis
+      by: [cssd]
+      refuses: {candidate: [babis], office: prime_minister}
+      until: 2018-01-16
+      basis: reported
+      says: votes against
+      depth: vote
     note: the report says that every party but ANO has announced it
     sources: [tyden-2018-01-09]
-  - 2018-01-09: The vote on the government is called for 10 January 2018, with Andrej Babiš as the candidate.
+  - date: 2018-01-09
+    calls: {step: confidence, sitting: 2018-01-10, candidate: babis}
     sources: [tyden-2018-01-09]
-  - 2018-01-10: The government asked for a vote of confidence.
+  - date: 2018-01-10
+    act: {step: request}
     sources: [radio-2018-01-10]
   - date: 2018-01-10
     incident: parliament put off its vote of confidence in Andrej Babiš's government to 16 January
     note: until the committee has dealt with the request to prosecute Babiš
     news: true
     sources: [radio-2018-01-10]
-  - 2018-01-10: The vote on the government is called for 16 January 2018, with Andrej Babiš as the candidate.
+  - date: 2018-01-10
+    calls: {step: confidence, sitting: 2018-01-16, candidate: babis}
     sources: [radio-2018-01-10]
-  - 2018-01-16: Czechia's parliament failed to confirm the government (78 in favour, 117 against, 5 absent).
-    abstaining: 0
+  - date: 2018-01-16
+    ballot: {step: confidence, in_favour: 78, against: 117, absent: 5, outcome: failed, abstaining: 0}
     note: only ANO in favour; by roll call
     sources: [psp-2018-01-16]
-  - 2018-01-24: The government resigns.
+  - date: 2018-01-24
+    resigns: {who: babis, offices: {prime_minister: vacant}}
     note: Zeman asks Babiš to try again and lets him govern meanwhile
     sources: [ap-2018-01-24]
-  - 2018-01-24: The ODS will now not vote for Andrej Babiš as prime minister.
-    says: neither joins nor tolerates a government with Babiš
+  - date: 2018-01-24
+    changes:
+      id: ods-refuses-babis
+      refuses: {candidate: [babis], office: prime_minister}
+      says: neither joins nor tolerates a government with Babiš
     sources: [praguemonitor-2018-01-25]
   - date: 2018-01-24
     id: babis-second-dispute
@@ -134,9 +207,14 @@ events:
       says: ANO insists on Andrej Babiš as prime minister, while most other parties object that he is charged with EU subsidy fraud, which he denies
       replaces: babis-dispute
     sources: [praguemonitor-2018-01-25, lidovky-2018-05-07, radio-breakdown]
-  - 2018-01-31: ČSSD will not vote for Andrej Babiš as prime minister.
-    basis: reported
-    says: the cabinet must be free of prosecuted persons
+  - date: 2018-01-31
+    commits:
+      id: cssd-refuses-babis-2
+      by: [cssd]
+      refuses: {candidate: [babis], office: prime_minister}
+      basis: reported
+      says: the cabinet must be free of prosecuted persons
+      depth: vote
     confidence: medium
     note: the report has no day
     # with hindsight: the report has no day; it lies between the talks of late January and the congress of February
@@ -175,14 +253,19 @@ events:
     confidence: medium
     note: the reports have no day; dated by the return to talks
     sources: [radio-conviction, radio-safeguards]
-  - 2018-04-20: ČSSD's refusal to govern with ANO ends.
+  - date: 2018-04-20
+    lifts: {id: cssd-never-with-ano}
     confidence: medium
     note: it negotiates the terms of a cabinet under Babiš
     sources: [afp-2018-04-20, radio-conviction]
-  - 2018-04-20: ČSSD will now not vote for Andrej Babiš as prime minister, unless it gets safeguards and its members approve.
-    basis: reported
+  - date: 2018-04-20
+    changes:
+      id: cssd-refuses-babis-2
+      refuses: {candidate: [babis], office: prime_minister}
+      unless: it gets safeguards and its members approve
+      basis: reported
+      says: a member of the government who is convicted must resign
     confidence: medium
-    says: a member of the government who is convicted must resign
     sources: [afp-2018-04-20, radio-conviction, nova-2018-04]
   - date: 2018-04-26
     statement: the Communists' leader, Vojtěch Filip, joined the talks on a minority government that his party would tolerate
@@ -190,9 +273,13 @@ events:
     confidence: medium
     note: the report says a Thursday in April; which one is inferred
     sources: [euro-2018-04, radio-safeguards]
-  - 2018-04-30: ČSSD will not support a government that relies on SPD.
-    firmness: red line
-    says: no cooperation with SPD and no government that rests on its votes
+  - date: 2018-04-30
+    commits:
+      id: cssd-not-relying-on-spd
+      by: [cssd]
+      not_relying_on: [spd]
+      firmness: red line
+      says: no cooperation with SPD and no government that rests on its votes
     confidence: medium
     note: the report has no day
     # with hindsight: the report has no day; it is of the weeks before the referendum that began on 21 May
@@ -226,54 +313,71 @@ events:
     observed: true
     note: the report is of May and has no day
     sources: [novinky-poche-may, novinky-poche, ctk-poche]
-  - 2018-06-06: The president appointed Andrej Babiš prime minister.
-    of: ano
+  - date: 2018-06-06
+    act: {step: appointment, whom: babis, of: ano}
     sources: [reuters-2018-06-06]
   - date: 2018-06-13
     statement: Filip says that KSČM would tolerate even a government of ANO alone
     confidence: medium
     note: the day of the report is inferred from the referendum, which was still going on
     sources: [info-2018-06]
-  - 2018-06-15: ČSSD's refusal of Andrej Babiš as prime minister ends.
+  - date: 2018-06-15
+    lifts: {id: cssd-refuses-babis-2}
     sources: [wiki-referendum, radio-2018-06]
-  - 2018-06-15: ČSSD will vote for Andrej Babiš as prime minister.
-    says: the members approve joining the cabinet by 6675 to 4584
+  - date: 2018-06-15
+    commits:
+      id: cssd-backs-babis
+      by: [cssd]
+      backs: {candidate: [babis], office: prime_minister}
+      says: the members approve joining the cabinet by 6675 to 4584
+      depth: vote
     sources: [wiki-referendum, radio-2018-06]
   - date: 2018-06-15
     settles: members-dispute
     sources: [wiki-referendum, radio-2018-06]
-  - 2018-06-27: The president appointed the ministers; cabinet of ANO and ČSSD.
+  - date: 2018-06-27
+    act: {step: government, cabinet: [ano, cssd]}
     sources: [reuters-2018-06-27]
   - date: 2018-06-27
     settles: poche-dispute
     note: set aside; the leader of ČSSD runs the ministry for the time being
     sources: [reuters-2018-06-27, ctk-poche]
-  - 2018-06-30: KSČM will vote for Andrej Babiš as prime minister.
+  - date: 2018-06-30
+    commits: {id: kscm-backs-babis, by: [kscm], backs: {candidate: [babis], office: prime_minister}, depth: vote}
     sources: [xinhua-2018-06-30]
-  - 2018-07-08: The vote on the government is called for 11 July 2018, with Andrej Babiš as the candidate.
+  - date: 2018-07-08
+    calls: {step: confidence, sitting: 2018-07-11, candidate: babis}
     sources: [radio-2018-07-08]
-  - 2018-07-10: ANO and ČSSD sign a deal to govern under Andrej Babiš.
+  - date: 2018-07-10
+    agreement: {parties: [ano, cssd], under: babis}
     sources: [pbj-2018-07-10]
   - date: 2018-07-10
     statement: KSČM signs a pact with ANO to support the government in the vote and to move no motion against it
     sources: [pbj-2018-07-10, ct24-2018-07-10]
-  - 2018-07-10: ANO will come to the vote on the government on 11 July 2018.
-    basis: inferred
+  - date: 2018-07-10
+    commits: {id: ano-attends-confidence, by: [ano], attends: confidence, sitting: 2018-07-11, basis: inferred}
     note: "our reading: those who have promised their votes will come"
     sources: [pbj-2018-07-10]
-  - 2018-07-10: ČSSD will come to the vote on the government on 11 July 2018.
-    basis: inferred
+  - date: 2018-07-10
+    commits: {id: cssd-attends-confidence, by: [cssd], attends: confidence, sitting: 2018-07-11, basis: inferred}
     note: "our reading: those who have promised their votes will come"
     sources: [pbj-2018-07-10]
-  - 2018-07-10: KSČM will come to the vote on the government on 11 July 2018.
-    basis: inferred
+  - date: 2018-07-10
+    commits: {id: kscm-attends-confidence, by: [kscm], attends: confidence, sitting: 2018-07-11, basis: inferred}
     note: "our reading: those who have promised their votes will come"
     sources: [pbj-2018-07-10]
-  - 2018-07-10: SPD will not vote for Andrej Babiš as prime minister until 12 July 2018.
-    basis: reported
-    says: votes against
+  - date: 2018-07-10
+    commits:
+      id: spd-refuses-babis-2
+      by: [spd]
+      refuses: {candidate: [babis], office: prime_minister}
+      until: 2018-07-12
+      basis: reported
+      says: votes against
+      depth: vote
     sources: [pbj-2018-07-10]
-  - 2018-07-11: The government asked for a vote of confidence.
+  - date: 2018-07-11
+    act: {step: request}
     sources: [radio-2018-07-08, pravda-2018-07-11]
   - date: 2018-07-11
     changes: {id: cssd-backs-babis, except: 1}
@@ -283,21 +387,25 @@ events:
     changes: {id: deal-2018-07-10-cssd, except: 1}
     note: Chovanec, the former acting chairman
     sources: [pravda-2018-07-11]
-  - 2018-07-11: ČSSD will now come to the vote on the government on 11 July 2018 (1 of its members excepted).
+  - date: 2018-07-11
+    changes: {id: cssd-attends-confidence, attends: confidence, sitting: 2018-07-11, except: 1}
     note: Chovanec, the former acting chairman
     sources: [pravda-2018-07-11]
   - date: 2018-07-12
     ballot: {step: confidence, in_favour: 105, against: 91, abstaining: 0, absent: 4, outcome: passed, elected: babis}
     note: shortly after midnight; absent one member each of ANO, ČSSD, KSČM and STAN
     sources: [pbj-2018-07-12]
-  - 2018-11-23: Czechia's parliament failed to bring down the government (92 in favour).
+  - date: 2018-11-23
+    ballot: {step: motions.no_confidence, in_favour: 92, outcome: failed}
     confidence: medium
     note: ODS, Pirates, SPD, KDU-ČSL, TOP 09 and STAN; ČSSD leaves the hall; the votes against are not in the report
     sources: [radio-2018-11-23]
-  - 2019-06-27: Czechia's parliament failed to bring down the government (85 in favour, 85 against, 12 abstaining, 18 absent).
+  - date: 2019-06-27
+    ballot: {step: motions.no_confidence, in_favour: 85, against: 85, abstaining: 12, absent: 18, outcome: failed}
     note: before dawn; KSČM abstains
     sources: [novinky-2019-06-27]
-  - 2021-06-03: Czechia's parliament failed to bring down the government (89 in favour, 82 against).
+  - date: 2021-06-03
+    ballot: {step: motions.no_confidence, in_favour: 89, against: 82, outcome: failed}
     confidence: medium
     note: KSČM leaves the hall; the day is inferred, the report saying Thursday evening
     sources: [radio-2021-06]

@@ -34,35 +34,57 @@ events:
   - date: 2025-10-04
     talks: {parties: [ano, spd, auto], do: begin}
     sources: [idnes-2025-10-04]
-  - 2025-10-04: Andrej Babiš is put forward by ANO for the appointment of a prime minister.
+  - date: 2025-10-04
+    nominates: {candidate: babis, by: [ano], step: appointment}
     known_why: its leader, and its candidate in the campaign
     sources: [idnes-2025-10-10]
-  - 2025-10-04: The ODS will take no part in a government with ANO.
-    firmness: red line
-    basis: reported
-    says: rules out any cooperation with ANO after the election
+  - date: 2025-10-04
+    commits:
+      id: ods-never-with-ano
+      by: [ods]
+      never_with: [ano]
+      firmness: red line
+      basis: reported
+      says: rules out any cooperation with ANO after the election
     sources: [eurozpravy-2025-10-04]
-  - 2025-10-04: STAN will take no part in a government with ANO, SPD or the Motorists.
-    firmness: red line
-    basis: reported
-    says: the only acceptable way is with Spolu and the Pirates, against ANO and the others in opposition
+  - date: 2025-10-04
+    commits:
+      id: stan-never-with-ano
+      by: [stan]
+      never_with: [ano, spd, auto]
+      firmness: red line
+      basis: reported
+      says: the only acceptable way is with Spolu and the Pirates, against ANO and the others in opposition
     sources: [eurozpravy-2025-10-04]
-  - 2025-10-04: The Pirates will take no part in a government with ANO, SPD or the Motorists.
-    firmness: red line
-    basis: reported
-    says: rule out ANO, the Motorists and SPD
+  - date: 2025-10-04
+    commits:
+      id: pirates-never-with-ano
+      by: [pirates]
+      never_with: [ano, spd, auto]
+      firmness: red line
+      basis: reported
+      says: rule out ANO, the Motorists and SPD
     sources: [eurozpravy-2025-10-04]
-  - 2025-10-04: KDU-ČSL will take no part in a government with ANO.
-    firmness: red line
-    basis: reported
-    says: rules out any cooperation with ANO after the election
+  - date: 2025-10-04
+    commits:
+      id: kdu-never-with-ano
+      by: [kdu]
+      never_with: [ano]
+      firmness: red line
+      basis: reported
+      says: rules out any cooperation with ANO after the election
     sources: [eurozpravy-2025-10-04]
-  - 2025-10-04: TOP 09 will take no part in a government with ANO.
-    firmness: red line
-    basis: reported
-    says: rules out any cooperation with ANO after the election
+  - date: 2025-10-04
+    commits:
+      id: top-never-with-ano
+      by: [top]
+      never_with: [ano]
+      firmness: red line
+      basis: reported
+      says: rules out any cooperation with ANO after the election
     sources: [eurozpravy-2025-10-04]
-  - 2025-10-08: The first sitting is called for 3 November 2025.
+  - date: 2025-10-08
+    calls: {step: first_sitting, sitting: 2025-11-03}
     note: by the President; the first report of the day
     sources: [ct24-2025-10-08]
   - date: 2025-10-10
@@ -74,36 +96,62 @@ events:
     incident: President Petr Pavel asked Andrej Babiš to negotiate a government
     news: true
     sources: [ap-2025-10-27]
-  - 2025-11-03: Parliament held its first sitting.
+  - date: 2025-11-03
+    act: {step: first_sitting}
     sources: [e15-2025-11-03]
-  - 2025-11-03: ANO, SPD and the Motorists sign a deal to govern under Andrej Babiš.
+  - date: 2025-11-03
+    agreement: {parties: [ano, spd, auto], under: babis}
     note: a prime minister from ANO, a Speaker from SPD
     sources: [e15-2025-11-03]
-  - 2025-11-03: Tomio Okamura is put forward by SPD, ANO and the Motorists for the election of a speaker.
+  - date: 2025-11-03
+    nominates: {candidate: okamura, by: [spd, ano, auto], step: speaker}
     sources: [e15-2025-11-03]
-  - 2025-11-03: ANO will vote for Tomio Okamura as speaker.
-    says: 'signs the coalition agreement: a prime minister from ANO, a Speaker from SPD'
+  - date: 2025-11-03
+    commits:
+      id: ano-backs-okamura
+      by: [ano]
+      backs: {candidate: [okamura], office: speaker}
+      says: 'signs the coalition agreement: a prime minister from ANO, a Speaker from SPD'
+      depth: vote
     sources: [e15-2025-11-03]
-  - 2025-11-03: SPD will vote for Tomio Okamura as speaker.
-    basis: inferred
+  - date: 2025-11-03
+    commits:
+      id: spd-backs-okamura
+      by: [spd]
+      backs: {candidate: [okamura], office: speaker}
+      basis: inferred
+      depth: vote
     note: its own leader
     sources: [e15-2025-11-03]
-  - 2025-11-03: The Motorists will vote for Tomio Okamura as speaker.
-    says: 'signs the coalition agreement: a prime minister from ANO, a Speaker from SPD'
+  - date: 2025-11-03
+    commits:
+      id: auto-backs-okamura
+      by: [auto]
+      backs: {candidate: [okamura], office: speaker}
+      says: 'signs the coalition agreement: a prime minister from ANO, a Speaker from SPD'
+      depth: vote
     sources: [e15-2025-11-03]
-  - 2025-11-04: The election of a speaker is called for 5 November 2025.
+  - date: 2025-11-04
+    calls: {step: speaker, sitting: 2025-11-05}
     known_why: the agenda of a sitting that had begun the day before; the reports are of the day itself
     confidence: low
     note: the day on which the hour was set was not found
     sources: [pravda-2025-11-05]
-  - 2025-11-05: Jan Bartošek is put forward by KDU-ČSL for the election of a speaker.
+  - date: 2025-11-05
+    nominates: {candidate: bartosek, by: [kdu], step: speaker}
     note: "STAN asks the members of ANO to vote against Okamura"
     sources: [pravda-2025-11-05]
-  - 2025-11-05: Czechia's parliament elected Tomio Okamura speaker (Tomio Okamura 107, Jan Bartošek 81, 9 invalid, 3 absent).
-    ballot: first
-    votes: {okamura: 107, bartosek: {used: 81, why: three reports of four, others: [{value: 87, sources: [eurozpravy-2025-11-05]}]}}
-    scattered: 0
-    not_voting: 0
+  - date: 2025-11-05
+    ballot:
+      step: speaker
+      elected: okamura
+      votes: {okamura: 107, bartosek: {used: 81, why: three reports of four, others: [{value: 87, sources: [eurozpravy-2025-11-05]}]}}
+      invalid: 9
+      absent: 3
+      outcome: passed
+      ballot: first
+      scattered: 0
+      not_voting: 0
     note: "197 papers, so 99 votes were needed"
     sources: [hn-2025-11-05, respekt-2025-11-05, lidovky-2025-11-05]
   - date: 2025-11-06
@@ -129,48 +177,78 @@ events:
   - date: 2025-12-04
     settles: agrofert-dispute
     sources: [eurozpravy-2025-12-04, gazetaprawna-2025-12-09]
-  - 2025-12-09: The president appointed Andrej Babiš prime minister.
-    of: ano
+  - date: 2025-12-09
+    act: {step: appointment, whom: babis, of: ano}
     sources: [e15-2025-12-09, ct24-2025-12-09]
-  - 2025-12-09: The office of Prime Minister goes to Andrej Babiš.
+  - date: 2025-12-09
+    office: {prime_minister: babis}
     note: Fiala's ministers stay until the new ones are appointed
     # with hindsight: Fiala's ministers stay until the 15th
     sources: [e15-2025-12-09, ct24-2025-12-09]
-  - 2025-12-15: The president appointed the ministers; cabinet of ANO, SPD and the Motorists.
+  - date: 2025-12-15
+    act: {step: government, cabinet: [ano, spd, auto]}
     note: "all but Filip Turek of the Motorists, whom the President will not appoint"
     sources: [eurozpravy-2026-01-15]
-  - 2026-01-12: The vote on the government is called for 15 January 2026.
+  - date: 2026-01-12
+    calls: {step: confidence, sitting: 2026-01-15}
     known_why: the week had been named when Babiš was appointed
     confidence: low
     # with hindsight: the debate began on the 13th; the vote was first expected for the 14th
     sources: [ct24-2025-12-09, ct24-2026-01-14]
-  - 2026-01-13: The government asked for a vote of confidence.
+  - date: 2026-01-13
+    act: {step: request}
     sources: [ct24-2026-01-14]
-  - 2026-01-14: The ODS will not vote for Andrej Babiš as prime minister.
-    basis: reported
-    says: will not support the government
+  - date: 2026-01-14
+    commits:
+      id: ods-refuses-babis
+      by: [ods]
+      refuses: {candidate: [babis], office: prime_minister}
+      basis: reported
+      says: will not support the government
+      depth: vote
     sources: [ct24-2026-01-14]
-  - 2026-01-14: STAN will not vote for Andrej Babiš as prime minister.
-    basis: reported
-    says: will not support the government
+  - date: 2026-01-14
+    commits:
+      id: stan-refuses-babis
+      by: [stan]
+      refuses: {candidate: [babis], office: prime_minister}
+      basis: reported
+      says: will not support the government
+      depth: vote
     sources: [ct24-2026-01-14]
-  - 2026-01-14: The Pirates will not vote for Andrej Babiš as prime minister.
-    basis: reported
-    says: will not support the government
+  - date: 2026-01-14
+    commits:
+      id: pirates-refuses-babis
+      by: [pirates]
+      refuses: {candidate: [babis], office: prime_minister}
+      basis: reported
+      says: will not support the government
+      depth: vote
     sources: [ct24-2026-01-14]
-  - 2026-01-14: KDU-ČSL will not vote for Andrej Babiš as prime minister.
-    basis: reported
-    says: will not support the government
+  - date: 2026-01-14
+    commits:
+      id: kdu-refuses-babis
+      by: [kdu]
+      refuses: {candidate: [babis], office: prime_minister}
+      basis: reported
+      says: will not support the government
+      depth: vote
     sources: [ct24-2026-01-14]
-  - 2026-01-14: TOP 09 will not vote for Andrej Babiš as prime minister.
-    basis: reported
-    says: will not support the government
+  - date: 2026-01-14
+    commits:
+      id: top-refuses-babis
+      by: [top]
+      refuses: {candidate: [babis], office: prime_minister}
+      basis: reported
+      says: will not support the government
+      depth: vote
     sources: [ct24-2026-01-14]
   - date: 2026-01-15
     ballot: {step: confidence, in_favour: 108, against: 91, abstaining: 0, absent: 1, outcome: passed, elected: babis}
     note: "after 26 hours of debate, the longest yet"
     sources: [hn-2026-01-15, e15-2026-01-15]
-  - 2026-02-04: Czechia's parliament failed to bring down the government (84 in favour, 99 against, 17 absent).
+  - date: 2026-02-04
+    ballot: {step: motions.no_confidence, in_favour: 84, against: 99, absent: 17, outcome: failed}
     note: "moved after the President had accused Macinka of blackmail over Turek"
     sources: [newstream-2026-02-04, interez-2026-02-04]
 sources:

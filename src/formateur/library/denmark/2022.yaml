@@ -40,65 +40,124 @@ people:
 holders: {monarch: margrethe}
 events:
   # Standpoints of the campaign
-  - 2022-11-01: Mette Frederiksen is put forward by the Social Democrats for the appointment of the government.
+  - date: 2022-11-01
+    nominates: {candidate: frederiksen, by: [s], step: appointment}
     note: the candidates for prime minister of the campaign
     sources: [ekstrabladet-ellemann, tv2-2022-11-02]
-  - 2022-11-01: Jakob Ellemann-Jensen is put forward by Venstre for the appointment of the government.
+  - date: 2022-11-01
+    nominates: {candidate: ellemann, by: [v], step: appointment}
     note: the candidates for prime minister of the campaign; Pape of the Conservatives had stood as well
     # with hindsight: at the royal round his party names Ellemann
     sources: [ekstrabladet-ellemann, kd-stojberg]
-  - 2022-11-01: Venstre will sit in no cabinet with the Social Democrats.
-    says: no government together with the Social Democrats; a bourgeois-liberal government
+  - date: 2022-11-01
+    commits:
+      id: v-never-with-s
+      by: [v]
+      never_with: [s]
+      cabinet_only: true
+      says: no government together with the Social Democrats; a bourgeois-liberal government
     note: said on 5 October, the day the election was called; one paper puts it on the 4th
     sources: [jp-ellemann, ekstrabladet-ellemann]
-  - 2022-11-01: Venstre will not vote for Mette Frederiksen as prime minister.
-    says: will not make Mette Frederiksen prime minister
+  - date: 2022-11-01
+    commits:
+      id: v-refuses-frederiksen
+      by: [v]
+      refuses: {candidate: [frederiksen], office: prime_minister}
+      says: will not make Mette Frederiksen prime minister
+      depth: vote
     note: said on 16 October in a debate of candidates
     sources: [ekstrabladet-ellemann]
-  - 2022-11-01: Venstre will vote for Jakob Ellemann-Jensen as prime minister.
-    says: Ellemann stands to become prime minister
+  - date: 2022-11-01
+    commits:
+      id: v-backs-ellemann
+      by: [v]
+      backs: {candidate: [ellemann], office: prime_minister}
+      says: Ellemann stands to become prime minister
+      depth: vote
     sources: [ekstrabladet-ellemann, jp-ellemann]
-  - 2022-11-01: The Conservatives will sit in no cabinet with the Social Democrats.
-    basis: reported
-    says: a broad government is out of the question
+  - date: 2022-11-01
+    commits:
+      id: k-never-with-s
+      by: [k]
+      never_with: [s]
+      cabinet_only: true
+      basis: reported
+      says: a broad government is out of the question
     sources: [ekstrabladet-2022-12-03, jp-ellemann]
-  - 2022-11-01: The Denmark Democrats will take no part in a government with the Social Democrats.
-    says: no support for a government of which the Social Democrats are part
+  - date: 2022-11-01
+    commits:
+      id: dd-never-with-s
+      by: [dd]
+      never_with: [s]
+      says: no support for a government of which the Social Democrats are part
     note: said when the election was called
     sources: [kd-stojberg]
-  - 2022-11-01: The Moderates will not support a government that relies on the Denmark Democrats, the Danish People's Party or New Right.
-    says: in no majority together with Denmark Democrats, Danish People's Party or New Right
+  - date: 2022-11-01
+    commits:
+      id: m-not-relying-on-dd
+      by: [m]
+      not_relying_on: [dd, df, nb]
+      says: in no majority together with Denmark Democrats, Danish People's Party or New Right
     sources: [bt-lokke]
-  - 2022-11-01: The Moderates will take part in a government only with the Social Democrats.
-    says: the Social Democrats must be included
+  - date: 2022-11-01
+    commits: {id: m-only-with-s, by: [m], only_with: [s], says: the Social Democrats must be included}
     note: said on 21 October
     sources: [abcnyheter-2022-10-21]
-  - 2022-11-01: The Moderates will not support a government that relies on the Red-Green Alliance (preference).
-    basis: reported
-    says: parties at the edges are to have no influence
+  - date: 2022-11-01
+    commits:
+      id: m-not-relying-on-el
+      by: [m]
+      not_relying_on: [el]
+      firmness: preference
+      basis: reported
+      says: parties at the edges are to have no influence
     confidence: medium
     note: at the left edge no party is named, but Social Democrats tied to the left cannot deliver what is needed
     sources: [kd-stojberg-lokke, abcnyheter-2022-10-21]
-  - 2022-11-01: The Denmark Democrats will not vote for Lars Løkke Rasmussen as prime minister.
-    says: Løkke does not become prime minister on our seats
+  - date: 2022-11-01
+    commits:
+      id: dd-refuses-lokke
+      by: [dd]
+      refuses: {candidate: [lokke], office: prime_minister}
+      says: Løkke does not become prime minister on our seats
+      depth: vote
     note: said on 27 October
     sources: [jp-2022-10-27, kd-stojberg-lokke]
-  - 2022-11-01: The Danish People's Party will not vote for Lars Løkke Rasmussen as prime minister.
-    says: no seats for Løkke as prime minister
+  - date: 2022-11-01
+    commits:
+      id: df-refuses-lokke
+      by: [df]
+      refuses: {candidate: [lokke], office: prime_minister}
+      says: no seats for Løkke as prime minister
+      depth: vote
     sources: [jp-2022-10-27, kd-stojberg-lokke]
-  - 2022-11-01: Javnaðarflokkurin will not vote against any candidate of the Social Democrats.
-    basis: reported
-    says: the party's line is to support a Social Democratic government
+  - date: 2022-11-01
+    commits:
+      id: jf-tolerates-s
+      by: [jf]
+      tolerates: {of: [s]}
+      basis: reported
+      says: the party's line is to support a Social Democratic government
     sources: [jp-north-atlantic]
-  - 2022-11-01: The Social Democrats will vote for Mette Frederiksen as prime minister.
-    says: Frederiksen stands to lead a broad government across the centre
+  - date: 2022-11-01
+    commits:
+      id: s-backs-frederiksen
+      by: [s]
+      backs: {candidate: [frederiksen], office: prime_minister}
+      says: Frederiksen stands to lead a broad government across the centre
+      depth: vote
     note: it is what her party went to the election with
     sources: [kd-stojberg, tv2-2022-11-02]
   # Across the centre means at least with the Moderates, the one party beyond the left that had not
   # ruled it out; she calls it her first choice, and never ruled out the others
-  - 2022-11-01: The Social Democrats will take part in a government only with the Moderates (preference).
-    basis: inferred
-    says: a broad government across the centre
+  - date: 2022-11-01
+    commits:
+      id: s-only-with-m
+      by: [s]
+      only_with: [m]
+      firmness: preference
+      basis: inferred
+      says: a broad government across the centre
     confidence: medium
     note: across the centre means at least with the Moderates, the one party beyond the left that had not ruled it out; she calls it her first choice
     sources: [kd-stojberg, jp-el-2022-11-02]
@@ -107,11 +166,18 @@ events:
     note: "of the 175 seats of Denmark the left has 87, the right 72, the Moderates 16; three of the four North Atlantic members count with the left"
     sources: [jp-el-2022-11-02, lex-results]
   # Resignation and royal round
-  - 2022-11-02: The prime minister resigned.
+  - date: 2022-11-02
+    act: {step: outcome, choice: resigns}
     note: "the left has 90 seats with three North Atlantic members, but Frederiksen says that her government in its present form has no majority"
     sources: [kongehuset-2022-11-02-a, sermitsiaq-2022-11-02]
-  - 2022-11-02: Denmark's parliament chose Mette Frederiksen to lead the talks (Mette Frederiksen 103, Jakob Ellemann-Jensen 58, Inger Støjberg 14, 4 absent).
-    ballot: advice
+  - date: 2022-11-02
+    ballot:
+      step: royal_round
+      elected: frederiksen
+      votes: {frederiksen: 103, ellemann: 58, stojberg: 14}
+      absent: 4
+      outcome: passed
+      ballot: advice
     note: "103 is the royal house's figure (S, M, SF, Red-Green Alliance, Social Liberals, Alternative); 58 are the seats of V, LA, K, New Right and DF, 14 those of the Denmark Democrats, who name their own leader"
     sources: [kongehuset-2022-11-02-b, bt-no-2022-11-02]
   - date: 2022-11-02
@@ -120,11 +186,22 @@ events:
   - date: 2022-11-02
     statement: "Frederiksen does not want a government of Social Democrats and Social Liberals alone; these support no government that works on the plan to send asylum seekers to Rwanda"
     sources: [jp-2022-11-02]
-  - 2022-11-02: SF will vote for Mette Frederiksen as prime minister.
-    says: prime minister of a government of all parties of the parliamentary basis that stand on a common programme
+  - date: 2022-11-02
+    commits:
+      id: sf-backs-frederiksen
+      by: [sf]
+      backs: {candidate: [frederiksen], office: prime_minister}
+      says: prime minister of a government of all parties of the parliamentary basis that stand on a common programme
+      depth: vote
     sources: [kongehuset-2022-11-02-b]
-  - 2022-11-02: The Red-Green Alliance will not vote against any candidate of the Social Democrats, unless Venstre, the Moderates, the Conservatives or Liberal Alliance joins the government (preference).
-    says: will not oppose a Social Democratic government that rests on the left
+  - date: 2022-11-02
+    commits:
+      id: el-tolerates-s
+      by: [el]
+      tolerates: {of: [s]}
+      unless: {cabinet: [v, m, k, la], either: true}
+      firmness: preference
+      says: will not oppose a Social Democratic government that rests on the left
     sources: [kongehuset-2022-11-02-b]
   # The negotiations
   - date: 2022-11-04
@@ -133,31 +210,49 @@ events:
   - date: 2022-11-16
     statement: the House elects Søren Gade of Venstre as its Speaker without an opponent
     sources: [danturk-speaker]
-  - 2022-11-20: Venstre will now sit in no cabinet with the Social Democrats (preference).
-    says: Venstre will find out whether a government across the centre is possible
+  - date: 2022-11-20
+    changes:
+      id: v-never-with-s
+      never_with: [s]
+      cabinet_only: true
+      firmness: preference
+      says: Venstre will find out whether a government across the centre is possible
     note: the weekend of the national meeting; the day in it is not given
     confidence: medium
     sources: [jp-landsmode, borsen-landsmode]
-  - 2022-11-20: Venstre will now not vote for Mette Frederiksen as prime minister (preference).
-    says: Venstre will find out whether a government with the Social Democrats is possible
+  - date: 2022-11-20
+    changes:
+      id: v-refuses-frederiksen
+      refuses: {candidate: [frederiksen], office: prime_minister}
+      firmness: preference
+      says: Venstre will find out whether a government with the Social Democrats is possible
     note: "who would lead such a government was not in doubt: a rival says that he would rather have her as prime minister than be in opposition"
     confidence: medium
     sources: [jp-stojberg]
-  - 2022-11-20: Venstre will now vote for Jakob Ellemann-Jensen as prime minister (preference).
+  - date: 2022-11-20
+    changes: {id: v-backs-ellemann, backs: {candidate: [ellemann], office: prime_minister}, firmness: preference}
     note: there is no single bourgeois project, he says
     confidence: medium
     sources: [jp-landsmode]
   # The day in November is not given; it was before 23 November
-  - 2022-11-20: The Red-Green Alliance will take no part in a government with the Moderates, Liberal Alliance or the Conservatives.
-    firmness: red line
-    says: votes no confidence in any government with the Moderates; the same for Liberal Alliance or Conservatives
+  - date: 2022-11-20
+    commits:
+      id: el-never-with-m
+      by: [el]
+      never_with: [m, la, k]
+      firmness: red line
+      says: votes no confidence in any government with the Moderates; the same for Liberal Alliance or Conservatives
     confidence: medium
     note: the day in November is not given
     sources: [bt-el]
-  - 2022-11-23: The Red-Green Alliance will take no part in a government with Venstre.
-    firmness: red line
-    basis: reported
-    says: she turns her back on the red-green majority and goes to the right
+  - date: 2022-11-23
+    commits:
+      id: el-never-with-v
+      by: [el]
+      never_with: [v]
+      firmness: red line
+      basis: reported
+      says: she turns her back on the red-green majority and goes to the right
     sources: [ekstrabladet-2022-11-23, jp-2022-11-23]
   - date: 2022-11-23
     statement: "Venstre, Conservatives, Liberal Alliance, Danish People's Party, Moderates, Social Liberals and SF have told her that they would join a government or be its parliamentary basis"
@@ -170,31 +265,45 @@ events:
     talks: {parties: [s, v, m, sf, la, k, rv, df], do: begin}
     note: the talks with all parties are narrowed to these eight
     sources: [cphpost-2022-11-23, ekstrabladet-alternative, jp-eight]
-  - 2022-11-24: The Conservatives' refusal to govern with the Social Democrats ends.
+  - date: 2022-11-24
+    lifts: {id: k-never-with-s}
     note: "the Thursday after the change of phase: for the country's sake the attempt should be made"
     confidence: medium
     sources: [jp-k-2022-11]
-  - 2022-12-03: The Conservatives will sit in no cabinet with the Social Democrats.
-    firmness: red line
-    says: the Conservatives should not join a Social Democratic government with Frederiksen as prime minister
+  - date: 2022-12-03
+    commits:
+      id: k-never-with-s-2
+      by: [k]
+      never_with: [s]
+      cabinet_only: true
+      firmness: red line
+      says: the Conservatives should not join a Social Democratic government with Frederiksen as prime minister
     note: published by the leader on Facebook that afternoon; unanimous in the group
     sources: [ekstrabladet-2022-12-03, jp-2022-12-03]
   - date: 2022-12-03
     talks: {parties: [k], do: end}
     sources: [ekstrabladet-2022-12-03, jp-2022-12-03]
-  - 2022-12-05: Venstre's refusal to govern with the Social Democrats ends.
+  - date: 2022-12-05
+    lifts: {id: v-never-with-s}
     note: "perhaps; of course it is a broken promise"
     sources: [ekstrabladet-2022-12-05, jp-ellemann, jp-lidegaard]
-  - 2022-12-05: Venstre's refusal of Mette Frederiksen as prime minister ends.
+  - date: 2022-12-05
+    lifts: {id: v-refuses-frederiksen}
     note: one thing is sure, he says, that she becomes prime minister
     sources: [ekstrabladet-2022-12-05]
-  - 2022-12-05: Venstre's support for Jakob Ellemann-Jensen as prime minister ends.
+  - date: 2022-12-05
+    lifts: {id: v-backs-ellemann}
     note: he stood to become prime minister, and did not
     sources: [ekstrabladet-2022-12-05, jp-ellemann]
-  - 2022-12-07: SF will take no part in a government with Venstre.
-    says: no parliamentary basis for a government of S and V, but a constructive opposition
+  - date: 2022-12-07
+    commits:
+      id: sf-never-with-v
+      by: [sf]
+      never_with: [v]
+      says: no parliamentary basis for a government of S and V, but a constructive opposition
     sources: [ekstrabladet-sf, bt-sf]
-  - 2022-12-07: SF's support for Mette Frederiksen as prime minister ends.
+  - date: 2022-12-07
+    lifts: {id: sf-backs-frederiksen}
     note: it leaves the talks, and will be no parliamentary basis
     sources: [ekstrabladet-sf, bt-sf]
   - date: 2022-12-07
@@ -204,41 +313,65 @@ events:
     statement: the Moderates and Venstre dropped their demand for a legal review of the mink affair
     news: true
     sources: [bt-mink, netavisen-mink]
-  - 2022-12-12: Liberal Alliance will take no part in a government with the Social Democrats.
-    says: will not be the parliamentary basis of this government
+  - date: 2022-12-12
+    commits:
+      id: la-never-with-s
+      by: [la]
+      never_with: [s]
+      says: will not be the parliamentary basis of this government
     sources: [ekstrabladet-df]
   - date: 2022-12-12
     talks: {parties: [la], do: end}
     sources: [ekstrabladet-df]
-  - 2022-12-13: The Danish People's Party will take no part in a government with the Social Liberals (preference).
-    says: cannot see themselves in it if the Social Liberals end up as part of it
+  - date: 2022-12-13
+    commits:
+      id: df-never-with-rv
+      by: [df]
+      never_with: [rv]
+      firmness: preference
+      says: cannot see themselves in it if the Social Liberals end up as part of it
     note: they leave the talks
     sources: [ekstrabladet-df]
-  - 2022-12-13: The Social Liberals will stay in opposition.
-    says: no to a place in the government at the last moment, for climate, children and schools
+  - date: 2022-12-13
+    commits:
+      id: rv-opposition-free
+      by: [rv]
+      opposition: free
+      says: no to a place in the government at the last moment, for climate, children and schools
     sources: [tvsyd-rv, abcnyheter-2022-12-13, jp-rv-2023]
   - date: 2022-12-13
     talks: {parties: [df, rv], do: end}
     sources: [ekstrabladet-df, tvsyd-rv, abcnyheter-2022-12-13, jp-rv-2023]
-  - 2022-12-13: The Social Democrats, Venstre and the Moderates sign a deal to govern under Mette Frederiksen.
+  - date: 2022-12-13
+    agreement: {parties: [s, v, m], under: frederiksen}
     note: announced that evening outside the palace
     sources: [nordjyske-2022-12-13, france24-2022-12-13]
-  - 2022-12-13: Union Party, Javnaðarflokkurin, Siumut and Inuit Ataqatigiit will not vote against Mette Frederiksen (preference).
-    basis: reported
-    says: the North Atlantic members support the parties of the government
+  - date: 2022-12-13
+    commits:
+      id: union-tolerates-frederiksen
+      by: [union, jf, siumut, ia]
+      tolerates: {candidate: [frederiksen]}
+      firmness: preference
+      basis: reported
+      says: the North Atlantic members support the parties of the government
     confidence: medium
     note: the report of the day names one Faroese member with Venstre and one member each from the Faroe Islands and Greenland with the Social Democrats
     # with hindsight: all four stand as support in later accounts
     sources: [abcnyheter-2022-12-13, wikipedia-cabinet]
-  - 2022-12-13: The nominee reported that a government can be formed.
+  - date: 2022-12-13
+    act: {step: negotiations, choice: reports that a government can be formed}
     note: "a government of S, V and M (89 seats) that a majority supports; the Queen asks her to form it"
     sources: [sydnyt-2022-12-13, nordjyske-2022-12-13]
-  - 2022-12-15: The monarch appointed Mette Frederiksen prime minister; cabinet of the Social Democrats, Venstre and the Moderates, supported by Union Party, Javnaðarflokkurin, Siumut and Inuit Ataqatigiit.
-    of: s
+  - date: 2022-12-15
+    act: {step: appointment, whom: frederiksen, cabinet: [s, v, m], support: [union, jf, siumut, ia], of: s}
     note: the first government across the centre since 1978
     sources: [bt-ministers, wikipedia-cabinet]
-  - 2022-12-15: The Social Liberals will not vote against Mette Frederiksen.
-    says: 'free birds: neither support party nor opposition, and we do not bring the government down'
+  - date: 2022-12-15
+    commits:
+      id: rv-tolerates-frederiksen
+      by: [rv]
+      tolerates: {candidate: [frederiksen]}
+      says: 'free birds: neither support party nor opposition, and we do not bring the government down'
     confidence: medium
     note: the day in December is not given
     sources: [bt-rv]

@@ -35,37 +35,65 @@ people:
   poulsen: {name: Troels Lund Poulsen, pronoun: he, aliases: [Troels Lund], party: v}
   lokke: {}
   frederik: {}
+  signe_munk: {name: Signe Munk}
 holders: {monarch: frederik}
 events:
-  - 2026-03-24: Mette Frederiksen is put forward by the Social Democrats for the appointment of the government.
+  - date: 2026-03-24
+    nominates: {candidate: frederiksen, by: [s], step: appointment}
     note: "ready to take on the responsibility, she says that night"
     sources: [dr-2026-03-25]
-  - 2026-03-24: Troels Lund Poulsen is put forward by Venstre for the appointment of the government.
+  - date: 2026-03-24
+    nominates: {candidate: poulsen, by: [v], step: appointment}
     sources: [dr-2026-03-25]
-  - 2026-03-24: Venstre will sit in no cabinet with the Social Democrats.
-    says: either a blue government of the centre, or opposition
+  - date: 2026-03-24
+    commits:
+      id: v-never-with-s
+      by: [v]
+      never_with: [s]
+      cabinet_only: true
+      says: either a blue government of the centre, or opposition
     note: "said on the night of the election; he asks Løkke to join"
     sources: [tv2-2026-03-25]
-  - 2026-03-24: The Social Democrats will vote for Mette Frederiksen as prime minister.
-    says: ready to take on the responsibility; it will be difficult
+  - date: 2026-03-24
+    commits:
+      id: s-backs-frederiksen
+      by: [s]
+      backs: {candidate: [frederiksen], office: prime_minister}
+      says: ready to take on the responsibility; it will be difficult
+      depth: vote
     sources: [dr-2026-03-25]
-  - 2026-03-24: The Moderates will take no part in a government with the Red-Green Alliance or the Danish People's Party.
-    firmness: red line
-    says: no government that includes the Red-Green Alliance or the Danish People's Party
+  - date: 2026-03-24
+    commits:
+      id: m-never-with-el
+      by: [m]
+      never_with: [el, df]
+      firmness: red line
+      says: no government that includes the Red-Green Alliance or the Danish People's Party
     sources: [tv2-2026-03-25]
-  - 2026-03-24: The Moderates will not support a government that relies on the Red-Green Alliance.
-    basis: reported
-    says: not in a government that rests on the edge of the left or of the right
+  - date: 2026-03-24
+    commits:
+      id: m-not-relying-on-el
+      by: [m]
+      not_relying_on: [el]
+      basis: reported
+      says: not in a government that rests on the edge of the left or of the right
     note: said before the election
     # with hindsight: he repeats on 27 March that the Red-Green Alliance would hold the anchor
     known_why: "said in the campaign before the election of 24 March"
     sources: [tv2-2026-03-25]
-  - 2026-03-25: The prime minister resigned.
+  - date: 2026-03-25
+    act: {step: outcome, choice: resigns}
     note: "the three parties of the government have fallen from 89 seats to 70"
     sources: [kongehuset-2026-03-25]
-  - 2026-03-25: Denmark's parliament chose Mette Frederiksen to lead the talks (Mette Frederiksen 84, Troels Lund Poulsen 73, Lars Løkke Rasmussen 14, 4 absent).
-    ballot: advice
-    blank: 4
+  - date: 2026-03-25
+    ballot:
+      step: royal_round
+      elected: frederiksen
+      votes: {frederiksen: 84, poulsen: 73, lokke: 14}
+      absent: 4
+      outcome: passed
+      ballot: advice
+      blank: 4
     note: "for her S, SF, Red-Green Alliance, Social Liberals and Alternative; for him V, LA, DF, Conservatives and Denmark Democrats; the Moderates name their own leader, the Citizens' Party nobody"
     sources: [kongehuset-2026-03-25, dr-2026-03-25]
   - date: 2026-03-25
@@ -74,38 +102,87 @@ events:
   - date: 2026-03-25
     talks: {parties: [s, sf, rv], do: begin}
     sources: [kongehuset-2026-03-25]
-  - 2026-03-25: SF will vote for Mette Frederiksen as prime minister, if SF joins the government.
-    says: points to Frederiksen
+  - date: 2026-03-25
+    commits:
+      id: sf-backs-frederiksen
+      by: [sf]
+      backs: {candidate: [frederiksen], office: prime_minister}
+      when: {cabinet: [sf]}
+      says: points to Frederiksen
+      depth: vote
     sources: [kongehuset-2026-03-25]
-  - 2026-03-25: SF will support no government that it is not in.
-    firmness: red line
-    says: votes for no confidence in any government that SF is not part of
+  - date: 2026-03-25
+    commits:
+      id: sf-only-with-sf
+      by: [sf]
+      only_with: [sf]
+      firmness: red line
+      says: votes for no confidence in any government that SF is not part of
     sources: [kongehuset-2026-03-25]
-  - 2026-03-25: The Red-Green Alliance will not vote against any candidate of the Social Democrats, unless Venstre, the Conservatives, Liberal Alliance, the Danish People's Party, the Denmark Democrats or the Citizens' Party joins the government.
-    says: points to Frederiksen for a government that rests on our seats, without any blue party
+  - date: 2026-03-25
+    commits:
+      id: el-tolerates-s
+      by: [el]
+      tolerates: {of: [s]}
+      unless: {cabinet: [v, k, la, df, dd, bp], either: true}
+      says: points to Frederiksen for a government that rests on our seats, without any blue party
     sources: [kongehuset-2026-03-25]
-  - 2026-03-25: The Social Liberals will vote for Mette Frederiksen as prime minister.
-    says: points to Frederiksen, for the greenest government ever and with us in it
+  - date: 2026-03-25
+    commits:
+      id: rv-backs-frederiksen
+      by: [rv]
+      backs: {candidate: [frederiksen], office: prime_minister}
+      says: points to Frederiksen, for the greenest government ever and with us in it
+      depth: vote
     sources: [kongehuset-2026-03-25]
-  - 2026-03-25: The Alternative will not vote against any candidate of the Social Democrats.
-    says: points to Frederiksen for a red and green government, possibly with the Moderates
+  - date: 2026-03-25
+    commits:
+      id: alt-tolerates-s
+      by: [alt]
+      tolerates: {of: [s]}
+      says: points to Frederiksen for a red and green government, possibly with the Moderates
     sources: [kongehuset-2026-03-25]
-  - 2026-03-25: The Danish People's Party will take no part in a government with the Social Democrats or the Moderates.
-    firmness: red line
-    says: a government without Social Democrats and Moderates
+  - date: 2026-03-25
+    commits:
+      id: df-never-with-s
+      by: [df]
+      never_with: [s, m]
+      firmness: red line
+      says: a government without Social Democrats and Moderates
     sources: [kongehuset-2026-03-25]
-  - 2026-03-25: Venstre will vote for Troels Lund Poulsen as prime minister.
-    says: points to its own leader
+  - date: 2026-03-25
+    commits:
+      id: v-backs-poulsen
+      by: [v]
+      backs: {candidate: [poulsen], office: prime_minister}
+      says: points to its own leader
+      depth: vote
     sources: [kongehuset-2026-03-25]
-  - 2026-03-25: Liberal Alliance will vote for Troels Lund Poulsen as prime minister.
-    says: a government from the broad majority that is not socialist
+  - date: 2026-03-25
+    commits:
+      id: la-backs-poulsen
+      by: [la]
+      backs: {candidate: [poulsen], office: prime_minister}
+      says: a government from the broad majority that is not socialist
+      depth: vote
     sources: [kongehuset-2026-03-25]
-  - 2026-03-25: The Conservatives will vote for Troels Lund Poulsen as prime minister (preference).
-    says: points to Troels Lund Poulsen
+  - date: 2026-03-25
+    commits:
+      id: k-backs-poulsen
+      by: [k]
+      backs: {candidate: [poulsen], office: prime_minister}
+      firmness: preference
+      says: points to Troels Lund Poulsen
+      depth: vote
     note: "she has not ruled out the Social Democrats"
     sources: [kongehuset-2026-03-25]
-  - 2026-03-25: The Denmark Democrats will vote for Troels Lund Poulsen as prime minister.
-    says: a bourgeois government
+  - date: 2026-03-25
+    commits:
+      id: dd-backs-poulsen
+      by: [dd]
+      backs: {candidate: [poulsen], office: prime_minister}
+      says: a bourgeois government
+      depth: vote
     sources: [kongehuset-2026-03-25]
   - date: 2026-03-25
     id: centre-dispute
@@ -120,29 +197,40 @@ events:
   - date: 2026-03-27
     incident: "Frederiksen meets seven parties: SF, Red-Green Alliance, Social Liberals, Alternative, Moderates, Venstre and Conservatives"
     sources: [tv2-2026-03-27]
-  - 2026-03-27: The Conservatives will take no part in a government with SF.
-    basis: inferred
-    says: do not see themselves in the cooperation that is being worked on now
+  - date: 2026-03-27
+    commits:
+      id: k-never-with-sf
+      by: [k]
+      never_with: [sf]
+      basis: inferred
+      says: do not see themselves in the cooperation that is being worked on now
     confidence: medium
     note: "that is, with SF and the Social Liberals"
     sources: [tv2-2026-03-27]
   - date: 2026-03-28
     party: {forms: outside, name: members outside the groups, independents: true}
     sources: [ritzau-2026-03-28]
-  - 2026-03-28: 1 seat goes from the Citizens' Party to members outside the groups.
+  - date: 2026-03-28
+    seats: {bp: -1, outside: 1}
     note: "Jacob Harris is expelled four days after the election"
     sources: [ritzau-2026-03-28]
-  - 2026-03-29: 1 seat goes from Liberal Alliance to members outside the groups.
+  - date: 2026-03-29
+    seats: {la: -1, outside: 1}
     note: "Cecilie Liv Hansen is expelled, and stays in the house"
     sources: [ritzau-2026-03-28]
-  - 2026-03-31: Javnaðarflokkurin will not vote against any candidate of the Social Democrats.
-    basis: reported
-    says: points to Frederiksen
+  - date: 2026-03-31
+    commits: {id: jf-tolerates-s, by: [jf], tolerates: {of: [s]}, basis: reported, says: points to Frederiksen}
     sources: [ritzau-2026-03-31]
-  - 2026-03-31: Inuit Ataqatigiit will not vote against any candidate of the Social Democrats (preference).
-    says: we lean to the red side, of course
+  - date: 2026-03-31
+    commits:
+      id: ia-tolerates-s
+      by: [ia]
+      tolerates: {of: [s]}
+      firmness: preference
+      says: we lean to the red side, of course
     sources: [ritzau-2026-03-31]
-  - 2026-04-04: 1 seat goes from the Citizens' Party to members outside the groups.
+  - date: 2026-04-04
+    seats: {bp: -1, outside: 1}
     note: "Emilie Schytte leaves over the tone of the party"
     sources: [ritzau-2026-04-04]
   - date: 2026-04-07
@@ -155,12 +243,17 @@ events:
   - date: 2026-04-12
     statement: Frederiksen will find out whether a broad government across the centre is possible, and keeps the other way open
     sources: [ni-2026-04-12]
-  - 2026-04-13: SF will sit in no cabinet with Venstre or the Conservatives.
-    firmness: red line
-    says: SF will not go into government with Venstre or the Conservatives
+  - date: 2026-04-13
+    commits:
+      id: sf-never-with-v
+      by: [sf]
+      never_with: [v, k]
+      cabinet_only: true
+      firmness: red line
+      says: SF will not go into government with Venstre or the Conservatives
     sources: [ni-2026-04-13-sf]
-  - 2026-04-13: The Social Liberals will take part in a government only with the Moderates.
-    says: we can make no government without each other
+  - date: 2026-04-13
+    commits: {id: rv-only-with-m, by: [rv], only_with: [m], says: we can make no government without each other}
     note: "of the Moderates and his own party"
     sources: [ritzau-2026-04-13]
   - date: 2026-04-16
@@ -173,8 +266,12 @@ events:
     incident: the Moderates returned to the talks after a promise on the pensions agreement
     news: true
     sources: [reuters-2026-04-24]
-  - 2026-04-24: The Moderates will now not support a government that relies on the Red-Green Alliance (preference).
-    says: we are not at all concerned with the parliamentary basis
+  - date: 2026-04-24
+    changes:
+      id: m-not-relying-on-el
+      not_relying_on: [el]
+      firmness: preference
+      says: we are not at all concerned with the parliamentary basis
     confidence: medium
     note: "what counts is the policy, he says; one of his party calls the reading that he now accepts the Red-Green Alliance nonsense"
     sources: [pio-2026-04-24]
@@ -192,7 +289,8 @@ events:
     talks: {parties: [s, sf, rv, m], do: end, why: "they had failed to agree"}
     confidence: medium
     sources: [gp-2026-05-08, efinder-2026]
-  - 2026-05-08: The nominee handed the task back.
+  - date: 2026-05-08
+    act: {step: negotiations, choice: hands the task back}
     sources: [gp-2026-05-08, nyt-2026-05]
   - date: 2026-05-08
     ballot: {step: royal_round, ballot: advice, outcome: passed, elected: poulsen}
@@ -212,7 +310,8 @@ events:
     confidence: low
     unchecked: true
     sources: [vk-2026-05]
-  - 2026-05-23: The nominee handed the task back.
+  - date: 2026-05-23
+    act: {step: negotiations, choice: hands the task back}
     note: on this day or the evening before
     confidence: low
     sources: [vk-2026-05, dn-2026-05-23]
@@ -225,10 +324,12 @@ events:
     news: true
     confidence: medium
     sources: [gp-2026-05-24, dn-2026-05-23]
-  - 2026-06-01: The nominee reported that a government can be formed.
+  - date: 2026-06-01
+    act: {step: negotiations, choice: reports that a government can be formed}
     confidence: medium
     sources: [gp-2026-06-01, lex-frederiksen-iii, programme-2026-06]
-  - 2026-06-01: The Social Democrats, SF, the Moderates and the Social Liberals sign a deal to govern under Mette Frederiksen.
+  - date: 2026-06-01
+    agreement: {parties: [s, sf, m, rv], under: frederiksen}
     confidence: medium
     note: the day on which it was announced
     sources: [gp-2026-06-01, programme-2026-06, lex-frederiksen-iii]
@@ -241,11 +342,13 @@ events:
     act: {step: appointment, whom: frederiksen, of: s, cabinet: [s, sf, m, rv], support: [el, alt]}
     note: "82 of 179 seats; Red-Green Alliance and Alternative support it from outside"
     sources: [lex-frederiksen-iii, wikipedia-2026-10, wikipedia-chamber]
-  - 2026-09-12: 1 seat goes from the Citizens' Party to members outside the groups.
+  - date: 2026-09-12
+    seats: {bp: -1, outside: 1}
     confidence: low
     note: "the day was not found; by then the party has one member left"
     sources: [wikipedia-2026-09]
-  - 2026-10-27: Signe Munk resigns as minister.
+  - date: 2026-10-27
+    minister: {who: signe_munk, title: minister}
     note: she is of SF; Karina Lorentzen Dehnhardt takes her place
     sources: [lex-frederiksen-iii]
 sources:

@@ -41,41 +41,41 @@ people:
   lecornu: {}
 holders: {speaker: braun_pivet}
 events:
-  - 2024-07-12: Renaissance will take no part in a government with the RN or LFI.
-    firmness: red line
-    says: protect the French from any government with ministers of the National Rally or of LFI
+  - date: 2024-07-12
+    commits:
+      id: epr-never-with-rn
+      by: [epr]
+      never_with: [rn, lfi]
+      firmness: red line
+      says: protect the French from any government with ministers of the National Rally or of LFI
     sources: [latribune-2024-07-12]
-  - 2024-07-12: MoDem will take no part in a government with the RN or LFI.
-    basis: inferred
+  - date: 2024-07-12
+    commits: {id: dem-never-with-rn, by: [dem], never_with: [rn, lfi], basis: inferred}
     confidence: medium
     note: our reading; it sat in the last government with Renaissance, which rules out both
     sources: [latribune-2024-07-12]
-  - 2024-07-12: Horizons will take no part in a government with the RN or LFI.
-    basis: inferred
+  - date: 2024-07-12
+    commits: {id: hor-never-with-rn, by: [hor], never_with: [rn, lfi], basis: inferred}
     confidence: medium
     note: our reading; it sat in the last government with Renaissance, which rules out both
     sources: [latribune-2024-07-12]
-  - 2024-07-12: The Socialists will take no part in a government with the RN or UDR.
-    firmness: red line
-    basis: inferred
+  - date: 2024-07-12
+    commits: {id: soc-never-with-rn, by: [soc], never_with: [rn, udr], firmness: red line, basis: inferred}
     note: our reading; its candidates stood down in the second round to keep the National Rally out
     known_why: "plain from the withdrawals before the second round, reported on 3 July 2024"
     sources: [rmc-2024-07-03]
-  - 2024-07-12: The Ecologists will take no part in a government with the RN or UDR.
-    firmness: red line
-    basis: inferred
+  - date: 2024-07-12
+    commits: {id: eco-never-with-rn, by: [eco], never_with: [rn, udr], firmness: red line, basis: inferred}
     note: our reading; its candidates stood down in the second round to keep the National Rally out
     known_why: "plain from the withdrawals before the second round, reported on 3 July 2024"
     sources: [rmc-2024-07-03]
-  - 2024-07-12: The Communists will take no part in a government with the RN or UDR.
-    firmness: red line
-    basis: inferred
+  - date: 2024-07-12
+    commits: {id: gdr-never-with-rn, by: [gdr], never_with: [rn, udr], firmness: red line, basis: inferred}
     note: our reading; its candidates stood down in the second round to keep the National Rally out
     known_why: "plain from the withdrawals before the second round, reported on 3 July 2024"
     sources: [rmc-2024-07-03]
-  - 2024-07-12: LFI will take no part in a government with the RN or UDR.
-    firmness: red line
-    basis: inferred
+  - date: 2024-07-12
+    commits: {id: lfi-never-with-rn, by: [lfi], never_with: [rn, udr], firmness: red line, basis: inferred}
     note: our reading; its candidates stood down in the second round to keep the National Rally out
     known_why: "plain from the withdrawals before the second round, reported on 3 July 2024"
     sources: [rmc-2024-07-03]
@@ -88,42 +88,85 @@ events:
       says: the left-wing alliance came first without a majority, and its main parties, LFI and the Socialists, cannot agree on a candidate for prime minister
     confidence: medium
     sources: [publicsenat-2024-07-15, rfi-2024-07-23]
-  - 2024-07-16: The prime minister resigned.
+  - date: 2024-07-16
+    act: {step: outcome, choice: resigns}
     known_why: announced by the Élysée that evening
     note: Attal had offered it after the election; the President accepts it only now. The ministers keep their offices to deal with current business, and their votes in the Assembly
     sources: [elysee-2024-07-16, franceinfo-2024-07-16]
-  - 2024-07-18: France's parliament failed to elect a speaker (André Chassaigne 200, Sébastien Chenu 142, Yaël Braun-Pivet 124, Philippe Juvin 48, Naïma Moutchou 38, Charles de Courson 18).
-    ballot: first
-    scattered: 0
+  - date: 2024-07-18
+    ballot:
+      step: speaker
+      votes: {chassaigne: 200, chenu: 142, braun_pivet: 124, juvin: 48, moutchou: 38, courson: 18}
+      outcome: failed
+      ballot: first
+      scattered: 0
     sources: [an-speaker]
-  - 2024-07-18: France's parliament failed to elect a speaker (Yaël Braun-Pivet 210, André Chassaigne 202, Sébastien Chenu 143, Charles de Courson 12).
-    ballot: second
-    scattered: 2
+  - date: 2024-07-18
+    ballot:
+      step: speaker
+      votes: {braun_pivet: 210, chassaigne: 202, chenu: 143, courson: 12}
+      outcome: failed
+      ballot: second
+      scattered: 2
     note: Juvin and Moutchou had withdrawn
     sources: [an-speaker]
-  - 2024-07-18: France's parliament elected Yaël Braun-Pivet speaker (Yaël Braun-Pivet 220, André Chassaigne 207, Sébastien Chenu 141).
-    ballot: third
-    scattered: 1
+  - date: 2024-07-18
+    ballot:
+      step: speaker
+      elected: braun_pivet
+      votes: {braun_pivet: 220, chassaigne: 207, chenu: 141}
+      outcome: passed
+      ballot: third
+      scattered: 1
     note: by 13 votes, with those of the Republicans and of seventeen ministers who have resigned and sit again
     sources: [an-speaker, franceinfo-speaker]
-  - 2024-07-19: The RN will stay in opposition.
-    says: in opposition to any government that agreements between the other groups may produce
+  - date: 2024-07-19
+    commits:
+      id: rn-opposition-free
+      by: [rn]
+      opposition: free
+      says: in opposition to any government that agreements between the other groups may produce
     note: its declaration in the Journal officiel
     sources: [parisien-groups]
-  - 2024-07-23: Lucie Castets is put forward by LFI, the Socialists, the Ecologists and the Communists for the appointment of a prime minister.
+  - date: 2024-07-23
+    nominates: {candidate: castets, by: [lfi, soc, eco, gdr], step: appointment}
     note: after sixteen days of talks inside the New Popular Front. The President answers on television that the left has no majority, and that he names nobody before the Olympic Games are over
     sources: [rfi-2024-07-23]
-  - 2024-07-23: LFI will vote for Lucie Castets as prime minister until 4 September 2024.
-    says: agreed on the name of Lucie Castets
+  - date: 2024-07-23
+    commits:
+      id: lfi-backs-castets
+      by: [lfi]
+      backs: {candidate: [castets], office: prime_minister}
+      until: 2024-09-04
+      says: agreed on the name of Lucie Castets
+      depth: vote
     sources: [rfi-2024-07-23]
-  - 2024-07-23: The Socialists will vote for Lucie Castets as prime minister until 4 September 2024.
-    says: agreed on the name of Lucie Castets
+  - date: 2024-07-23
+    commits:
+      id: soc-backs-castets
+      by: [soc]
+      backs: {candidate: [castets], office: prime_minister}
+      until: 2024-09-04
+      says: agreed on the name of Lucie Castets
+      depth: vote
     sources: [rfi-2024-07-23]
-  - 2024-07-23: The Ecologists will vote for Lucie Castets as prime minister until 4 September 2024.
-    says: agreed on the name of Lucie Castets
+  - date: 2024-07-23
+    commits:
+      id: eco-backs-castets
+      by: [eco]
+      backs: {candidate: [castets], office: prime_minister}
+      until: 2024-09-04
+      says: agreed on the name of Lucie Castets
+      depth: vote
     sources: [rfi-2024-07-23]
-  - 2024-07-23: The Communists will vote for Lucie Castets as prime minister until 4 September 2024.
-    says: agreed on the name of Lucie Castets
+  - date: 2024-07-23
+    commits:
+      id: gdr-backs-castets
+      by: [gdr]
+      backs: {candidate: [castets], office: prime_minister}
+      until: 2024-09-04
+      says: agreed on the name of Lucie Castets
+      depth: vote
     sources: [rfi-2024-07-23]
   - date: 2024-07-23
     id: castets-dispute
@@ -134,89 +177,154 @@ events:
       says: the left-wing alliance, the largest bloc, wants Lucie Castets as prime minister, and President Emmanuel Macron refuses because it has no majority
       replaces: left-candidate-dispute
     sources: [europe1-castets, rfi-2024-07-23, meridien-2024-08-26, nouvelles-2024-08-26]
-  - 2024-08-26: Renaissance will not vote for Lucie Castets as prime minister.
-    basis: reported
-    says: would censure a government of the New Popular Front at once
+  - date: 2024-08-26
+    commits:
+      id: epr-refuses-castets
+      by: [epr]
+      refuses: {candidate: [castets], office: prime_minister}
+      basis: reported
+      says: would censure a government of the New Popular Front at once
+      depth: vote
     note: told to the President in the talks of 23 to 26 August; Attal in public at least of one with ministers of LFI
     sources: [meridien-2024-08-26, entrevue-2024-08]
-  - 2024-08-26: MoDem will not vote for Lucie Castets as prime minister.
-    basis: reported
-    says: would censure a government of the New Popular Front at once
+  - date: 2024-08-26
+    commits:
+      id: dem-refuses-castets
+      by: [dem]
+      refuses: {candidate: [castets], office: prime_minister}
+      basis: reported
+      says: would censure a government of the New Popular Front at once
+      depth: vote
     note: told to the President in the talks of 23 to 26 August; Attal in public at least of one with ministers of LFI
     sources: [meridien-2024-08-26, entrevue-2024-08]
-  - 2024-08-26: Horizons will not vote for Lucie Castets as prime minister.
-    basis: reported
-    says: would censure a government of the New Popular Front at once
+  - date: 2024-08-26
+    commits:
+      id: hor-refuses-castets
+      by: [hor]
+      refuses: {candidate: [castets], office: prime_minister}
+      basis: reported
+      says: would censure a government of the New Popular Front at once
+      depth: vote
     note: told to the President in the talks of 23 to 26 August; Attal in public at least of one with ministers of LFI
     sources: [meridien-2024-08-26, entrevue-2024-08]
-  - 2024-08-26: The Republicans will not vote for Lucie Castets as prime minister.
-    basis: reported
-    says: would censure a government of the New Popular Front at once
+  - date: 2024-08-26
+    commits:
+      id: lr-refuses-castets
+      by: [lr]
+      refuses: {candidate: [castets], office: prime_minister}
+      basis: reported
+      says: would censure a government of the New Popular Front at once
+      depth: vote
     sources: [meridien-2024-08-26, entrevue-2024-08]
-  - 2024-08-26: The RN will not vote for Lucie Castets as prime minister.
-    firmness: red line
-    basis: reported
-    says: a danger to public order and to the economy
+  - date: 2024-08-26
+    commits:
+      id: rn-refuses-castets
+      by: [rn]
+      refuses: {candidate: [castets], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: a danger to public order and to the economy
+      depth: vote
     note: Bardella in the garden of the Élysée; Ciotti's group is counted among all those who would censure
     sources: [nouvelles-2024-08-26, meridien-2024-08-26]
-  - 2024-08-26: UDR will not vote for Lucie Castets as prime minister.
-    firmness: red line
-    basis: reported
-    says: a danger to public order and to the economy
+  - date: 2024-08-26
+    commits:
+      id: udr-refuses-castets
+      by: [udr]
+      refuses: {candidate: [castets], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: a danger to public order and to the economy
+      depth: vote
     note: Bardella in the garden of the Élysée; Ciotti's group is counted among all those who would censure
     sources: [nouvelles-2024-08-26, meridien-2024-08-26]
   - date: 2024-08-26
     incident: President Emmanuel Macron ruled out a government of the left-wing New Popular Front, saying that the other parties would topple it at once
     news: true
     sources: [meridien-2024-08-26, nouvelles-2024-08-26]
-  - 2024-08-26: LFI will not vote for any candidate of Renaissance, MoDem, Horizons, the Republicans, LIOT, UDR or the RN as prime minister until 3 October 2024.
-    firmness: red line
-    says: any other name than hers will meet a motion of censure
+  - date: 2024-08-26
+    commits:
+      id: lfi-refuses-epr
+      by: [lfi]
+      refuses: {of: [epr, dem, hor, lr, liot, udr, rn], office: prime_minister}
+      until: 2024-10-03
+      firmness: red line
+      says: any other name than hers will meet a motion of censure
+      depth: vote
     # with hindsight: its refusals of each prime minister that follows are entered under his name
     sources: [economiematin-2024-08-26]
-  - 2024-09-05: The president appointed Michel Barnier prime minister.
-    of: lr
+  - date: 2024-09-05
+    act: {step: appointment, whom: barnier, choice: appoints, of: lr}
     note: sixty days after the election
     sources: [elysee-2024-09-05, europe1-2024-09-05]
-  - 2024-09-05: Lucie Castets no longer stands.
+  - date: 2024-09-05
+    withdraws: {candidate: castets, step: appointment}
     confidence: low
     note: our reading, that with somebody else appointed the proposal of July is settled
     # with hindsight: the left went on naming her for a while
     sources: [europe1-bardella]
-  - 2024-09-05: The RN and UDR will not vote against Michel Barnier (preference).
-    says: will judge his statement of general policy on its merits
+  - date: 2024-09-05
+    commits:
+      id: rn-tolerates-barnier
+      by: [rn, udr]
+      tolerates: {candidate: [barnier]}
+      firmness: preference
+      says: will judge his statement of general policy on its merits
     note: "no censure for a start; Bardella calls him a prime minister under surveillance. Of Ciotti's group it is our reading"
     sources: [publicsenat-2024-09-05, europe1-bardella]
   - date: 2024-09-05
     settles: castets-dispute
     note: somebody else is appointed
     sources: [elysee-2024-09-05, europe1-2024-09-05]
-  - 2024-09-21: The president appointed the ministers; cabinet of Renaissance, MoDem, Horizons and the Republicans.
+  - date: 2024-09-21
+    act: {step: ministers, cabinet: [epr, dem, hor, lr]}
     note: "39 members, 18 of the former majority and 10 of the Republicans; one minister is from LIOT. The Socialists had refused to take part"
     sources: [elysee-2024-09-21, adiac-2024-09-23, rtl-2024-09-20]
-  - 2024-10-04: LFI will not vote for Michel Barnier as prime minister.
-    says: signs a motion of censure
+  - date: 2024-10-04
+    commits:
+      id: lfi-refuses-barnier
+      by: [lfi]
+      refuses: {candidate: [barnier], office: prime_minister}
+      says: signs a motion of censure
+      depth: vote
     note: moved by 192 members of the four groups of the left
     sources: [an-register]
-  - 2024-10-04: The Socialists will not vote for Michel Barnier as prime minister.
-    says: signs a motion of censure
+  - date: 2024-10-04
+    commits:
+      id: soc-refuses-barnier
+      by: [soc]
+      refuses: {candidate: [barnier], office: prime_minister}
+      says: signs a motion of censure
+      depth: vote
     note: moved by 192 members of the four groups of the left
     sources: [an-register]
-  - 2024-10-04: The Ecologists will not vote for Michel Barnier as prime minister.
-    says: signs a motion of censure
+  - date: 2024-10-04
+    commits:
+      id: eco-refuses-barnier
+      by: [eco]
+      refuses: {candidate: [barnier], office: prime_minister}
+      says: signs a motion of censure
+      depth: vote
     note: moved by 192 members of the four groups of the left
     sources: [an-register]
-  - 2024-10-04: The Communists will not vote for Michel Barnier as prime minister.
-    says: signs a motion of censure
+  - date: 2024-10-04
+    commits:
+      id: gdr-refuses-barnier
+      by: [gdr]
+      refuses: {candidate: [barnier], office: prime_minister}
+      says: signs a motion of censure
+      depth: vote
     note: moved by 192 members of the four groups of the left
     sources: [an-register]
-  - 2024-10-04: The motion of censure is called for 8 October 2024.
+  - date: 2024-10-04
+    calls: {step: motions.censure, sitting: 2024-10-08}
     sources: [an-register]
   - date: 2024-10-08
     seats: {epr: -4, rn: -1, hor: 2, liot: 1, ni: 1, vacant: 1}
     note: the groups as the Assembly counts them at this vote; ministers had left their seats to their substitutes
     sources: [an-scrutin-1]
-  - 2024-10-08: France's parliament failed to bring down the government (197 in favour).
+  - date: 2024-10-08
+    ballot: {step: motions.censure, in_favour: 197, outcome: failed}
     note: 289 were needed. Only votes in favour are counted; the RN does not vote
     sources: [an-scrutin-1]
   - date: 2024-12-02
@@ -225,25 +333,38 @@ events:
     note: art. 49(3)
     news: true
     sources: [lemonde-2024-12-02]
-  - 2024-12-02: The RN and UDR's tolerance of Michel Barnier ends.
+  - date: 2024-12-02
+    lifts: {id: rn-tolerates-barnier}
     sources: [lemonde-2024-12-02]
-  - 2024-12-02: The RN will not vote for Michel Barnier as prime minister.
-    firmness: red line
-    says: votes for every motion of censure, wherever it comes from
+  - date: 2024-12-02
+    commits:
+      id: rn-refuses-barnier
+      by: [rn]
+      refuses: {candidate: [barnier], office: prime_minister}
+      firmness: red line
+      says: votes for every motion of censure, wherever it comes from
+      depth: vote
     note: Le Pen; Ciotti's group signs the motion with hers
     sources: [lemonde-2024-12-02, juubal-2024-12-02, an-adoption]
-  - 2024-12-02: UDR will not vote for Michel Barnier as prime minister.
-    firmness: red line
-    says: votes for every motion of censure, wherever it comes from
+  - date: 2024-12-02
+    commits:
+      id: udr-refuses-barnier
+      by: [udr]
+      refuses: {candidate: [barnier], office: prime_minister}
+      firmness: red line
+      says: votes for every motion of censure, wherever it comes from
+      depth: vote
     note: Le Pen; Ciotti's group signs the motion with hers
     sources: [lemonde-2024-12-02, juubal-2024-12-02, an-adoption]
-  - 2024-12-02: The motion of censure is called for 4 December 2024.
+  - date: 2024-12-02
+    calls: {step: motions.censure, sitting: 2024-12-04}
     sources: [lemonde-2024-12-02]
   - date: 2024-12-02
     seats: {epr: -2, lfi: -1, rn: -1, hor: 1, liot: 1, vacant: 2}
     note: the groups as the Assembly counts them from this day; 574 seats are filled, so 288 votes are needed
     sources: [an-scrutin-519]
-  - 2024-12-04: France's parliament brought down the government (331 in favour).
+  - date: 2024-12-04
+    ballot: {step: motions.censure, in_favour: 331, outcome: passed}
     note: "the left's motion; RN 123, LFI 71, Socialists 65, Ecologists 38, Communists 16, UDR 16, one of LIOT and one without a group. The first government to fall so since 1962, and the first ever over a text"
     sources: [an-scrutin-519, an-adoption]
   - date: 2024-12-09
@@ -259,8 +380,8 @@ events:
     news: true
     confidence: medium
     sources: [bfmtv-2024-12-10]
-  - 2024-12-13: The president appointed François Bayrou prime minister.
-    of: dem
+  - date: 2024-12-13
+    act: {step: appointment, whom: bayrou, choice: appoints, of: dem}
     sources: [elysee-2024-12-13]
   - date: 2024-12-13
     settles: successor-dispute
@@ -272,86 +393,131 @@ events:
     note: by-election in the Ardennes
     confidence: medium
     sources: [an-scrutin-526]
-  - 2024-12-23: The president appointed the ministers; cabinet of Renaissance, MoDem, Horizons and the Republicans.
+  - date: 2024-12-23
+    act: {step: ministers, cabinet: [epr, dem, hor, lr]}
     note: with two former prime ministers, Borne and Valls
     sources: [elysee-2024-12-23, irna-2024-12-23]
-  - 2024-12-24: The RN will not vote against François Bayrou (preference).
-    basis: reported
-    says: no censure for a start
+  - date: 2024-12-24
+    commits:
+      id: rn-tolerates-bayrou
+      by: [rn]
+      tolerates: {candidate: [bayrou]}
+      firmness: preference
+      basis: reported
+      says: no censure for a start
     sources: [upday-2024-12-24]
-  - 2024-12-24: LFI will not vote for François Bayrou as prime minister.
-    firmness: red line
-    basis: reported
-    says: has announced a motion of censure
+  - date: 2024-12-24
+    commits:
+      id: lfi-refuses-bayrou
+      by: [lfi]
+      refuses: {candidate: [bayrou], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: has announced a motion of censure
+      depth: vote
     sources: [upday-2024-12-24]
-  - 2025-01-14: The Ecologists will not vote for François Bayrou as prime minister.
-    says: will vote for censure
+  - date: 2025-01-14
+    commits:
+      id: eco-refuses-bayrou
+      by: [eco]
+      refuses: {candidate: [bayrou], office: prime_minister}
+      says: will vote for censure
+      depth: vote
     note: after his statement of general policy; of the Communists it is our reading
     # with hindsight: after his statement of general policy; of the Communists it is our reading of how they vote two days later and in February
     confidence: medium
     sources: [bfm-2025-01-14, bfm-2025-01-16]
-  - 2025-01-14: The Communists will not vote for François Bayrou as prime minister.
-    says: will vote for censure
+  - date: 2025-01-14
+    commits:
+      id: gdr-refuses-bayrou
+      by: [gdr]
+      refuses: {candidate: [bayrou], office: prime_minister}
+      says: will vote for censure
+      depth: vote
     note: after his statement of general policy; of the Communists it is our reading
     # with hindsight: after his statement of general policy; of the Communists it is our reading of how they vote two days later and in February
     confidence: medium
     sources: [bfm-2025-01-14, bfm-2025-01-16]
-  - 2025-01-14: The motion of censure is called for 16 January 2025.
+  - date: 2025-01-14
+    calls: {step: motions.censure, sitting: 2025-01-16}
     sources: [an-register]
-  - 2025-01-16: The Socialists will not vote against François Bayrou until 16 February 2025.
-    says: will not vote for censure
+  - date: 2025-01-16
+    commits:
+      id: soc-tolerates-bayrou
+      by: [soc]
+      tolerates: {candidate: [bayrou]}
+      until: 2025-02-16
+      says: will not vote for censure
     note: the party's board, by 53 to 10, after a letter with concessions on pensions and teachers
     # with hindsight: repeated on 3 February for the budget, by 59 to 4
     sources: [linternaute-2025-01-16, bfm-2025-01-16, moneyradar-2025-02-03]
-  - 2025-01-16: France's parliament failed to bring down the government (131 in favour).
+  - date: 2025-01-16
+    ballot: {step: motions.censure, in_favour: 131, outcome: failed}
     note: moved by LFI; 288 were needed. Eight Socialists vote for it
     sources: [an-scrutin-526]
   # The groups as the Assembly counts them at the votes of 5 February
   - date: 2025-02-03
     seats: {epr: 2, hor: -1, vacant: -1}
     sources: [an-scrutin-693]
-  - 2025-02-05: France's parliament failed to bring down the government (128 in favour).
+  - date: 2025-02-05
+    ballot: {step: motions.censure, in_favour: 128, outcome: failed}
     note: on the budget for 2025, which is thereby passed; 289 were needed
     sources: [an-scrutin-693]
-  - 2025-02-05: France's parliament failed to bring down the government (122 in favour).
+  - date: 2025-02-05
+    ballot: {step: motions.censure, in_favour: 122, outcome: failed}
     note: on the first part of the budget of social security
     # with hindsight: two more motions on it fail with 115 on 10 February and 121 on the 12th
     sources: [an-scrutin-694, an-scrutin-739, an-scrutin-791]
-  - 2025-02-19: France's parliament failed to bring down the government (181 in favour).
+  - date: 2025-02-19
+    ballot: {step: motions.censure, in_favour: 181, outcome: failed}
     note: moved by the Socialists, over the Prime Minister's words on immigration
     sources: [an-scrutin-842, infodujour-2025-02-03]
   - date: 2025-07-01
     seats: {rn: -1, epr: -2, lr: 2, hor: 1, ni: 1, vacant: -1}
     note: the groups as the Assembly counts them at this vote; all 577 seats are filled. A motion of LFI had failed with 116 on 4 June
     sources: [an-scrutin-2876, an-scrutin-2222]
-  - 2025-07-01: France's parliament failed to bring down the government (189 in favour).
+  - date: 2025-07-01
+    ballot: {step: motions.censure, in_favour: 189, outcome: failed}
     note: moved by the Socialists after the talks on pensions had failed; the RN does not join
     sources: [an-scrutin-2876]
-  - 2025-08-25: The motion of confidence is called for 8 September 2025.
+  - date: 2025-08-25
+    calls: {step: motions.confidence, sitting: 2025-09-08}
     known_why: announced to the press that afternoon
     note: Bayrou announces a vote of confidence on the state of the public finances
     sources: [france24-2025-08-25]
-  - 2025-08-25: The RN's tolerance of François Bayrou ends.
+  - date: 2025-08-25
+    lifts: {id: rn-tolerates-bayrou}
     sources: [france24-2025-08-25]
-  - 2025-08-25: The Socialists will not vote for François Bayrou as prime minister.
-    firmness: red line
-    says: will not vote for confidence
+  - date: 2025-08-25
+    commits:
+      id: soc-refuses-bayrou
+      by: [soc]
+      refuses: {candidate: [bayrou], office: prime_minister}
+      firmness: red line
+      says: will not vote for confidence
+      depth: vote
     note: "Faure: unimaginable that the Socialists would; Bardella: obviously against. LFI, Ecologists and Communists had refused him before"
     sources: [france24-2025-08-25]
-  - 2025-08-25: The RN will not vote for François Bayrou as prime minister.
-    firmness: red line
-    says: will not vote for confidence
+  - date: 2025-08-25
+    commits:
+      id: rn-refuses-bayrou
+      by: [rn]
+      refuses: {candidate: [bayrou], office: prime_minister}
+      firmness: red line
+      says: will not vote for confidence
+      depth: vote
     note: "Faure: unimaginable that the Socialists would; Bardella: obviously against"
     sources: [france24-2025-08-25]
   - date: 2025-09-08
     seats: {epr: -2, udr: -1, vacant: 3}
     note: the groups as the Assembly counts them at this vote
     sources: [an-scrutin-3054]
-  - 2025-09-08: France's parliament failed to back the government (194 in favour, 364 against, 15 abstaining).
+  - date: 2025-09-08
+    ballot: {step: motions.confidence, in_favour: 194, against: 364, abstaining: 15, outcome: failed}
     note: "the first of 42 such votes since 1958 to be lost. Of the Republicans 27 are in favour, 13 against and 9 abstain"
     sources: [an-scrutin-3054, an-confidence]
-  - 2025-09-09: The president appointed Sébastien Lecornu prime minister.
-    of: epr
+  - date: 2025-09-09
+    act: {step: appointment, whom: lecornu, choice: appoints, of: epr}
     sources: [elysee-2025-09-09]
   - date: 2025-09-09
     incident: President Emmanuel Macron told Sébastien Lecornu to consult the parties on a budget before proposing any ministers
@@ -376,11 +542,13 @@ events:
     news: true
     confidence: medium
     sources: [dakaractu-2025-09-26]
-  - 2025-10-05: The president appointed the ministers; cabinet of Renaissance, MoDem, Horizons and the Republicans.
+  - date: 2025-10-05
+    act: {step: ministers, cabinet: [epr, dem, hor, lr]}
     known_why: announced by the Élysée that evening
     note: two hours later Retailleau, leader of the Republicans and again minister of the interior, says that it is not the break that was promised
     sources: [elysee-2025-10-05, boursorama-2025-10-05]
-  - 2025-10-06: Sébastien Lecornu resigns.
+  - date: 2025-10-06
+    resigns: {who: lecornu, offices: {prime_minister: vacant}}
     known_why: announced by the Élysée that morning
     note: Lecornu resigns fourteen hours after naming his ministers, before the Republicans have decided whether to leave
     sources: [elysee-2025-10-06, linternaute-2025-10-06]
@@ -396,41 +564,77 @@ events:
       about: the line-up of the cabinet
       says: Sébastien Lecornu has resigned hours after naming a cabinet that his conservative allies, the Republicans, say is not the promised break with the past
     sources: [linternaute-2025-10-06, boursorama-2025-10-05]
-  - 2025-10-10: The president appointed Sébastien Lecornu prime minister.
-    of: epr
+  - date: 2025-10-10
+    act: {step: appointment, whom: lecornu, choice: appoints, of: epr}
     sources: [elysee-2025-10-10]
   - date: 2025-10-10
     settles: line-up-dispute
     note: Lecornu is appointed again
     confidence: medium
     sources: [elysee-2025-10-10]
-  - 2025-10-11: The Republicans will not vote against Sébastien Lecornu.
-    says: support text by text, and no part in the government
+  - date: 2025-10-11
+    commits:
+      id: lr-tolerates-lecornu
+      by: [lr]
+      tolerates: {candidate: [lecornu]}
+      says: support text by text, and no part in the government
     note: "its general secretary: we do not want to make this government fall or to censure it"
     sources: [lcp-2025-10-11, blick-2025-10-11]
-  - 2025-10-12: The president appointed the ministers; cabinet of Renaissance, MoDem and Horizons, supported by the Republicans.
+  - date: 2025-10-12
+    act: {step: ministers, cabinet: [epr, dem, hor], support: [lr]}
     note: some Republicans join against their party's decision
     confidence: medium
     sources: [elysee-2025-10-12, lcp-2025-10-11]
-  - 2025-10-13: LFI will not vote for Sébastien Lecornu as prime minister.
-    says: moves or supports a motion of censure
+  - date: 2025-10-13
+    commits:
+      id: lfi-refuses-lecornu
+      by: [lfi]
+      refuses: {candidate: [lecornu], office: prime_minister}
+      says: moves or supports a motion of censure
+      depth: vote
     sources: [an-register, mag42-2025-10]
-  - 2025-10-13: The Ecologists will not vote for Sébastien Lecornu as prime minister.
-    says: moves or supports a motion of censure
+  - date: 2025-10-13
+    commits:
+      id: eco-refuses-lecornu
+      by: [eco]
+      refuses: {candidate: [lecornu], office: prime_minister}
+      says: moves or supports a motion of censure
+      depth: vote
     sources: [an-register, mag42-2025-10]
-  - 2025-10-13: The Communists will not vote for Sébastien Lecornu as prime minister.
-    says: moves or supports a motion of censure
+  - date: 2025-10-13
+    commits:
+      id: gdr-refuses-lecornu
+      by: [gdr]
+      refuses: {candidate: [lecornu], office: prime_minister}
+      says: moves or supports a motion of censure
+      depth: vote
     sources: [an-register, mag42-2025-10]
-  - 2025-10-13: The RN will not vote for Sébastien Lecornu as prime minister.
-    says: moves or supports a motion of censure
+  - date: 2025-10-13
+    commits:
+      id: rn-refuses-lecornu
+      by: [rn]
+      refuses: {candidate: [lecornu], office: prime_minister}
+      says: moves or supports a motion of censure
+      depth: vote
     sources: [an-register, mag42-2025-10]
-  - 2025-10-13: UDR will not vote for Sébastien Lecornu as prime minister.
-    says: moves or supports a motion of censure
+  - date: 2025-10-13
+    commits:
+      id: udr-refuses-lecornu
+      by: [udr]
+      refuses: {candidate: [lecornu], office: prime_minister}
+      says: moves or supports a motion of censure
+      depth: vote
     sources: [an-register, mag42-2025-10]
-  - 2025-10-13: The motion of censure is called for 16 October 2025.
+  - date: 2025-10-13
+    calls: {step: motions.censure, sitting: 2025-10-16}
     sources: [an-register]
-  - 2025-10-14: The Socialists will not vote against Sébastien Lecornu until 31 December 2025.
-    says: will not vote for censure
+  - date: 2025-10-14
+    commits:
+      id: soc-tolerates-lecornu
+      by: [soc]
+      tolerates: {candidate: [lecornu]}
+      until: 2025-12-31
+      says: will not vote for censure
     known_why: said in the Assembly that afternoon
     note: he had promised to suspend the pension reform until the next presidential election, and to do without art. 49(3)
     # with hindsight: No suspension, no government, Vallaud adds the next day
@@ -442,10 +646,12 @@ events:
     seats: {epr: 1, soc: 3, lr: 1, udr: 1, liot: -1, ni: -2, vacant: -3}
     note: the groups as the Assembly counts them from this day
     sources: [an-scrutin-3058]
-  - 2025-10-16: France's parliament failed to bring down the government (271 in favour).
+  - date: 2025-10-16
+    ballot: {step: motions.censure, in_favour: 271, outcome: failed}
     note: "LFI's motion, 18 short. With the votes of the RN and UDR; seven Socialists vote against their party's decision"
     sources: [an-scrutin-3058]
-  - 2025-10-16: France's parliament failed to bring down the government (144 in favour).
+  - date: 2025-10-16
+    ballot: {step: motions.censure, in_favour: 144, outcome: failed}
     note: the motion of the RN; nobody on the left votes for it
     sources: [an-scrutin-3059]
   - date: 2025-11-13
@@ -457,9 +663,11 @@ events:
     note: without art. 49(3); the Socialists vote for it
     news: true
     sources: [liberation-2025-12-16, bluewin-2025-12-16]
-  - 2026-01-12: The motion of censure is called for 14 January 2026.
+  - date: 2026-01-12
+    calls: {step: motions.censure, sitting: 2026-01-14}
     sources: [an-register]
-  - 2026-01-14: France's parliament failed to bring down the government (256 in favour).
+  - date: 2026-01-14
+    ballot: {step: motions.censure, in_favour: 256, outcome: failed}
     note: moved by LFI over the trade agreement with Mercosur; 288 were needed. That of the RN gets 142
     sources: [an-register, porteedevue-2026-01]
   - date: 2026-01-20
@@ -467,14 +675,21 @@ events:
     note: art. 49(3)
     news: true
     sources: [boursorama-2026-01-19, atlasinfo-2026-01-21]
-  - 2026-01-20: The Socialists will not vote against Sébastien Lecornu until 28 February 2026.
-    says: we will not censure the government
+  - date: 2026-01-20
+    commits:
+      id: soc-tolerates-lecornu-2
+      by: [soc]
+      tolerates: {candidate: [lecornu]}
+      until: 2026-02-28
+      says: we will not censure the government
     note: Faure on the radio that morning
     # with hindsight: the same for the motions of 25 February
     sources: [atlasinfo-2026-01-21, mag42-2026-01, boursorama-2026-02-25]
-  - 2026-01-20: The motion of censure is called for 23 January 2026.
+  - date: 2026-01-20
+    calls: {step: motions.censure, sitting: 2026-01-23}
     sources: [linternaute-2026-01-20]
-  - 2026-01-23: France's parliament failed to bring down the government (269 in favour).
+  - date: 2026-01-23
+    ballot: {step: motions.censure, in_favour: 269, outcome: failed}
     note: on the revenue side of the budget, by LFI, Ecologists and Communists; 288 were needed. That of the RN gets 142
     sources: [kaweru-2026-01-23]
   - date: 2026-01-25
@@ -482,7 +697,8 @@ events:
     confidence: medium
     note: by-election in the Loiret; from here on 289 votes are needed again
     sources: [populaction-2026, yenisafak-2026-01-27]
-  - 2026-01-27: France's parliament failed to bring down the government (267 in favour).
+  - date: 2026-01-27
+    ballot: {step: motions.censure, in_favour: 267, outcome: failed}
     note: on the spending side; that of the RN gets 140
     sources: [yenisafak-2026-01-27]
   - date: 2026-02-01
@@ -490,7 +706,8 @@ events:
     confidence: medium
     note: by-election in Haute-Savoie, where the candidate of the UDR had led a week before
     sources: [trendxday-2026-01-25]
-  - 2026-02-02: France's parliament failed to bring down the government (260 in favour).
+  - date: 2026-02-02
+    ballot: {step: motions.censure, in_favour: 260, outcome: failed}
     note: on the whole budget for 2026, which is thereby law; that of the RN gets 135
     sources: [france24-2026-02-02, liberation-2026-02-02]
   - date: {used: 2026-02-25, why: agencies and newspapers of that evening, others: [{value: 2026-02-26, sources: [an-register]}]}

@@ -27,44 +27,63 @@ people:
   schulz: {name: Martin Schulz, pronoun: he, party: spd}
   schaeuble: {name: Wolfgang Schäuble, pronoun: he, aliases: [Wolfgang Schaeuble], party: cdu}
 events:
-  - 2017-09-24: 'The CDU/CSU will act as one: the CDU and the CSU.'
-    basis: reported
+  - date: 2017-09-24
+    commits: {id: union-together-cdu, by: [union], together: [cdu, csu], basis: reported}
     note: CDU and CSU sit as one group
     sources: [zeit-2018-06-14, finanzen-2017-09-27]
     known_why: so since 1949
-  - 2017-09-24: Angela Merkel is put forward by the CDU and the CSU for the election of a chancellor.
+  - date: 2017-09-24
+    nominates: {candidate: merkel, by: [cdu, csu], step: first_phase}
     known_why: named before the election
     sources: [sueddeutsche-chronik]
-  - 2017-09-24: The SPD will stay in opposition and vote against the government.
-    id: spd-opposition
-    firmness: red line
-    says: the voters have told us to be the opposition
+  - date: 2017-09-24
+    commits:
+      id: spd-opposition
+      by: [spd]
+      opposition: against
+      firmness: red line
+      says: the voters have told us to be the opposition
     note: on election night
     # with hindsight: on the 25th Schulz rules out being a minister under Merkel
     known_why: said on television that evening; the account read is later
     sources: [bild-2018-03, sueddeutsche-chronik]
-  - 2017-09-24: The CDU will not support a government that relies on the AfD or the Left.
-    firmness: red line
-    says: no cooperation of any kind with Left or AfD is thinkable
+  - date: 2017-09-24
+    commits:
+      id: cdu-not-relying-on-afd
+      by: [cdu]
+      not_relying_on: [afd, linke]
+      firmness: red line
+      says: no cooperation of any kind with Left or AfD is thinkable
     note: said several times in the campaign
     known_why: said in the campaign
     sources: [rp-2017-08, news-at-2017-09]
-  - 2017-09-24: The CSU will not support a government that relies on the AfD or the Left.
-    firmness: red line
-    basis: reported
+  - date: 2017-09-24
+    commits: {id: csu-not-relying-on-afd, by: [csu], not_relying_on: [afd, linke], firmness: red line, basis: reported}
     note: said by Merkel for both parties
     known_why: said in the campaign
     sources: [news-at-2017-09]
-  - 2017-09-27: Wolfgang Schäuble is put forward by the CDU and the CSU for the election of a speaker.
+  - date: 2017-09-27
+    nominates: {candidate: schaeuble, by: [cdu, csu], step: speaker}
     # with hindsight: formally on 17 October, without a vote against
     sources: [finanzen-2017-09-27, vn-2017-10-17]
-  - 2017-09-27: The SPD will vote for Wolfgang Schäuble as speaker.
-    basis: reported
+  - date: 2017-09-27
+    commits:
+      id: spd-backs-schaeuble
+      by: [spd]
+      backs: {candidate: [schaeuble], office: speaker}
+      basis: reported
+      depth: vote
     sources: [finanzen-2017-09-27, deutschlandfunk-2017-10-17]
-  - 2017-09-27: The FDP will vote for Wolfgang Schäuble as speaker.
-    basis: reported
+  - date: 2017-09-27
+    commits:
+      id: fdp-backs-schaeuble
+      by: [fdp]
+      backs: {candidate: [schaeuble], office: speaker}
+      basis: reported
+      depth: vote
     sources: [finanzen-2017-09-27, deutschlandfunk-2017-10-17]
-  - 2017-10-17: The election of a speaker is called for 24 October 2017.
+  - date: 2017-10-17
+    calls: {step: speaker, sitting: 2017-10-24}
     note: the first sitting of the new house
     sources: [deutschlandfunk-2017-10-17]
   - date: 2017-10-18
@@ -75,30 +94,36 @@ events:
     incident: the talks of CDU, CSU, FDP and Greens go on in the evening of the first sitting; the four have 393 seats
     note: full rounds since 20 October
     sources: [deutschland-de-2017-10-24, heute-2017-10]
-  - 2017-10-24: Germany's parliament elected Wolfgang Schäuble speaker (501 in favour, 173 against, 30 abstaining, 1 invalid).
-    ballot: first
+  - date: 2017-10-24
+    ballot:
+      step: speaker
+      candidate: schaeuble
+      elected: schaeuble
+      in_favour: 501
+      against: 173
+      abstaining: 30
+      invalid: 1
+      outcome: passed
+      ballot: first
     note: 705 papers; the only candidate; the thirtieth day after the election
     sources: [zeit-2017-10-24, deutschlandfunk-2017-10-24]
-  - 2017-10-24: The FDP will take no part in a government with the AfD.
-    basis: inferred
+  - date: 2017-10-24
+    commits: {id: fdp-never-with-afd, by: [fdp], never_with: [afd], basis: inferred}
     confidence: low
     note: our reading; politicians of all other groups mean to vote down the AfD's candidate for deputy speaker that day
     sources: [spiegel-2017-10-24]
-  - 2017-10-24: The Greens will take no part in a government with the AfD.
-    firmness: red line
-    basis: inferred
+  - date: 2017-10-24
+    commits: {id: gruene-never-with-afd, by: [gruene], never_with: [afd], firmness: red line, basis: inferred}
     confidence: low
     note: our reading, as for the FDP
     sources: [spiegel-2017-10-24]
-  - 2017-10-24: The SPD will take no part in a government with the AfD.
-    firmness: red line
-    basis: inferred
+  - date: 2017-10-24
+    commits: {id: spd-never-with-afd, by: [spd], never_with: [afd], firmness: red line, basis: inferred}
     confidence: low
     note: our reading, as for the FDP
     sources: [spiegel-2017-10-24]
-  - 2017-10-24: The Left will take no part in a government with the AfD.
-    firmness: red line
-    basis: inferred
+  - date: 2017-10-24
+    commits: {id: linke-never-with-afd, by: [linke], never_with: [afd], firmness: red line, basis: inferred}
     confidence: low
     note: our reading, as for the FDP
     sources: [spiegel-2017-10-24]
@@ -110,10 +135,13 @@ events:
       about: refugees and climate policy
       says: the Greens want refugees' families admitted and coal plants closed, while the CDU/CSU and the FDP want tighter migration limits and slower closures
     sources: [tagesspiegel-jamaica, welt-jamaica]
-  - 2017-11-19: The FDP will stay in opposition and vote against the government.
-    id: fdp-walks-out
-    firmness: red line
-    says: better not to govern than to govern wrongly
+  - date: 2017-11-19
+    commits:
+      id: fdp-walks-out
+      by: [fdp]
+      opposition: against
+      firmness: red line
+      says: better not to govern than to govern wrongly
     known: 2017-11-20
     known_why: said to the press in the night of the 19th to the 20th; the accounts read are later
     sources: [swr-2021-12, bild-2018-03]
@@ -135,7 +163,8 @@ events:
     incident: an SPD congress allowed open-ended talks with the CDU/CSU
     news: true
     sources: [vorwaerts-2017-12-15, sueddeutsche-chronik]
-  - 2017-12-15: The SPD will now stay in opposition and vote against the government (preference).
+  - date: 2017-12-15
+    changes: {id: spd-opposition, opposition: against, firmness: preference}
     known_why: decided and announced that day; the report read is of the following days
     note: its executive agrees to talks that leave the result open
     sources: [tt-2017-12]
@@ -170,7 +199,8 @@ events:
       says: the SPD's leaders have an outline deal with the CDU/CSU, but a congress of their divided party must approve formal coalition talks
       replaces: soundings-dispute
     sources: [rheinzeitung-2018-01, zeit-2017-12-20]
-  - 2018-01-21: The SPD's stand in opposition ends.
+  - date: 2018-01-21
+    lifts: {id: spd-opposition}
     note: "the congress in Bonn agrees to coalition talks, by 56.4 per cent of 642 votes"
     sources: [nwz-2018-01]
     known_why: voted in public that day
@@ -208,31 +238,57 @@ events:
       says: the SPD's members are to decide on the coalition agreement, which its leaders recommend and the head of its youth wing campaigns against
     confidence: medium
     sources: [zdf-timetable]
-  - 2018-03-04: The SPD will vote for Angela Merkel as chancellor.
-    says: the SPD will join the next government
+  - date: 2018-03-04
+    commits:
+      id: spd-backs-merkel
+      by: [spd]
+      backs: {candidate: [merkel], office: chancellor}
+      says: the SPD will join the next government
+      depth: vote
     note: "66.02 per cent of the members who voted; the vote binds the party"
     sources: [morgenpost-2018-03-04, kurier-2018-03-04]
-  - 2018-03-04: The CDU will vote for Angela Merkel as chancellor.
-    basis: inferred
+  - date: 2018-03-04
+    commits:
+      id: cdu-backs-merkel
+      by: [cdu]
+      backs: {candidate: [merkel], office: chancellor}
+      basis: inferred
+      depth: vote
     note: its own leader; a congress of the party had approved the agreement before
     sources: [su-re-2018-03, kurier-2018-03-04]
-  - 2018-03-04: The CSU will vote for Angela Merkel as chancellor.
-    basis: inferred
+  - date: 2018-03-04
+    commits:
+      id: csu-backs-merkel
+      by: [csu]
+      backs: {candidate: [merkel], office: chancellor}
+      basis: inferred
+      depth: vote
     note: partner in the agreement
     sources: [kurier-2018-03-04]
-  - 2018-03-04: The election of a chancellor is called for 14 March 2018, with Angela Merkel as the candidate.
+  - date: 2018-03-04
+    calls: {step: first_phase, sitting: 2018-03-14, candidate: merkel}
     sources: [journal21-2018-03-04]
     known_why: told with the result of the vote
   - date: 2018-03-04
     settles: members-dispute
     sources: [morgenpost-2018-03-04]
-  - 2018-03-05: The president nominated Angela Merkel as chancellor.
-    of: cdu
+  - date: 2018-03-05
+    act: {step: proposal, whom: merkel, of: cdu}
     sources: [demokratie-spiegel-2018-03-14]
-  - 2018-03-12: The CDU, the CSU and the SPD sign a deal to govern under Angela Merkel.
+  - date: 2018-03-12
+    agreement: {parties: [cdu, csu, spd], under: merkel}
     note: the text of early February, signed on the Monday before the vote
     sources: [finanznachrichten-2018-03-12]
-  - 2018-03-14: Germany's parliament elected Angela Merkel chancellor (364 in favour, 315 against, 9 abstaining, 4 invalid).
+  - date: 2018-03-14
+    ballot:
+      step: first_phase
+      candidate: merkel
+      elected: merkel
+      in_favour: 364
+      against: 315
+      abstaining: 9
+      invalid: 4
+      outcome: passed
     note: 692 papers; 35 fewer than the 399 members of CDU, CSU and SPD, and nine more than needed
     sources: [rp-2018-03-14, finanznachrichten-2018-03-14]
   - date: 2018-03-14

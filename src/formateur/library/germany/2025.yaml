@@ -27,50 +27,60 @@ people:
   merz: {}
   kloeckner: {name: Julia Klöckner, pronoun: she, aliases: [Julia Kloeckner], party: cdu}
 events:
-  - 2025-02-23: 'The CDU/CSU will act as one: the CDU and the CSU.'
-    says: go on as one group
+  - date: 2025-02-23
+    commits: {id: union-together-cdu, by: [union], together: [cdu, csu], says: go on as one group}
     # with hindsight: the agreement is renewed by the 208 members on the 25th
     sources: [extremnews-2025-02-25, nordbayern-2025-02-25]
     known_why: so since 1949
-  - 2025-02-23: Friedrich Merz is put forward by the CDU and the CSU for the election of a chancellor.
+  - date: 2025-02-23
+    nominates: {candidate: merz, by: [cdu, csu], step: first_phase}
     note: named by both parties in September 2024
     known_why: named before the election
     sources: [bundestag-2025-05-06]
-  - 2025-02-23: The CDU will not support a government that relies on the AfD.
-    firmness: red line
-    says: no working together, no toleration, no minority government
+  - date: 2025-02-23
+    commits:
+      id: cdu-not-relying-on-afd
+      by: [cdu]
+      not_relying_on: [afd]
+      firmness: red line
+      says: no working together, no toleration, no minority government
     note: party congress of 3 February; at the end of the campaign and on election night Merz rules out talks and a share in government as well
     known_why: "said at the party congress of 3 February 2025"
     sources: [tagesschau-2025-02-03, rundschau-2025-02, t-online-2025-02-23]
-  - 2025-02-23: The CSU will not support a government that relies on the AfD.
-    firmness: red line
-    says: no, no, no to any form of working with the AfD
+  - date: 2025-02-23
+    commits:
+      id: csu-not-relying-on-afd
+      by: [csu]
+      not_relying_on: [afd]
+      firmness: red line
+      says: no, no, no to any form of working with the AfD
     note: Söder, at the same congress; every other party in the house rules the AfD out
     known_why: "said at the party congress of 3 February 2025"
     sources: [tagesschau-2025-02-03, rundschau-2025-02]
-  - 2025-02-23: The SPD will take no part in a government with the AfD.
-    firmness: red line
-    basis: reported
+  - date: 2025-02-23
+    commits: {id: spd-never-with-afd, by: [spd], never_with: [afd], firmness: red line, basis: reported}
     known_why: "said in the campaign, and reported in February 2025"
     sources: [rundschau-2025-02]
-  - 2025-02-23: The Greens will take no part in a government with the AfD.
-    firmness: red line
-    basis: reported
+  - date: 2025-02-23
+    commits: {id: gruene-never-with-afd, by: [gruene], never_with: [afd], firmness: red line, basis: reported}
     known_why: "said in the campaign, and reported in February 2025"
     sources: [rundschau-2025-02]
-  - 2025-02-23: The Left will take no part in a government with the AfD.
-    firmness: red line
-    basis: reported
+  - date: 2025-02-23
+    commits: {id: linke-never-with-afd, by: [linke], never_with: [afd], firmness: red line, basis: reported}
     known_why: "said in the campaign, and reported in February 2025"
     sources: [rundschau-2025-02]
-  - 2025-02-23: The CDU will not support a government that relies on the Left.
-    firmness: red line
-    says: the party congress has ruled out working with AfD and Left
+  - date: 2025-02-23
+    commits:
+      id: cdu-not-relying-on-linke
+      by: [cdu]
+      not_relying_on: [linke]
+      firmness: red line
+      says: the party congress has ruled out working with AfD and Left
     note: a resolution of 2018, affirmed by Merz in 2024 and in the campaign
     known_why: "resolved in 2018, and affirmed in May 2024"
     sources: [br-2024-05, rundschau-2025-02]
-  - 2025-02-23: The CSU will sit in no cabinet with the Greens.
-    basis: reported
+  - date: 2025-02-23
+    commits: {id: csu-never-with-gruene, by: [csu], never_with: [gruene], cabinet_only: true, basis: reported}
     note: Söder had announced a veto several times
     known_why: "said in the campaign, and reported in February 2025"
     sources: [rundschau-2025-02]
@@ -78,9 +88,11 @@ events:
     talks: {parties: [union, spd], do: begin}
     note: soundings
     sources: [deutschlandfunk-2025-02-28]
-  - 2025-03-17: Julia Klöckner is put forward by the CDU and the CSU for the election of a speaker.
+  - date: 2025-03-17
+    nominates: {candidate: kloeckner, by: [cdu, csu], step: speaker}
     sources: [sueddeutsche-2025-03-17, hasepost-2025-03-17]
-  - 2025-03-17: The election of a speaker is called for 25 March 2025.
+  - date: 2025-03-17
+    calls: {step: speaker, sitting: 2025-03-25}
     note: the first sitting of the new house
     sources: [sueddeutsche-2025-03-17]
   - date: 2025-03-24
@@ -92,8 +104,17 @@ events:
       says: the CDU and the CSU differ with the SPD over taxes, welfare and how to curb irregular migration
     confidence: medium
     sources: [dlf-2025-03-24]
-  - 2025-03-25: Germany's parliament elected Julia Klöckner speaker (382 in favour, 204 against, 31 abstaining, 5 invalid).
-    ballot: first
+  - date: 2025-03-25
+    ballot:
+      step: speaker
+      candidate: kloeckner
+      elected: kloeckner
+      in_favour: 382
+      against: 204
+      abstaining: 31
+      invalid: 5
+      outcome: passed
+      ballot: first
     note: 622 papers; the only candidate
     sources: [extremnews-2025-03-25, taz-2025-03-25]
   - date: 2025-04-09
@@ -106,48 +127,85 @@ events:
   - date: 2025-04-09
     talks: {parties: [union, spd], do: conclude}
     sources: [krone-2025-04, br-2025-04-11]
-  - 2025-04-10: The CSU will vote for Friedrich Merz as chancellor.
-    id: csu-backs-merz
-    says: approves the coalition agreement
+  - date: 2025-04-10
+    commits:
+      id: csu-backs-merz
+      by: [csu]
+      backs: {candidate: [merz], office: chancellor}
+      says: approves the coalition agreement
+      depth: vote
     sources: [br-2025-04-11]
-  - 2025-04-14: The election of a chancellor is called for 6 May 2025, with Friedrich Merz as the candidate.
+  - date: 2025-04-14
+    calls: {step: first_phase, sitting: 2025-05-06, candidate: merz}
     note: subject to the parties' approval and to the President's proposal
     sources: [finanznachrichten-2025-04-14, deutschlandfunk-2025-04-14]
-  - 2025-04-28: The CDU will vote for Friedrich Merz as chancellor.
-    id: cdu-backs-merz
-    says: approves the coalition agreement
+  - date: 2025-04-28
+    commits:
+      id: cdu-backs-merz
+      by: [cdu]
+      backs: {candidate: [merz], office: chancellor}
+      says: approves the coalition agreement
+      depth: vote
     note: a small party congress
     sources: [finanznachrichten-2025-04-29]
-  - 2025-04-30: The SPD will vote for Friedrich Merz as chancellor.
-    id: spd-backs-merz
-    says: its members approve the coalition agreement
+  - date: 2025-04-30
+    commits:
+      id: spd-backs-merz
+      by: [spd]
+      backs: {candidate: [merz], office: chancellor}
+      says: its members approve the coalition agreement
+      depth: vote
     note: a binding vote of 358,000 members; its youth wing was against
     sources: [tagesschau-2025-04-30, stuttgarter-2025-05]
-  - 2025-05-05: The CDU, the CSU and the SPD sign a deal to govern under Friedrich Merz.
+  - date: 2025-05-05
+    agreement: {parties: [cdu, csu, spd], under: merz}
     note: at noon in Berlin, after each party has approved it
     sources: [ntv-2025-05-05]
-  - 2025-05-05: The president nominated Friedrich Merz as chancellor.
-    of: cdu
+  - date: 2025-05-05
+    act: {step: proposal, whom: merz, of: cdu}
     known_why: on the agenda of the sitting called for the next day
     confidence: low
     note: the day of the President's letter was not found; it was there before the sitting
     sources: [bundestag-2025-05-06]
-  - 2025-05-06: Germany's parliament failed to elect Friedrich Merz chancellor (310 in favour, 307 against, 3 abstaining, 1 invalid).
+  - date: 2025-05-06
+    ballot:
+      step: first_phase
+      candidate: merz
+      in_favour: 310
+      against: 307
+      abstaining: 3
+      invalid: 1
+      outcome: failed
     note: 621 papers, six short; just before, the groups of the coalition had counted all their 328 members present
     sources: [finanznachrichten-2025-05-06, deutschlandfunk-erster-2025-05-06]
-  - 2025-05-06: The Greens will not vote for Friedrich Merz as chancellor.
-    firmness: red line
-    says: we will not elect you chancellor
+  - date: 2025-05-06
+    commits:
+      id: gruene-refuses-merz
+      by: [gruene]
+      refuses: {candidate: [merz], office: chancellor}
+      firmness: red line
+      says: we will not elect you chancellor
+      depth: vote
     note: said between the ballots, while helping to shorten the notice
     sources: [wallstreet-2025-05-06, sueddeutsche-2025-05-06]
-  - 2025-05-06: The Left will not vote for Friedrich Merz as chancellor.
-    firmness: red line
-    basis: reported
-    says: no approval of your policy, we only want clarity today
+  - date: 2025-05-06
+    commits:
+      id: linke-refuses-merz
+      by: [linke]
+      refuses: {candidate: [merz], office: chancellor}
+      firmness: red line
+      basis: reported
+      says: no approval of your policy, we only want clarity today
+      depth: vote
     sources: [wallstreet-2025-05-06]
-  - 2025-05-06: The AfD will not vote for Friedrich Merz as chancellor.
-    basis: reported
-    says: no, in no case
+  - date: 2025-05-06
+    commits:
+      id: afd-refuses-merz
+      by: [afd]
+      refuses: {candidate: [merz], office: chancellor}
+      basis: reported
+      says: no, in no case
+      depth: vote
     confidence: medium
     note: "a member of its executive, after the first ballot"
     sources: [t-online-2025-05-06]
@@ -155,9 +213,17 @@ events:
     incident: the notice for a second ballot on the same day is shortened by two-thirds, moved by CDU/CSU, SPD, Greens and Left; the AfD votes for it too
     note: by a show of hands, without a count; the CDU thanks the Left in spite of its resolution
     sources: [deutschlandfunk-zweiter-2025-05-06, t-online-2025-05-06]
-  - 2025-05-06: Germany's parliament elected Friedrich Merz chancellor (325 in favour, 289 against, 1 abstaining, 3 invalid).
-    ballot: vote
-    invalid: {used: 3, why: 618 papers less the other votes}
+  - date: 2025-05-06
+    ballot:
+      step: second_phase
+      candidate: merz
+      elected: merz
+      in_favour: 325
+      against: 289
+      abstaining: 1
+      invalid: {used: 3, why: 618 papers less the other votes}
+      outcome: passed
+      ballot: vote
     note: within the fourteen days of art. 63(3); the only candidate, put for or against
     sources: [deutschlandfunk-zweiter-2025-05-06, tbv-2025-05]
   - date: 2025-05-06

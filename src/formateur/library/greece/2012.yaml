@@ -33,130 +33,196 @@ people:
   meimarakis: {name: Evangelos Meimarakis, pronoun: he, aliases: [Vangelis Meimarakis], party: nd}
 holders: {president: papoulias}
 events:
-  - 2012-05-06: ANEL will take no part in a government with New Democracy.
-    id: anel-opposition
-    basis: reported
-    says: no basis for the two parties to work together
+  - date: 2012-05-06
+    commits:
+      id: anel-opposition
+      by: [anel]
+      never_with: [nd]
+      basis: reported
+      says: no basis for the two parties to work together
     known_why: said in the campaign
     sources: [kathimerini-141001]
-  - 2012-05-07: New Democracy will not support a government that relies on Golden Dawn until 16 June 2012.
-    basis: reported
-    says: talks with all parties except Golden Dawn
+  - date: 2012-05-07
+    commits:
+      id: nd-not-relying-on-xa
+      by: [nd]
+      not_relying_on: [xa]
+      until: 2012-06-16
+      basis: reported
+      says: talks with all parties except Golden Dawn
     confidence: medium
     note: a party source
     # with hindsight: nobody spoke to Golden Dawn in these weeks
     sources: [reuters-2012-05-07]
-  - 2012-05-07: Antonis Samaras is put forward by New Democracy for the choice of somebody to form a government.
+  - date: 2012-05-07
+    nominates: {candidate: samaras, by: [nd], step: mandate}
     sources: [keeptalking-2012-05-07]
-  - 2012-05-07: The president asked Antonis Samaras to form a government.
-    of: nd
+  - date: 2012-05-07
+    act: {step: mandate, whom: samaras, of: nd}
     sources: [reuters-2012-05-07, keeptalking-2012-05-07]
-  - 2012-05-07: SYRIZA will take no part in a government with New Democracy or PASOK, unless they take back their written pledges to the EU and the IMF.
-    id: syriza-not-with-signers
-    firmness: red line
-    says: the campaign positions of Mr Samaras are at the opposite end of a left-wing government
+  - date: 2012-05-07
+    commits:
+      id: syriza-not-with-signers
+      by: [syriza]
+      never_with: [nd, pasok]
+      unless: they take back their written pledges to the EU and the IMF
+      firmness: red line
+      says: the campaign positions of Mr Samaras are at the opposite end of a left-wing government
     # with hindsight: repeated on 8, 9, 13 and 14 May
     known_why: said after the meeting with Samaras that afternoon
     sources: [emg-2012-05-08, estadao-2012-05-08, wikipedia-formation]
-  - 2012-05-07: The mandate is returned.
+  - date: 2012-05-07
+    act: {step: mandate, outcome: returned, result: failed, why: SYRIZA refused to join a government with New Democracy}
     note: after five hours
-    result: failed
-    why: SYRIZA refused to join a government with New Democracy
     sources: [keeptalking-2012-05-07, emg-2012-05-08, estadao-2012-05-08]
-  - 2012-05-07: Antonis Samaras no longer stands.
-    by: nd
+  - date: 2012-05-07
+    withdraws: {candidate: samaras, step: mandate, by: nd}
     sources: [keeptalking-2012-05-07]
-  - 2012-05-08: Alexis Tsipras is put forward by SYRIZA for the choice of somebody to form a government.
+  - date: 2012-05-08
+    nominates: {candidate: tsipras, by: [syriza], step: mandate}
     sources: [estadao-2012-05-08]
-  - 2012-05-08: The president asked Alexis Tsipras to form a government.
-    of: syriza
+  - date: 2012-05-08
+    act: {step: mandate, whom: tsipras, of: syriza}
     sources: [estadao-2012-05-08, emg-2012-05-08]
-  - 2012-05-08: KKE will stay in opposition and vote against the government until 16 June 2012.
-    firmness: red line
-    says: whatever government emerges will not abolish the memorandum
+  - date: 2012-05-08
+    commits:
+      id: kke-opposition-against
+      by: [kke]
+      opposition: against
+      until: 2012-06-16
+      firmness: red line
+      says: whatever government emerges will not abolish the memorandum
     note: it refuses even to talk with Tsipras on the 8th and to stand by a government of the Left
     sources: [blitz-2012-05-08, kke-2012-05-14]
-  - 2012-05-08: SYRIZA will not support a government that relies on Golden Dawn until 16 June 2012.
-    basis: reported
-    says: meets the leaders of all parties but Golden Dawn
+  - date: 2012-05-08
+    commits:
+      id: syriza-not-relying-on-xa
+      by: [syriza]
+      not_relying_on: [xa]
+      until: 2012-06-16
+      basis: reported
+      says: meets the leaders of all parties but Golden Dawn
     sources: [blitz-tsipras, keeptalking-2012-05-08]
-  - 2012-05-08: PASOK will not vote against any candidate of SYRIZA or DIMAR until 16 June 2012.
-    basis: reported
-    says: a vote of tolerance for a minority government of SYRIZA and Democratic Left
+  - date: 2012-05-08
+    commits:
+      id: pasok-tolerates-syriza
+      by: [pasok]
+      tolerates: {of: [syriza, dimar]}
+      until: 2012-06-16
+      basis: reported
+      says: a vote of tolerance for a minority government of SYRIZA and Democratic Left
     sources: [keeptalking-2012-05-08]
-  - 2012-05-08: New Democracy will not vote for Alexis Tsipras as prime minister until 16 June 2012.
-    says: he is asking me to put my signature to the destruction of Greece; I won't do this
+  - date: 2012-05-08
+    commits:
+      id: nd-refuses-tsipras
+      by: [nd]
+      refuses: {candidate: [tsipras], office: prime_minister}
+      until: 2012-06-16
+      says: he is asking me to put my signature to the destruction of Greece; I won't do this
+      depth: vote
     note: Samaras would tolerate a minority government that secures the euro, which in his view this one does not
     sources: [reuters-2012-05-08, kathimerini-141405]
-  - 2012-05-08: New Democracy will not vote against any candidate of PASOK or DIMAR until 16 June 2012.
-    basis: reported
-    says: ready to tolerate a minority government that ensures the euro
+  - date: 2012-05-08
+    commits:
+      id: nd-tolerates-pasok
+      by: [nd]
+      tolerates: {of: [pasok, dimar]}
+      until: 2012-06-16
+      basis: reported
+      says: ready to tolerate a minority government that ensures the euro
     note: who is meant besides is our reading
     confidence: medium
     sources: [reuters-2012-05-08, kathimerini-141405]
-  - 2012-05-09: SYRIZA will now not support a government that relies on New Democracy or PASOK until 16 June 2012, unless they take back their written pledges to the EU and the IMF.
-    id: syriza-not-with-signers
-    says: they cannot support their signatures to the bailout and a left government
+  - date: 2012-05-09
+    changes:
+      id: syriza-not-with-signers
+      not_relying_on: [nd, pasok]
+      until: 2012-06-16
+      unless: they take back their written pledges to the EU and the IMF
+      says: they cannot support their signatures to the bailout and a left government
     note: he declines the tolerance that he says Venizelos offered to a cabinet of SYRIZA and DIMAR
     sources: [viasfacto-2012-05, grreporter-2012-05-09]
-  - 2012-05-09: DIMAR will take part in a government only with SYRIZA until 16 June 2012.
-    id: dimar-only-with-syriza
-    basis: reported
-    says: takes no part in a government without agreed policies and without SYRIZA
+  - date: 2012-05-09
+    commits:
+      id: dimar-only-with-syriza
+      by: [dimar]
+      only_with: [syriza]
+      until: 2012-06-16
+      basis: reported
+      says: takes no part in a government without agreed policies and without SYRIZA
     known_why: said on the radio that Wednesday
     note: the day before he would support a government of the Left led by SYRIZA
     sources: [kathimerini-141430]
   - date: 2012-05-09
     statement: "Kammenos: without KKE the front against the memorandum cannot reach 120 seats, so there is nothing to negotiate"
     sources: [grreporter-archive-2012-05-09, wikipedia-formation]
-  - 2012-05-10: The mandate is returned.
+  - date: 2012-05-10
+    act:
+      step: mandate
+      outcome: returned
+      result: failed
+      why: the parties opposed to the bailout had too few seats without KKE, which refused
     note: he said on the evening before that the dream of a government of the Left had not come true
     known_why: announced for one o'clock that day
-    result: failed
-    why: the parties opposed to the bailout had too few seats without KKE, which refused
     sources: [viasfacto-2012-05, kathimerini-141453, grreporter-archive-2012-05-09, wikipedia-formation]
-  - 2012-05-10: Alexis Tsipras no longer stands.
-    by: syriza
+  - date: 2012-05-10
+    withdraws: {candidate: tsipras, step: mandate, by: syriza}
     known_why: announced for one o'clock that day
     sources: [viasfacto-2012-05]
-  - 2012-05-10: Evangelos Venizelos is put forward by PASOK for the choice of somebody to form a government.
+  - date: 2012-05-10
+    nominates: {candidate: venizelos, by: [pasok], step: mandate}
     sources: [fromagreekangle-2012-05-10]
-  - 2012-05-10: The president asked Evangelos Venizelos to form a government.
-    of: pasok
+  - date: 2012-05-10
+    act: {step: mandate, whom: venizelos, of: pasok}
     sources: [kathimerini-141453, fromagreekangle-2012-05-10]
-  - 2012-05-10: ANEL will now take no part in a government with New Democracy or PASOK.
-    says: there is no solution with Samaras and Venizelos
+  - date: 2012-05-10
+    changes: {id: anel-opposition, never_with: [nd, pasok], says: there is no solution with Samaras and Venizelos}
     note: he would not even go to a meeting with Venizelos
     sources: [katharitrifilia-2012-05-10]
   - date: 2012-05-10
     statement: "Kouvelis is ready for a government of all democratic forces that keeps the euro and gradually leaves the memorandum; Venizelos sees much in common"
     sources: [blitz-2012-05-10, fromagreekangle-2012-05-10]
-  - 2012-05-11: DIMAR will now take part in a government only with SYRIZA until 16 June 2012.
-    basis: stated
-    says: in a government with only New Democracy and PASOK we will not take part
+  - date: 2012-05-11
+    changes:
+      id: dimar-only-with-syriza
+      only_with: [syriza]
+      until: 2012-06-16
+      basis: stated
+      says: in a government with only New Democracy and PASOK we will not take part
     # with hindsight: repeated on the 13th and 14th
     sources: [forexlive-2012-05-11, lincoln-2012-05-11, mg-2012-05-11]
-  - 2012-05-12: The mandate is returned.
+  - date: 2012-05-12
+    act:
+      step: mandate
+      outcome: returned
+      result: failed
+      why: DIMAR would not govern without SYRIZA, which refused to join
     note: he reports that ND, PASOK and DIMAR agree on a government of two years, if SYRIZA takes part
-    result: failed
-    why: DIMAR would not govern without SYRIZA, which refused to join
     sources: [newpost-2012-05-13, upi-2012-05-12, forexlive-2012-05-11, lincoln-2012-05-11]
-  - 2012-05-12: PASOK will not vote against any candidate of New Democracy or DIMAR until 16 June 2012.
-    basis: reported
-    says: a pro-European government for two years
+  - date: 2012-05-12
+    commits:
+      id: pasok-tolerates-nd
+      by: [pasok]
+      tolerates: {of: [nd, dimar]}
+      until: 2012-06-16
+      basis: reported
+      says: a pro-European government for two years
     note: he tells the President that ND, PASOK and DIMAR agree on it, but that SYRIZA is needed for it
     sources: [newpost-2012-05-13]
-  - 2012-05-12: Evangelos Venizelos no longer stands.
-    by: pasok
+  - date: 2012-05-12
+    withdraws: {candidate: venizelos, step: mandate, by: pasok}
     sources: [upi-2012-05-12]
-  - 2012-05-13: ANEL will now stay in opposition and vote against the government until 16 June 2012.
-    id: anel-opposition
-    says: a fresh election must be held; no coalition with the conservatives and the social-democrats
+  - date: 2012-05-13
+    changes:
+      id: anel-opposition
+      opposition: against
+      until: 2012-06-16
+      says: a fresh election must be held; no coalition with the conservatives and the social-democrats
     note: said after seeing the President
     # with hindsight: on the 15th it names seven conditions, among them to reject the loan agreement, which PASOK declines
     sources: [ap-2012-05-13, wrp-2012-05]
-  - 2012-05-13: Golden Dawn will stay in opposition and vote against the government until 16 June 2012.
-    basis: reported
+  - date: 2012-05-13
+    commits: {id: xa-opposition-against, by: [xa], opposition: against, until: 2012-06-16, basis: reported}
     confidence: medium
     note: like ANEL and KKE it showed no wish to take part, and it was not asked
     sources: [ap-2012-05-13]
@@ -170,90 +236,136 @@ events:
     statement: the president proposed a government of people from outside politics
     news: true
     sources: [kathimerini-141611, fromagreekangle-2012-05-15]
-  - 2012-05-15: The president found no government.
+  - date: 2012-05-15
+    act: {step: leaders_council, choice: finds no government}
     note: five of the seven leaders; KKE stayed away and XA was not invited
     sources: [kathimerini-141611, fromagreekangle-2012-05-15]
   - date: 2012-05-15
     statement: the president's last talks with the party leaders failed, which forces a new election
     news: true
     sources: [kathimerini-141611]
-  - 2012-05-16: The president appointed Panagiotis Pikrammenos caretaker prime minister.
+  - date: 2012-05-16
+    act: {step: caretaker, whom: pikrammenos}
     note: the president of the Council of State; no cabinet of all parties could be agreed
     sources: [ap-2012-05-16, greekreporter-2012-05-16]
-  - 2012-05-16: The office of Prime Minister goes to Panagiotis Pikrammenos.
+  - date: 2012-05-16
+    office: {prime_minister: pikrammenos}
     sources: [ap-2012-05-16, greekreporter-2012-05-16]
   - date: 2012-05-18
     ballot: {step: speaker, ballot: first, votes: {polydoras: {used: null, why: the count is in none of the reports found}}, outcome: passed, elected: polydoras}
     note: Speaker for one day
     sources: [newsbomb-2012-05-17, dpa-2012-05-18, inews-2012-06-29]
-  - 2012-05-19: The president dissolved parliament.
+  - date: 2012-05-19
+    act: {step: dissolution}
     note: the decree sets the election for 17 June
     sources: [lapresse-2012-05-19, saudigazette-2012-05-20]
-  - 2012-06-17: SYRIZA will stay in opposition and vote against the government.
-    says: we will stay in the opposition and represent the majority against the memorandum
+  - date: 2012-06-17
+    commits:
+      id: syriza-opposition-against
+      by: [syriza]
+      opposition: against
+      says: we will stay in the opposition and represent the majority against the memorandum
     note: Tsipras on the night
     # with hindsight: and again to Samaras the next day
     sources: [gazetadopovo-2012-06-17, keeptalking-2012-06-18]
     known_why: said on the night of the election
-  - 2012-06-17: KKE will stay in opposition and vote against the government.
-    basis: inferred
+  - date: 2012-06-17
+    commits: {id: kke-opposition-against-2, by: [kke], opposition: against, basis: inferred}
     confidence: medium
     note: what it said in May was of any government; no words of June found
     sources: [kke-2012-05-14]
-  - 2012-06-18: Golden Dawn will stay in opposition and vote against the government.
-    says: we are the party of national opposition
+  - date: 2012-06-18
+    commits: {id: xa-opposition-against-2, by: [xa], opposition: against, says: we are the party of national opposition}
     sources: [digitaljournal-2012-06-18]
-  - 2012-06-18: Antonis Samaras is put forward by New Democracy for the choice of somebody to form a government.
+  - date: 2012-06-18
+    nominates: {candidate: samaras, by: [nd], step: mandate}
     sources: [keeptalking-2012-06-18]
-  - 2012-06-18: The president asked Antonis Samaras to form a government.
-    of: nd
+  - date: 2012-06-18
+    act: {step: mandate, whom: samaras, of: nd}
     sources: [keeptalking-2012-06-18, neoskosmos-2012-06-19]
-  - 2012-06-18: ANEL will not vote for Antonis Samaras as prime minister.
-    says: wants a prime minister accepted by all
+  - date: 2012-06-18
+    commits:
+      id: anel-refuses-samaras
+      by: [anel]
+      refuses: {candidate: [samaras], office: prime_minister}
+      says: wants a prime minister accepted by all
+      depth: vote
     note: after the new election it speaks with Samaras, on conditions of its own
     sources: [keeptalking-2012-06-18]
-  - 2012-06-18: PASOK will take part in a government only with SYRIZA (preference).
-    says: ideally a government of shared responsibility involving four parties
+  - date: 2012-06-18
+    commits:
+      id: pasok-only-with-syriza
+      by: [pasok]
+      only_with: [syriza]
+      firmness: preference
+      says: ideally a government of shared responsibility involving four parties
     note: a wish, by its own words
     sources: [neoskosmos-2012-06-19, keeptalking-2012-06-18]
   - date: 2012-06-18
     statement: after meeting Samaras, Kouvelis no longer asks for SYRIZA in the government
     sources: [neoskosmos-2012-06-19]
-  - 2012-06-18: New Democracy will vote for Antonis Samaras as prime minister.
-    basis: reported
+  - date: 2012-06-18
+    commits:
+      id: nd-backs-samaras
+      by: [nd]
+      backs: {candidate: [samaras], office: prime_minister}
+      basis: reported
+      depth: vote
     note: its own leader; he declined to make way for somebody accepted by all
     sources: [keeptalking-2012-06-18]
   - date: 2012-06-18
     talks: {parties: [nd, pasok, dimar], do: begin}
     unchecked: true
-  - 2012-06-19: PASOK will vote for Antonis Samaras as prime minister.
-    says: a three-party coalition government could be formed by mid-Wednesday
+  - date: 2012-06-19
+    commits:
+      id: pasok-backs-samaras
+      by: [pasok]
+      backs: {candidate: [samaras], office: prime_minister}
+      says: a three-party coalition government could be formed by mid-Wednesday
+      depth: vote
     sources: [greeceoutsidein-2012-06-19, neoskosmos-2012-06-19]
-  - 2012-06-19: DIMAR will vote for Antonis Samaras as prime minister (preference).
-    basis: reported
-    says: enough common ground to form an alliance
+  - date: 2012-06-19
+    commits:
+      id: dimar-backs-samaras
+      by: [dimar]
+      backs: {candidate: [samaras], office: prime_minister}
+      firmness: preference
+      basis: reported
+      says: enough common ground to form an alliance
+      depth: vote
     sources: [neoskosmos-2012-06-19]
-  - 2012-06-20: DIMAR will now vote for Antonis Samaras as prime minister.
-    firmness: pledge
-    basis: stated
-    says: we decided to give a vote of confidence to the government that will be formed
+  - date: 2012-06-20
+    changes:
+      id: dimar-backs-samaras
+      backs: {candidate: [samaras], office: prime_minister}
+      firmness: pledge
+      basis: stated
+      says: we decided to give a vote of confidence to the government that will be formed
     note: so does PASOK
     sources: [reuters-2012-06-20, hellasfrappe-2012-06-20, guardian-2012-06-20]
-  - 2012-06-20: The president appointed the government; cabinet of New Democracy, supported by PASOK and DIMAR.
+  - date: 2012-06-20
+    act: {step: oath, cabinet: [nd], support: [pasok, dimar]}
     note: the prime minister first, with the ministers to follow; the partners name people close to them, but no members of the house
     # with hindsight: the prime minister on the 20th, the ministers the next day; the partners name people close to them, but no members of the house
     sources: [guardian-2012-06-20, irishtimes-2012-06-21]
-  - 2012-06-20: The office of Prime Minister goes to Antonis Samaras.
+  - date: 2012-06-20
+    office: {prime_minister: samaras}
     sources: [guardian-2012-06-20, hellasfrappe-2012-06-20]
-  - 2012-06-29: Greece's parliament elected Evangelos Meimarakis speaker (Evangelos Meimarakis 223, 1 invalid, 10 absent).
-    ballot: first
-    scattered: 0
-    blank: 66
+  - date: 2012-06-29
+    ballot:
+      step: speaker
+      elected: meimarakis
+      votes: {meimarakis: 223}
+      invalid: 1
+      absent: 10
+      outcome: passed
+      ballot: first
+      scattered: 0
+      blank: 66
     note: sole candidate, put forward by ND and backed by PASOK and DIMAR; some of SYRIZA also voted for him
     sources: [newsit-2012-06-29, ap-2012-06-29]
-  - 2012-07-09: Greece's parliament confirmed the government (179 in favour, 121 against).
-    abstaining: 0
-    absent: 0
+  - date: 2012-07-09
+    ballot: {step: confidence, in_favour: 179, against: 121, outcome: passed, abstaining: 0, absent: 0}
     note: "ND 129, PASOK 33 and DIMAR 17 for; SYRIZA 71, ANEL 20, XA 18 and KKE 12 against; shortly after midnight"
     sources: [newz-2012-07-09, panarmenian-2012-07-09, inewsgr-2012-07-09]
 sources:

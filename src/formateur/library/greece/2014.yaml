@@ -36,20 +36,33 @@ people:
   alivizatos: {name: Nikos Alivizatos, pronoun: he}
 holders: {president: papoulias, speaker: meimarakis}
 events:
-  - 2014-10-08: PASOK will vote for Antonis Samaras as prime minister until 24 January 2015.
-    basis: reported
+  - date: 2014-10-08
+    commits:
+      id: pasok-backs-samaras
+      by: [pasok]
+      backs: {candidate: [samaras], office: prime_minister}
+      until: 2015-01-24
+      basis: reported
+      depth: vote
     known_why: in government together since 2012
     note: partner in his government; its leader is said to have proposed the vote of confidence
     sources: [keeptalking-2014-10-06, keeptalking-2014-10-02]
-  - 2014-10-08: The vote of confidence is called for 11 October 2014.
+  - date: 2014-10-08
+    calls: {step: motions.vote_of_confidence, sitting: 2014-10-11}
     note: for midnight of the 10th, after three days of debate
     sources: [keeptalking-2014-10-06]
-  - 2014-10-11: Greece's parliament backed the government (155 in favour, 131 against, 2 abstaining, 12 absent).
+  - date: 2014-10-11
+    ballot: {step: motions.vote_of_confidence, in_favour: 155, against: 131, abstaining: 2, absent: 12, outcome: passed}
     note: asked for by the government itself, to rally its 155 before the presidential election; shortly after midnight
     sources: [chaniapost-2014-10-11, euronews-2014-10-11, si24-2014-10-11]
-  - 2014-12-01: SYRIZA will not vote for anybody as president.
-    firmness: red line
-    says: the next president is elected by a parliament in which SYRIZA has the majority
+  - date: 2014-12-01
+    commits:
+      id: syriza-refuses-president
+      by: [syriza]
+      refuses: {office: president}
+      firmness: red line
+      says: the next president is elected by a parliament in which SYRIZA has the majority
+      depth: vote
     note: said in the Vouli in January 2014, repeated in February ("we will not support any candidate") and on 1 December
     # with hindsight: said in the Vouli in January 2014, repeated in February ("we will not support any candidate") and on 1 and 18 December
     sources: [kathimerini-2014-01-18, reuters-2014-02-16, newpost-2014-12-02, neoskosmos-2014-12]
@@ -57,181 +70,313 @@ events:
     term: {office: president, ends: 2015-03-12}
     note: five years after the oath of 12 March 2010
     sources: [grreporter-2010-03-12]
-  - 2014-12-09: The office of President of the Republic is to be filled for the time after 12 March 2015.
+  - date: 2014-12-09
+    office: {president: expires}
     note: the term ends in March 2015; on the 8th the government brings the election forward from February
     sources: [newgreektv-2014-12-09, kathimerini-165747]
-  - 2014-12-09: Stavros Dimas is put forward by New Democracy and PASOK for the election of a president.
+  - date: 2014-12-09
+    nominates: {candidate: dimas, by: [nd, pasok], step: president}
     sources: [newgreektv-2014-12-09, politico-2014-12-17]
-  - 2014-12-09: SYRIZA will now not vote for Stavros Dimas as president until 24 January 2015.
+  - date: 2014-12-09
+    changes: {id: syriza-refuses-president, refuses: {candidate: [dimas], office: president}, until: 2015-01-24}
     note: it puts nobody up, and the refusal of any candidate of the government is now one of Dimas; it ends with the election that it wants
     sources: [kathimerini-165373, politico-2014-12-17]
-  - 2014-12-09: New Democracy will vote for Stavros Dimas as president.
-    basis: reported
+  - date: 2014-12-09
+    commits:
+      id: nd-backs-dimas
+      by: [nd]
+      backs: {candidate: [dimas], office: president}
+      basis: reported
+      depth: vote
     note: its own candidate
     sources: [newgreektv-2014-12-09]
-  - 2014-12-09: PASOK will vote for Stavros Dimas as president.
-    basis: reported
+  - date: 2014-12-09
+    commits:
+      id: pasok-backs-dimas
+      by: [pasok]
+      backs: {candidate: [dimas], office: president}
+      basis: reported
+      depth: vote
     sources: [newgreektv-2014-12-09]
-  - 2014-12-09: DIMAR will not vote for Stavros Dimas as president.
-    says: will not vote for the coalition's candidate in any of the three votes
+  - date: 2014-12-09
+    commits:
+      id: dimar-refuses-dimas
+      by: [dimar]
+      refuses: {candidate: [dimas], office: president}
+      says: will not vote for the coalition's candidate in any of the three votes
+      depth: vote
     # with hindsight: on the 15th its leader adds that a member who votes for Dimas would be no apostate; the party line stays
     sources: [newgreektv-2014-12-09, kathimerini-165523]
-  - 2014-12-09: ANEL will not vote for Stavros Dimas as president.
-    basis: reported
-    says: its leader opposes the government's candidate
+  - date: 2014-12-09
+    commits:
+      id: anel-refuses-dimas
+      by: [anel]
+      refuses: {candidate: [dimas], office: president}
+      basis: reported
+      says: its leader opposes the government's candidate
+      depth: vote
     # with hindsight: on the 18th he says that consensus can be sought after elections; on the 29th all twelve say no
     sources: [newgreektv-2014-12-09, neoskosmos-2014-12, keeptalking-2014-12-29]
-  - 2014-12-09: The election of a president is called for 17 December 2014, with Stavros Dimas as the candidate.
+  - date: 2014-12-09
+    calls: {step: president, sitting: 2014-12-17, candidate: dimas}
     sources: [kathimerini-165373]
   - date: 2014-12-09
     statement: further ballots, if needed, are to be held on 23 and 29 December
     sources: [kathimerini-165373]
-  - 2014-12-11: KKE will not vote for Stavros Dimas as president.
-    says: the votes of KKE's members, who will not vote for the President, go into nobody's bag
+  - date: 2014-12-11
+    commits:
+      id: kke-refuses-dimas
+      by: [kke]
+      refuses: {candidate: [dimas], office: president}
+      says: the votes of KKE's members, who will not vote for the President, go into nobody's bag
+      depth: vote
     note: it votes for nobody, whoever stands
     # with hindsight: all 12 declare themselves present on the 17th
     sources: [in-2014-12-11, kathimerini-2014-01-18]
-  - 2014-12-15: 2 seats go from independents to independents for Dimas.
+  - date: 2014-12-15
+    seats: {independents: -2, independents_for: 2}
     note: Lykoudis and Psarianos, once of DIMAR, say that they will vote for Dimas in all three ballots
     sources: [kathimerini-165523, greeceoutsidein-2014-12-15]
-  - 2014-12-15: Independents for Dimas will vote for Stavros Dimas as president.
+  - date: 2014-12-15
+    commits:
+      id: independents-for-backs-dimas
+      by: [independents_for]
+      backs: {candidate: [dimas], office: president}
+      depth: vote
     sources: [kathimerini-165523, greeceoutsidein-2014-12-15]
-  - 2014-12-17: Greece's parliament failed to elect a president (Stavros Dimas 160, 135 abstaining, 5 absent).
-    ballot: first
-    scattered: 0
+  - date: 2014-12-17
+    ballot:
+      step: president
+      votes: {dimas: 160}
+      abstaining: 135
+      absent: 5
+      outcome: failed
+      ballot: first
+      scattered: 0
     note: "for: ND 127, PASOK 28, independents 5; present: SYRIZA 70, XA 16, ANEL 12, KKE 12, DIMAR 10, independents 15; absent: one of SYRIZA and four independents"
     sources: [economywatch-2014-12-17, politico-2014-12-17, toanatreptiko-2014-12]
-  - 2014-12-17: 3 seats go from independents to independents for Dimas.
+  - date: 2014-12-17
+    seats: {independents: -3, independents_for: 3}
     note: Markou, Davris and Aidonis also voted for Dimas
     sources: [economywatch-2014-12-17]
-  - 2014-12-17: Golden Dawn will not vote for Stavros Dimas as president.
-    basis: inferred
+  - date: 2014-12-17
+    commits:
+      id: xa-refuses-dimas
+      by: [xa]
+      refuses: {candidate: [dimas], office: president}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: none of its members voted for Dimas, seven of them brought from prison; the press had counted the party out since January
     sources: [economywatch-2014-12-17, politico-2014-12-17, kathimerini-2014-01-18]
-  - 2014-12-17: The election of a president is called for 23 December 2014, with Stavros Dimas as the candidate.
+  - date: 2014-12-17
+    calls: {step: president, sitting: 2014-12-23, candidate: dimas}
     sources: [worldbulletin-2014-12-17]
-  - 2014-12-20: 1 seat goes from independents to independents against Dimas.
+  - date: 2014-12-20
+    seats: {independents: -1, independents_against: 1}
     note: Byron Polydoras, once Speaker, writes that he would say no in thirteen ballots as well as in three
     sources: [politikologia-2014-12-20]
-  - 2014-12-20: Independents against Dimas will not vote for Stavros Dimas as president.
-    firmness: red line
+  - date: 2014-12-20
+    commits:
+      id: independents-against-refuses-dimas
+      by: [independents_against]
+      refuses: {candidate: [dimas], office: president}
+      firmness: red line
+      depth: vote
     sources: [politikologia-2014-12-20]
   - date: 2014-12-21
     statement: Antonis Samaras offered an election by the end of 2015 and a wider government if parliament elected a president
     news: true
     sources: [sofiaglobe-2014-12-22, kathimerini-165747]
-  - 2014-12-22: 4 seats go from independents to independents for Dimas.
+  - date: 2014-12-22
+    seats: {independents: -4, independents_for: 4}
     note: four more independents say that they will vote for Dimas, three of them after the offer
     confidence: medium
     sources: [keeptalking-2014-12-23]
-  - 2014-12-23: 1 seat goes from DIMAR to independents.
+  - date: 2014-12-23
+    seats: {dimar: -1, independents: 1}
     confidence: medium
     note: Niki Founta leaves DIMAR shortly before the ballot; one paper speaks of two who left
     sources: [kathimerini-165747, keeptalking-2014-12-29]
-  - 2014-12-23: Greece's parliament failed to elect a president (Stavros Dimas 168, 131 abstaining, 1 absent).
-    ballot: second
-    scattered: 0
+  - date: 2014-12-23
+    ballot:
+      step: president
+      votes: {dimas: 168}
+      abstaining: 131
+      absent: 1
+      outcome: failed
+      ballot: second
+      scattered: 0
     note: "for: ND 127, PASOK 28, independents 13, two of them elected for XA; absent: Kollia-Tsaroucha (ANEL)"
     sources: [kathimerini-165747, chaniapost-2014-12-23, economywatch-2014-12-23]
-  - 2014-12-23: 4 seats go from independents to independents for Dimas.
+  - date: 2014-12-23
+    seats: {independents: -4, independents_for: 4}
     note: thirteen independents had now voted for Dimas
     sources: [kathimerini-165747]
-  - 2014-12-23: The election of a president is called for 29 December 2014, with Stavros Dimas as the candidate.
+  - date: 2014-12-23
+    calls: {step: president, sitting: 2014-12-29, candidate: dimas}
     sources: [chaniapost-2014-12-23, economywatch-2014-12-23]
-  - 2014-12-24: Golden Dawn will now not vote for Stavros Dimas as president.
-    basis: stated
-    says: its members put an end to the memorandum shack of Samaras and Venizelos with their vote
+  - date: 2014-12-24
+    changes:
+      id: xa-refuses-dimas
+      refuses: {candidate: [dimas], office: president}
+      basis: stated
+      says: its members put an end to the memorandum shack of Samaras and Venizelos with their vote
     note: against rumours that they would save him; Dimas says that he does not accept to be elected with their votes
     sources: [plektani-2014-12-24, kathimerini-797216]
   - date: 2014-12-27
     statement: "Samaras asks once more for agreement; the coalition is said to count on 174 or 175 votes"
     sources: [greeceoutsidein-2014-12-27]
-  - 2014-12-29: Greece's parliament failed to elect a president (Stavros Dimas 168, 132 abstaining).
-    ballot: third
-    scattered: 0
-    absent: 0
+  - date: 2014-12-29
+    ballot:
+      step: president
+      votes: {dimas: 168}
+      abstaining: 132
+      outcome: failed
+      ballot: third
+      scattered: 0
+      absent: 0
     note: not one vote more than on the 23rd
     sources: [sputnik-2014-12-29, radio-korfu-2014-12, politico-2014-12-29]
-  - 2014-12-29: New Democracy's support for Stavros Dimas as president ends.
+  - date: 2014-12-29
+    lifts: {id: nd-backs-dimas}
     note: the ballots are over; the candidacy ends with them, and so does all that was said of it
     sources: [sputnik-2014-12-29]
-  - 2014-12-29: PASOK's support for Stavros Dimas as president ends.
+  - date: 2014-12-29
+    lifts: {id: pasok-backs-dimas}
     sources: [sputnik-2014-12-29]
-  - 2014-12-29: DIMAR's refusal of Stavros Dimas as president ends.
+  - date: 2014-12-29
+    lifts: {id: dimar-refuses-dimas}
     sources: [sputnik-2014-12-29]
-  - 2014-12-29: ANEL's refusal of Stavros Dimas as president ends.
+  - date: 2014-12-29
+    lifts: {id: anel-refuses-dimas}
     sources: [sputnik-2014-12-29]
-  - 2014-12-29: Independents for Dimas' support for Stavros Dimas as president ends.
+  - date: 2014-12-29
+    lifts: {id: independents-for-backs-dimas}
     sources: [sputnik-2014-12-29]
-  - 2014-12-29: KKE's refusal of Stavros Dimas as president ends.
+  - date: 2014-12-29
+    lifts: {id: kke-refuses-dimas}
     sources: [sputnik-2014-12-29]
-  - 2014-12-29: Golden Dawn's refusal of Stavros Dimas as president ends.
+  - date: 2014-12-29
+    lifts: {id: xa-refuses-dimas}
     sources: [sputnik-2014-12-29]
-  - 2014-12-29: Independents against Dimas' refusal of Stavros Dimas as president ends.
+  - date: 2014-12-29
+    lifts: {id: independents-against-refuses-dimas}
     sources: [sputnik-2014-12-29]
   - date: 2014-12-29
     statement: Antonis Samaras said that he would ask for an election on 25 January
     news: true
     sources: [politico-2014-12-29, sputnik-2014-12-29]
-  - 2015-01-26: ANEL will vote for Alexis Tsipras as prime minister.
-    says: give a vote of confidence to Alexis Tsipras
+  - date: 2015-01-26
+    commits:
+      id: anel-backs-tsipras
+      by: [anel]
+      backs: {candidate: [tsipras], office: prime_minister}
+      says: give a vote of confidence to Alexis Tsipras
+      depth: vote
     sources: [sofiaglobe-2015-01-26, aljazeera-2015-01-26]
-  - 2015-01-26: Alexis Tsipras is put forward by SYRIZA and ANEL for the choice of somebody to form a government.
+  - date: 2015-01-26
+    nominates: {candidate: tsipras, by: [syriza, anel], step: mandate}
     known_why: said before the President that day
     note: he tells the President that he has the majority with ANEL
     sources: [greeknewsagenda-2015-01-27]
-  - 2015-01-26: SYRIZA will vote for Alexis Tsipras as prime minister.
-    basis: inferred
+  - date: 2015-01-26
+    commits:
+      id: syriza-backs-tsipras
+      by: [syriza]
+      backs: {candidate: [tsipras], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader, who claims the majority before the President
     known_why: said before the President that day
     sources: [greeknewsagenda-2015-01-27]
-  - 2015-01-26: The president asked Alexis Tsipras to form a government.
-    of: syriza
+  - date: 2015-01-26
+    act: {step: mandate, whom: tsipras, of: syriza}
     note: charged with the government itself rather than with exploring, since the majority was declared
     sources: [greeknewsagenda-2015-01-27, abc-2015-01-26]
-  - 2015-01-26: The office of Prime Minister goes to Alexis Tsipras.
+  - date: 2015-01-26
+    office: {prime_minister: tsipras}
     known_why: sworn in that day in public
     sources: [greeknewsagenda-2015-01-27, abc-2015-01-26]
-  - 2015-01-27: The president appointed the government; cabinet of SYRIZA and ANEL.
+  - date: 2015-01-27
+    act: {step: oath, cabinet: [syriza, anel]}
     note: the prime minister took his oath on the 26th, the cabinet on the 27th
     sources: [greeknewsagenda-2015-01-27, parlgov]
-  - 2015-02-06: Greece's parliament elected Zoe Konstantopoulou speaker (Zoe Konstantopoulou 235, 2 invalid, 2 absent).
-    ballot: first
-    scattered: 0
-    blank: 61
+  - date: 2015-02-06
+    ballot:
+      step: speaker
+      elected: konstantopoulou
+      votes: {konstantopoulou: 235}
+      invalid: 2
+      absent: 2
+      outcome: passed
+      ballot: first
+      scattered: 0
+      blank: 61
     note: "sole candidate, backed by SYRIZA, ANEL, ND, Potami and PASOK, which have 268 seats; absent: Dendias (ND) and Michaloliakos (XA)"
     sources: [kathimerini-2015-02-06, greekreporter-2015-02-06, hellasfrappe-2015-02-06]
-  - 2015-02-07: The vote on the government is called for 11 February 2015.
+  - date: 2015-02-07
+    calls: {step: confidence, sitting: 2015-02-11}
     note: for midnight of the 10th, after three days of debate
     sources: [infobalkans-2015-02-07]
-  - 2015-02-11: Greece's parliament confirmed the government (162 in favour, 137 against, 1 absent).
-    abstaining: 0
+  - date: 2015-02-11
+    ballot: {step: confidence, in_favour: 162, against: 137, absent: 1, outcome: passed, abstaining: 0}
     note: SYRIZA 149 and ANEL 13 against all the others, but for the leader of XA; the debate began on the 8th
     sources: [energypress-2015-02, dunyatimes-2015-02-11]
-  - 2015-02-17: Prokopis Pavlopoulos is put forward by SYRIZA for the election of a president by the new parliament.
+  - date: 2015-02-17
+    nominates: {candidate: pavlopoulos, by: [syriza], step: president_new_house}
     sources: [novinite-2015-02-17, neoskosmos-2015-02]
-  - 2015-02-17: Nikos Alivizatos is put forward by Potami for the election of a president by the new parliament.
+  - date: 2015-02-17
+    nominates: {candidate: alivizatos, by: [potami], step: president_new_house}
     sources: [neoskosmos-2015-02, smarkos-2015-02-17]
-  - 2015-02-17: SYRIZA will vote for Prokopis Pavlopoulos as president.
+  - date: 2015-02-17
+    commits:
+      id: syriza-backs-pavlopoulos
+      by: [syriza]
+      backs: {candidate: [pavlopoulos], office: president}
+      depth: vote
     sources: [novinite-2015-02-17, smarkos-2015-02-17]
-  - 2015-02-17: New Democracy will vote for Prokopis Pavlopoulos as president.
-    says: it is self-evident that New Democracy will support the candidacy
+  - date: 2015-02-17
+    commits:
+      id: nd-backs-pavlopoulos
+      by: [nd]
+      backs: {candidate: [pavlopoulos], office: president}
+      says: it is self-evident that New Democracy will support the candidacy
+      depth: vote
     sources: [smarkos-2015-02-17, neoskosmos-2015-02]
-  - 2015-02-17: ANEL will vote for Prokopis Pavlopoulos as president.
-    basis: reported
+  - date: 2015-02-17
+    commits:
+      id: anel-backs-pavlopoulos
+      by: [anel]
+      backs: {candidate: [pavlopoulos], office: president}
+      basis: reported
+      depth: vote
     confidence: medium
     note: one report of the day still calls it unclear
     sources: [smarkos-2015-02-17, novinite-2015-02-17]
-  - 2015-02-17: Potami will vote for Nikos Alivizatos as president.
+  - date: 2015-02-17
+    commits:
+      id: potami-backs-alivizatos
+      by: [potami]
+      backs: {candidate: [alivizatos], office: president}
+      depth: vote
     sources: [neoskosmos-2015-02, smarkos-2015-02-17]
-  - 2015-02-17: PASOK will vote for Nikos Alivizatos as president.
+  - date: 2015-02-17
+    commits: {id: pasok-backs-alivizatos, by: [pasok], backs: {candidate: [alivizatos], office: president}, depth: vote}
     sources: [neoskosmos-2015-02, smarkos-2015-02-17]
-  - 2015-02-17: The election of a president by the new parliament is called for 18 February 2015.
+  - date: 2015-02-17
+    calls: {step: president_new_house, sitting: 2015-02-18}
     sources: [smarkos-2015-02-17]
-  - 2015-02-18: Greece's parliament elected Prokopis Pavlopoulos president (Prokopis Pavlopoulos 233, Nikos Alivizatos 30, 32 abstaining, 5 absent).
-    ballot: first
-    scattered: 0
+  - date: 2015-02-18
+    ballot:
+      step: president_new_house
+      elected: pavlopoulos
+      votes: {pavlopoulos: 233, alivizatos: 30}
+      abstaining: 32
+      absent: 5
+      outcome: passed
+      ballot: first
+      scattered: 0
     note: SYRIZA, ND and ANEL together have 238 seats, Potami and PASOK 30; present were XA and KKE
     sources: [sofiaglobe-2015-02-18, enakcorfu-2015-02-18]
 sources:

@@ -26,59 +26,98 @@ people:
   sakellaropoulou: {name: Katerina Sakellaropoulou, pronoun: she}
 holders: {president: pavlopoulos, speaker: voutsis}
 events:
-  - 2019-07-08: The president appointed Kyriakos Mitsotakis prime minister.
-    of: nd
+  - date: 2019-07-08
+    act: {step: majority_leader, whom: mitsotakis, of: nd}
     note: sworn in at one o'clock
     # with hindsight: the ministers took their oath on the next day
     sources: [ethnos-2019-07-08, tovima-2019-07-08]
-  - 2019-07-08: The office of Prime Minister goes to Kyriakos Mitsotakis.
+  - date: 2019-07-08
+    office: {prime_minister: mitsotakis}
     note: he governs from his oath, before the house votes
     sources: [ethnos-2019-07-08, tovima-2019-07-08]
-  - 2019-07-08: New Democracy will vote for Kyriakos Mitsotakis as prime minister.
-    basis: inferred
+  - date: 2019-07-08
+    commits:
+      id: nd-backs-mitsotakis
+      by: [nd]
+      backs: {candidate: [mitsotakis], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader
     sources: [ethnos-2019-07-08, parlgov]
-  - 2019-07-18: Greece's parliament elected Konstantinos Tasoulas speaker (Konstantinos Tasoulas 283, 15 abstaining, 2 absent).
-    ballot: first
-    scattered: 0
+  - date: 2019-07-18
+    ballot:
+      step: speaker
+      elected: tasoulas
+      votes: {tasoulas: 283}
+      abstaining: 15
+      absent: 2
+      outcome: passed
+      ballot: first
+      scattered: 0
     note: for him all but KKE, whose fifteen said present
     sources: [kathimerini-2019-07-18, newsique-2019-07]
-  - 2019-07-20: The vote on the government is called for 22 July 2019.
+  - date: 2019-07-20
+    calls: {step: confidence, sitting: 2019-07-22}
     sources: [tovima-2019-07-20]
-  - 2019-07-22: Greece's parliament confirmed the government (158 in favour, 142 against).
-    abstaining: 0
-    absent: 0
+  - date: 2019-07-22
+    ballot: {step: confidence, in_favour: 158, against: 142, outcome: passed, abstaining: 0, absent: 0}
     note: ND against all the others
     sources: [kathimerini-2019-07-22, tovima-2019-07-22, economywatch-2019-07-22]
-  - 2020-01-15: Katerina Sakellaropoulou is put forward by New Democracy for the election of a president.
+  - date: 2020-01-15
+    nominates: {candidate: sakellaropoulou, by: [nd], step: president}
     known_why: the prime minister said it on television
     sources: [nationalherald-2020-01-16]
   - date: 2020-01-15
     term: {office: president, ends: 2020-03-13}
     known_why: the prime minister said it on television
     sources: [nationalherald-2020-01-16]
-  - 2020-01-15: The office of President of the Republic is to be filled for the time after 13 March 2020.
+  - date: 2020-01-15
+    office: {president: expires}
     known_why: the prime minister said it on television
     sources: [nationalherald-2020-01-16]
-  - 2020-01-15: New Democracy will vote for Katerina Sakellaropoulou as president.
+  - date: 2020-01-15
+    commits:
+      id: nd-backs-sakellaropoulou
+      by: [nd]
+      backs: {candidate: [sakellaropoulou], office: president}
+      depth: vote
     known_why: the prime minister said it on television
     sources: [nationalherald-2020-01-16]
-  - 2020-01-16: The election of a president is called for 22 January 2020, with Katerina Sakellaropoulou as the candidate.
+  - date: 2020-01-16
+    calls: {step: president, sitting: 2020-01-22, candidate: sakellaropoulou}
     sources: [nationalherald-2020-01-16]
-  - 2020-01-16: SYRIZA will vote for Katerina Sakellaropoulou as president.
-    says: our positive vote is not a PR stunt but a conscious choice
+  - date: 2020-01-16
+    commits:
+      id: syriza-backs-sakellaropoulou
+      by: [syriza]
+      backs: {candidate: [sakellaropoulou], office: president}
+      says: our positive vote is not a PR stunt but a conscious choice
+      depth: vote
     note: Tsipras on television; with it she is sure of election in the first ballot
     sources: [kathimerini-248510, nationalherald-54204]
-  - 2020-01-16: KINAL will vote for Katerina Sakellaropoulou as president.
-    basis: reported
+  - date: 2020-01-16
+    commits:
+      id: pasok-backs-sakellaropoulou
+      by: [pasok]
+      backs: {candidate: [sakellaropoulou], office: president}
+      basis: reported
+      depth: vote
     sources: [nationalherald-54204, protothema-2020-01-22]
-  - 2020-01-21: SYRIZA will now vote for Katerina Sakellaropoulou as president (2 of its members excepted).
+  - date: 2020-01-21
+    changes: {id: syriza-backs-sakellaropoulou, backs: {candidate: [sakellaropoulou], office: president}, except: 2}
     known_why: known before the morning of the vote
     note: two of its members are ill and will be absent
     sources: [aftodioikisi-2020-01-22, protothema-2020-01-22]
-  - 2020-01-22: Greece's parliament elected Katerina Sakellaropoulou president (Katerina Sakellaropoulou 261, 33 abstaining, 6 absent).
-    ballot: first
-    scattered: 0
+  - date: 2020-01-22
+    ballot:
+      step: president
+      elected: sakellaropoulou
+      votes: {sakellaropoulou: 261}
+      abstaining: 33
+      absent: 6
+      outcome: passed
+      ballot: first
+      scattered: 0
     note: "for: ND 157, SYRIZA 82, KINAL 22; present: KKE 15, Greek Solution 10, MeRA25 8; absent: Samaras (ND), four of SYRIZA and one of MeRA25"
     sources: [newsbomb-2020-01-22, real-2020-01-22]
 sources:

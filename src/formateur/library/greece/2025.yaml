@@ -33,137 +33,229 @@ people:
   kyriakou: {name: Konstantinos Kyriakou, pronoun: he}
 holders: {president: sakellaropoulou, speaker: tasoulas}
 events:
-  - 2025-01-15: Konstantinos Tasoulas is put forward by New Democracy for the election of a president.
+  - date: 2025-01-15
+    nominates: {candidate: tasoulas, by: [nd], step: president}
     known_why: the prime minister said it on television
     confidence: medium
     note: the day is from general knowledge; he gives up the Speaker's chair for it
     sources: [trt-2025-02-12, dnews-2025-01-22]
-  - 2025-01-15: New Democracy will vote for Konstantinos Tasoulas as president.
+  - date: 2025-01-15
+    commits: {id: nd-backs-tasoulas, by: [nd], backs: {candidate: [tasoulas], office: president}, depth: vote}
     known_why: the prime minister said it on television
     note: its own candidate
     sources: [skai-2025-01-15, ingr-2025-01-25]
   - date: 2025-01-15
     term: {office: president, ends: 2025-03-13}
     sources: [skai-2025-01-15, ingr-2025-01-25]
-  - 2025-01-15: The office of President of the Republic is to be filled for the time after 13 March 2025.
+  - date: 2025-01-15
+    office: {president: expires}
     sources: [skai-2025-01-15, ingr-2025-01-25]
-  - 2025-01-15: The election of a president is called for 25 January 2025.
+  - date: 2025-01-15
+    calls: {step: president, sitting: 2025-01-25}
     note: Tasoulas himself names the day, from the chair
     sources: [skai-2025-01-15, dedomeno-2025-01, ingr-2025-01-25]
-  - 2025-01-15: PASOK will not vote for Konstantinos Tasoulas as president.
-    id: pasok-president
-    says: it will not vote for him and puts up a candidate of its own
+  - date: 2025-01-15
+    commits:
+      id: pasok-president
+      by: [pasok]
+      refuses: {candidate: [tasoulas], office: president}
+      says: it will not vote for him and puts up a candidate of its own
+      depth: vote
     known_why: within hours of the announcement
     sources: [pellanews-2025-01-15, deltatv-2025-01-15]
-  - 2025-01-15: SYRIZA will not vote for Konstantinos Tasoulas as president.
-    id: syriza-president
-    basis: reported
-    says: rules out voting for him
+  - date: 2025-01-15
+    commits:
+      id: syriza-president
+      by: [syriza]
+      refuses: {candidate: [tasoulas], office: president}
+      basis: reported
+      says: rules out voting for him
+      depth: vote
     known_why: within hours of the announcement
     sources: [deltatv-2025-01-15]
-  - 2025-01-15: New Left will not vote for Konstantinos Tasoulas as president.
-    id: nea-aristera-president
-    basis: reported
-    says: rules out voting for him
+  - date: 2025-01-15
+    commits:
+      id: nea-aristera-president
+      by: [nea_aristera]
+      refuses: {candidate: [tasoulas], office: president}
+      basis: reported
+      says: rules out voting for him
+      depth: vote
     known_why: within hours of the announcement
     sources: [deltatv-2025-01-15]
-  - 2025-01-15: KKE will not vote for anybody as president.
-    basis: reported
-    says: does not look at the person; the President ratifies every decision against the people
+  - date: 2025-01-15
+    commits:
+      id: kke-refuses-president
+      by: [kke]
+      refuses: {office: president}
+      basis: reported
+      says: does not look at the person; the President ratifies every decision against the people
+      depth: vote
     note: it votes for nobody, whoever stands
     sources: [skai-kke-2025-01-15, deltatv-2025-01-15]
-  - 2025-01-22: The office of Speaker of the Vouli falls vacant.
+  - date: 2025-01-22
+    office: {speaker: vacant}
     note: Tasoulas has resigned
     sources: [dnews-eve-2025-01-22, dnews-2025-01-22]
-  - 2025-01-22: Greece's parliament elected Nikitas Kaklamanis speaker (Nikitas Kaklamanis 247, 50 abstaining, 3 absent).
-    ballot: first
-    scattered: 0
+  - date: 2025-01-22
+    ballot:
+      step: speaker
+      elected: kaklamanis
+      votes: {kaklamanis: 247}
+      abstaining: 50
+      absent: 3
+      outcome: passed
+      ballot: first
+      scattered: 0
     note: "for: ND, PASOK, SYRIZA, Greek Solution, Spartans and 18 independents; present: KKE, New Left, Niki, Course of Freedom and others; absent: two of Niki and an independent"
     sources: [dnews-2025-01-22, tovima-2025-01-22]
-  - 2025-01-24: Louka Katseli is put forward by SYRIZA for the election of a president.
+  - date: 2025-01-24
+    nominates: {candidate: katseli, by: [syriza], step: president}
     known_why: the groups had named their candidates before the sitting
     sources: [ingr-2025-01-25, tass-2025-01-31]
-  - 2025-01-24: Tasos Giannitsis is put forward by PASOK for the election of a president.
+  - date: 2025-01-24
+    nominates: {candidate: giannitsis, by: [pasok], step: president}
     known_why: the groups had named their candidates before the sitting
     sources: [ingr-2025-01-25, tass-2025-01-31]
-  - 2025-01-24: Konstantinos Kyriakou is put forward by Niki for the election of a president.
+  - date: 2025-01-24
+    nominates: {candidate: kyriakou, by: [niki], step: president}
     known_why: the groups had named their candidates before the sitting
     sources: [ingr-2025-01-25, tass-2025-01-31]
-  - 2025-01-24: PASOK will now vote for Tasos Giannitsis as president.
-    id: pasok-president
-    basis: reported
-    says: its own candidate
+  - date: 2025-01-24
+    changes:
+      id: pasok-president
+      backs: {candidate: [giannitsis], office: president}
+      basis: reported
+      says: its own candidate
     known_why: the groups had named their candidates before the sitting
     sources: [ingr-2025-01-25, tass-2025-01-31]
-  - 2025-01-24: SYRIZA will now vote for Louka Katseli as president.
-    id: syriza-president
-    says: its own candidate
+  - date: 2025-01-24
+    changes: {id: syriza-president, backs: {candidate: [katseli], office: president}, says: its own candidate}
     known_why: the groups had named their candidates before the sitting
     sources: [ingr-2025-01-25, tass-2025-01-31]
-  - 2025-01-24: New Left will now vote for Louka Katseli as president.
-    id: nea-aristera-president
-    says: votes for SYRIZA's candidate
+  - date: 2025-01-24
+    changes:
+      id: nea-aristera-president
+      backs: {candidate: [katseli], office: president}
+      says: votes for SYRIZA's candidate
     known_why: the groups had named their candidates before the sitting
     sources: [ingr-2025-01-25, tass-2025-01-31]
-  - 2025-01-24: Niki will vote for Konstantinos Kyriakou as president.
-    basis: reported
+  - date: 2025-01-24
+    commits:
+      id: niki-backs-kyriakou
+      by: [niki]
+      backs: {candidate: [kyriakou], office: president}
+      basis: reported
+      depth: vote
     known_why: the groups had named their candidates before the sitting
     sources: [ingr-2025-01-25, tass-2025-01-31]
-  - 2025-01-25: Greece's parliament failed to elect a president (Konstantinos Tasoulas 160, Louka Katseli 40, Tasos Giannitsis 34, Konstantinos Kyriakou 14, 49 abstaining, 3 absent).
-    ballot: first
-    scattered: 0
+  - date: 2025-01-25
+    ballot:
+      step: president
+      votes: {tasoulas: 160, katseli: 40, giannitsis: 34, kyriakou: 14}
+      abstaining: 49
+      absent: 3
+      outcome: failed
+      ballot: first
+      scattered: 0
     note: "Tasoulas: ND and four independents; Katseli: SYRIZA, New Left and independents; Giannitsis: PASOK and three independents; Kyriakou: Niki and four former Spartans; present: KKE, Greek Solution, Course of Freedom and others"
     sources: [ingr-2025-01-25, infomarine-2025-01-25]
-  - 2025-01-25: 4 seats go from independents to independents for Tasoulas.
+  - date: 2025-01-25
+    seats: {independents: -4, independents_for: 4}
     note: Samaras, Salmas, Sarakis and Katsivardas, who voted for him in the first ballot
     sources: [ingr-2025-01-25]
-  - 2025-01-25: Independents for Tasoulas will vote for Konstantinos Tasoulas as president.
-    basis: inferred
+  - date: 2025-01-25
+    commits:
+      id: independents-for-backs-tasoulas
+      by: [independents_for]
+      backs: {candidate: [tasoulas], office: president}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: from their vote in the first ballot
     sources: [ingr-2025-01-25]
-  - 2025-01-25: Independents will not vote for Konstantinos Tasoulas as president.
-    basis: inferred
+  - date: 2025-01-25
+    commits:
+      id: independents-refuses-tasoulas
+      by: [independents]
+      refuses: {candidate: [tasoulas], office: president}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: the other nineteen voted for somebody else, said present or were absent
     sources: [ingr-2025-01-25]
-  - 2025-01-25: Spartans will not vote for Konstantinos Tasoulas as president.
-    basis: inferred
+  - date: 2025-01-25
+    commits:
+      id: spartans-refuses-tasoulas
+      by: [spartans]
+      refuses: {candidate: [tasoulas], office: president}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: none of them voted for him in the first ballot
     sources: [ingr-2025-01-25]
-  - 2025-01-25: Greek Solution will not vote for Konstantinos Tasoulas, Louka Katseli, Tasos Giannitsis or Konstantinos Kyriakou as president.
-    basis: inferred
+  - date: 2025-01-25
+    commits:
+      id: el-refuses-tasoulas
+      by: [el]
+      refuses: {candidate: [tasoulas, katseli, giannitsis, kyriakou], office: president}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: from its vote in the first ballot, for none of the four
     sources: [ingr-2025-01-25]
-  - 2025-01-25: Course of Freedom will not vote for Konstantinos Tasoulas, Louka Katseli, Tasos Giannitsis or Konstantinos Kyriakou as president.
-    basis: inferred
+  - date: 2025-01-25
+    commits:
+      id: plefsi-refuses-tasoulas
+      by: [plefsi]
+      refuses: {candidate: [tasoulas, katseli, giannitsis, kyriakou], office: president}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: from its vote in the first ballot, for none of the four
     sources: [ingr-2025-01-25]
-  - 2025-01-25: The election of a president is called for 31 January 2025.
+  - date: 2025-01-25
+    calls: {step: president, sitting: 2025-01-31}
     sources: [ingr-2025-01-25]
-  - 2025-01-31: Greece's parliament failed to elect a president (Konstantinos Tasoulas 160, Louka Katseli 40, Tasos Giannitsis 34, Konstantinos Kyriakou 14, 52 abstaining).
-    ballot: second
-    scattered: 0
-    absent: 0
+  - date: 2025-01-31
+    ballot:
+      step: president
+      votes: {tasoulas: 160, katseli: 40, giannitsis: 34, kyriakou: 14}
+      abstaining: 52
+      outcome: failed
+      ballot: second
+      scattered: 0
+      absent: 0
     sources: [greeknewsusa-2025-01-31, hurriyet-2025-01-31, tass-2025-01-31]
-  - 2025-01-31: The election of a president is called for 6 February 2025.
+  - date: 2025-01-31
+    calls: {step: president, sitting: 2025-02-06}
     sources: [greeknewsusa-2025-01-31, hurriyet-2025-01-31]
-  - 2025-02-06: Greece's parliament failed to elect a president (Konstantinos Tasoulas 160, Louka Katseli 40, Tasos Giannitsis 34, Konstantinos Kyriakou 14, 52 abstaining).
-    ballot: third
-    scattered: 0
-    absent: 0
+  - date: 2025-02-06
+    ballot:
+      step: president
+      votes: {tasoulas: 160, katseli: 40, giannitsis: 34, kyriakou: 14}
+      abstaining: 52
+      outcome: failed
+      ballot: third
+      scattered: 0
+      absent: 0
     sources: [tass-2025-02-06, newsaz-2025-02-06]
-  - 2025-02-06: The election of a president is called for 12 February 2025.
+  - date: 2025-02-06
+    calls: {step: president, sitting: 2025-02-12}
     sources: [skai-2025-02-05]
   - date: 2025-02-11
     statement: New Democracy counts on its 156 members and four independents for the fourth ballot, where 151 are enough
     sources: [hurriyet-2025-01-31, skai-2025-02-05]
-  - 2025-02-12: Greece's parliament elected Konstantinos Tasoulas president (Konstantinos Tasoulas 160, Tasos Giannitsis 34, Louka Katseli 29, Konstantinos Kyriakou 14, 39 abstaining, 24 absent).
-    ballot: fourth
-    scattered: 0
+  - date: 2025-02-12
+    ballot:
+      step: president
+      elected: tasoulas
+      votes: {tasoulas: 160, giannitsis: 34, katseli: 29, kyriakou: 14}
+      abstaining: 39
+      absent: 24
+      outcome: passed
+      ballot: fourth
+      scattered: 0
     note: among the absent are the eleven of New Left
     sources: [quotidiano-2025-02-12, amyna-2025-02-12, trt-2025-02-12]
 sources:

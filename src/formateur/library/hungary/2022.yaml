@@ -32,46 +32,83 @@ events:
   - date: 2022-03-09
     term: {office: president, ends: 2022-05-10}
     sources: [nepszava-2022-03-10, dunataj-2022-03-10]
-  - 2022-03-09: The office of President of the Republic is to be filled for the time after 10 May 2022.
+  - date: 2022-03-09
+    office: {president: expires}
     confidence: medium
     note: the election may be held from the sixtieth day before the term ends, which is the next day
     sources: [nepszava-2022-03-10, dunataj-2022-03-10]
-  - 2022-03-09: Katalin Novák is put forward by Fidesz-KDNP for the election of a president.
+  - date: 2022-03-09
+    nominates: {candidate: novak, by: [fidesz_kdnp], step: president}
     note: signed by 133 members
     sources: [hvg-2022-03-10, nepszava-2022-03-10]
-  - 2022-03-09: Péter Róna is put forward by Jobbik, MSZP, the Democratic Coalition, LMP and Párbeszéd for the election of a president.
+  - date: 2022-03-09
+    nominates: {candidate: rona, by: [jobbik, mszp, dk, lmp, parbeszed], step: president}
     note: signed by 50 members
     sources: [hvg-2022-03-10, nepszava-2022-03-10]
-  - 2022-03-09: Fidesz-KDNP will vote for Katalin Novák as president.
+  - date: 2022-03-09
+    commits:
+      id: fidesz-kdnp-backs-novak
+      by: [fidesz_kdnp]
+      backs: {candidate: [novak], office: president}
+      depth: vote
     sources: [hvg-2022-03-10]
-  - 2022-03-09: The election of a president is called for 10 March 2022.
+  - date: 2022-03-09
+    calls: {step: president, sitting: 2022-03-10}
     sources: [nepszava-2022-03-10]
-  - 2022-03-10: Hungary's parliament elected Katalin Novák president (Katalin Novák 137, Péter Róna 51, 5 invalid, 4 absent).
-    ballot: first
-    scattered: 0
-    not_voting: 2
+  - date: 2022-03-10
+    ballot:
+      step: president
+      elected: novak
+      votes: {novak: 137, rona: 51}
+      invalid: 5
+      absent: 4
+      outcome: passed
+      ballot: first
+      scattered: 0
+      not_voting: 2
     note: 195 members took a paper, 193 were in the box; among the invalid ones were votes for people who did not stand
     sources: [hvg-count-2022-03-10, dunataj-2022-03-10, cs3-2022-03-10]
-  - 2022-05-02: The president convened the new parliament.
+  - date: 2022-05-02
+    act: {step: constitutive_sitting}
     sources: [egriugyek-2022-05-16, propeller-2022-05-16]
-  - 2022-05-02: The president nominated Viktor Orbán as prime minister.
-    of: fidesz_kdnp
+  - date: 2022-05-02
+    act: {step: proposal, whom: orban, of: fidesz_kdnp}
     note: by the outgoing President Áder
     sources: [egriugyek-2022-05-16, sunshine-2022-05-16]
-  - 2022-05-02: Viktor Orbán is put forward by Fidesz-KDNP for the election of a prime minister.
+  - date: 2022-05-02
+    nominates: {candidate: orban, by: [fidesz_kdnp], step: election_of_prime_minister}
     sources: [egriugyek-2022-05-16, sunshine-2022-05-16]
-  - 2022-05-02: Fidesz-KDNP will vote for Viktor Orbán as prime minister.
-    basis: inferred
+  - date: 2022-05-02
+    commits:
+      id: fidesz-kdnp-backs-orban
+      by: [fidesz_kdnp]
+      backs: {candidate: [orban], office: prime_minister}
+      basis: inferred
+      depth: vote
     sources: [egriugyek-2022-05-16]
-  - 2022-05-12: The election of a prime minister is called for 16 May 2022, with Viktor Orbán as the candidate.
+  - date: 2022-05-12
+    calls: {step: election_of_prime_minister, sitting: 2022-05-16, candidate: orban}
     sources: [hungarianpolitics-2022-05-12, narancs-2022-05-16]
-  - 2022-05-15: Jobbik will not vote for Viktor Orbán as prime minister.
+  - date: 2022-05-15
+    commits:
+      id: jobbik-refuses-orban
+      by: [jobbik]
+      refuses: {candidate: [orban], office: prime_minister}
+      depth: vote
     confidence: medium
     note: its leader said so beforehand; the day is not in the report
     sources: [egriugyek-2022-05-16]
-  - 2022-05-16: Hungary's parliament elected Viktor Orbán prime minister (133 in favour, 27 against, 8 absent).
-    abstaining: 0
-    not_voting: 31
+  - date: 2022-05-16
+    ballot:
+      step: election_of_prime_minister
+      candidate: orban
+      elected: orban
+      in_favour: 133
+      against: 27
+      absent: 8
+      outcome: passed
+      abstaining: 0
+      not_voting: 31
     sources: [egriugyek-2022-05-16, amdala-2022-05-16]
 sources:
   nepszava-2022-03-10: {title: "Novák is the new President, minute by minute", publisher: Népszava, date: 2022-03-10, url: "https://web2.nepszava.hu/3149499_koztarsasagi-elnok-magyarorszag-2022-novak-katalin-rona-peter"}

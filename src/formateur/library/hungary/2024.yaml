@@ -28,41 +28,65 @@ people:
   sulyok: {name: Tamás Sulyok, pronoun: he}
 holders: {president: novak}
 events:
-  - 2024-02-10: Katalin Novák resigns as president.
+  - date: 2024-02-10
+    resigns: {who: novak, offices: {president: vacant}}
     note: Novák resigns over a pardon; the resignation takes effect when the Assembly accepts it
     # with hindsight: on the 26th by 196 votes
     sources: [civilhetes-2024-02-26, n444-2024-02-26]
-  - 2024-02-22: Tamás Sulyok is put forward by Fidesz-KDNP for the election of a president.
+  - date: 2024-02-22
+    nominates: {candidate: sulyok, by: [fidesz_kdnp], step: president}
     note: the president of the Constitutional Court
     sources: [szegedinap-2024-02-22, n444-2024-02-26]
-  - 2024-02-22: Fidesz-KDNP will vote for Tamás Sulyok as president.
+  - date: 2024-02-22
+    commits:
+      id: fidesz-kdnp-backs-sulyok
+      by: [fidesz_kdnp]
+      backs: {candidate: [sulyok], office: president}
+      depth: vote
     sources: [szegedinap-2024-02-22, bumm-2024-02-27]
-  - 2024-02-23: The election of a president is called for 26 February 2024, with Tamás Sulyok as the candidate.
+  - date: 2024-02-23
+    calls: {step: president, sitting: 2024-02-26, candidate: sulyok}
     sources: [propeller-2024-02-23, civilhetes-2024-02-26]
-  - 2024-02-23: The Democratic Coalition will stay away from the election of a president on 26 February 2024.
-    basis: reported
+  - date: 2024-02-23
+    commits: {id: dk-stays-away-president, by: [dk], stays_away: president, sitting: 2024-02-26, basis: reported}
     note: takes no part in electing the President
     sources: [propeller-2024-02-23]
-  - 2024-02-23: Jobbik will stay away from the election of a president on 26 February 2024.
-    basis: reported
+  - date: 2024-02-23
+    commits:
+      id: jobbik-stays-away-president
+      by: [jobbik]
+      stays_away: president
+      sitting: 2024-02-26
+      basis: reported
     note: takes no part in electing the President
     sources: [propeller-2024-02-23]
-  - 2024-02-23: Momentum will stay away from the election of a president on 26 February 2024.
-    basis: reported
+  - date: 2024-02-23
+    commits:
+      id: momentum-stays-away-president
+      by: [momentum]
+      stays_away: president
+      sitting: 2024-02-26
+      basis: reported
     note: takes no part in electing the President
     sources: [propeller-2024-02-23]
-  - 2024-02-23: MSZP will stay away from the election of a president on 26 February 2024.
-    basis: reported
+  - date: 2024-02-23
+    commits: {id: mszp-stays-away-president, by: [mszp], stays_away: president, sitting: 2024-02-26, basis: reported}
     note: takes no part in electing the President
     sources: [propeller-2024-02-23]
-  - 2024-02-23: Párbeszéd will stay away from the election of a president on 26 February 2024.
-    basis: reported
+  - date: 2024-02-23
+    commits:
+      id: parbeszed-stays-away-president
+      by: [parbeszed]
+      stays_away: president
+      sitting: 2024-02-26
+      basis: reported
     note: takes no part in electing the President
     sources: [propeller-2024-02-23]
   - date: 2024-02-23
     statement: "LMP proposes Péter Hack and Mi Hazánk Magdolna Csath; neither has the forty signatures"
     sources: [propeller-2024-02-23]
-  - 2024-02-25: 1 seat of Fidesz-KDNP falls vacant.
+  - date: 2024-02-25
+    seats: {fidesz_kdnp: -1, vacant: 1}
     note: Judit Varga had left; 198 members are left
     sources: [civilhetes-2024-02-26]
   - date: 2024-02-26
@@ -71,11 +95,19 @@ events:
   - date: 2024-02-26
     incident: DK, Jobbik, Momentum, MSZP, LMP and Párbeszéd leave the hall before the vote, nearly fifty members
     sources: [civilhetes-2024-02-26, kronika-2024-02-26]
-  - 2024-02-26: Hungary's parliament elected Tamás Sulyok president (Tamás Sulyok 134, 5 against, 7 invalid, 51 absent).
-    ballot: first
-    scattered: 0
-    abstaining: 0
-    not_voting: 1
+  - date: 2024-02-26
+    ballot:
+      step: president
+      elected: sulyok
+      votes: {sulyok: 134}
+      against: 5
+      invalid: 7
+      absent: 51
+      outcome: passed
+      ballot: first
+      scattered: 0
+      abstaining: 0
+      not_voting: 1
     note: 147 took a paper and 146 handed it in; with one name on it, the paper had a yes and a no
     sources: [blikk-2024-02-26, jogiforum-2024-02-26, bumm-2024-02-27]
 sources:

@@ -26,54 +26,83 @@ people:
   steingrimur: {name: Steingrímur J. Sigfússon, pronoun: he, party: lg}
   unnur: {name: Unnur Brá Konráðsdóttir, pronoun: she, party: ip}
 events:
-  - 2016-10-30: The Pirates will take no part in a government with the Independence Party or the Progressives.
-    firmness: red line
-    says: no coalition with either of the two governing parties
+  - date: 2016-10-30
+    commits:
+      id: pirates-never-with-ip
+      by: [pirates]
+      never_with: [ip, pp]
+      firmness: red line
+      says: no coalition with either of the two governing parties
     note: of 16 October, before the election; standing
     sources: [icelandmonitor-2016-10-17, grapevine-2016-10-17]
-  - 2016-10-30: The Left-Greens will take no part in a government with the Independence Party.
-    basis: reported
-    says: ruled out forming a coalition with the Independence Party earlier this year
+  - date: 2016-10-30
+    commits:
+      id: lg-never-with-ip
+      by: [lg]
+      never_with: [ip]
+      basis: reported
+      says: ruled out forming a coalition with the Independence Party earlier this year
     known_why: the party's line before the election; the report recalls it
     # with hindsight: by 16 November she does not expressly rule it out any more
     sources: [grapevine-2016-11-16, grapevine-2016-10-24]
-  - 2016-10-30: The Social Democrats will take no part in a government with the Independence Party or the Progressives (preference).
-    basis: reported
-    says: pessimistic, if not opposed, to working with the governing parties
+  - date: 2016-10-30
+    commits:
+      id: sda-never-with-ip
+      by: [sda]
+      never_with: [ip, pp]
+      firmness: preference
+      basis: reported
+      says: pessimistic, if not opposed, to working with the governing parties
     sources: [grapevine-2016-10-24]
-  - 2016-10-30: Bright Future will take no part in a government with the Independence Party or the Progressives (preference).
-    basis: reported
-    says: pessimistic, if not opposed, to working with the governing parties
+  - date: 2016-10-30
+    commits:
+      id: bf-never-with-ip
+      by: [bf]
+      never_with: [ip, pp]
+      firmness: preference
+      basis: reported
+      says: pessimistic, if not opposed, to working with the governing parties
     sources: [grapevine-2016-10-24]
   - date: 2016-10-30
     resigns: {who: sigurdur}
     note: he carries on until there is a new government
     sources: [independent-resigns]
-  - 2016-11-02: Viðreisn will take no part in a government with the Progressives, if the Independence Party joins the government.
-    basis: reported
-    says: declines to ally with the present government and keep it in
+  - date: 2016-11-02
+    commits:
+      id: reform-never-with-pp
+      by: [reform]
+      never_with: [pp]
+      when: {cabinet: [ip]}
+      basis: reported
+      says: declines to ally with the present government and keep it in
     sources: [arctictoday-2016-11-02]
-  - 2016-11-02: Katrín Jakobsdóttir is put forward by the Left-Greens for the appointment of the government.
+  - date: 2016-11-02
+    nominates: {candidate: katrin, by: [lg], step: appointment}
     note: "she has told the President that her party is ready to lead a coalition of five"
     sources: [arctictoday-2016-11-02]
-  - 2016-11-02: Bjarni Benediktsson is put forward by the Independence Party for the appointment of the government.
+  - date: 2016-11-02
+    nominates: {candidate: bjarni, by: [ip], step: appointment}
     sources: [arctictoday-2016-11-02]
-  - 2016-11-02: The president asked Bjarni Benediktsson to form a government.
-    of: ip
+  - date: 2016-11-02
+    act: {step: mandate, whom: bjarni, of: ip}
     note: the first commission, as the most viable way in the President's eyes
     sources: [arctictoday-2016-11-02, foxnews-2016-11-02]
   - date: 2016-11-11
     talks: {parties: [ip, reform, bf], do: begin}
     sources: [reuters-2016-11-11]
-  - 2016-11-15: Bjarni Benediktsson returns the mandate.
-    result: failed
-    why: his talks broke down over fisheries and a referendum on the European Union
+  - date: 2016-11-15
+    act:
+      step: mandate
+      whom: bjarni
+      outcome: returned
+      result: failed
+      why: his talks broke down over fisheries and a referendum on the European Union
     sources: [grapevine-2016-11-15, grapevine-2016-11-16]
   - date: 2016-11-15
     talks: {parties: [ip, reform, bf], do: end, why: they disagreed on fisheries and a referendum on the European Union}
     sources: [grapevine-2016-11-15, grapevine-2016-11-16]
-  - 2016-11-16: The president asked Katrín Jakobsdóttir to form a government.
-    of: lg
+  - date: 2016-11-16
+    act: {step: mandate, whom: katrin, of: lg}
     note: "for five parties: 27 seats of four and the 7 of Viðreisn"
     sources: [grapevine-2016-11-16]
   - date: 2016-11-16
@@ -82,9 +111,13 @@ events:
   - date: 2016-11-16
     statement: a political scientist writes that Bright Future and Viðreisn do not seem to trust the Pirates enough to govern with them
     sources: [uni-hi-2016-11-16]
-  - 2016-11-25: Katrín Jakobsdóttir returns the mandate.
-    result: failed
-    why: the five parties could not agree on fisheries and on taxes for the rich
+  - date: 2016-11-25
+    act:
+      step: mandate
+      whom: katrin
+      outcome: returned
+      result: failed
+      why: the five parties could not agree on fisheries and on taxes for the rich
     sources: [grapevine-2016-11-25, reuters-2016-11-25]
   - date: 2016-11-25
     talks: {parties: [lg, pirates, reform, bf, sda], do: end, why: they could not agree on fisheries and on taxes for the rich}
@@ -93,13 +126,13 @@ events:
     statement: the president gave nobody a new mandate and asked the party leaders to talk without ruling anybody out
     news: true
     sources: [grapevine-2016-11-25]
-  - 2016-12-02: The Left-Greens will now take no part in a government with the Independence Party (preference).
-    basis: inferred
+  - date: 2016-12-02
+    changes: {id: lg-never-with-ip, never_with: [ip], firmness: preference, basis: inferred}
     confidence: medium
     note: the two have talked about sharing power, without finding common ground
     sources: [maltatoday-2016-12, grapevine-2016-12-12]
-  - 2016-12-02: The president asked Birgitta Jónsdóttir to form a government.
-    of: pirates
+  - date: 2016-12-02
+    act: {step: mandate, whom: birgitta, of: pirates}
     note: for the same five parties
     sources: [maltatoday-2016-12, norightturn-2016-12-05, grapevine-2016-12-05]
   - date: 2016-12-05
@@ -107,16 +140,21 @@ events:
     sources: [grapevine-2016-12-05]
   # The only name; the house meets though there is no government. The day follows from the reports
   # of the opening and of the day after
-  - 2016-12-06: Iceland's parliament elected Steingrímur J. Sigfússon speaker (Steingrímur J. Sigfússon 60, 2 absent).
-    scattered: 0
-    not_voting: 1
+  - date: 2016-12-06
+    ballot:
+      step: speaker
+      elected: steingrimur
+      votes: {steingrimur: 60}
+      absent: 2
+      outcome: passed
+      scattered: 0
+      not_voting: 1
     confidence: medium
     note: the only name; the house meets though there is no government
     sources: [nutiminn-2016-12, kaffid-2016-12, vikudagur-2016-12]
-  - 2016-12-12: Birgitta Jónsdóttir returns the mandate.
+  - date: 2016-12-12
+    act: {step: mandate, whom: birgitta, outcome: returned, result: failed, why: the five parties again failed to agree}
     note: the Pirates and the Social Democrats wanted to go on
-    result: failed
-    why: the five parties again failed to agree
     sources: [grapevine-2016-12-12]
   - date: 2016-12-12
     talks: {parties: [pirates, lg, reform, bf, sda], do: end, why: this third attempt at a coalition foundered on fisheries policy and public spending}
@@ -126,45 +164,63 @@ events:
     statement: the president again gave nobody a mandate to form a government
     note: he says that a government should have a majority or at least survive a vote of no confidence
     sources: [icelandreview-2016-12]
-  - 2016-12-30: The president asked Bjarni Benediktsson to form a government.
-    of: ip
+  - date: 2016-12-30
+    act: {step: mandate, whom: bjarni, of: ip}
     note: for a government with Viðreisn and Bright Future, the smallest majority there can be
     sources: [yahoo-2016-12-30]
   - date: 2016-12-30
     talks: {parties: [ip, reform, bf], do: begin}
     sources: [yahoo-2016-12-30]
-  - 2017-01-09: 'The Independence Party will act as one: the Independence Party, Viðreisn and Bright Future.'
-    basis: reported
-    says: a government of the three parties
+  - date: 2017-01-09
+    commits:
+      id: ip-together-ip
+      by: [ip]
+      together: [ip, reform, bf]
+      basis: reported
+      says: a government of the three parties
     note: ministers were all but settled on the 6th
     # with hindsight: the platform is announced the next day; ministers were all but settled on the 6th
     sources: [grapevine-2017-01-09, icenews-2017-01-06]
-  - 2017-01-09: 'Viðreisn will act as one: Viðreisn, the Independence Party and Bright Future.'
-    basis: reported
-    says: a government of the three parties
+  - date: 2017-01-09
+    commits:
+      id: reform-together-reform
+      by: [reform]
+      together: [reform, ip, bf]
+      basis: reported
+      says: a government of the three parties
     sources: [grapevine-2017-01-09, icenews-2017-01-06]
-  - 2017-01-09: 'Bright Future will act as one: Bright Future, the Independence Party and Viðreisn.'
-    basis: reported
-    says: a government of the three parties
+  - date: 2017-01-09
+    commits:
+      id: bf-together-bf
+      by: [bf]
+      together: [bf, ip, reform]
+      basis: reported
+      says: a government of the three parties
     sources: [grapevine-2017-01-09, icenews-2017-01-06]
-  - 2017-01-09: Bright Future's refusal to govern with the Independence Party or the Progressives ends.
+  - date: 2017-01-09
+    lifts: {id: bf-never-with-ip}
     sources: [grapevine-2017-01-09]
-  - 2017-01-09: The Pirates will stay in opposition and vote against the government.
-    says: puts forward a vote of no confidence once the government is there
+  - date: 2017-01-09
+    commits:
+      id: pirates-opposition-against
+      by: [pirates]
+      opposition: against
+      says: puts forward a vote of no confidence once the government is there
     sources: [grapevine-2017-01-09]
-  - 2017-01-10: The Independence Party, Viðreisn and Bright Future sign a deal to govern under Bjarni Benediktsson.
+  - date: 2017-01-10
+    agreement: {parties: [ip, reform, bf], under: bjarni}
     note: the three present their platform; 32 of 63 seats
     sources: [reuters-2017-01-10]
-  - 2017-01-11: The president appointed Bjarni Benediktsson prime minister; cabinet of the Independence Party, Viðreisn and Bright Future.
-    of: ip
+  - date: 2017-01-11
+    act: {step: appointment, whom: bjarni, cabinet: [ip, reform, bf], of: ip}
     note: six ministries for Independence, three for Viðreisn, two for Bright Future; 32 of 63 seats
     sources: [icenews-2017-01-11, grapevine-2017-01-11]
-  - 2017-01-24: The office of Speaker of the Althing falls vacant.
+  - date: 2017-01-24
+    office: {speaker: vacant}
     note: the speaker of December makes way for one of the new majority, and becomes first deputy
     sources: [dv-2017-01-24]
-  - 2017-01-24: Iceland's parliament elected Unnur Brá Konráðsdóttir speaker (Unnur Brá Konráðsdóttir 54, 4 absent).
-    scattered: 0
-    not_voting: 5
+  - date: 2017-01-24
+    ballot: {step: speaker, elected: unnur, votes: {unnur: 54}, absent: 4, outcome: passed, scattered: 0, not_voting: 5}
     note: the four absent follow from the 63
     sources: [dv-2017-01-24]
 sources:

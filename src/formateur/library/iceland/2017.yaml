@@ -25,8 +25,8 @@ people:
   bjarni: {}
   katrin: {}
 events:
-  - 2017-11-02: The president asked Katrín Jakobsdóttir to form a government.
-    of: lg
+  - date: 2017-11-02
+    act: {step: mandate, whom: katrin, of: lg}
     note: "after informal talks with the Social Democrats, the Progressives and the Pirates; the President says that the commission is not a prize for the largest party"
     sources: [thoughtsfromdan-2017-11-02, euobserver-2017-11-03]
   - date: 2017-11-02
@@ -35,46 +35,64 @@ events:
   - date: 2017-11-06
     talks: {parties: [lg, pp, sda, pirates], do: end, why: the Progressives found a majority of one too small}
     sources: [thoughtsfromdan-2017-11-06, grapevine-2017-11-06]
-  - 2017-11-06: Katrín Jakobsdóttir returns the mandate.
+  - date: 2017-11-06
+    act:
+      step: mandate
+      whom: katrin
+      outcome: returned
+      result: failed
+      why: the Progressives had ended the four-party talks
     confidence: medium
     note: the talks end that day; the return to the President is expected in the reports
-    result: failed
-    why: the Progressives had ended the four-party talks
     sources: [grapevine-2017-11-06, thoughtsfromdan-2017-11-06, reuters-2017-11-06]
   - date: 2017-11-10
     statement: Left-Greens, Independence and Progressives meet informally; Social Democrats, Pirates and Viðreisn look for a government without Independence
     sources: [grapevine-2017-11-10]
-  - 2017-11-14: Katrín Jakobsdóttir is put forward by the Left-Greens for the appointment of the government.
+  - date: 2017-11-14
+    nominates: {candidate: katrin, by: [lg], step: appointment}
     note: formal talks of the three parties begin, and she is expected to lead their government; two of her deputies had voted against the talks
     sources: [grapevine-2017-11-14]
   - date: 2017-11-14
     talks: {parties: [lg, ip, pp], do: begin}
     sources: [grapevine-2017-11-14]
-  - 2017-11-28: The president asked Katrín Jakobsdóttir to form a government.
-    of: lg
+  - date: 2017-11-28
+    act: {step: mandate, whom: katrin, of: lg}
     note: "the President calls the three parties on track; an agreement has been reached"
     sources: [wionews-2017-11-28, icelandmonitor-2017-11-28]
-  - 2017-11-28: 'The Left-Greens will act as one: the Left-Greens, the Independence Party and the Progressives.'
-    basis: reported
-    says: a government of the three parties
+  - date: 2017-11-28
+    commits:
+      id: lg-together-lg
+      by: [lg]
+      together: [lg, ip, pp]
+      basis: reported
+      says: a government of the three parties
     sources: [icelandmonitor-2017-11-28, icenews-2017-11-30]
-  - 2017-11-28: 'The Independence Party will act as one: the Independence Party, the Left-Greens and the Progressives.'
-    basis: reported
-    says: a government of the three parties
+  - date: 2017-11-28
+    commits:
+      id: ip-together-ip
+      by: [ip]
+      together: [ip, lg, pp]
+      basis: reported
+      says: a government of the three parties
     sources: [icelandmonitor-2017-11-28, icenews-2017-11-30]
-  - 2017-11-28: 'The Progressives will act as one: the Progressives, the Left-Greens and the Independence Party.'
-    basis: reported
-    says: a government of the three parties
+  - date: 2017-11-28
+    commits:
+      id: pp-together-pp
+      by: [pp]
+      together: [pp, lg, ip]
+      basis: reported
+      says: a government of the three parties
     sources: [icelandmonitor-2017-11-28, icenews-2017-11-30]
-  - 2017-11-30: The Left-Greens, the Independence Party and the Progressives sign a deal to govern under Katrín Jakobsdóttir.
+  - date: 2017-11-30
+    agreement: {parties: [lg, ip, pp], under: katrin}
     note: concluded once the parties' own bodies have approved it
     sources: [icenews-2017-11-30, euobserver-2017-11-30]
-  - 2017-11-30: The Left-Greens will now vote for Katrín Jakobsdóttir as prime minister (2 of its members excepted).
-    basis: reported
+  - date: 2017-11-30
+    changes: {id: deal-2017-11-30-lg, backs: {candidate: [katrin], office: prime_minister}, except: 2, basis: reported}
     note: two of its deputies are against the agreement
     sources: [euobserver-2017-11-30]
-  - 2017-11-30: The president appointed Katrín Jakobsdóttir prime minister; cabinet of the Left-Greens, the Independence Party and the Progressives.
-    of: lg
+  - date: 2017-11-30
+    act: {step: appointment, whom: katrin, cabinet: [lg, ip, pp], of: lg}
     note: "after a couple of weeks of talks; 35 seats on paper, 34 in one report"
     sources: [icenews-2017-11-30, lh-2017-12]
 sources:

@@ -63,7 +63,8 @@ events:
     incident: the electoral commission announced the results, which left the United Iraqi Alliance ten seats short of a majority
     news: true
     sources: [aljazeera-2006-01-21, bbc-2006-01-21]
-  - 2006-02-10: The electoral commission ratified the results.
+  - date: 2006-02-10
+    act: {step: ratification}
     sources: [bbc-2006-02-10]
   - date: 2006-02-10
     settles: fraud
@@ -81,9 +82,13 @@ events:
     incident: the United Iraqi Alliance chose Ibrahim al-Jaafari over Adil Abdul-Mahdi as its candidate for prime minister, by 64 votes to 63
     news: true
     sources: [ap-2006-02-12]
-  - 2006-02-12: The United Iraqi Alliance will vote for Ibrahim al-Jaafari as prime minister.
-    id: uia-jaafari
-    basis: inferred
+  - date: 2006-02-12
+    commits:
+      id: uia-jaafari
+      by: [uia]
+      backs: {candidate: [jaafari], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: its own nominee
     sources: [ap-2006-02-12]
@@ -107,16 +112,32 @@ events:
       about: a second term for Ibrahim al-Jaafari
       says: Kurdish, Sunni Arab and secular lists demand that the Shia alliance drop Ibrahim al-Jaafari as its candidate for prime minister
     sources: [latimes-2006-03-03, tribune-2006-03-03]
-  - 2006-03-02: The Kurdistan Alliance will not vote for Ibrahim al-Jaafari as prime minister.
+  - date: 2006-03-02
+    commits:
+      id: kurdistan-list-refuses-jaafari
+      by: [kurdistan_list]
+      refuses: {candidate: [jaafari], office: prime_minister}
+      depth: vote
     note: in a letter to the United Iraqi Alliance
     sources: [latimes-2006-03-03, tribune-2006-03-03]
-  - 2006-03-02: Tawafuq will not vote for Ibrahim al-Jaafari as prime minister.
+  - date: 2006-03-02
+    commits:
+      id: tawafuq-refuses-jaafari
+      by: [tawafuq]
+      refuses: {candidate: [jaafari], office: prime_minister}
+      depth: vote
     note: in a letter to the United Iraqi Alliance
     sources: [latimes-2006-03-03, tribune-2006-03-03]
-  - 2006-03-02: The Iraqi National List will not vote for Ibrahim al-Jaafari as prime minister.
+  - date: 2006-03-02
+    commits:
+      id: national-list-refuses-jaafari
+      by: [national_list]
+      refuses: {candidate: [jaafari], office: prime_minister}
+      depth: vote
     note: in a letter to the United Iraqi Alliance
     sources: [latimes-2006-03-03, tribune-2006-03-03]
-  - 2006-03-16: The president convened the new parliament.
+  - date: 2006-03-16
+    act: {step: first_sitting}
     note: the sitting lasts 40 minutes, under Adnan Pachachi as the eldest
     sources: [abc-2006-03-16, taipeitimes-2006-03-17]
   - date: 2006-03-16
@@ -154,19 +175,23 @@ events:
   - date: 2006-04-20
     lifts: {id: uia-jaafari}
     sources: [ljworld-2006-04-21]
-  - 2006-04-20: The Kurdistan Alliance's refusal of Ibrahim al-Jaafari as prime minister ends.
+  - date: 2006-04-20
+    lifts: {id: kurdistan-list-refuses-jaafari}
     note: he stands no longer
     sources: [ljworld-2006-04-21]
-  - 2006-04-20: Tawafuq's refusal of Ibrahim al-Jaafari as prime minister ends.
+  - date: 2006-04-20
+    lifts: {id: tawafuq-refuses-jaafari}
     note: he stands no longer
     sources: [ljworld-2006-04-21]
-  - 2006-04-20: The Iraqi National List's refusal of Ibrahim al-Jaafari as prime minister ends.
+  - date: 2006-04-20
+    lifts: {id: national-list-refuses-jaafari}
     note: he stands no longer
     sources: [ljworld-2006-04-21]
   - date: 2006-04-20
     settles: jaafari-dispute
     sources: [ljworld-2006-04-21]
-  - 2006-04-20: The election of a speaker is called for 22 April 2006.
+  - date: 2006-04-20
+    calls: {step: speaker, sitting: 2006-04-22}
     sources: [ljworld-2006-04-21]
   - date: 2006-04-21
     nominates: {candidate: maliki, by: [uia], step: designation}
@@ -178,33 +203,63 @@ events:
   - date: 2006-04-21
     nominates: {candidate: mashhadani, by: [tawafuq], step: speaker}
     sources: [arabnews-2006-04, upi-mashhadani]
-  - 2006-04-21: The United Iraqi Alliance will vote for Mahmoud al-Mashhadani as speaker.
-    basis: inferred
+  - date: 2006-04-21
+    commits:
+      id: uia-backs-mashhadani
+      by: [uia]
+      backs: {candidate: [mashhadani], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: part of their deal on posts
     sources: [arabnews-2006-04, upi-mashhadani]
-  - 2006-04-21: The Kurdistan Alliance will vote for Mahmoud al-Mashhadani as speaker.
-    basis: inferred
+  - date: 2006-04-21
+    commits:
+      id: kurdistan-list-backs-mashhadani
+      by: [kurdistan_list]
+      backs: {candidate: [mashhadani], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: part of their deal on posts
     sources: [arabnews-2006-04, upi-mashhadani]
-  - 2006-04-21: Tawafuq will vote for Mahmoud al-Mashhadani as speaker.
-    basis: inferred
+  - date: 2006-04-21
+    commits:
+      id: tawafuq-backs-mashhadani
+      by: [tawafuq]
+      backs: {candidate: [mashhadani], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: part of their deal on posts
     sources: [arabnews-2006-04, upi-mashhadani]
-  - 2006-04-21: The United Iraqi Alliance will vote for Nouri al-Maliki as prime minister.
-    basis: inferred
+  - date: 2006-04-21
+    commits:
+      id: uia-backs-maliki
+      by: [uia]
+      backs: {candidate: [maliki], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: its own nominee
     sources: [arabnews-2006-04]
-  - 2006-04-22: The Kurdistan Alliance will vote for Nouri al-Maliki as prime minister.
-    basis: reported
+  - date: 2006-04-22
+    commits:
+      id: kurdistan-list-backs-maliki
+      by: [kurdistan_list]
+      backs: {candidate: [maliki], office: prime_minister}
+      basis: reported
+      depth: vote
     confidence: medium
     note: a member of his list says that the other blocs have approved him in writing
     sources: [itm-2006-04-22, arabnews-2006-04]
-  - 2006-04-22: Tawafuq will vote for Nouri al-Maliki as prime minister.
-    basis: reported
+  - date: 2006-04-22
+    commits:
+      id: tawafuq-backs-maliki
+      by: [tawafuq]
+      backs: {candidate: [maliki], office: prime_minister}
+      basis: reported
+      depth: vote
     confidence: medium
     note: a member of his list says that the other blocs have approved him in writing
     sources: [itm-2006-04-22, arabnews-2006-04]
@@ -212,22 +267,37 @@ events:
     ballot: {step: speaker, present: 266, votes: {mashhadani: 159}, invalid: 97, abstaining: 10, outcome: passed}
     confidence: medium
     sources: [upi-mashhadani, itm-2006-04-22]
-  - 2006-04-22: Iraq's parliament elected Khalid al-Attiyah first deputy speaker.
-    in_favour: {used: null, why: count not found}
+  - date: 2006-04-22
+    ballot:
+      step: first_deputy
+      candidate: attiyah
+      elected: attiyah
+      outcome: passed
+      in_favour: {used: null, why: count not found}
     sources: [lenta-2006-04-22]
-  - 2006-04-22: Iraq's parliament elected Aref Tayfour second deputy speaker.
-    in_favour: {used: null, why: count not found}
+  - date: 2006-04-22
+    ballot:
+      step: second_deputy
+      candidate: tayfour
+      elected: tayfour
+      outcome: passed
+      in_favour: {used: null, why: count not found}
     sources: [lenta-2006-04-22]
-  - 2006-04-22: Iraq's parliament elected Jalal Talabani president.
-    in_favour: {used: null, why: count not found}
+  - date: 2006-04-22
+    ballot:
+      step: president
+      candidate: talabani
+      elected: talabani
+      outcome: passed
+      in_favour: {used: null, why: count not found}
     note: on one list with Adil Abdul-Mahdi and Tariq al-Hashimi as his deputies
     sources: [voa-2006-04-22, lenta-2006-04-22, wikipedia-council]
   - date: 2006-04-22
     incident: Jalal Talabani was re-elected president and Mahmoud al-Mashhadani became speaker, after four months of deadlock
     news: true
     sources: [voa-2006-04-22, lenta-2006-04-22]
-  - 2006-04-22: The president asked Nouri al-Maliki to form a government.
-    of: uia
+  - date: 2006-04-22
+    act: {step: designation, whom: maliki, of: uia}
     sources: [voa-2006-04-22]
   - date: 2006-05-11
     id: security-posts
@@ -249,8 +319,8 @@ events:
     incident: Fadhila, a small party in the Shia alliance, left the cabinet talks and said it would go into opposition
     news: true
     sources: [bbc-2006-05-12, voa-2006-05-12]
-  - 2006-05-12: The United Iraqi Alliance will now vote for Nouri al-Maliki as prime minister (15 of its members excepted).
-    basis: inferred
+  - date: 2006-05-12
+    changes: {id: uia-backs-maliki, backs: {candidate: [maliki], office: prime_minister}, except: 15, basis: inferred}
     unchecked: true
     note: without Fadhila, whose number is from general knowledge
     sources: [bbc-2006-05-12]
@@ -260,8 +330,8 @@ events:
   - date: 2006-05-19
     calls: {step: programme, sitting: 2006-05-20}
     sources: [wapo-2006-05-20]
-  - 2006-05-20: Iraq's parliament approved the government's programme.
-    in_favour: {used: null, why: count not found}
+  - date: 2006-05-20
+    ballot: {step: programme, outcome: passed, in_favour: {used: null, why: count not found}}
     confidence: medium
     sources: [rferl-2006-05-26]
   - date: 2006-05-20

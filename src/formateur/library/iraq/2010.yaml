@@ -118,11 +118,17 @@ events:
     known_why: said before the press that day; the dates of the pages are lost
     bloc: {forms: kurdish_blocs, name: Coalition of Kurdish Blocs, aliases: [Kurdish Blocs Coalition, Kurdistan Blocs Coalition], article: the, members: [kurdistan_list, gorran, kiu, kjg], claims: 57}
     sources: [musings-2010-05-07, masress-2010-04]
-  - 2010-04-24: Jalal Talabani is put forward by the Coalition of Kurdish Blocs for the election of a president.
+  - date: 2010-04-24
+    nominates: {candidate: talabani, by: [kurdish_blocs], step: president}
     known_why: said before the press that day; the dates of the pages are lost
     sources: [rferl-2010-04, masress-2010-04]
-  - 2010-04-24: The Kurdistan Alliance will vote for Jalal Talabani as president.
-    says: the candidate of the people of Kurdistan for the presidency is Talabani
+  - date: 2010-04-24
+    commits:
+      id: kurdistan-list-backs-talabani
+      by: [kurdistan_list]
+      backs: {candidate: [talabani], office: president}
+      says: the candidate of the people of Kurdistan for the presidency is Talabani
+      depth: vote
     known_why: said before the press that day; the dates of the pages are lost
     note: Gorran ties its consent to the end of measures against its followers, so it is not entered here
     sources: [rferl-2010-04, masress-2010-04]
@@ -131,10 +137,17 @@ events:
     news: true
     known_why: public that day; the sources found are later accounts
     sources: [china-2010-05-05]
-  - 2010-05-06: Ayad Allawi is put forward by Iraqiya for the choice of somebody to form a government.
+  - date: 2010-05-06
+    nominates: {candidate: allawi, by: [iraqiya], step: designation}
     sources: [ap-2010-05-07]
-  - 2010-05-06: Iraqiya will vote for Ayad Allawi as prime minister (preference).
-    says: the list sticks to its electoral and constitutional right to form the government
+  - date: 2010-05-06
+    commits:
+      id: iraqiya-backs-allawi
+      by: [iraqiya]
+      backs: {candidate: [allawi], office: prime_minister}
+      firmness: preference
+      says: the list sticks to its electoral and constitutional right to form the government
+      depth: vote
     # a claim from which it bargained with Sadrists and Supreme Council for another premier, so no more than a preference
     sources: [ap-2010-05-07]
   - date: 2010-05-06
@@ -149,10 +162,16 @@ events:
     incident: the election commission said that Baghdad's recount had changed no seats, but the results still awaited certification by the highest court
     news: true
     sources: [jurist-2010-05, ap-2010-05-16, reuters-2010-05-16]
-  - 2010-05-29: Nouri al-Maliki is put forward by State of Law for the choice of somebody to form a government.
+  - date: 2010-05-29
+    nominates: {candidate: maliki, by: [state_of_law], step: designation}
     sources: [ap-2010-05-29]
-  - 2010-05-29: State of Law will vote for Nouri al-Maliki as prime minister.
-    says: there is only one nominee for prime minister; State of Law insists on him
+  - date: 2010-05-29
+    commits:
+      id: state-of-law-backs-maliki
+      by: [state_of_law]
+      backs: {candidate: [maliki], office: prime_minister}
+      says: there is only one nominee for prime minister; State of Law insists on him
+      depth: vote
     sources: [ap-2010-05-29, reuters-2010-08-01]
   - date: 2010-05-29
     id: maliki-dispute
@@ -162,9 +181,11 @@ events:
       about: a second term for Nouri al-Maliki
       says: Nouri al-Maliki insists on a second term, which his Shia partners, including the Sadrists, oppose
     sources: [ap-2010-05-29, musings-2010-06-18, reuters-2010-08-01]
-  - 2010-06-01: The Federal Supreme Court ratified the results.
+  - date: 2010-06-01
+    act: {step: ratification}
     sources: [ap-2010-06-01, ap-2010-06-01-seal]
-  - 2010-06-08: The first sitting is called for 14 June 2010.
+  - date: 2010-06-08
+    calls: {step: first_sitting, sitting: 2010-06-14}
     sources: [france24-2010-06-08]
   - date: 2010-06-10
     bloc: {forms: national_alliance, name: National Alliance, aliases: [Shiite National Alliance, Shia National Alliance], article: the, members: [state_of_law, sadrists, badr, isci, fadhila, nia_others], claims: 159, profile: {text: a merger of the main Shia lists, sources: [rferl-2010-06-11]}}
@@ -174,15 +195,21 @@ events:
     confidence: medium
     note: with 159 members at the first sitting it is the largest by the court's opinion; Iraqiya denies it
     sources: [thehindu-2010-06-14, rferl-2010-06-11]
-  - 2010-06-14: The president convened the new parliament.
+  - date: 2010-06-14
+    act: {step: first_sitting}
     note: nearly all 325 came; under Fuad Masum, since the eldest declined; oaths only, in less than twenty minutes
     sources: [csmonitor-2010-06-14, thehindu-2010-06-14]
   - date: 2010-06-14
     id: open-session
     statement: The sitting is left open without a date, so that no speaker has to be elected yet
     sources: [csmonitor-2010-06-14]
-  - 2010-06-14: The Supreme Council will not vote for Nouri al-Maliki as prime minister.
-    says: there is no way that Maliki returns as prime minister
+  - date: 2010-06-14
+    commits:
+      id: isci-refuses-maliki
+      by: [isci]
+      refuses: {candidate: [maliki], office: prime_minister}
+      says: there is no way that Maliki returns as prime minister
+      depth: vote
     confidence: medium
     note: by its envoys in Damascus
     sources: [musings-2010-06-18]
@@ -192,8 +219,13 @@ events:
     sources: [csmonitor-2010-06-14]
 
   # --- July to September: nobody for Maliki
-  - 2010-08-01: The National Iraqi Alliance will not vote for Nouri al-Maliki as prime minister.
-    says: the obstacle is the nomination of Maliki; another name is demanded, unanimously
+  - date: 2010-08-01
+    commits:
+      id: nia-refuses-maliki
+      by: [nia]
+      refuses: {candidate: [maliki], office: prime_minister}
+      says: the obstacle is the nomination of Maliki; another name is demanded, unanimously
+      depth: vote
     note: talks with State of Law are suspended until it names somebody else
     sources: [reuters-2010-08-01, guardian-2010-08-01, washingtonpost-2010-08-01]
   - date: 2010-08-01
@@ -204,39 +236,65 @@ events:
     incident: Iraqiya broke off talks with State of Law after being called a Sunni bloc
     news: true
     sources: [aljazeera-2010-08-16, rferl-2010-08-16]
-  - 2010-09-08: Adil Abdul-Mahdi is put forward by the National Iraqi Alliance for the choice of somebody to form a government.
+  - date: 2010-09-08
+    nominates: {candidate: abdul_mahdi, by: [nia], step: designation}
     confidence: medium
     note: by an account of that day "lately", to face Maliki inside the National Alliance
     sources: [visser-2010-09-08]
-  - 2010-09-08: The National Iraqi Alliance will vote for Adil Abdul-Mahdi as prime minister (preference).
-    basis: reported
-    says: Abdul-Mahdi is its candidate to face Maliki
+  - date: 2010-09-08
+    commits:
+      id: nia-backs-abdul-mahdi
+      by: [nia]
+      backs: {candidate: [abdul_mahdi], office: prime_minister}
+      firmness: preference
+      basis: reported
+      says: Abdul-Mahdi is its candidate to face Maliki
+      depth: vote
     confidence: medium
     sources: [visser-2010-09-08]
   - date: 2010-09-17
     statement: A member of Iraqiya reports an initial agreement on Abdul-Mahdi as prime minister and Allawi as president
     confidence: low
     sources: [iraqidinars-2010-09]
-  - 2010-09-24: Iraqiya will not vote for Nouri al-Maliki as prime minister.
-    says: Iraqiya will not take part in any government headed by Maliki
+  - date: 2010-09-24
+    commits:
+      id: iraqiya-refuses-maliki
+      by: [iraqiya]
+      refuses: {candidate: [maliki], office: prime_minister}
+      says: Iraqiya will not take part in any government headed by Maliki
+      depth: vote
     note: late on the Friday; it will not recognise the National Alliance either
     sources: [aljazeera-2010-09-25, xinhua-2010-09-25]
 
   # --- October: the Sadrists turn, the court orders a sitting
-  - 2010-10-01: The National Iraqi Alliance's refusal of Nouri al-Maliki as prime minister ends.
+  - date: 2010-10-01
+    lifts: {id: nia-refuses-maliki}
     note: the Sadrists speak for the Alliance; the Supreme Council and Fadhila stay out, 27 members by one count
     sources: [ap-2010-10-01, latimes-2010-10-02, aljazeera-2010-10-01]
-  - 2010-10-01: The National Iraqi Alliance's support for Adil Abdul-Mahdi as prime minister ends.
+  - date: 2010-10-01
+    lifts: {id: nia-backs-abdul-mahdi}
     note: of the whole; the Supreme Council keeps him as its own candidate
     sources: [ap-2010-10-01, latimes-2010-10-02]
-  - 2010-10-01: Nouri al-Maliki is put forward by the National Alliance for the choice of somebody to form a government.
+  - date: 2010-10-01
+    nominates: {candidate: maliki, by: [national_alliance], step: designation}
     sources: [bbc-2010-10-01, cnn-2010-10-01]
-  - 2010-10-01: The Sadrists will vote for Nouri al-Maliki as prime minister.
-    says: Maliki is the nominee of the National Alliance
+  - date: 2010-10-01
+    commits:
+      id: sadrists-backs-maliki
+      by: [sadrists]
+      backs: {candidate: [maliki], office: prime_minister}
+      says: Maliki is the nominee of the National Alliance
+      depth: vote
     sources: [ap-2010-10-01, mcclatchy-2010-10-01]
-  - 2010-10-01: Fadhila will not vote for Nouri al-Maliki as prime minister (preference).
-    basis: reported
-    says: the party distances itself from the nomination of Maliki
+  - date: 2010-10-01
+    commits:
+      id: fadhila-refuses-maliki
+      by: [fadhila]
+      refuses: {candidate: [maliki], office: prime_minister}
+      firmness: preference
+      basis: reported
+      says: the party distances itself from the nomination of Maliki
+      depth: vote
     sources: [aljazeera-2010-10-01]
   - date: 2010-10-01
     id: holdouts-dispute
@@ -253,9 +311,13 @@ events:
     incident: the Sadrists dropped their opposition and backed Nouri al-Maliki for a second term
     news: true
     sources: [ap-2010-10-01]
-  - 2010-10-03: The Kurdistan Alliance will take part in a government only with Iraqiya.
-    basis: reported
-    says: the next government includes Iraqiya
+  - date: 2010-10-03
+    commits:
+      id: kurdistan-list-only-with-iraqiya
+      by: [kurdistan_list]
+      only_with: [iraqiya]
+      basis: reported
+      says: the next government includes Iraqiya
     confidence: medium
     note: among the demands as agencies list them
     sources: [reuters-2010-10-03, ft-2010-10-28]
@@ -291,9 +353,14 @@ events:
   - date: 2010-10-29
     bloc: {leaves: kurdish_blocs, members: [gorran]}
     sources: [xinhua-2010-10-31, musings-2010-11-07]
-  - 2010-10-30: The Kurdistan Alliance will vote for Nouri al-Maliki as prime minister.
-    basis: reported
-    says: the list has come out for a second term of Maliki
+  - date: 2010-10-30
+    commits:
+      id: kurdistan-list-backs-maliki
+      by: [kurdistan_list]
+      backs: {candidate: [maliki], office: prime_minister}
+      basis: reported
+      says: the list has come out for a second term of Maliki
+      depth: vote
     confidence: medium
     note: by Mahmoud Othman, after a meeting in Erbil
     sources: [musings-2010-10-30]
@@ -301,7 +368,8 @@ events:
     settles: kurdish-demands
     confidence: medium
     sources: [musings-2010-10-30]
-  - 2010-11-05: The election of a speaker is called for 11 November 2010.
+  - date: 2010-11-05
+    calls: {step: speaker, sitting: 2010-11-11}
     note: put off from 8 November; by its text only the speaker was on the agenda
     sources: [xinhua-2010-11-06, visser-2010-11-11]
 
@@ -309,32 +377,54 @@ events:
   - date: 2010-11-09
     statement: "Talks in Baghdad: Maliki meets Issawi and Mutlaq of Iraqiya; Allawi and Hashimi stay away, and Abdul-Mahdi leaves early"
     sources: [visser-2010-11-10]
-  - 2010-11-10: Iraqiya's refusal of Nouri al-Maliki as prime minister ends.
+  - date: 2010-11-10
+    lifts: {id: iraqiya-refuses-maliki}
     note: a member of the list says that Wednesday that it joins a government under Maliki; Washington welcomes the deal the same day
     sources: [reuters-2010-11-10, reuters-2010-11-11, ap-2010-11-11]
-  - 2010-11-10: Iraqiya's support for Ayad Allawi as prime minister ends.
+  - date: 2010-11-10
+    lifts: {id: iraqiya-backs-allawi}
     sources: [reuters-2010-11-11]
-  - 2010-11-10: Ayad Allawi no longer stands.
-    by: iraqiya
+  - date: 2010-11-10
+    withdraws: {candidate: allawi, step: designation, by: iraqiya}
     note: by the agreement Maliki stays prime minister
     sources: [reuters-2010-11-10, reuters-2010-11-11]
-  - 2010-11-10: Iraqiya will vote for Nouri al-Maliki as prime minister, unless the speaker's office, a council on strategic policy under Allawi, and the end of the bar on its members fail.
-    basis: reported
-    says: Maliki stays prime minister, Iraqiya has the speaker and Allawi a new council
+  - date: 2010-11-10
+    commits:
+      id: iraqiya-backs-maliki
+      by: [iraqiya]
+      backs: {candidate: [maliki], office: prime_minister}
+      unless: the speaker's office, a council on strategic policy under Allawi, and the end of the bar on its members fail
+      basis: reported
+      says: Maliki stays prime minister, Iraqiya has the speaker and Allawi a new council
+      depth: vote
     note: an agreement on sharing power, with ministries for the list
     sources: [reuters-2010-11-10, reuters-2010-11-11, ap-2010-11-11, csmonitor-2010-11-13]
-  - 2010-11-10: Iraqiya will take part in a government only with somebody of Iraqiya as speaker.
-    basis: reported
-    says: Iraqiya gets the speaker, and chooses him the next day
+  - date: 2010-11-10
+    commits:
+      id: iraqiya-demands-speaker
+      by: [iraqiya]
+      demands: {office: speaker, in: [iraqiya]}
+      basis: reported
+      says: Iraqiya gets the speaker, and chooses him the next day
     note: part of the same agreement
     sources: [reuters-2010-11-10, reuters-2010-11-11, ap-2010-11-11]
-  - 2010-11-10: State of Law will vote for any candidate of Iraqiya as speaker.
-    basis: reported
-    says: by the agreement the speaker is a man of Iraqiya
+  - date: 2010-11-10
+    commits:
+      id: state-of-law-backs-iraqiya
+      by: [state_of_law]
+      backs: {of: [iraqiya], office: speaker}
+      basis: reported
+      says: by the agreement the speaker is a man of Iraqiya
+      depth: vote
     sources: [reuters-2010-11-10, reuters-2010-11-11, ap-2010-11-11]
-  - 2010-11-10: The Kurdistan Alliance will vote for any candidate of Iraqiya as speaker.
-    basis: reported
-    says: by the agreement the speaker is a man of Iraqiya
+  - date: 2010-11-10
+    commits:
+      id: kurdistan-list-backs-iraqiya
+      by: [kurdistan_list]
+      backs: {of: [iraqiya], office: speaker}
+      basis: reported
+      says: by the agreement the speaker is a man of Iraqiya
+      depth: vote
     sources: [reuters-2010-11-10, reuters-2010-11-11, ap-2010-11-11]
   - date: 2010-11-10
     settles: first-go-dispute
@@ -346,9 +436,11 @@ events:
   - date: 2010-11-11
     sittings: {do: resume}
     sources: [ap-2010-11-11]
-  - 2010-11-11: Osama al-Nujaifi is put forward by Iraqiya for the election of a speaker.
+  - date: 2010-11-11
+    nominates: {candidate: nujaifi, by: [iraqiya], step: speaker}
     sources: [gaeatimes-2010-11-11]
-  - 2010-11-11: Iraq's parliament elected Osama al-Nujaifi speaker (Osama al-Nujaifi 227, 68 invalid, 295 present).
+  - date: 2010-11-11
+    ballot: {step: speaker, elected: nujaifi, votes: {nujaifi: 227}, invalid: 68, present: 295, outcome: passed}
     note: the only candidate
     sources: [ap-2010-11-11, rtt-2010-11-12, wprost-2010-11, gaeatimes-2010-11-11]
   - date: 2010-11-11
@@ -361,19 +453,32 @@ events:
     incident: most Iraqiya lawmakers walked out of parliament after being refused a vote on the power-sharing deal
     news: true
     sources: [ap-2010-11-11-walkout, visser-2010-11-11, rnz-2010-11-12]
-  - 2010-11-11: Hussein al-Musawi is put forward for the election of a president.
+  - date: 2010-11-11
+    nominates: {candidate: musawi, step: president}
     sources: [opera-2010-11-11]
-  - 2010-11-11: Iraq's parliament failed to elect a president (Jalal Talabani 195, Hussein al-Musawi 12, 9 invalid, 216 present).
-    ballot: first
-    present: {used: 216, why: sum of the parts}
+  - date: 2010-11-11
+    ballot:
+      step: president
+      votes: {talabani: 195, musawi: 12}
+      invalid: 9
+      present: {used: 216, why: sum of the parts}
+      outcome: failed
+      ballot: first
     confidence: medium
     note: the parts in one agency only
     sources: [opera-2010-11-11, rnz-2010-11-12]
-  - 2010-11-11: Hussein al-Musawi no longer stands.
+  - date: 2010-11-11
+    withdraws: {candidate: musawi, step: president}
     sources: [opera-2010-11-11]
-  - 2010-11-11: Iraq's parliament elected Jalal Talabani president (Jalal Talabani 195, 18 invalid, 213 present).
-    ballot: second
-    votes: {talabani: {used: 195, why: most reports, others: [{value: 199, sources: [ard-2010-11]}]}}
+  - date: 2010-11-11
+    ballot:
+      step: president
+      elected: talabani
+      votes: {talabani: {used: 195, why: most reports, others: [{value: 199, sources: [ard-2010-11]}]}}
+      invalid: 18
+      present: 213
+      outcome: passed
+      ballot: second
     note: fewer than two-thirds of the house, which nobody objected to
     sources: [opera-2010-11-11, rnz-2010-11-12, afp-2010-11-11, ard-2010-11]
   - date: 2010-11-11
@@ -393,8 +498,8 @@ events:
     statement: Iraqiya returned to parliament and called its walkout a misunderstanding
     news: true
     sources: [washingtonpost-2010-11-14, csmonitor-2010-11-13]
-  - 2010-11-25: The president asked Nouri al-Maliki to form a government.
-    of: national_alliance
+  - date: 2010-11-25
+    act: {step: designation, whom: maliki, of: national_alliance}
     sources: [voa-2010-11-25, rnz-2010-11-26, mcclatchy-2010-11-25]
   - date: 2010-12-02
     id: ministries-dispute
@@ -406,20 +511,32 @@ events:
     sources: [ahram-2010-12-06, musings-2010-12-02, afp-2010-12-20-posts]
 
   # --- December: the cabinet
-  - 2010-12-16: The Supreme Council's refusal of Nouri al-Maliki as prime minister ends.
+  - date: 2010-12-16
+    lifts: {id: isci-refuses-maliki}
     confidence: medium
     sources: [musings-2010-12-21]
-  - 2010-12-16: Adil Abdul-Mahdi no longer stands.
-    by: isci
+  - date: 2010-12-16
+    withdraws: {candidate: abdul_mahdi, step: designation, by: isci}
     confidence: medium
     note: its own candidate until then
     sources: [musings-2010-12-21]
-  - 2010-12-16: The Supreme Council will vote for Nouri al-Maliki as prime minister.
-    says: Hakim comes out for a second term of Maliki
+  - date: 2010-12-16
+    commits:
+      id: isci-backs-maliki
+      by: [isci]
+      backs: {candidate: [maliki], office: prime_minister}
+      says: Hakim comes out for a second term of Maliki
+      depth: vote
     confidence: medium
     sources: [musings-2010-12-21]
-  - 2010-12-18: The Kurdistan Alliance will stay in opposition, unless the National Alliance signs the paper of nineteen demands (preference).
-    says: the Kurdistan Alliance takes no part in the cabinet unless its paper is signed
+  - date: 2010-12-18
+    commits:
+      id: kurdistan-list-opposition-free
+      by: [kurdistan_list]
+      opposition: free
+      unless: the National Alliance signs the paper of nineteen demands
+      firmness: preference
+      says: the Kurdistan Alliance takes no part in the cabinet unless its paper is signed
     known_why: told to a broadcaster in those days; the day is not on the page
     confidence: low
     # day uncertain: in the week before 23 December, when the cabinet was awaited
@@ -438,14 +555,18 @@ events:
     news: true
     known_why: public that day; the sources found are later accounts
     sources: [reuters-2010-12-22]
-  - 2010-12-20: The vote on the government's programme is called for 21 December 2010.
+  - date: 2010-12-20
+    calls: {step: programme, sitting: 2010-12-21}
     note: by the speaker, for the afternoon
     sources: [afp-2010-12-20, voa-2010-12-20]
   - date: 2010-12-21
     statement: Gorran leaves the coalition over a single ministry
     sources: [antiwar-2010-12-21]
-  - 2010-12-21: Iraq's parliament approved the government's programme.
-    in_favour: {used: null, why: 'a show of hands, declared as approved by the majority'}
+  - date: 2010-12-21
+    ballot:
+      step: programme
+      outcome: passed
+      in_favour: {used: null, why: 'a show of hands, declared as approved by the majority'}
     note: a programme of 43 points, voted apart from the persons
     sources: [reuters-2010-12-22, afp-2010-12-21]
   - date: 2010-12-21

@@ -76,16 +76,27 @@ customs:
   - {id: custom-prime-minister, by: polity, custom: {office: prime_minister, community: shia}, firmness: pledge, basis: reported, says: the prime minister is a Shia Muslim, sources: [dw-2014-07-15]}
 events:
   # --- April to June: the result, and who refuses a third term
-  - 2014-04-30: Nouri al-Maliki is put forward by State of Law for the choice of somebody to form a government.
+  - date: 2014-04-30
+    nominates: {candidate: maliki, by: [state_of_law], step: designation}
     known_why: the coalition's position since March
     sources: [iraqidinarchat-2014-03-12]
-  - 2014-04-30: State of Law will vote for Nouri al-Maliki as prime minister.
-    says: the coalition holds to Maliki for a third term
+  - date: 2014-04-30
+    commits:
+      id: state-of-law-backs-maliki
+      by: [state_of_law]
+      backs: {candidate: [maliki], office: prime_minister}
+      says: the coalition holds to Maliki for a third term
+      depth: vote
     known_why: the coalition's position since March
     # repeated by himself on 4 July ("never give up"), and as sole candidate on 11 July and 4 August
     sources: [iraqidinarchat-2014-03-12, afp-2014-07-05, mesop-2014-07-11, presstv-2014-08-05]
-  - 2014-04-30: Wataniya will not vote for Nouri al-Maliki as prime minister.
-    says: a third term of Maliki will not be allowed under any circumstances
+  - date: 2014-04-30
+    commits:
+      id: wataniya-refuses-maliki
+      by: [wataniya]
+      refuses: {candidate: [maliki], office: prime_minister}
+      says: a third term of Maliki will not be allowed under any circumstances
+      depth: vote
     known_why: said before the election; the page has no date
     confidence: medium
     sources: [iraqidinarchat-allawi-2014]
@@ -102,17 +113,32 @@ events:
       about: a third term for Nouri al-Maliki
       says: Nouri al-Maliki insists on a third term as prime minister, which Kurdish, Sunni and rival Shia parties reject
     sources: [reuters-2014-05-19, shafaq-2014-05-26, iraqidinarchat-2014-04-17, afp-2014-07-05]
-  - 2014-05-26: The KDP will not vote for Nouri al-Maliki as prime minister.
-    firmness: red line
-    says: the Kurds will not remain partners in a government headed by Maliki; otherwise a referendum
+  - date: 2014-05-26
+    commits:
+      id: kdp-refuses-maliki
+      by: [kdp]
+      refuses: {candidate: [maliki], office: prime_minister}
+      firmness: red line
+      says: the Kurds will not remain partners in a government headed by Maliki; otherwise a referendum
+      depth: vote
     sources: [shafaq-2014-05-26]
-  - 2014-05-30: The Sadrists will not vote for Nouri al-Maliki as prime minister.
-    says: Maliki is refused a third term
+  - date: 2014-05-30
+    commits:
+      id: sadrists-refuses-maliki
+      by: [sadrists]
+      refuses: {candidate: [maliki], office: prime_minister}
+      says: Maliki is refused a third term
+      depth: vote
     note: a political decision by its members since February
     sources: [iraqidinarchat-2014-05-30, iraqidinarchat-2014-02-04]
-  - 2014-05-30: Muwatin will not vote for Nouri al-Maliki as prime minister.
-    basis: reported
-    says: Maliki is refused a third term
+  - date: 2014-05-30
+    commits:
+      id: muwatin-refuses-maliki
+      by: [muwatin]
+      refuses: {candidate: [maliki], office: prime_minister}
+      basis: reported
+      says: Maliki is refused a third term
+      depth: vote
     confidence: medium
     note: by a Sadrist of both
     sources: [iraqidinarchat-2014-05-30, mesop-2014-07-11]
@@ -121,20 +147,27 @@ events:
     news: true
     known_why: public that day; the sources found are later accounts
     sources: [presstv-2014-08-05]
-  - 2014-06-16: The Federal Supreme Court ratified the results.
+  - date: 2014-06-16
+    act: {step: ratification}
     note: four names are held back, Jabouri's among them
     sources: [shafaq-2014-06-16, anadolu-2014-06-16]
 
   # --- July: speaker and president
-  - 2014-07-01: The president convened the new parliament.
+  - date: 2014-07-01
+    act: {step: first_sitting}
     note: with 255 members, under Mahdi al-Hafidh as the eldest
     sources: [reuters-2014-07-01, miqpm-2014-07-01]
-  - 2014-07-01: 'Iraq''s parliament could not elect a speaker: only 75 members came; put off to 8 July 2014.'
-    stayed_away: [muttahidun, kdp, puk]
+  - date: 2014-07-01
+    lost_sitting: {step: speaker, present: 75, postponed_to: 2014-07-08, stayed_away: [muttahidun, kdp, puk]}
     note: 255 were there before the break; Kurds and Muttahidun did not come back
     sources: [reuters-2014-07-01, antiwar-2014-07-01, miqpm-2014-07-01, sumaria-2014-07-01]
-  - 2014-07-03: Muttahidun will not vote for Nouri al-Maliki as prime minister.
-    says: Nujaifi gives up the speakership so that Maliki gives up a third term
+  - date: 2014-07-03
+    commits:
+      id: muttahidun-refuses-maliki
+      by: [muttahidun]
+      refuses: {candidate: [maliki], office: prime_minister}
+      says: Nujaifi gives up the speakership so that Maliki gives up a third term
+      depth: vote
     note: Nujaifi had refused that term categorically before the election
     sources: [iraqidinarchat-2014-07-05, afp-2014-07-05, iraqidinarchat-2014-04-17]
   - date: 2014-07-04
@@ -150,27 +183,44 @@ events:
     news: true
     known_why: public that day; the sources found are later accounts
     sources: [guardian-2014-07-08, antiwar-2014-07-08]
-  - 2014-07-08: The election of a speaker is called for 13 July 2014.
+  - date: 2014-07-08
+    calls: {step: speaker, sitting: 2014-07-13}
     sources: [guardian-2014-07-08, antiwar-2014-07-08]
   - date: 2014-07-08
     incident: parliament brought its next sitting forward to 13 July after criticism of the delay
     news: true
     sources: [guardian-2014-07-08]
-  - 2014-07-09: The Kurdish blocs will not vote for Nouri al-Maliki as prime minister.
-    basis: reported
-    says: the Kurdish parties boycott the cabinet and blame the insistence on a third term
+  - date: 2014-07-09
+    commits:
+      id: kurds-refuses-maliki
+      by: [kurds]
+      refuses: {candidate: [maliki], office: prime_minister}
+      basis: reported
+      says: the Kurdish parties boycott the cabinet and blame the insistence on a third term
+      depth: vote
     confidence: medium
     note: consensus of all Kurdish parties on the boycott; that it covers his third term is in Barzani's words
     sources: [rudaw-2014-07-09]
-  - 2014-07-12: Salim al-Jabouri is put forward by Muttahidun and Arabiya for the election of a speaker.
+  - date: 2014-07-12
+    nominates: {candidate: jabouri, by: [muttahidun, arabiya], step: speaker}
     note: chosen late that Saturday by the Sunni members; he and his rivals had first to forswear a third term of Maliki
     sources: [reuters-2014-07-12, ahram-2014-07-13, dpa-2014-07-13, visser-2014-07-15]
-  - 2014-07-12: Muttahidun will vote for Salim al-Jabouri as speaker.
-    says: all who were present undertake to support Jabouri
+  - date: 2014-07-12
+    commits:
+      id: muttahidun-backs-jabouri
+      by: [muttahidun]
+      backs: {candidate: [jabouri], office: speaker}
+      says: all who were present undertake to support Jabouri
+      depth: vote
     sources: [dpa-2014-07-13, reuters-2014-07-12]
-  - 2014-07-12: Arabiya will vote for Salim al-Jabouri as speaker.
-    basis: reported
-    says: agreed on Jabouri for the post of speaker
+  - date: 2014-07-12
+    commits:
+      id: arabiya-backs-jabouri
+      by: [arabiya]
+      backs: {candidate: [jabouri], office: speaker}
+      basis: reported
+      says: agreed on Jabouri for the post of speaker
+      depth: vote
     confidence: medium
     note: by one of its members, for the Sunni coalition as a whole
     sources: [reuters-2014-07-12, dpa-2014-07-13]
@@ -182,23 +232,38 @@ events:
     note: attendance not found
     known_why: public that day; the sources found are later accounts
     sources: [ap-2014-07-15]
-  - 2014-07-13: The election of a speaker is called for 15 July 2014.
+  - date: 2014-07-13
+    calls: {step: speaker, sitting: 2014-07-15}
     confidence: medium
     sources: [ap-2014-07-15]
-  - 2014-07-15: Shuruq al-Abayachi is put forward by Civil Democratic Alliance for the election of a speaker.
+  - date: 2014-07-15
+    nominates: {candidate: abayachi, by: [civil_democratic], step: speaker}
     sources: [miqpm-2014-07-15, visser-2014-07-15]
-  - 2014-07-15: Iraq's parliament elected Salim al-Jabouri speaker (Salim al-Jabouri 194, Shuruq al-Abayachi 19, 60 invalid, 273 present).
-    present: {used: 273, why: the minutes and the sum of the parts, others: [{value: 207, sources: [armenpress-2014-07-15]}]}
+  - date: 2014-07-15
+    ballot:
+      step: speaker
+      elected: jabouri
+      votes: {jabouri: 194, abayachi: 19}
+      invalid: 60
+      present: {used: 273, why: the minutes and the sum of the parts, others: [{value: 207, sources: [armenpress-2014-07-15]}]}
+      outcome: passed
     note: the sixty are invalid cards in the minutes and abstentions for agencies
     sources: [miqpm-2014-07-15, ap-2014-07-15, armenpress-2014-07-15]
-  - 2014-07-15: Iraq's parliament failed to elect a deputy speaker (Haider al-Abadi 149, Ahmed Chalabi 107, Faris Jajo 6, 12 invalid, 274 present).
-    present: {used: 274, why: sum of the parts, others: [{value: 273, sources: [miqpm-2014-07-15]}]}
+  - date: 2014-07-15
+    ballot:
+      step: first_deputy
+      votes: {abadi: 149, chalabi: 107, jajo: 6}
+      invalid: 12
+      present: {used: 274, why: sum of the parts, others: [{value: 273, sources: [miqpm-2014-07-15]}]}
+      outcome: failed
     note: Abadi for the National Alliance, Chalabi on his own
     sources: [miqpm-2014-07-15]
-  - 2014-07-15: Iraq's parliament elected Haider al-Abadi first deputy speaker (Haider al-Abadi 188, 264 present).
+  - date: 2014-07-15
+    ballot: {step: first_deputy, elected: abadi, votes: {abadi: 188}, present: 264, outcome: passed}
     note: 76 ballots for nobody or for others
     sources: [tradebridge-2014-07-16]
-  - 2014-07-15: Iraq's parliament elected Aram Sheikh Mohammed second deputy speaker (Aram Sheikh Mohammed 171, 241 present).
+  - date: 2014-07-15
+    ballot: {step: second_deputy, elected: aram, votes: {aram: 171}, present: 241, outcome: passed}
     note: 70 ballots for nobody or for others
     sources: [tradebridge-2014-07-16]
   - date: 2014-07-23
@@ -206,40 +271,64 @@ events:
     news: true
     known_why: public that day; the sources found are later accounts
     sources: [alalam-2014-07-24, aljazeera-2014-07-24]
-  - 2014-07-23: The election of a president is called for 24 July 2014.
+  - date: 2014-07-23
+    calls: {step: president, sitting: 2014-07-24}
     note: put off by a day at the wish of the Kurdish members; 236 were there
     sources: [xinhua-2014-07-23]
-  - 2014-07-23: Barham Salih is put forward by the PUK for the election of a president.
+  - date: 2014-07-23
+    nominates: {candidate: barham, by: [puk], step: president}
     note: the PUK had put up both him and Masum; another of its members, Najmaldin Karim, stood on his own
     sources: [mct-2014-07-24, aljazeera-2014-07-24]
-  - 2014-07-23: Fuad Masum is put forward by the Kurdish blocs for the election of a president.
+  - date: 2014-07-23
+    nominates: {candidate: masum, by: [kurds], step: president}
     note: late that evening, by 30 votes to 23 for Barham Salih among the Kurdish members
     sources: [aljazeera-2014-07-24, alalam-2014-07-24]
-  - 2014-07-23: The Kurdish blocs will vote for Fuad Masum as president.
-    says: Masum is the only candidate of the Kurdish blocs
+  - date: 2014-07-23
+    commits:
+      id: kurds-backs-masum
+      by: [kurds]
+      backs: {candidate: [masum], office: president}
+      says: Masum is the only candidate of the Kurdish blocs
+      depth: vote
     sources: [alalam-2014-07-24]
-  - 2014-07-23: Barham Salih no longer stands.
-    by: kurds
+  - date: 2014-07-23
+    withdraws: {candidate: barham, step: president, by: kurds}
     note: beaten by Masum in the vote of the Kurdish members
     sources: [aljazeera-2014-07-24, alalam-2014-07-24]
-  - 2014-07-24: Hanan al-Fatlawi is put forward for the election of a president.
+  - date: 2014-07-24
+    nominates: {candidate: fatlawi, step: president}
     sources: [almasalah-2014-07-24]
-  - 2014-07-24: Faiq al-Sheikh Ali is put forward for the election of a president.
+  - date: 2014-07-24
+    nominates: {candidate: faiq, step: president}
     sources: [sauress-2014-07-24]
-  - 2014-07-24: Hussein al-Musawi is put forward for the election of a president.
+  - date: 2014-07-24
+    nominates: {candidate: musawi, step: president}
     sources: [almasalah-2014-07-24]
-  - 2014-07-24: Iraq's parliament failed to elect a president (Fuad Masum 175, Hanan al-Fatlawi 37, Faiq al-Sheikh Ali 10, Hussein al-Musawi 3, Hamid al-Shammari 2, 46 invalid, 275 present).
-    ballot: first
-    present: {used: 275, why: the speaker's figure; two ballots are unaccounted for}
+  - date: 2014-07-24
+    ballot:
+      step: president
+      votes: {masum: 175, fatlawi: 37, faiq: 10, musawi: 3, shammari: 2}
+      invalid: 46
+      present: {used: 275, why: the speaker's figure; two ballots are unaccounted for}
+      outcome: failed
+      ballot: first
     note: more than a hundred had stood
     sources: [almasalah-2014-07-24, xinhua-2014-07-24, sauress-2014-07-24]
-  - 2014-07-24: Hanan al-Fatlawi no longer stands.
+  - date: 2014-07-24
+    withdraws: {candidate: fatlawi, step: president}
     sources: [almasalah-2014-07-24, sauress-2014-07-24]
-  - 2014-07-24: Faiq al-Sheikh Ali no longer stands.
+  - date: 2014-07-24
+    withdraws: {candidate: faiq, step: president}
     sources: [sauress-2014-07-24]
-  - 2014-07-24: Iraq's parliament elected Fuad Masum president (Fuad Masum 211, Hussein al-Musawi 17, 41 invalid, 269 present).
-    ballot: second
-    votes: {masum: 211, musawi: {used: 17, why: the speaker's announcement, others: [{value: 3, sources: [sauress-2014-07-24]}]}}
+  - date: 2014-07-24
+    ballot:
+      step: president
+      elected: masum
+      votes: {masum: 211, musawi: {used: 17, why: the speaker's announcement, others: [{value: 3, sources: [sauress-2014-07-24]}]}}
+      invalid: 41
+      present: 269
+      outcome: passed
+      ballot: second
     note: the three of one relay are his votes of the first ballot
     sources: [almasalah-2014-07-24, tribune-2014-07-24, xinhua-2014-07-24, sauress-2014-07-24]
 
@@ -248,11 +337,13 @@ events:
     statement: Sadrists and Muwatin announce that they will put up a candidate of their own against that of State of Law
     confidence: medium
     sources: [iraqidinarchat-2014-07-31]
-  - 2014-08-06: Ibrahim al-Jaafari is put forward by the Sadrists for the choice of somebody to form a government.
+  - date: 2014-08-06
+    nominates: {candidate: jaafari, by: [sadrists], step: designation}
     confidence: medium
     note: one of five names that a Sadrist calls the candidates of the National Alliance; denied by State of Law
     sources: [iraqidinarchat-2014-08-06]
-  - 2014-08-06: Ahmed Chalabi is put forward by the Sadrists for the choice of somebody to form a government.
+  - date: 2014-08-06
+    nominates: {candidate: chalabi, by: [sadrists], step: designation}
     confidence: medium
     note: the same
     sources: [iraqidinarchat-2014-08-06]
@@ -278,7 +369,8 @@ events:
   - date: 2014-08-11
     party: {forms: sol_abadi, name: members of State of Law with Abadi and Shahristani}
     sources: [visser-2014-08-11]
-  - 2014-08-11: 50 seats go from State of Law to members of State of Law with Abadi and Shahristani.
+  - date: 2014-08-11
+    seats: {state_of_law: -50, sol_abadi: 50}
     confidence: medium
     note: 38 of Dawa and 12 of Shahristani's by early reports; some 45 stay with Maliki
     sources: [visser-2014-08-11]
@@ -293,23 +385,36 @@ events:
     confidence: medium
     note: it hands its nominee to the president as the largest bloc; Maliki's camp denies it, since the court had named the first sitting
     sources: [visser-2014-08-11, afp-2014-08-11]
-  - 2014-08-11: Haider al-Abadi is put forward by the National Alliance for the choice of somebody to form a government.
+  - date: 2014-08-11
+    nominates: {candidate: abadi, by: [national_alliance], step: designation}
     sources: [afp-2014-08-11, visser-2014-08-11]
-  - 2014-08-11: The National Alliance will vote for Haider al-Abadi as prime minister.
-    says: Abadi is its candidate for prime minister
+  - date: 2014-08-11
+    commits:
+      id: national-alliance-backs-abadi
+      by: [national_alliance]
+      backs: {candidate: [abadi], office: prime_minister}
+      says: Abadi is its candidate for prime minister
+      depth: vote
     note: some 128 of its members signed for him
     sources: [afp-2014-08-11, visser-2014-08-11]
-  - 2014-08-11: Ibrahim al-Jaafari no longer stands.
+  - date: 2014-08-11
+    withdraws: {candidate: jaafari, step: designation}
     note: the Alliance has chosen Abadi
     sources: [afp-2014-08-11, visser-2014-08-11]
-  - 2014-08-11: Ahmed Chalabi no longer stands.
+  - date: 2014-08-11
+    withdraws: {candidate: chalabi, step: designation}
     note: the same
     sources: [afp-2014-08-11, visser-2014-08-11]
-  - 2014-08-11: The president asked Haider al-Abadi to form a government.
-    of: national_alliance
+  - date: 2014-08-11
+    act: {step: designation, whom: abadi, of: national_alliance}
     sources: [visser-2014-08-11, saudigazette-2014-08-11, msrisk-2014-08-12]
-  - 2014-08-11: State of Law will not vote for Haider al-Abadi as prime minister.
-    says: the nomination is void; Abadi represents only himself
+  - date: 2014-08-11
+    commits:
+      id: state-of-law-refuses-abadi
+      by: [state_of_law]
+      refuses: {candidate: [abadi], office: prime_minister}
+      says: the nomination is void; Abadi represents only himself
+      depth: vote
     sources: [saudigazette-2014-08-11, memo-2014-08-12]
   - date: 2014-08-11
     id: abadi-dispute
@@ -320,15 +425,22 @@ events:
       says: Nouri al-Maliki refuses to step aside and calls Haider al-Abadi's nomination void, claiming that his own list is the largest bloc
       replaces: third-term-dispute
     sources: [scmp-2014-08-12, saudigazette-2014-08-11, visser-2014-08-11, memo-2014-08-12]
-  - 2014-08-14: Nouri al-Maliki no longer stands.
-    by: state_of_law
+  - date: 2014-08-14
+    withdraws: {candidate: maliki, step: designation, by: state_of_law}
     sources: [newslines-2014-08-14, reuters-2014-08-14]
-  - 2014-08-14: State of Law's support for Nouri al-Maliki as prime minister ends.
+  - date: 2014-08-14
+    lifts: {id: state-of-law-backs-maliki}
     sources: [newslines-2014-08-14, reuters-2014-08-14]
-  - 2014-08-14: State of Law's refusal of Haider al-Abadi as prime minister ends.
+  - date: 2014-08-14
+    lifts: {id: state-of-law-refuses-abadi}
     sources: [newslines-2014-08-14, reuters-2014-08-14]
-  - 2014-08-14: State of Law will vote for Haider al-Abadi as prime minister.
-    says: Maliki withdraws in favour of Abadi and drops the suit
+  - date: 2014-08-14
+    commits:
+      id: state-of-law-backs-abadi
+      by: [state_of_law]
+      backs: {candidate: [abadi], office: prime_minister}
+      says: Maliki withdraws in favour of Abadi and drops the suit
+      depth: vote
     sources: [reuters-2014-08-14, newslines-2014-08-14, masress-2014-08-14]
   - date: 2014-08-14
     settles: abadi-dispute
@@ -337,7 +449,8 @@ events:
     incident: Nouri al-Maliki gave up his bid for a third term and backed Haider al-Abadi
     news: true
     sources: [reuters-2014-08-14, newslines-2014-08-14]
-  - 2014-08-15: 50 seats go from members of State of Law with Abadi and Shahristani to State of Law.
+  - date: 2014-08-15
+    seats: {sol_abadi: -50, state_of_law: 50}
     confidence: medium
     note: its leaders agree to stay one coalition inside the National Alliance
     sources: [iraqidinarchat-2014-08-16]
@@ -364,11 +477,18 @@ events:
     sources: [almasalah-2014-08-21, iraqidinarchat-2014-09-07-demands]
 
   # --- September: the cabinet
-  - 2014-09-07: The vote on the government's programme is called for 8 September 2014, with Haider al-Abadi as the candidate.
+  - date: 2014-09-07
+    calls: {step: programme, sitting: 2014-09-08, candidate: abadi}
     note: at eight in the evening, to leave time to the undecided
     sources: [iraqidinarchat-2014-09-07]
-  - 2014-09-08: The Kurdish blocs will vote for Haider al-Abadi as prime minister until 8 December 2014.
-    says: the Kurds take part and give the government three months to meet their demands
+  - date: 2014-09-08
+    commits:
+      id: kurds-backs-abadi
+      by: [kurds]
+      backs: {candidate: [abadi], office: prime_minister}
+      until: 2014-12-08
+      says: the Kurds take part and give the government three months to meet their demands
+      depth: vote
     note: decided in Sulaimaniya hours before and read out in the sitting, which the Kurds entered after it began
     sources: [miqpm-2014-09-08, ahram-2014-09-08, iraqidinarchat-2014-09-08]
   - date: 2014-09-08
@@ -376,13 +496,20 @@ events:
     confidence: low
     # one outlet for the walkout; the reason is from accounts of the weeks after
     sources: [iraqidinarchat-2014-09-08, reuters-2014-10-18]
-  - 2014-09-08: Iraq's parliament approved the government's programme (177 in favour, 289 present).
-    present: {used: 289, why: the minutes and two agencies, others: [{value: 280, sources: [trend-2014-09-09]}]}
+  - date: 2014-09-08
+    ballot:
+      step: programme
+      in_favour: 177
+      present: {used: 289, why: the minutes and two agencies, others: [{value: 280, sources: [trend-2014-09-09]}]}
+      outcome: passed
     note: 182 were there when it began, before the Kurds came in
     sources: [miqpm-2014-09-08, onet-2014-09-08, chinadaily-2014-09-09, trend-2014-09-09, iraqinews-2014-09-08]
-  - 2014-09-08: Iraq's parliament confirmed the ministers (289 present).
-    present: {used: 289, why: as for the programme, others: [{value: 280, sources: [trend-2014-09-09]}]}
-    in_favour: {used: null, why: counts not found; one outlet gives the 177 for the ministers}
+  - date: 2014-09-08
+    ballot:
+      step: ministers
+      present: {used: 289, why: as for the programme, others: [{value: 280, sources: [trend-2014-09-09]}]}
+      outcome: passed
+      in_favour: {used: null, why: counts not found; one outlet gives the 177 for the ministers}
     note: all who were put to the vote; Defence and Interior were left open
     sources: [rferl-2014-09-08, iraqidinarchat-2014-09-08, wikipedia-abadi, trend-2014-09-09, iraqinews-2014-09-08]
   - date: 2014-09-16

@@ -175,7 +175,8 @@ events:
   - date: 2018-08-10
     seats: {fatah: 1, baghdad: -1}
     sources: [trt-2018-08-10, worldbulletin-2018]
-  - 2018-08-19: The Federal Supreme Court ratified the results.
+  - date: 2018-08-19
+    act: {step: ratification}
     sources: [eurasiareview-2018-08-19, reuters-2018-08-19]
   - date: 2018-08-19
     settles: recount-dispute
@@ -190,7 +191,8 @@ events:
     confidence: medium
     note: dated by the ratification of the result
     sources: [baghdadtoday-2018-08-19, buratha-2018-08-20, national-2018-08, search4dinar-2018-08-28, afp-2018-09-03]
-  - 2018-08-27: The first sitting is called for 3 September 2018.
+  - date: 2018-08-27
+    calls: {step: first_sitting, sitting: 2018-09-03}
     note: decree no. 62
     sources: [sharjah24-2018-08-28, kerbala-2018-09]
 
@@ -199,7 +201,8 @@ events:
     bloc: {forms: islah, name: Islah, aliases: [Reform and Construction, Reform and Reconstruction, Reform Alliance, Islah Alliance], members: [sairoon, nasr, hikma, wataniya, qarar], claims: {used: 177, why: the figure of the agencies after the first sitting, others: [{value: 162, sources: [globaltimes-2018-09-03]}, {value: 180, sources: [isw-2018-09-04]}, {value: 190, sources: [alshahid-2018-09]}]}, profile: {text: the camp around Muqtada al-Sadr, sources: [globaltimes-2018-09-03]}}
     note: signed by the leaders of the lists; eleven to sixteen lists by report, of which the five largest are entered (150 seats)
     sources: [globaltimes-2018-09-03, volksblatt-2018-09, isw-2018-09-04, alshahid-2018-09]
-  - 2018-09-03: The president convened the new parliament.
+  - date: 2018-09-03
+    act: {step: first_sitting}
     note: 297 present, under Mohammed Ali Zeini as the eldest
     sources: [volksblatt-2018-09, financialexpress-2018-09-04]
   - date: 2018-09-03
@@ -207,7 +210,8 @@ events:
     confidence: medium
     note: signed member by member, with some 21 won over from Nasr by its own account; only lists that are named with it are entered (79 seats)
     sources: [afp-2018-09-03, isw-2018-09-04, volksblatt-2018-09]
-  - 2018-09-03: The election of a speaker is called for 4 September 2018.
+  - date: 2018-09-03
+    calls: {step: speaker, sitting: 2018-09-04}
     note: the eldest member leaves the sitting open until the next day
     sources: [reuters-2018-09-04]
   - date: 2018-09-03
@@ -216,7 +220,8 @@ events:
   - date: 2018-09-03
     bloc: {registers: bina}
     sources: [afp-2018-09-03, isw-2018-09-04, alshahid-2018-09]
-  - 2018-09-04: 'Iraq''s parliament could not elect a speaker: only 121 members came; put off to 15 September 2018.'
+  - date: 2018-09-04
+    lost_sitting: {step: speaker, present: 121, postponed_to: 2018-09-15}
     confidence: medium
     note: one outlet for the count; blocs had left the day before
     sources: [baghdadpost-2018-09-04, reuters-2018-09-04]
@@ -227,13 +232,23 @@ events:
     note: in the first week of the month
     known_why: public that day; the sources found are later accounts
     sources: [musings-2018-09-11, national-2018-09-10]
-  - 2018-09-08: Sairoon will not vote for Haider al-Abadi as prime minister.
-    says: the prime minister must resign
+  - date: 2018-09-08
+    commits:
+      id: sairoon-refuses-abadi
+      by: [sairoon]
+      refuses: {candidate: [abadi], office: prime_minister}
+      says: the prime minister must resign
+      depth: vote
     confidence: medium
     note: by its spokesman in the special sitting on Basra; that it covers a second term is our reading
     sources: [rudaw-2018-09-09, musings-2018-09-11]
-  - 2018-09-08: Fatah will not vote for Haider al-Abadi as prime minister.
-    says: the prime minister must resign
+  - date: 2018-09-08
+    commits:
+      id: fatah-refuses-abadi
+      by: [fatah]
+      refuses: {candidate: [abadi], office: prime_minister}
+      says: the prime minister must resign
+      depth: vote
     confidence: medium
     note: as for Sairoon
     sources: [rudaw-2018-09-09, musings-2018-09-11]
@@ -241,48 +256,79 @@ events:
     statement: Grand Ayatollah Ali al-Sistani's office said that he backed nobody for prime minister who had held power in past years
     news: true
     sources: [rudaw-2018-09-10, arabiya-2018-09-10]
-  - 2018-09-12: Haider al-Abadi is put forward by Nasr for the choice of somebody to form a government.
+  - date: 2018-09-12
+    nominates: {candidate: abadi, by: [nasr], step: designation}
     sources: [nrt-2018-09-12]
-  - 2018-09-12: Nasr will vote for Haider al-Abadi as prime minister.
-    says: Abadi is its only candidate for prime minister
+  - date: 2018-09-12
+    commits:
+      id: nasr-backs-abadi
+      by: [nasr]
+      backs: {candidate: [abadi], office: prime_minister}
+      says: Abadi is its only candidate for prime minister
+      depth: vote
     sources: [nrt-2018-09-12]
   - date: 2018-09-13
     statement: Haider al-Abadi said that he would not cling to power
     news: true
     known_why: public that day; the sources found are later accounts
     sources: [ap-2018-09-14]
-  - 2018-09-15: Mohammed al-Halbousi is put forward by Bina for the election of a speaker.
+  - date: 2018-09-15
+    nominates: {candidate: halbousi, by: [bina], step: speaker}
     note: of the Sunni Mihwar group, with Amiri's bloc behind him; one outlet puts him with the other bloc
     sources: [alaman-2018-09-20, afp-2018-09-15]
-  - 2018-09-15: Khalid al-Obeidi is put forward by Nasr for the election of a speaker.
+  - date: 2018-09-15
+    nominates: {candidate: obeidi, by: [nasr], step: speaker}
     sources: [alaman-2018-09-20, afp-2018-09-15]
-  - 2018-09-15: Osama al-Nujaifi is put forward for the election of a speaker.
+  - date: 2018-09-15
+    nominates: {candidate: nujaifi, step: speaker}
     sources: [irandaily-2018-09-15, sputnik-2018-09-15]
-  - 2018-09-15: Iraq's parliament elected Mohammed al-Halbousi speaker (Mohammed al-Halbousi 169, Khalid al-Obeidi 89, Osama al-Nujaifi 19, Mohammed al-Khalidi 4, Talal al-Zubai 1, Raad al-Dahlaki 1, 3 invalid, 298 present).
-    present: {used: 298, why: the parts add up to it and 298 voted for the first deputy the same day, others: [{value: 251, sources: [irandaily-2018-09-15, alaman-2018-09-20]}]}
-    blank: 12
+  - date: 2018-09-15
+    ballot:
+      step: speaker
+      elected: halbousi
+      votes: {halbousi: 169, obeidi: 89, nujaifi: 19, khalidi: 4, zubai: 1, dahlaki: 1}
+      invalid: 3
+      present: {used: 298, why: the parts add up to it and 298 voted for the first deputy the same day, others: [{value: 251, sources: [irandaily-2018-09-15, alaman-2018-09-20]}]}
+      outcome: passed
+      blank: 12
     note: the twelve are reported as abstaining; 169 and 89 alone are more than the 251 of other outlets
     sources: [sputnik-2018-09-15, rudaw-2018-09-15, irandaily-2018-09-15, alaman-2018-09-20]
-  - 2018-09-15: Hassan Karim al-Kaabi is put forward by Sairoon for the election of a deputy speaker.
+  - date: 2018-09-15
+    nominates: {candidate: kaabi, by: [sairoon], step: first_deputy}
     sources: [libyaakhbar-2018-09-15, k24-2018-09-15]
-  - 2018-09-15: Iraq's parliament elected Hassan Karim al-Kaabi first deputy speaker (Hassan Karim al-Kaabi 210, Aliya Falih 33, 298 present).
+  - date: 2018-09-15
+    ballot: {step: first_deputy, elected: kaabi, votes: {kaabi: 210, aliya: 33}, present: 298, outcome: passed}
     note: 55 ballots for nobody or for others
     sources: [k24-2018-09-15, libyaakhbar-2018-09-15]
-  - 2018-09-15: Bashir Haddad is put forward by the KDP for the election of a second deputy speaker.
+  - date: 2018-09-15
+    nominates: {candidate: haddad, by: [kdp], step: second_deputy}
     sources: [rudaw-2018-09-15]
-  - 2018-09-15: Ahmed Haji Rashid is put forward by the Islamic Group for the election of a second deputy speaker.
+  - date: 2018-09-15
+    nominates: {candidate: haji_rashid, by: [kjg], step: second_deputy}
     sources: [rudaw-2018-09-15]
-  - 2018-09-15: Muthanna Amin is put forward by the Islamic Union for the election of a second deputy speaker.
+  - date: 2018-09-15
+    nominates: {candidate: muthanna_amin, by: [kiu], step: second_deputy}
     note: Ala Talabani of the PUK had stood and withdrew
     sources: [rudaw-2018-09-15, hathalyoum-2018-09-16]
-  - 2018-09-15: Iraq's parliament failed to elect a second deputy speaker (Bashir Haddad 152, Ahmed Haji Rashid 45, Muthanna Amin 21, 22 invalid, 269 present).
-    present: {used: 269, why: the parts add up to it, others: [{value: 268, sources: [hathalyoum-2018-09-16]}]}
-    blank: 29
+  - date: 2018-09-15
+    ballot:
+      step: second_deputy
+      votes: {haddad: 152, haji_rashid: 45, muthanna_amin: 21}
+      invalid: 22
+      present: {used: 269, why: the parts add up to it, others: [{value: 268, sources: [hathalyoum-2018-09-16]}]}
+      outcome: failed
+      blank: 29
     note: one outlet says that 167 were needed. No quorum for another round that evening
     sources: [hathalyoum-2018-09-16, rudaw-2018-09-15]
-  - 2018-09-16: Iraq's parliament elected Bashir Haddad second deputy speaker (Bashir Haddad 185, Ahmed Haji Rashid 53, 28 invalid, 282 present).
-    votes: {haddad: 185, haji_rashid: {used: 53, why: 'with it, 28 invalid and 16 blank, the parts add up to 282', others: [{value: 58, sources: [hathalyoum-2018-09-16, basnews-2018-09-16]}]}}
-    blank: 16
+  - date: 2018-09-16
+    ballot:
+      step: second_deputy
+      elected: haddad
+      votes: {haddad: 185, haji_rashid: {used: 53, why: 'with it, 28 invalid and 16 blank, the parts add up to 282', others: [{value: 58, sources: [hathalyoum-2018-09-16, basnews-2018-09-16]}]}}
+      invalid: 28
+      present: 282
+      outcome: passed
+      blank: 16
     note: KDP and PUK for Haddad, the Kurdish opposition for Rashid
     sources: [anadolu-2018-09-16, rudaw-2018-09-16, hathalyoum-2018-09-16, basnews-2018-09-16]
   - date: 2018-09-18
@@ -300,14 +346,25 @@ events:
   - date: 2018-09-19
     statement: Barham Salih returns to the PUK; his own party's two members stay where they are
     sources: [rudaw-2018-09-19]
-  - 2018-09-19: Barham Salih is put forward by the PUK for the election of a president.
+  - date: 2018-09-19
+    nominates: {candidate: salih, by: [puk], step: president}
     note: 26 of 42 in its leadership
     sources: [rudaw-2018-09-19, sputnik-2018-09-19]
-  - 2018-09-19: The PUK will vote for Barham Salih as president.
-    says: Salih is its sole candidate
+  - date: 2018-09-19
+    commits:
+      id: puk-backs-salih
+      by: [puk]
+      backs: {candidate: [salih], office: president}
+      says: Salih is its sole candidate
+      depth: vote
     sources: [rudaw-2018-09-19, sputnik-2018-09-19]
-  - 2018-09-22: The KDP will not vote for Barham Salih as president.
-    says: the party does not endorse Salih and will have its own candidate
+  - date: 2018-09-22
+    commits:
+      id: kdp-refuses-salih
+      by: [kdp]
+      refuses: {candidate: [salih], office: president}
+      says: the party does not endorse Salih and will have its own candidate
+      depth: vote
     sources: [rudaw-2018-09-22]
   - date: 2018-09-22
     id: presidency-dispute
@@ -318,21 +375,38 @@ events:
       says: the two main Kurdish parties, the KDP and the PUK, each claim the presidency
       office: president
     sources: [rudaw-2018-09-22, national-2018-10-01]
-  - 2018-09-23: Fuad Hussein is put forward by the KDP for the election of a president.
+  - date: 2018-09-23
+    nominates: {candidate: fuad, by: [kdp], step: president}
     sources: [rudaw-2018-09-24]
-  - 2018-09-24: The KDP will vote for Fuad Hussein as president.
-    says: the party supports Fuad Hussein with full force
+  - date: 2018-09-24
+    commits:
+      id: kdp-backs-fuad
+      by: [kdp]
+      backs: {candidate: [fuad], office: president}
+      says: the party supports Fuad Hussein with full force
+      depth: vote
     sources: [rudaw-2018-09-24]
-  - 2018-09-29: Adil Abdul-Mahdi is put forward by Sairoon and Fatah for the choice of somebody to form a government.
+  - date: 2018-09-29
+    nominates: {candidate: abdul_mahdi, by: [sairoon, fatah], step: designation}
     note: a leader of the Sadrists calls it final; first put forward by Sadr, then taken up by Amiri. No bloc has been recognised as the largest
     sources: [journal-2018-09-29, stardogger-2018-10-06]
-  - 2018-09-29: Sairoon will vote for Adil Abdul-Mahdi as prime minister.
-    says: the matter is settled on Abdul-Mahdi between the political forces
+  - date: 2018-09-29
+    commits:
+      id: sairoon-backs-abdul-mahdi
+      by: [sairoon]
+      backs: {candidate: [abdul_mahdi], office: prime_minister}
+      says: the matter is settled on Abdul-Mahdi between the political forces
+      depth: vote
     confidence: medium
     sources: [journal-2018-09-29, arabnews-2018-09-18]
-  - 2018-09-29: Fatah will vote for Adil Abdul-Mahdi as prime minister.
-    basis: reported
-    says: Amiri has agreed to the nomination of Abdul-Mahdi
+  - date: 2018-09-29
+    commits:
+      id: fatah-backs-abdul-mahdi
+      by: [fatah]
+      backs: {candidate: [abdul_mahdi], office: prime_minister}
+      basis: reported
+      says: Amiri has agreed to the nomination of Abdul-Mahdi
+      depth: vote
     confidence: medium
     sources: [journal-2018-09-29, stardogger-2018-10-06, arabnews-2018-09-18]
   - date: 2018-09-30
@@ -340,8 +414,8 @@ events:
     confidence: low
     note: two claims of one day that exclude each other
     sources: [baghdadtoday-2018-09-30]
-  - 2018-10-01: 'Iraq''s parliament could not elect a president: too few members came; put off to 2 October 2018.'
-    present: {used: null, why: attendance not found}
+  - date: 2018-10-01
+    lost_sitting: {step: president, postponed_to: 2018-10-02, present: {used: null, why: attendance not found}}
     note: put off for want of a quorum, two days before the thirty days end
     sources: [national-2018-10-01, afp-2018-10-04]
   - date: 2018-10-02
@@ -350,46 +424,71 @@ events:
   - date: 2018-10-02
     statement: Masoud Barzani rejects the vote as against the norm that the largest Kurdish list names the president
     sources: [rudaw-2018-10-02]
-  - 2018-10-02: Iraq's parliament failed to elect a president (Barham Salih 165, Fuad Hussein 89, Srwa Abdulwahid 18, Abbas Mohammed 4, Munqidh Abdullatif 2, Nawar Saad 2, Thair Ghanim 1, 13 invalid, 302 present).
-    ballot: first
-    present: {used: 302, why: parliament's figure and the sum of the parts, others: [{value: 301, sources: [ilkha-2018-10]}, {value: 303, sources: [nrt-2018-10-02]}]}
-    votes: {salih: {used: 165, why: most reports, others: [{value: 156, sources: [ilkha-2018-10]}]}, fuad: {used: 89, why: most reports, others: [{value: 90, sources: [nrt-2018-10-02]}]}, srwa: 18, abbas: 4, munqidh: 2, nawar: 2, thair: 1}
-    blank: 8
+  - date: 2018-10-02
+    ballot:
+      step: president
+      votes: {salih: {used: 165, why: most reports, others: [{value: 156, sources: [ilkha-2018-10]}]}, fuad: {used: 89, why: most reports, others: [{value: 90, sources: [nrt-2018-10-02]}]}, srwa: 18, abbas: 4, munqidh: 2, nawar: 2, thair: 1}
+      invalid: 13
+      present: {used: 302, why: parliament's figure and the sum of the parts, others: [{value: 301, sources: [ilkha-2018-10]}, {value: 303, sources: [nrt-2018-10-02]}]}
+      outcome: failed
+      ballot: first
+      blank: 8
     sources: [ypa-2018-10-02, rudaw-2018-10-02, nrt-2018-10-02, ilkha-2018-10]
   - date: 2018-10-02
     statement: The KDP withdraws Fuad Hussein; the speaker does not accept it since it does not come from him, and the KDP leaves the chamber
     sources: [rudaw-2018-10-02, nrt-2018-10-02]
-  - 2018-10-02: Iraq's parliament elected Barham Salih president (Barham Salih 219, Fuad Hussein 22, 31 invalid, 272 present).
-    ballot: second
-    present: {used: 272, why: with 31 blank or invalid ballots the parts add up to it, others: [{value: 273, sources: [ap-2018-10-02]}, {value: 235, sources: [ypa-2018-10-02]}]}
-    votes: {salih: {used: 219, why: most reports, others: [{value: 220, sources: [ap-2018-10-02]}]}, fuad: 22}
+  - date: 2018-10-02
+    ballot:
+      step: president
+      elected: salih
+      votes: {salih: {used: 219, why: most reports, others: [{value: 220, sources: [ap-2018-10-02]}]}, fuad: 22}
+      invalid: 31
+      present: {used: 272, why: with 31 blank or invalid ballots the parts add up to it, others: [{value: 273, sources: [ap-2018-10-02]}, {value: 235, sources: [ypa-2018-10-02]}]}
+      outcome: passed
+      ballot: second
     note: 235 are the figure at its beginning; the 31 are blank or invalid
     sources: [nrt-2018-10-02, rudaw-2018-10-02, ap-2018-10-02, ypa-2018-10-02, afp-2018-10-04]
-  - 2018-10-02: The president asked Adil Abdul-Mahdi to form a government.
+  - date: 2018-10-02
+    act: {step: designation, whom: abdul_mahdi}
     note: within two hours, as the man of both blocs and of no registered one
     sources: [reuters-2018-10-02, rudaw-2018-10-02]
-  - 2018-10-02: Haider al-Abadi no longer stands.
-    by: nasr
+  - date: 2018-10-02
+    withdraws: {candidate: abadi, step: designation, by: nasr}
     note: the bloc that his list belongs to has agreed on another
     sources: [reuters-2018-10-02, baghdadpost-2018-10-02]
-  - 2018-10-02: Nasr's support for Haider al-Abadi as prime minister ends.
+  - date: 2018-10-02
+    lifts: {id: nasr-backs-abadi}
     sources: [reuters-2018-10-02, baghdadpost-2018-10-02]
-  - 2018-10-02: Islah will vote for Adil Abdul-Mahdi as prime minister.
-    basis: reported
-    says: the blocs have agreed on Abdul-Mahdi as prime minister
+  - date: 2018-10-02
+    commits:
+      id: islah-backs-abdul-mahdi
+      by: [islah]
+      backs: {candidate: [abdul_mahdi], office: prime_minister}
+      basis: reported
+      says: the blocs have agreed on Abdul-Mahdi as prime minister
+      depth: vote
     confidence: medium
     note: by a source in it, which names both blocs and their main lists
     sources: [baghdadpost-2018-10-02, reuters-2018-10-02]
-  - 2018-10-02: Bina will vote for Adil Abdul-Mahdi as prime minister.
-    basis: reported
-    says: the blocs have agreed on Abdul-Mahdi as prime minister
+  - date: 2018-10-02
+    commits:
+      id: bina-backs-abdul-mahdi
+      by: [bina]
+      backs: {candidate: [abdul_mahdi], office: prime_minister}
+      basis: reported
+      says: the blocs have agreed on Abdul-Mahdi as prime minister
+      depth: vote
     confidence: medium
     note: as for the other bloc
     sources: [baghdadpost-2018-10-02, reuters-2018-10-02]
 
   # --- October: the government
-  - 2018-10-03: Sairoon will stay in opposition.
-    says: no member of Sairoon takes a ministry; the government has a year to prove itself
+  - date: 2018-10-03
+    commits:
+      id: sairoon-opposition-free
+      by: [sairoon]
+      opposition: free
+      says: no member of Sairoon takes a ministry; the government has a year to prove itself
     note: not against the government, whose head Sadr had put forward
     sources: [aina-2018-10-05]
   - date: 2018-10-10
@@ -402,18 +501,30 @@ events:
     observed: true
     confidence: medium
     sources: [kitabat-2018-10-10, aina-2018-10-05]
-  - 2018-10-14: The KDP will stay in opposition, unless consensus, balance and partnership are guaranteed (preference).
-    says: participation depends on the programme and on guarantees of the constitution
+  - date: 2018-10-14
+    commits:
+      id: kdp-opposition-free
+      by: [kdp]
+      opposition: free
+      unless: consensus, balance and partnership are guaranteed
+      firmness: preference
+      says: participation depends on the programme and on guarantees of the constitution
     confidence: medium
     note: a member; a promise with a price, so no more than a preference
     sources: [rudaw-2018-10-14]
-  - 2018-10-21: The KDP's stand in opposition ends.
+  - date: 2018-10-21
+    lifts: {id: kdp-opposition-free}
     sources: [baghdadtoday-2018-10-21]
-  - 2018-10-21: The KDP will vote for Adil Abdul-Mahdi as prime minister.
-    says: the party takes part and supports Abdul-Mahdi's government
+  - date: 2018-10-21
+    commits:
+      id: kdp-backs-abdul-mahdi
+      by: [kdp]
+      backs: {candidate: [abdul_mahdi], office: prime_minister}
+      says: the party takes part and supports Abdul-Mahdi's government
+      depth: vote
     sources: [baghdadtoday-2018-10-21]
-  - 2018-10-24: Iraq's parliament approved the government's programme (220 present).
-    in_favour: {used: null, why: count not found}
+  - date: 2018-10-24
+    ballot: {step: programme, present: 220, outcome: passed, in_favour: {used: null, why: count not found}}
     sources: [anbaa-2018-10-24, afp-2018-10-25]
   - date: 2018-10-24
     ballot: {step: ministers, present: 220, in_favour: {used: null, why: counts not found}, approved: 14, proposed: 22, outcome: passed}

@@ -171,14 +171,25 @@ events:
     settles: largest-bloc
     note: set aside, as both camps accept one candidate
     sources: [ishm-2020-02-06]
-  - 2020-02-01: The president asked Mohammed Tawfiq Allawi to form a government.
+  - date: 2020-02-01
+    act: {step: designation, whom: tawfiq_allawi}
     note: the protesters reject him
     sources: [arabiya-2020-02-01, ishm-2020-02-06]
-  - 2020-02-01: Sairoon will vote for Mohammed Tawfiq Allawi as prime minister.
-    basis: reported
+  - date: 2020-02-01
+    commits:
+      id: sairoon-backs-tawfiq-allawi
+      by: [sairoon]
+      backs: {candidate: [tawfiq_allawi], office: prime_minister}
+      basis: reported
+      depth: vote
     sources: [ishm-2020-02-06]
-  - 2020-02-01: Fatah will vote for Mohammed Tawfiq Allawi as prime minister.
-    basis: reported
+  - date: 2020-02-01
+    commits:
+      id: fatah-backs-tawfiq-allawi
+      by: [fatah]
+      backs: {candidate: [tawfiq_allawi], office: prime_minister}
+      basis: reported
+      depth: vote
     sources: [ishm-2020-02-06]
   - date: 2020-02-05
     incident: followers of Muqtada al-Sadr attacked protesters in Najaf, and at least eight people were killed
@@ -199,8 +210,14 @@ events:
     calls: {step: programme, sitting: 2020-02-27}
     observed: true
     sources: [shafaq-2020-02-26]
-  - 2020-02-26: Anbar Is Our Identity will not vote for Mohammed Tawfiq Allawi as prime minister until 1 March 2020.
-    basis: reported
+  - date: 2020-02-26
+    commits:
+      id: anbar-identity-refuses-tawfiq-allawi
+      by: [anbar_identity]
+      refuses: {candidate: [tawfiq_allawi], office: prime_minister}
+      until: 2020-03-01
+      basis: reported
+      depth: vote
     confidence: medium
     note: announced by Halbousi's larger group, the Iraqi Forces Coalition
     sources: [ikh-2020-02-26]
@@ -209,7 +226,8 @@ events:
     confidence: medium
     note: reports name the Kurds, Sunni parties and some Shia members; the lists are our reading
     sources: [rudaw-2020-02-27, xinhua-2020-03-01]
-  - 2020-02-29: The vote on the government's programme on 29 February 2020 is called off.
+  - date: 2020-02-29
+    calls: {step: programme, sitting: 2020-02-29, cancels: true}
     confidence: low
     sources: [xinhua-2020-03-01]
   - date: 2020-02-29
@@ -226,9 +244,11 @@ events:
   - date: 2020-03-01
     act: {step: designation, whom: tawfiq_allawi, outcome: returned, result: failed, why: parliament had twice lacked a quorum to vote on his cabinet}
     sources: [iswnews-2020-03-01, mehr-2020-03-17]
-  - 2020-03-01: Sairoon's support for Mohammed Tawfiq Allawi as prime minister ends.
+  - date: 2020-03-01
+    lifts: {id: sairoon-backs-tawfiq-allawi}
     sources: [iswnews-2020-03-01]
-  - 2020-03-01: Fatah's support for Mohammed Tawfiq Allawi as prime minister ends.
+  - date: 2020-03-01
+    lifts: {id: fatah-backs-tawfiq-allawi}
     sources: [iswnews-2020-03-01]
   - date: 2020-03-01
     settles: allawi-ministers
@@ -251,7 +271,8 @@ events:
     statement: Sairoon said that a committee of seven Shia parties had failed to find a candidate, and asked the president to choose
     news: true
     sources: [anadolu-2020-03-17]
-  - 2020-03-17: The president asked Adnan al-Zurfi to form a government.
+  - date: 2020-03-17
+    act: {step: designation, whom: zurfi}
     note: the Shia parties had failed to agree on a candidate
     sources: [mehr-2020-03-17, xinhua-2020-04-09]
   - date: 2020-03-18
@@ -263,11 +284,21 @@ events:
       says: several Shia parties say that the president broke the constitution by naming Adnan al-Zurfi without their consent
       replaces: second-choice
     sources: [memo-2020-03-21]
-  - 2020-03-18: Fatah will not vote for Adnan al-Zurfi as prime minister.
-    says: will use all legal, political and popular means to stop it
+  - date: 2020-03-18
+    commits:
+      id: fatah-refuses-zurfi
+      by: [fatah]
+      refuses: {candidate: [zurfi], office: prime_minister}
+      says: will use all legal, political and popular means to stop it
+      depth: vote
     sources: [memo-2020-03-21]
-  - 2020-03-18: State of Law will not vote for Adnan al-Zurfi as prime minister.
-    says: will use all legal, political and popular means to stop it
+  - date: 2020-03-18
+    commits:
+      id: state-of-law-refuses-zurfi
+      by: [state_of_law]
+      refuses: {candidate: [zurfi], office: prime_minister}
+      says: will use all legal, political and popular means to stop it
+      depth: vote
     sources: [memo-2020-03-21]
   - date: 2020-03-30
     contact: {who: Esmail Qaani, patron: iran, meets: [fatah, hikma, salih], place: Baghdad}
@@ -279,49 +310,81 @@ events:
     statement: Fatah, State of Law and Hikma were reported to have agreed on the intelligence chief, Mustafa al-Kadhimi, in place of Adnan al-Zurfi
     news: true
     sources: [tanawue-2020-04-06]
-  - 2020-04-06: Fatah will vote for Mustafa al-Kadhimi as prime minister.
-    basis: reported
+  - date: 2020-04-06
+    commits:
+      id: fatah-backs-kadhimi
+      by: [fatah]
+      backs: {candidate: [kadhimi], office: prime_minister}
+      basis: reported
+      depth: vote
     confidence: medium
     sources: [tanawue-2020-04-06, ap-2020-04-09]
-  - 2020-04-06: Hikma will vote for Mustafa al-Kadhimi as prime minister.
-    basis: reported
+  - date: 2020-04-06
+    commits:
+      id: hikma-backs-kadhimi
+      by: [hikma]
+      backs: {candidate: [kadhimi], office: prime_minister}
+      basis: reported
+      depth: vote
     confidence: medium
     sources: [tanawue-2020-04-06, ap-2020-04-09]
-  - 2020-04-06: State of Law will vote for Mustafa al-Kadhimi as prime minister.
-    id: sol-kadhimi
-    basis: reported
+  - date: 2020-04-06
+    commits:
+      id: sol-kadhimi
+      by: [state_of_law]
+      backs: {candidate: [kadhimi], office: prime_minister}
+      basis: reported
+      depth: vote
     confidence: medium
     sources: [tanawue-2020-04-06]
   - date: 2020-04-08
     statement: the Kurdistan Region's leadership and the main Sunni bloc came out for Mustafa al-Kadhimi
     news: true
     sources: [xinhua-2020-04-09]
-  - 2020-04-08: The KDP will vote for Mustafa al-Kadhimi as prime minister.
-    basis: inferred
+  - date: 2020-04-08
+    commits:
+      id: kdp-backs-kadhimi
+      by: [kdp]
+      backs: {candidate: [kadhimi], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: from the statements of the Kurdish leadership and of Halbousi's group
     sources: [xinhua-2020-04-09, rudaw-2020-05-07]
-  - 2020-04-08: The PUK will vote for Mustafa al-Kadhimi as prime minister.
-    basis: inferred
+  - date: 2020-04-08
+    commits:
+      id: puk-backs-kadhimi
+      by: [puk]
+      backs: {candidate: [kadhimi], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: from the statements of the Kurdish leadership and of Halbousi's group
     sources: [xinhua-2020-04-09, rudaw-2020-05-07]
-  - 2020-04-08: Anbar Is Our Identity will vote for Mustafa al-Kadhimi as prime minister.
-    basis: inferred
+  - date: 2020-04-08
+    commits:
+      id: anbar-identity-backs-kadhimi
+      by: [anbar_identity]
+      backs: {candidate: [kadhimi], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: from the statements of the Kurdish leadership and of Halbousi's group
     sources: [xinhua-2020-04-09, rudaw-2020-05-07]
   - date: 2020-04-09
     act: {step: designation, whom: zurfi, outcome: returned, result: failed, why: "the main Shia, Kurdish and Sunni parties had turned to Mustafa al-Kadhimi"}
     sources: [ap-2020-04-09]
-  - 2020-04-09: Fatah's refusal of Adnan al-Zurfi as prime minister ends.
+  - date: 2020-04-09
+    lifts: {id: fatah-refuses-zurfi}
     sources: [ap-2020-04-09]
-  - 2020-04-09: State of Law's refusal of Adnan al-Zurfi as prime minister ends.
+  - date: 2020-04-09
+    lifts: {id: state-of-law-refuses-zurfi}
     sources: [ap-2020-04-09]
   - date: 2020-04-09
     settles: zurfi-dispute
     sources: [ap-2020-04-09]
-  - 2020-04-09: The president asked Mustafa al-Kadhimi to form a government.
+  - date: 2020-04-09
+    act: {step: designation, whom: kadhimi}
     sources: [ap-2020-04-09]
   - date: 2020-04-24
     id: kadhimi-ministers
@@ -336,11 +399,19 @@ events:
   - date: 2020-05-03
     lifts: {id: sol-kadhimi}
     sources: [baghdadpost-2020-05-05]
-  - 2020-05-03: State of Law will not vote for Mustafa al-Kadhimi as prime minister.
-    depth: support
+  - date: 2020-05-03
+    commits:
+      id: state-of-law-refuses-kadhimi
+      by: [state_of_law]
+      refuses: {candidate: [kadhimi], office: prime_minister}
+      depth: support
     sources: [baghdadpost-2020-05-05, rudaw-2020-05-04]
-  - 2020-05-03: Wataniya will not vote for Mustafa al-Kadhimi as prime minister.
-    depth: support
+  - date: 2020-05-03
+    commits:
+      id: wataniya-refuses-kadhimi
+      by: [wataniya]
+      refuses: {candidate: [kadhimi], office: prime_minister}
+      depth: support
     sources: [baghdadpost-2020-05-05, rudaw-2020-05-04]
   - date: 2020-05-04
     calls: {step: programme, sitting: 2020-05-06}

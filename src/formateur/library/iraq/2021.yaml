@@ -308,13 +308,18 @@ events:
       about: the election result
       says: parties close to Iran, which lost many seats, call the election won by the Sadrists a fraud and reject its result
     sources: [afp-2021-10-12, scr-2021-11-22, rudaw-2021-12-01]
-  - 2021-10-14: The Sadrists will take part in a government only with a candidate of the Sadrists as prime minister.
-    basis: reported
-    says: the prime minister will inevitably be a Sadrist
+  - date: 2021-10-14
+    commits:
+      id: sadrists-demands-prime-minister
+      by: [sadrists]
+      demands: {office: prime_minister, in: [sadr_man]}
+      basis: reported
+      says: the prime minister will inevitably be a Sadrist
     confidence: medium
     note: the bloc holds to naming the prime minister; that he must be a Sadrist is the word of a source at Sadr's seat
     sources: [shafaq-2021-10-14-pm, shafaq-2021-10-14-translated]
-  - 2021-10-14: A candidate of the Sadrists is put forward by the Sadrists for the choice of somebody to form a government.
+  - date: 2021-10-14
+    nominates: {candidate: sadr_man, by: [sadrists], step: designation}
     confidence: medium
     note: stands for the candidate whom the movement has not named
     sources: [shafaq-2021-10-14-pm, shafaq-2021-10-14-translated]
@@ -323,7 +328,8 @@ events:
     news: true
     note: it had the KDP at 33 and the PUK at 15; other outlets differ by one or two
     sources: [kuna-2021-10-16, scr-2021-11-22, rudaw-2021-11-30]
-  - 2021-10-23: 1 seat goes from individuals to the PUK.
+  - date: 2021-10-23
+    seats: {independents: -1, puk: 1}
     known_why: declared in public that day; the source found is a later account
     note: Dilan Ghafour, elected as an individual, declares for the PUK
     sources: [rudaw-2021-11-30]
@@ -344,8 +350,13 @@ events:
   - date: 2021-11-18
     statement: Sadr makes the disbanding of armed factions a condition of joining him
     sources: [ap-2021-11-18, shafaq-2021-12-02]
-  - 2021-11-18: The Sadrists will take no part in a government with the Coordination Framework, unless armed factions are disbanded and the corrupt handed over.
-    says: the Shia lists that lost come into the cabinet only if armed factions are disbanded and the corrupt prosecuted
+  - date: 2021-11-18
+    commits:
+      id: sadrists-never-with-framework
+      by: [sadrists]
+      never_with: [framework]
+      unless: armed factions are disbanded and the corrupt handed over
+      says: the Shia lists that lost come into the cabinet only if armed factions are disbanded and the corrupt prosecuted
     confidence: medium
     note: the condition is on record; that it covers every list of the Framework is our reading
     sources: [ap-2021-11-18, shafaq-2021-12-02]
@@ -393,11 +404,19 @@ events:
     bloc: {forms: for_the_people, name: For the People, members: [imtidad, ngm], claims: 28, profile: {text: an opposition alliance, sources: [shafaq-2021-12-15]}}
     note: about ten individuals were counted with it; they are left in the pool, since who they were is not on record
     sources: [shafaq-2021-12-15]
-  - 2021-12-15: Imtidad will stay in opposition and vote against the government.
-    says: Imtidad will be in opposition and enter no cabinet shared out by quota
+  - date: 2021-12-15
+    commits:
+      id: imtidad-opposition-against
+      by: [imtidad]
+      opposition: against
+      says: Imtidad will be in opposition and enter no cabinet shared out by quota
     sources: [shafaq-2021-12-15]
-  - 2021-12-15: New Generation will stay in opposition and vote against the government.
-    says: New Generation will be in opposition and enter no cabinet shared out by quota
+  - date: 2021-12-15
+    commits:
+      id: ngm-opposition-against
+      by: [ngm]
+      opposition: against
+      says: New Generation will be in opposition and enter no cabinet shared out by quota
     sources: [shafaq-2021-12-15]
   - date: 2021-12-27
     ruling: {by: Federal Supreme Court, dismisses: suit-results}
@@ -429,7 +448,8 @@ events:
       says: Muqtada al-Sadr wants a majority government without part of the Coordination Framework, which insists that all its parties take part
       replaces: factions-dispute
     sources: [hawzah-2021-12-29, shafaq-2022-01-06, kurdpress-2022-03-31, shafaq-2022-04-29]
-  - 2021-12-30: The first sitting is called for 9 January 2022.
+  - date: 2021-12-30
+    calls: {step: first_sitting, sitting: 2022-01-09}
     note: by decree of the president, on the third day of the fifteen
     sources: [shafaq-2021-12-30]
 
@@ -437,11 +457,14 @@ events:
   - date: 2022-01-05
     statement: Taqaddum invites Khanjar and Azm into one alliance
     sources: [shafaq-2022-01-05]
-  - 2022-01-06: The Sadrists will take no part in a government with State of Law.
-    id: sadr-without-maliki
-    firmness: red line
-    basis: reported
-    says: no government with Maliki in it
+  - date: 2022-01-06
+    commits:
+      id: sadr-without-maliki
+      by: [sadrists]
+      never_with: [state_of_law]
+      firmness: red line
+      basis: reported
+      says: no government with Maliki in it
     confidence: medium
     note: first as State of Law's account of Sadr's message
     sources: [shafaq-2022-01-06]
@@ -449,9 +472,13 @@ events:
     statement: State of Law says that the Framework will not drop Maliki
     confidence: medium
     sources: [shafaq-2022-01-06]
-  - 2022-01-06: The Coordination Framework will take part in a government only with State of Law.
-    basis: reported
-    says: the Framework does not give up Maliki
+  - date: 2022-01-06
+    commits:
+      id: framework-only-with-state-of-law
+      by: [framework]
+      only_with: [state_of_law]
+      basis: reported
+      says: the Framework does not give up Maliki
     confidence: low
     note: State of Law speaks for all; that the rest gives nothing to a government without its list is our reading
     sources: [shafaq-2022-01-06]
@@ -459,7 +486,8 @@ events:
     statement: Taqaddum and Azm agree on one alliance with Khanjar as its head and Halbousi for speaker
     note: 64 and 65 members were claimed, on 51 certified
     sources: [shafaq-2022-01-08, winabode-2022-01-06, xinhua-2022-01-14-attacks]
-  - 2022-01-08: Mohammed al-Halbousi is put forward by Taqaddum and Azm for the election of a speaker.
+  - date: 2022-01-08
+    nominates: {candidate: halbousi, by: [taqaddum, azm], step: speaker}
     sources: [shafaq-2022-01-08]
   - date: 2022-01-08
     known_why: the letter that says so speaks of the first sitting as still to come; the page shows only the month
@@ -467,7 +495,8 @@ events:
     confidence: medium
     note: before the first sitting; the day is not shown
     sources: [shafaq-2022-01-tasmim]
-  - 2022-01-09: The president convened the new parliament.
+  - date: 2022-01-09
+    act: {step: first_sitting}
     note: 325 present at the opening
     sources: [xinhua-2022-01-10, madarik-1, aliraqnet-2022-01-09]
   - date: 2022-01-09
@@ -475,7 +504,8 @@ events:
     confidence: low
     note: "the 88 are its own claim, tabled as the list of the largest bloc; 58 of them are certified lists. Our reading of the rest: five one-seat lists and 25 individuals, not on record"
     sources: [ghadeer-2022-01-09, shafaq-2022-01-10]
-  - 2022-01-09: A candidate of the Framework is put forward by the Coordination Framework for the choice of somebody to form a government.
+  - date: 2022-01-09
+    nominates: {candidate: cf_man, by: [framework], step: designation}
     confidence: low
     note: "the largest bloc names the prime minister, so its list implies a candidate; none was named (reading)"
     sources: [ghadeer-2022-01-09]
@@ -484,24 +514,37 @@ events:
     news: true
     note: Khalid al-Darraji resumed the sitting with 228 present
     sources: [aliraqnet-2022-01-09, xinhua-2022-01-10]
-  - 2022-01-09: Mahmoud al-Mashhadani is put forward for the election of a speaker.
+  - date: 2022-01-09
+    nominates: {candidate: mashhadani, step: speaker}
     sources: [xinhua-2022-01-10, madarik-1]
-  - 2022-01-09: Iraq's parliament elected Mohammed al-Halbousi speaker (Mohammed al-Halbousi 200, Mahmoud al-Mashhadani 14, 14 invalid, 228 present).
+  - date: 2022-01-09
+    ballot:
+      step: speaker
+      elected: halbousi
+      votes: {halbousi: 200, mashhadani: 14}
+      invalid: 14
+      present: 228
+      outcome: passed
     note: seven members of Imtidad are reported among the 200; the Framework had left
     sources: [xinhua-2022-01-10, madarik-1, shafaq-2022-01-imtidad]
-  - 2022-01-09: Hakim al-Zamili is put forward by the Sadrists for the election of a deputy speaker.
+  - date: 2022-01-09
+    nominates: {candidate: zamili, by: [sadrists], step: first_deputy}
     sources: [shafaq-2022-01-09-deputies]
-  - 2022-01-09: Hamid al-Shiblawi is put forward by Imtidad for the election of a deputy speaker.
+  - date: 2022-01-09
+    nominates: {candidate: shiblawi, by: [imtidad], step: first_deputy}
     sources: [shafaq-2022-01-09-first-deputy]
   - date: 2022-01-09
     ballot: {step: first_deputy, votes: {zamili: {used: null, why: count not found}, shiblawi: {used: null, why: count not found}}, outcome: passed, elected: zamili}
     sources: [shafaq-2022-01-09-first-deputy, xinhua-2022-01-10]
-  - 2022-01-09: Shakhawan Abdullah is put forward by the KDP and the PUK for the election of a second deputy speaker.
+  - date: 2022-01-09
+    nominates: {candidate: shakhawan, by: [kdp, puk], step: second_deputy}
     confidence: medium
     sources: [shafaq-2022-01-09-deputies]
-  - 2022-01-09: Srwa Abdulwahid is put forward by New Generation for the election of a second deputy speaker.
+  - date: 2022-01-09
+    nominates: {candidate: srwa, by: [ngm], step: second_deputy}
     sources: [gulan-2022-01-09]
-  - 2022-01-09: Iraq's parliament elected Shakhawan Abdullah second deputy speaker (Shakhawan Abdullah 180, Srwa Abdulwahid 33, 13 invalid).
+  - date: 2022-01-09
+    ballot: {step: second_deputy, elected: shakhawan, votes: {shakhawan: 180, srwa: 33}, invalid: 13, outcome: passed}
     sources: [gulan-2022-01-09]
   - date: 2022-01-09
     bloc: {registers: framework, claims: 88}
@@ -530,13 +573,17 @@ events:
       says: the Coordination Framework calls the sitting that elected the speaker unlawful
       secondary: true
     sources: [cf-2022-01-09]
-  - 2022-01-12: Hoshyar Zebari is put forward by the KDP for the election of a president.
+  - date: 2022-01-12
+    nominates: {candidate: zebari, by: [kdp], step: president}
     sources: [rudaw-2022-01-13]
-  - 2022-01-12: The KDP will vote for Hoshyar Zebari as president.
-    id: kdp-own-president
-    depth: quorum
-    basis: reported
-    says: the presidency is due to the Kurds, and Zebari is the KDP's man
+  - date: 2022-01-12
+    commits:
+      id: kdp-own-president
+      by: [kdp]
+      backs: {candidate: [zebari], office: president}
+      depth: quorum
+      basis: reported
+      says: the presidency is due to the Kurds, and Zebari is the KDP's man
     confidence: low
     note: the claim is well recorded; that it reaches as far as denying the quorum to another candidate is our reading
     sources: [rudaw-2022-01-13, shafaq-2022-01-23, shafaq-2022-01-31]
@@ -545,11 +592,18 @@ events:
     contests: {who: Bassem Khashan and Mahmoud al-Mashhadani, what: ballot, claim: the first sitting was resumed unlawfully and its elections are void, before: Federal Supreme Court}
     note: the day is that of the interim order; the day of filing was not found
     sources: [xinhua-2022-01-14-court, shafaq-2022-01-19]
-  - 2022-01-13: The Federal Supreme Court suspends Mohammed al-Halbousi as speaker (interim order of 13 January 2022).
+  - date: 2022-01-13
+    ruling: {by: Federal Supreme Court, suspends: halbousi, office: speaker, cite: interim order of 13 January 2022}
     sources: [xinhua-2022-01-14-court, shafaq-2022-01-19]
-  - 2022-01-13: The Federal Supreme Court suspends Hakim al-Zamili as first deputy speaker (interim order of 13 January 2022).
+  - date: 2022-01-13
+    ruling: {by: Federal Supreme Court, suspends: zamili, office: first_deputy, cite: interim order of 13 January 2022}
     sources: [xinhua-2022-01-14-court, shafaq-2022-01-19]
-  - 2022-01-13: The Federal Supreme Court suspends Shakhawan Abdullah as second deputy speaker (interim order of 13 January 2022).
+  - date: 2022-01-13
+    ruling:
+      by: Federal Supreme Court
+      suspends: shakhawan
+      office: second_deputy
+      cite: interim order of 13 January 2022
     sources: [xinhua-2022-01-14-court, shafaq-2022-01-19]
   - date: 2022-01-13
     incident: Rockets at the United States embassy
@@ -582,10 +636,13 @@ events:
   - date: {used: 2022-01-23, why: the party's own statement, others: [{value: 2022-01-12, sources: [rudaw-2022-01-13]}]}
     nominates: {candidate: salih, by: puk, step: president}
     sources: [shafaq-2022-01-23, shafaq-2022-01-23-council]
-  - 2022-01-23: The PUK will vote for Barham Salih as president.
-    id: puk-salih-only
-    depth: quorum
-    says: choosing the next president is the PUK's right, and Salih is its only candidate
+  - date: 2022-01-23
+    commits:
+      id: puk-salih-only
+      by: [puk]
+      backs: {candidate: [salih], office: president}
+      depth: quorum
+      says: choosing the next president is the PUK's right, and Salih is its only candidate
     confidence: low
     note: the claim is well recorded; that it reaches as far as denying the quorum to another candidate is our reading
     sources: [shafaq-2022-01-23, shafaq-2022-01-23-council]
@@ -593,11 +650,14 @@ events:
     ruling: {by: Federal Supreme Court, dismisses: suit-first-sitting}
     note: the sitting of 9 January was valid
     sources: [national-2022-01-25, nrt-2022-01-25]
-  - 2022-01-25: The Federal Supreme Court restores Mohammed al-Halbousi as speaker (judgment of 25 January 2022).
+  - date: 2022-01-25
+    ruling: {by: Federal Supreme Court, restores: halbousi, office: speaker, cite: judgment of 25 January 2022}
     sources: [national-2022-01-25, nrt-2022-01-25]
-  - 2022-01-25: The Federal Supreme Court restores Hakim al-Zamili as first deputy speaker (judgment of 25 January 2022).
+  - date: 2022-01-25
+    ruling: {by: Federal Supreme Court, restores: zamili, office: first_deputy, cite: judgment of 25 January 2022}
     sources: [national-2022-01-25, nrt-2022-01-25]
-  - 2022-01-25: The Federal Supreme Court restores Shakhawan Abdullah as second deputy speaker (judgment of 25 January 2022).
+  - date: 2022-01-25
+    ruling: {by: Federal Supreme Court, restores: shakhawan, office: second_deputy, cite: judgment of 25 January 2022}
     sources: [national-2022-01-25, nrt-2022-01-25]
   - date: 2022-01-25
     bloc:
@@ -613,12 +673,16 @@ events:
     contact: {who: Esmail Qaani, patron: iran, meets: [framework], place: Baghdad}
     confidence: medium
     sources: [rt-2022-01-25, shafaq-2022-01-25-qaani]
-  - 2022-01-25: The Sadrists will now take no part in a government with State of Law.
-    basis: stated
-    says: the Framework may come in without Maliki
+  - date: 2022-01-25
+    changes:
+      id: sadr-without-maliki
+      never_with: [state_of_law]
+      basis: stated
+      says: the Framework may come in without Maliki
     known_why: said on television that evening; the source found is a later account
     sources: [shafaq-2022-01-27-paper]
-  - 2022-01-25: The Sadrists' refusal to govern with the Coordination Framework ends.
+  - date: 2022-01-25
+    lifts: {id: sadrists-never-with-framework}
     known_why: said on television that evening; the source found is a later account
     confidence: low
     note: the Framework is now wanted without Maliki, and the condition on factions was not repeated in what was read (reading)
@@ -630,15 +694,19 @@ events:
     statement: Sadr, in Baghdad, has the Interior ministry offered to Amiri if he drops Maliki; Amiri refuses, and Sadr leaves without meeting the Framework
     confidence: medium
     sources: [shafaq-2022-01-27-interior, shafaq-2022-01-27-maliki, shafaq-2022-01-27-leaves]
-  - 2022-01-27: 'The Coordination Framework will act as one: State of Law, Fatah, State Forces, National Contract, National Approach, Huquq, Furatain, Biladi, Eqtidar Watan and individuals with the Coordination Framework.'
-    id: cf-as-one
-    outside: nothing
-    basis: reported
-    says: the Framework enters as one or not at all; Maliki is not left out
+  - date: 2022-01-27
+    commits:
+      id: cf-as-one
+      by: [framework]
+      together: [state_of_law, fatah, state_forces, aqd, nahj, huquq, furatain, biladi, eqtidar, independents_framework]
+      outside: nothing
+      basis: reported
+      says: the Framework enters as one or not at all; Maliki is not left out
     confidence: low
     note: a leader of Fatah gives it as Amiri's answer; that it binds every list of the Framework, and as far as giving nothing, is our reading
     sources: [shafaq-2022-01-27-interior, shafaq-2022-01-27-maliki, shafaq-2022-01-06]
-  - 2022-01-27: The Coordination Framework's condition that State of Law must be in the government ends.
+  - date: 2022-01-27
+    lifts: {id: framework-only-with-state-of-law}
     confidence: low
     note: taken up in the answer of this day
     sources: [shafaq-2022-01-27-interior, shafaq-2022-01-27-maliki]
@@ -647,7 +715,8 @@ events:
     confidence: low
     note: one agency in translation; not taken as a change, since the answer given out the same day is the opposite
     sources: [shafaq-2022-01-27-paper]
-  - 2022-01-27: The election of a president is called for 7 February 2022.
+  - date: 2022-01-27
+    calls: {step: president, sitting: 2022-02-07}
     note: by the presidium; the list of candidates to follow on 31 January
     sources: [parliament-2022-01-27]
   - date: 2022-01-30
@@ -660,29 +729,37 @@ events:
     confidence: medium
     note: on an initiative of Masoud Barzani; the day is inferred
     sources: [kurdpress-2022-01-31]
-  - 2022-01-31: Siyada will take part in a government only with the Sadrists.
-    id: siyada-with-sadr
-    basis: inferred
-    says: no government without Sadr
+  - date: 2022-01-31
+    commits:
+      id: siyada-with-sadr
+      by: [siyada]
+      only_with: [sadrists]
+      basis: inferred
+      says: no government without Sadr
     confidence: low
     note: the day is that of the first joint visit, and the pledge as a standing one is our reading
     sources: [kurdpress-2022-01-31, shafaq-2022-01-25-siyada]
-  - 2022-01-31: The KDP will take part in a government only with the Sadrists.
-    id: kdp-with-sadr
-    basis: inferred
-    says: no government without Sadr
+  - date: 2022-01-31
+    commits: {id: kdp-with-sadr, by: [kdp], only_with: [sadrists], basis: inferred, says: no government without Sadr}
     confidence: low
     note: as for Siyada
     sources: [kurdpress-2022-01-31]
   - date: 2022-01-31
     incident: Parliament publishes 25 names of candidates for president
     sources: [shafaq-2022-01-31, xinhua-2022-02-08]
-  - 2022-01-31: Abdul Latif Rashid is put forward for the election of a president.
+  - date: 2022-01-31
+    nominates: {candidate: rashid, step: president}
     note: number 16 on the list, nobody's official candidate; a man of the PUK by origin
     sources: [shafaq-2022-01-31]
-  - 2022-01-31: The KDP will not vote for Barham Salih as president (preference).
-    basis: reported
-    says: Salih has not filled the office well enough for a second term
+  - date: 2022-01-31
+    commits:
+      id: kdp-refuses-salih
+      by: [kdp]
+      refuses: {candidate: [salih], office: president}
+      firmness: preference
+      basis: reported
+      says: Salih has not filled the office well enough for a second term
+      depth: vote
     confidence: medium
     note: "first report read. An agency's account of a stance, with no vote or sitting named, so a preference: what the KDP withholds is in its claim to a president of its own"
     sources: [shafaq-2022-01-31, shafaq-2022-02-14]
@@ -698,12 +775,22 @@ events:
     confidence: medium
     note: that the Framework's suit over the largest bloc fails is certain, the wording on registration less so; one source numbers the case 9
     sources: [shafaq-2022-02-03-bloc, knooz-2022-02-05, aliraqnet-2022-02-03]
-  - 2022-02-04: The Sadrists will not vote for Hoshyar Zebari as president.
-    says: do not vote for Zebari if he lacks the qualities the post asks for
+  - date: 2022-02-04
+    commits:
+      id: sadrists-refuses-zebari
+      by: [sadrists]
+      refuses: {candidate: [zebari], office: president}
+      says: do not vote for Zebari if he lacks the qualities the post asks for
+      depth: vote
     sources: [aljazeera-2022-02-06, rudaw-2022-02-06]
-  - 2022-02-05: The Sadrists will stay away from the election of a president on 7 February 2022 (1 of its members excepted).
-    id: sadrist-boycott
-    says: talks are frozen and the bloc stays away, except the first deputy speaker
+  - date: 2022-02-05
+    commits:
+      id: sadrist-boycott
+      by: [sadrists]
+      stays_away: president
+      sitting: 2022-02-07
+      except: 1
+      says: talks are frozen and the bloc stays away, except the first deputy speaker
     sources: [shafaq-2022-02-05-boycott, trt-2022-02-05]
   - date: 2022-02-05
     statement: A leader of Fatah says that the Framework will attend and that a president can be elected without the Sadrists
@@ -713,29 +800,45 @@ events:
     statement: Muqtada al-Sadr froze all talks on forming a government
     news: true
     sources: [trt-2022-02-05, shafaq-2022-02-05-boycott]
-  - 2022-02-06: The Federal Supreme Court suspends Hoshyar Zebari as president (order 3/2022 in 17/federal/2022).
+  - date: 2022-02-06
+    ruling: {by: Federal Supreme Court, suspends: zebari, office: president, cite: order 3/2022 in 17/federal/2022}
     id: court-zebari
     note: suspended until judgment, by majority
     sources: [nina-2022-02-06, altahreer-2022-02]
-  - 2022-02-06: Another candidate of the KDP is put forward by the KDP for the election of a president.
+  - date: 2022-02-06
+    nominates: {candidate: kdp_man, by: [kdp], step: president}
     confidence: low
     note: the KDP kept its claim with Zebari suspended; it named nobody else (reading)
     sources: [takadum-2022-02-06, shafaq-2022-01-23]
-  - 2022-02-06: The KDP will now vote for Hoshyar Zebari or another candidate of the KDP as president.
-    basis: inferred
+  - date: 2022-02-06
+    changes: {id: kdp-own-president, backs: {candidate: [zebari, kdp_man], office: president}, basis: inferred}
     confidence: low
     sources: [takadum-2022-02-06, shafaq-2022-01-23]
-  - 2022-02-06: Siyada will stay away from the election of a president on 7 February 2022.
-    id: siyada-boycott
-    says: the alliance boycotts tomorrow's sitting, to leave time for agreements
+  - date: 2022-02-06
+    commits:
+      id: siyada-boycott
+      by: [siyada]
+      stays_away: president
+      sitting: 2022-02-07
+      says: the alliance boycotts tomorrow's sitting, to leave time for agreements
     sources: [takadum-2022-02-06, shafaq-2022-02-06-boycott, rudaw-2022-02-06]
-  - 2022-02-06: The KDP will stay away from the election of a president on 7 February 2022.
-    id: kdp-boycott
-    says: the bloc will not attend on 7 February, so that talks can go on
+  - date: 2022-02-06
+    commits:
+      id: kdp-boycott
+      by: [kdp]
+      stays_away: president
+      sitting: 2022-02-07
+      says: the bloc will not attend on 7 February, so that talks can go on
     sources: [takadum-2022-02-06, shafaq-2022-02-06-boycott, rudaw-2022-02-06]
-  - 2022-02-06: The Coordination Framework will stay away from the election of a president on 7 February 2022 (preference).
-    basis: inferred
-    says: the sitting should wait until there is an agreement; the boycotts of others are welcome
+  - date: 2022-02-06
+    commits:
+      id: framework-stays-away-president
+      by: [framework]
+      stays_away: president
+      sitting: 2022-02-07
+      firmness: preference
+      basis: inferred
+      says: the sitting should wait until there is an agreement; the boycotts of others are welcome
     confidence: medium
     note: it asked that the sitting wait, and spoke of others taking the same decision as its own; it announced no boycott in so many words, though the agency that evening lists it with those who did
     sources: [shafaq-2022-02-06-boycott, shafaq-2022-02-06-qaani]
@@ -743,9 +846,13 @@ events:
     contact: {who: Esmail Qaani, patron: iran, meets: [framework], place: Baghdad}
     note: on the eve of the sitting, at the home of Humam Hamoudi
     sources: [shafaq-2022-02-06-qaani, newarab-2022-02-07]
-  - 2022-02-07: 'Iraq''s parliament could not elect a president: only 58 members came; it became a consultative sitting.'
-    stayed_away: [sadrists, siyada, kdp, framework]
-    postponed_to: null
+  - date: 2022-02-07
+    lost_sitting:
+      step: president
+      present: 58
+      turned_into: a consultative sitting
+      stayed_away: [sadrists, siyada, kdp, framework]
+      postponed_to: null
     note: those who came were Imtidad, New Generation and individuals; some 30 are not identified, and whether the PUK came was not found
     sources: [ap-2022-02-07, afp-2022-02-07, shafaq-2022-02-07]
   - date: 2022-02-08
@@ -763,10 +870,12 @@ events:
     known_why: published that day; the source found is of the day after
     statement: The Framework offers an initiative for one Shia largest bloc
     sources: [aljazeera-2022-02-10]
-  - 2022-02-13: The Federal Supreme Court bars Hoshyar Zebari as president (17/federal/2022).
+  - date: 2022-02-13
+    ruling: {by: Federal Supreme Court, bars: zebari, office: president, cite: 17/federal/2022}
     note: he does not meet the conditions of art. 68; the plaintiffs were Ali Turki, Dilan Ghafour, Karwan Ali Yarwais and Karim Shakur
     sources: [kurdpress-2022-02-13, nina-2022-02-14]
-  - 2022-02-13: The Sadrists' refusal of Hoshyar Zebari as president ends.
+  - date: 2022-02-13
+    lifts: {id: sadrists-refuses-zebari}
     note: without object since the ruling
     sources: [kurdpress-2022-02-13, nina-2022-02-14]
   - date: 2022-02-13
@@ -774,20 +883,23 @@ events:
     news: true
     note: as in its case 51 of 2010
     sources: [kurdpress-2022-02-13, shafaqna-2022-02, nina-2022-zaidan]
-  - 2022-02-14: Hoshyar Zebari no longer stands.
-    by: kdp
+  - date: 2022-02-14
+    withdraws: {candidate: zebari, step: president, by: kdp}
     sources: [shafaq-2022-02-14, kurdpress-2022-02-14]
-  - 2022-02-14: Another candidate of the KDP (not named) no longer stands.
-    by: kdp
+  - date: 2022-02-14
+    withdraws: {candidate: kdp_man, step: president, by: kdp}
     note: gives way to the man now named
     sources: [kurdpress-2022-02-14]
   - date: {used: 2022-02-14, why: first report that names him, others: [{value: 2022-02-15, sources: [today90-2022-02-15]}]}
     nominates: {candidate: reber_ahmed, by: kdp, step: president}
     note: interior minister of the Kurdistan Region; three names had been submitted before him
     sources: [kurdpress-2022-02-14, today90-2022-02-15, shafaq-2022-02-14]
-  - 2022-02-14: The KDP will now vote for Reber Ahmed as president.
-    basis: reported
-    says: the presidency is due to the Kurds, and Reber Ahmed is the KDP's man
+  - date: 2022-02-14
+    changes:
+      id: kdp-own-president
+      backs: {candidate: [reber_ahmed], office: president}
+      basis: reported
+      says: the presidency is due to the Kurds, and Reber Ahmed is the KDP's man
     confidence: low
     note: the candidate is certain; the reach of the claim is our reading, as before
     sources: [kurdpress-2022-02-14, today90-2022-02-15]
@@ -800,15 +912,27 @@ events:
     statement: The Sadrists and Siyada tell the KDP that they will vote for Reber Ahmed
     confidence: medium
     sources: [shafaq-2022-02-17]
-  - 2022-02-17: The Sadrists will vote for Reber Ahmed as president (preference).
-    basis: reported
-    says: the bloc votes for the KDP's candidate
+  - date: 2022-02-17
+    commits:
+      id: sadrists-backs-reber-ahmed
+      by: [sadrists]
+      backs: {candidate: [reber_ahmed], office: president}
+      firmness: preference
+      basis: reported
+      says: the bloc votes for the KDP's candidate
+      depth: vote
     confidence: medium
     note: from one anonymous source, and what they would refuse to others is not said, so no more than a preference
     sources: [shafaq-2022-02-17]
-  - 2022-02-17: Siyada will vote for Reber Ahmed as president (preference).
-    basis: reported
-    says: the alliance votes for the KDP's candidate
+  - date: 2022-02-17
+    commits:
+      id: siyada-backs-reber-ahmed
+      by: [siyada]
+      backs: {candidate: [reber_ahmed], office: president}
+      firmness: preference
+      basis: reported
+      says: the alliance votes for the KDP's candidate
+      depth: vote
     confidence: medium
     note: as for the Sadrists
     sources: [shafaq-2022-02-17]
@@ -841,8 +965,12 @@ events:
     ruling: {by: Federal Supreme Court, cite: 24/federal/2022, applies: fsc-24-2022}
     note: the presidium alone could not reopen nominations; the number of the case is as a lawyer gives it
     sources: [newarab-2022-03-01, xinhua-2022-03-02]
-  - 2022-03-05: Iraq's parliament reopened the race for president (203 in favour, 265 present).
-    present: {used: 265, why: given by two agencies, others: [{value: 238, sources: [shafaqna-2022-03-05]}]}
+  - date: 2022-03-05
+    ballot:
+      step: motions.reopen_nominations
+      in_favour: 203
+      present: {used: 265, why: given by two agencies, others: [{value: 238, sources: [shafaqna-2022-03-05]}]}
+      outcome: passed
     note: with 265 present, 62 were against or abstained
     sources: [k24-2022-03-05, afp-2022-03-06, shafaqna-2022-03-05]
   - date: 2022-03-05
@@ -854,7 +982,8 @@ events:
     incident: Iran fired twelve ballistic missiles at Erbil, the Kurdistan Region's capital, saying that the target was Israeli
     news: true
     sources: [newarab-2022-03-18, national-2022-03-20]
-  - 2022-03-15: The election of a president is called for 26 March 2022.
+  - date: 2022-03-15
+    calls: {step: president, sitting: 2022-03-26}
     note: 40 candidates on the list
     sources: [k24-2022-03-15, afp-2022-03-16]
   - date: 2022-03-19
@@ -890,19 +1019,25 @@ events:
       claims: {used: 170, why: "\"nearly 170\" in a report of two days before; no figure of its own for the day was found", others: [{value: 175, sources: [aljazeera-2022-05]}, {at_least: 181, sources: [shafaq-2022-03-19]}]}
     note: the Sadrists, Siyada and the KDP, which is certain, the size less so; it called itself the largest bloc
     sources: [shafaqna-2022-03-24, k24-2022-03-24-alliance, k24-2022-03-21]
-  - 2022-03-23: The Sadrists will now vote for Reber Ahmed as president.
-    firmness: pledge
-    depth: vote
-    basis: stated
-    says: Reber Ahmed is the alliance's candidate for president
+  - date: 2022-03-23
+    changes:
+      id: sadrists-backs-reber-ahmed
+      backs: {candidate: [reber_ahmed], office: president}
+      firmness: pledge
+      depth: vote
+      basis: stated
+      says: Reber Ahmed is the alliance's candidate for president
     confidence: medium
     note: they nominate him in public, which we read as a pledge of their votes
     sources: [shafaqna-2022-03-24, k24-2022-03-24-alliance]
-  - 2022-03-23: Siyada will now vote for Reber Ahmed as president.
-    firmness: pledge
-    depth: vote
-    basis: stated
-    says: Reber Ahmed is the alliance's candidate for president
+  - date: 2022-03-23
+    changes:
+      id: siyada-backs-reber-ahmed
+      backs: {candidate: [reber_ahmed], office: president}
+      firmness: pledge
+      depth: vote
+      basis: stated
+      says: Reber Ahmed is the alliance's candidate for president
     confidence: medium
     note: as for the Sadrists
     sources: [shafaqna-2022-03-24, k24-2022-03-24-alliance]
@@ -916,36 +1051,51 @@ events:
     confidence: low
     note: our reading of the Sadrists' 75 and Siyada's 61; the lists themselves are not on record
     sources: [shafaq-2022-03-25-count, shafaq-2022-03-26-count]
-  - 2022-03-23: Individuals with the Sadrists will take part in a government only with the Sadrists.
-    basis: inferred
-    says: two individuals are counted in the Sadrists' 75
+  - date: 2022-03-23
+    commits:
+      id: independents-sadr-only-with-sadrists
+      by: [independents_sadr]
+      only_with: [sadrists]
+      basis: inferred
+      says: two individuals are counted in the Sadrists' 75
     known: 2022-03-25
     known_why: the alliance's own count of its sides was out on the 25th
     confidence: low
     note: the count is on record; who they are, and that they would help no government without the Sadrists, is our reading
     sources: [shafaq-2022-03-25-count, shafaq-2022-03-26-count]
-  - 2022-03-23: Jaafar al-Sadr is put forward by the Sadrists, Siyada and the KDP for the choice of somebody to form a government.
+  - date: 2022-03-23
+    nominates: {candidate: jaafar_sadr, by: [sadrists, siyada, kdp], step: designation}
     sources: [shafaqna-2022-03-24, rudaw-2022-03-24]
-  - 2022-03-23: A candidate of the Sadrists (not named) no longer stands.
-    by: sadrists
+  - date: 2022-03-23
+    withdraws: {candidate: sadr_man, step: designation, by: sadrists}
     note: gives way to the man now named
     sources: [shafaqna-2022-03-24]
-  - 2022-03-23: The Sadrists will now take part in a government only with Jaafar al-Sadr as prime minister.
-    basis: stated
-    says: Jaafar al-Sadr is the alliance's candidate for prime minister
+  - date: 2022-03-23
+    changes:
+      id: sadrists-demands-prime-minister
+      demands: {office: prime_minister, in: [jaafar_sadr]}
+      basis: stated
+      says: Jaafar al-Sadr is the alliance's candidate for prime minister
     confidence: low
     note: the candidate is certain; that nobody else would do is our reading, as before
     sources: [shafaqna-2022-03-24, rudaw-2022-03-24]
-  - 2022-03-23: Reber Ahmed is put forward by the Sadrists, Siyada and the KDP for the election of a president.
+  - date: 2022-03-23
+    nominates: {candidate: reber_ahmed, by: [sadrists, siyada, kdp], step: president}
     note: now the candidate of all three
     sources: [shafaqna-2022-03-24, k24-2022-03-24-alliance]
-  - 2022-03-23: Siyada will now take part in a government only with the Sadrists.
-    says: one alliance with the Sadrists, with joint candidates, to form the government
+  - date: 2022-03-23
+    changes:
+      id: siyada-with-sadr
+      only_with: [sadrists]
+      says: one alliance with the Sadrists, with joint candidates, to form the government
     confidence: low
     note: the alliance is certain; that it rules out any government without Sadr stays our reading
     sources: [shafaqna-2022-03-24]
-  - 2022-03-23: The KDP will now take part in a government only with the Sadrists.
-    says: one alliance with the Sadrists, with joint candidates, to form the government
+  - date: 2022-03-23
+    changes:
+      id: kdp-with-sadr
+      only_with: [sadrists]
+      says: one alliance with the Sadrists, with joint candidates, to form the government
     confidence: low
     note: the alliance is certain; that it rules out any government without Sadr stays our reading
     sources: [shafaqna-2022-03-24, k24-2022-03-24-alliance]
@@ -958,28 +1108,53 @@ events:
     confidence: medium
     note: Reber Ahmed may run
     sources: [k24-2022-03-24-suit]
-  - 2022-03-25: The Sadrists and individuals with the Sadrists will come to the election of a president on 26 March 2022.
-    basis: reported
-    says: all 75 of the bloc will be there
+  - date: 2022-03-25
+    commits:
+      id: sadrists-attends-president
+      by: [sadrists, independents_sadr]
+      attends: president
+      sitting: 2022-03-26
+      basis: reported
+      says: all 75 of the bloc will be there
     confidence: medium
     sources: [shafaq-2022-03-25-count]
-  - 2022-03-25: Siyada will come to the election of a president on 26 March 2022.
-    basis: reported
-    says: the alliance will be there
+  - date: 2022-03-25
+    commits:
+      id: siyada-attends-president
+      by: [siyada]
+      attends: president
+      sitting: 2022-03-26
+      basis: reported
+      says: the alliance will be there
     confidence: medium
     note: the count of the evening says 62
     sources: [shafaq-2022-03-25-count]
-  - 2022-03-25: The KDP will come to the election of a president on 26 March 2022.
-    basis: reported
-    says: all 31 of the bloc will be there
+  - date: 2022-03-25
+    commits:
+      id: kdp-attends-president
+      by: [kdp]
+      attends: president
+      sitting: 2022-03-26
+      basis: reported
+      says: all 31 of the bloc will be there
     confidence: medium
     sources: [shafaq-2022-03-25-count]
-  - 2022-03-25: The Coordination Framework will stay away from the election of a president on 26 March 2022.
-    says: the Framework boycotts the sitting
+  - date: 2022-03-25
+    commits:
+      id: framework-stays-away-president-2
+      by: [framework]
+      stays_away: president
+      sitting: 2022-03-26
+      says: the Framework boycotts the sitting
     note: a roster of 126 who stay away was handed in on Friday the 25th by one report, on the 26th by another; it has more names than the Framework and the PUK have members
     sources: [rudaw-2022-03-25, shafaq-2022-03-26-roster, shafaq-2022-03-26-ishraqat]
-  - 2022-03-25: The PUK will stay away from the election of a president on 26 March 2022.
-    says: without an agreement of the Shia sides the PUK takes the Framework's stand and will not attend
+  - date: 2022-03-25
+    commits:
+      id: puk-stays-away-president
+      by: [puk]
+      stays_away: president
+      sitting: 2022-03-26
+      says: without an agreement of the Shia sides the PUK takes the Framework's stand and will not attend
     confidence: medium
     note: the condition was set in the week before; the page that says "tomorrow" shows no date, so the 25th is inferred
     sources: [awla-2022-03, shafaq-2022-03-puk, baghdadtoday-2022-03-20]
@@ -1000,21 +1175,35 @@ events:
     statement: The heads of the Sadrist bloc and of Siyada sign the conditions of For the People
     confidence: medium
     sources: [shafaq-2022-03-26-roster]
-  - 2022-03-26: Imtidad and New Generation will come to the election of a president on 26 March 2022.
-    basis: inferred
-    says: For the People attends, its paper being signed
+  - date: 2022-03-26
+    commits:
+      id: imtidad-attends-president
+      by: [imtidad, ngm]
+      attends: president
+      sitting: 2022-03-26
+      basis: inferred
+      says: For the People attends, its paper being signed
     confidence: medium
     note: the condition of the day before was met that morning, and both came; the individuals with them are left out, since who they were is not on record
     sources: [shafaq-2022-03-25-people, shafaq-2022-03-26-roster, shafaq-2022-03-26-count]
   - date: 2022-03-26
     statement: Ishraqat Kanun has suspended its attendance, it says, and has signed no roster
     sources: [shafaq-2022-03-26-ishraqat]
-  - 2022-03-26: Ishraqat Kanun will stay away from the election of a president on 26 March 2022.
-    says: attendance is suspended; the Framework's roster was not signed
+  - date: 2022-03-26
+    commits:
+      id: ishraqat-stays-away-president
+      by: [ishraqat]
+      stays_away: president
+      sitting: 2022-03-26
+      says: attendance is suspended; the Framework's roster was not signed
     note: its own word is that this is no boycott
     sources: [shafaq-2022-03-26-ishraqat]
-  - 2022-03-26: 'Iraq''s parliament could not elect a president: only 202 members came; put off to 30 March 2022.'
-    stayed_away: [framework, puk, kiu, kjg, ishraqat]
+  - date: 2022-03-26
+    lost_sitting:
+      step: president
+      present: 202
+      postponed_to: 2022-03-30
+      stayed_away: [framework, puk, kiu, kjg, ishraqat]
     note: "came: Sadrists 75, Siyada 61, KDP 31, Imtidad 9, New Generation 9, individuals 17. Samarrai's part of Azm stayed away too; 127 were absent, on a roster of 126"
     sources: [madarik-26, shafaq-2022-03-26-count, kurdpress-2022-03-26]
   - date: 2022-03-26
@@ -1024,27 +1213,52 @@ events:
     statement: Maliki says that he leaves nobody out and will not have any side pushed into opposition
     note: for a government by consensus; what he would do otherwise is not said, and that his list is not left out stands under 27 January
     sources: [shafaq-2022-03-26-framework]
-  - 2022-03-29: The Coordination Framework will stay away from the election of a president on 30 March 2022.
-    says: no agreement, so the Framework will not attend; 137 members are expected to stay away
+  - date: 2022-03-29
+    commits:
+      id: framework-stays-away-president-3
+      by: [framework]
+      stays_away: president
+      sitting: 2022-03-30
+      says: no agreement, so the Framework will not attend; 137 members are expected to stay away
     sources: [kurdpress-2022-03-29]
-  - 2022-03-29: The PUK will stay away from the election of a president on 30 March 2022.
-    says: the boycott of the PUK and its allies still stands for Wednesday
+  - date: 2022-03-29
+    commits:
+      id: puk-stays-away-president-2
+      by: [puk]
+      stays_away: president
+      sitting: 2022-03-30
+      says: the boycott of the PUK and its allies still stands for Wednesday
     confidence: medium
     note: the day is inferred from the page
     sources: [kurdpress-2022-03-29-puk]
-  - 2022-03-29: The Sadrists and individuals with the Sadrists will come to the election of a president on 30 March 2022.
-    basis: reported
-    says: everything will be settled at Wednesday's sitting
+  - date: 2022-03-29
+    commits:
+      id: sadrists-attends-president-2
+      by: [sadrists, independents_sadr]
+      attends: president
+      sitting: 2022-03-30
+      basis: reported
+      says: everything will be settled at Wednesday's sitting
     confidence: medium
     sources: [kurdpress-2022-03-29]
-  - 2022-03-29: Siyada will come to the election of a president on 30 March 2022.
-    basis: reported
-    says: everything will be settled at Wednesday's sitting
+  - date: 2022-03-29
+    commits:
+      id: siyada-attends-president-2
+      by: [siyada]
+      attends: president
+      sitting: 2022-03-30
+      basis: reported
+      says: everything will be settled at Wednesday's sitting
     confidence: medium
     sources: [kurdpress-2022-03-29]
-  - 2022-03-29: The KDP will come to the election of a president on 30 March 2022.
-    basis: reported
-    says: everything will be settled at Wednesday's sitting
+  - date: 2022-03-29
+    commits:
+      id: kdp-attends-president-2
+      by: [kdp]
+      attends: president
+      sitting: 2022-03-30
+      basis: reported
+      says: everything will be settled at Wednesday's sitting
     confidence: medium
     sources: [kurdpress-2022-03-29]
   - date: 2022-03-29
@@ -1054,10 +1268,13 @@ events:
     statement: A member of the Framework says that individuals will stay away as well
     confidence: medium
     sources: [shafaq-2022-03-30]
-  - 2022-03-30: 'Iraq''s parliament could not elect a president: only 176 members came; it became an ordinary sitting.'
-    present: {used: 176, why: parliament's media office, others: [{value: 178, sources: [afp-2022-03-30]}, {value: 200, sources: [anadolu-2022-03-30]}, {at_most: 120, sources: [sputnik-2022-03-30]}]}
-    stayed_away: [framework, puk]
-    postponed_to: null
+  - date: 2022-03-30
+    lost_sitting:
+      step: president
+      present: {used: 176, why: parliament's media office, others: [{value: 178, sources: [afp-2022-03-30]}, {value: 200, sources: [anadolu-2022-03-30]}, {at_most: 120, sources: [sputnik-2022-03-30]}]}
+      turned_into: an ordinary sitting
+      stayed_away: [framework, puk]
+      postponed_to: null
     confidence: medium
     note: with 167 members of the alliance, if all came, 176 to 178 leave about ten others; the Framework met meanwhile at the office of Badr
     sources: [annabaa-2022-03-30, afp-2022-03-30, anadolu-2022-03-30, sputnik-2022-03-30]
@@ -1068,31 +1285,46 @@ events:
     statement: Muqtada al-Sadr gave his rivals about 40 days to try to form a government without him
     news: true
     sources: [kurdpress-2022-03-31]
-  - 2022-03-31: The Sadrists will stay in opposition until 10 May 2022.
-    id: sadr-stands-aside
-    says: the others may form a government without the movement, which will not interfere, from the first of Ramadan to 9 Shawwal
+  - date: 2022-03-31
+    commits:
+      id: sadr-stands-aside
+      by: [sadrists]
+      opposition: free
+      until: 2022-05-10
+      says: the others may form a government without the movement, which will not interfere, from the first of Ramadan to 9 Shawwal
     confidence: medium
     note: the end is 9 Shawwal, about 10 May by the calendar; staying out of the cabinet meanwhile is our reading of not interfering
     sources: [kurdpress-2022-03-31]
 
   # --- April to June 2022: deadlock, and the Sadrists go
-  - 2022-04-02: Siyada will now take part in a government only with the Sadrists.
-    basis: stated
-    says: committed to the alliance of three; a government without the Sadrists will not be a strong one
+  - date: 2022-04-02
+    changes:
+      id: siyada-with-sadr
+      only_with: [sadrists]
+      basis: stated
+      says: committed to the alliance of three; a government without the Sadrists will not be a strong one
     confidence: medium
     note: a joint statement with the KDP, day of the first account; that it helps no other government is its sense and not its wording
     sources: [basnews-2022-04, aljazeera-2022-04]
-  - 2022-04-02: The KDP will now take part in a government only with the Sadrists.
-    basis: stated
-    says: committed to the alliance of three; a government without the Sadrists will not be a strong one
+  - date: 2022-04-02
+    changes:
+      id: kdp-with-sadr
+      only_with: [sadrists]
+      basis: stated
+      says: committed to the alliance of three; a government without the Sadrists will not be a strong one
     confidence: medium
     note: as for Siyada
     sources: [basnews-2022-04, aljazeera-2022-04]
   - date: 2022-04-06
     incident: The second window for electing a president closes
     sources: [shafaq-2022-03-29]
-  - 2022-04-26: The Coordination Framework will stay away from the election of a president, unless an agreement with the Sadrists on the largest bloc.
-    says: no sitting is attended before an agreement with the Sadrists on the largest bloc
+  - date: 2022-04-26
+    commits:
+      id: framework-stays-away-president-4
+      by: [framework]
+      stays_away: president
+      unless: an agreement with the Sadrists on the largest bloc
+      says: no sitting is attended before an agreement with the Sadrists on the largest bloc
     sources: [shafaq-2022-04-26]
   - date: 2022-04-26
     statement: A member of Fatah says that more than ten members have left Siyada for the Framework
@@ -1105,8 +1337,13 @@ events:
   - date: 2022-05-11
     statement: A member of the Framework says that only presidential sittings are boycotted
     sources: [shafaq-2022-05-11]
-  - 2022-05-15: The Sadrists will stay in opposition until 14 June 2022.
-    says: the movement goes into opposition for thirty days
+  - date: 2022-05-15
+    commits:
+      id: sadrists-opposition-free
+      by: [sadrists]
+      opposition: free
+      until: 2022-06-14
+      says: the movement goes into opposition for thirty days
     sources: [shafaq-2022-05-15-opposition]
   - date: 2022-05-15
     incident: On a suit by Khashan the court rules the food security bill out, since a cabinet that only carries on may not table one
@@ -1118,7 +1355,8 @@ events:
   - date: 2022-05-16
     statement: Sadr calls the court's rulings political
     sources: [basnews-2022-05-16]
-  - 2022-05-19: 5 seats go from Imtidad to individuals.
+  - date: 2022-05-19
+    seats: {imtidad: -5, independents: 5}
     note: five of Imtidad's nine leave the party, and Rikabi is removed as its head
     sources: [shafaq-2022-05-19]
   - date: 2022-05-26
@@ -1130,48 +1368,59 @@ events:
     news: true
     known_why: public that day; the sources found are later accounts
     sources: [kurdpress-2022-06-12, graphicnews-2022-08]
-  - 2022-06-12: 73 seats of the Sadrists fall vacant.
+  - date: 2022-06-12
+    seats: {sadrists: -73, vacant: 73}
     note: the 73 resign and the speaker accepts
     sources: [k24-2022-06-12, kurdpress-2022-06-12]
-  - 2022-06-12: The office of First Deputy Speaker falls vacant.
+  - date: 2022-06-12
+    office: {first_deputy: vacant}
     sources: [k24-2022-06-12]
-  - 2022-06-12: Hakim al-Zamili no longer stands.
-    step: first_deputy
+  - date: 2022-06-12
+    withdraws: {candidate: zamili, step: first_deputy}
     note: gone with his bloc
     sources: [k24-2022-06-12]
-  - 2022-06-12: 2 seats go from individuals with the Sadrists to individuals.
+  - date: 2022-06-12
+    seats: {independents_sadr: -2, independents: 2}
     confidence: low
     note: with the movement gone its two individual allies are counted as unattached (reading)
     sources: [k24-2022-06-12]
   - date: 2022-06-12
     statement: Sadr frees his allies from any duty to him
     sources: [shafaqna-2022-06-13]
-  - 2022-06-12: Siyada's condition that the Sadrists must be in the government ends.
+  - date: 2022-06-12
+    lifts: {id: siyada-with-sadr}
     sources: [shafaqna-2022-06-13]
-  - 2022-06-12: The KDP's condition that the Sadrists must be in the government ends.
+  - date: 2022-06-12
+    lifts: {id: kdp-with-sadr}
     sources: [shafaqna-2022-06-13]
-  - 2022-06-12: The Sadrists' refusal to govern with State of Law ends.
+  - date: 2022-06-12
+    lifts: {id: sadr-without-maliki}
     note: no seats are left that it could bind
     sources: [k24-2022-06-12]
-  - 2022-06-12: The Sadrists' demand for Jaafar al-Sadr as prime minister ends.
+  - date: 2022-06-12
+    lifts: {id: sadrists-demands-prime-minister}
     note: no seats are left that it could bind
     sources: [k24-2022-06-12]
   - date: 2022-06-12
     lifts: {id: sadr-stands-aside}
     note: ran out in May; no seats are left that it could bind
     sources: [k24-2022-06-12]
-  - 2022-06-12: The Sadrists' support for Reber Ahmed as president ends.
+  - date: 2022-06-12
+    lifts: {id: sadrists-backs-reber-ahmed}
     note: no seats are left that it could bind
     sources: [k24-2022-06-12]
-  - 2022-06-12: Siyada's support for Reber Ahmed as president ends.
+  - date: 2022-06-12
+    lifts: {id: siyada-backs-reber-ahmed}
     confidence: low
     note: the joint candidate falls with the alliance, its members being freed (reading)
     sources: [shafaqna-2022-06-13]
-  - 2022-06-12: Individuals with the Sadrists' condition that the Sadrists must be in the government ends.
+  - date: 2022-06-12
+    lifts: {id: independents-sadr-only-with-sadrists}
     confidence: low
     note: with the movement gone its two individual allies are free (reading)
     sources: [k24-2022-06-12]
-  - 2022-06-12: The Sadrists' stand in opposition ends.
+  - date: 2022-06-12
+    lifts: {id: sadrists-opposition-free}
     note: no seats are left that it could bind
     sources: [k24-2022-06-12]
   - date: 2022-06-12
@@ -1187,12 +1436,14 @@ events:
     incident: all 73 Sadrist lawmakers resigned on Muqtada al-Sadr's orders
     news: true
     sources: [k24-2022-06-12, kurdpress-2022-06-12]
-  - 2022-06-13: Jaafar al-Sadr no longer stands.
+  - date: 2022-06-13
+    withdraws: {candidate: jaafar_sadr, step: designation}
     sources: [kurdsat-2022-06-13, shafaq-2022-06-13]
   - date: 2022-06-13
     statement: The Framework respects the resignations, and will talk with all sides and take the steps needed to form a government
     sources: [anadolu-2022-06-14]
-  - 2022-06-13: The Coordination Framework's boycott of the election of a president ends.
+  - date: 2022-06-13
+    lifts: {id: framework-stays-away-president-4}
     confidence: medium
     note: its condition, an agreement with the Sadrists, had lost its object the day before; that this ends the boycott is our reading
     sources: [anadolu-2022-06-14, shafaq-2022-06-16]
@@ -1234,9 +1485,15 @@ events:
     confidence: medium
     note: an opinion article's account of the deal behind the sitting
     sources: [rudaw-2022-06-27]
-  - 2022-06-23: The Coordination Framework will vote for Mohammed al-Halbousi as speaker (preference).
-    basis: reported
-    says: Halbousi keeps his post
+  - date: 2022-06-23
+    commits:
+      id: framework-backs-halbousi
+      by: [framework]
+      backs: {candidate: [halbousi], office: speaker}
+      firmness: preference
+      basis: reported
+      says: Halbousi keeps his post
+      depth: vote
     confidence: low
     note: part of the same deal, from the same article, so the weaker of preference and pledge; ministries, budget and oil are promises of no kind that binds a ballot
     sources: [rudaw-2022-06-27]
@@ -1270,12 +1527,19 @@ events:
     incident: leaked recordings appeared in which Nouri al-Maliki allegedly attacked Muqtada al-Sadr; al-Maliki denied that they were his
     news: true
     sources: [newarab-2022-07-17, aawsat-2022-07]
-  - 2022-07-16: State Forces will stay in opposition.
-    says: Hakim will back the government and take no part in it
+  - date: 2022-07-16
+    commits:
+      id: state-forces-opposition-free
+      by: [state_forces]
+      opposition: free
+      says: Hakim will back the government and take no part in it
     confidence: medium
     note: Hakim speaks for his half of the list; counted for the whole of it
     sources: [shafaq-2022-07-16]
-  - 2022-07-16: 'The Coordination Framework will now act as one: State of Law, Fatah, National Contract, National Approach, Huquq, Furatain, Biladi, Eqtidar Watan and individuals with the Coordination Framework.'
+  - date: 2022-07-16
+    changes:
+      id: cf-as-one
+      together: [state_of_law, fatah, aqd, nahj, huquq, furatain, biladi, eqtidar, independents_framework]
     confidence: low
     note: leaves out the list whose leader stays out of the cabinet; it remains in the bloc (reading)
     sources: [shafaq-2022-07-16]
@@ -1287,14 +1551,20 @@ events:
     statement: Qassim al-Araji gives up his candidacy for prime minister
     note: the day of his own candidacy was not found
     sources: [k24-2022-07-25, mehr-2022-07-25]
-  - 2022-07-25: Mohammed Shia al-Sudani is put forward by the Coordination Framework for the choice of somebody to form a government.
+  - date: 2022-07-25
+    nominates: {candidate: sudani, by: [framework], step: designation}
     note: unanimous
     sources: [mehr-2022-07-25, k24-2022-07-25]
-  - 2022-07-25: The Coordination Framework will vote for Mohammed Shia al-Sudani as prime minister.
-    says: its leaders agreed unanimously on Sudani for prime minister
+  - date: 2022-07-25
+    commits:
+      id: framework-backs-sudani
+      by: [framework]
+      backs: {candidate: [sudani], office: prime_minister}
+      says: its leaders agreed unanimously on Sudani for prime minister
+      depth: vote
     sources: [k24-2022-07-25, mehr-2022-07-25]
-  - 2022-07-25: A candidate of the Framework (not named) no longer stands.
-    by: framework
+  - date: 2022-07-25
+    withdraws: {candidate: cf_man, step: designation, by: framework}
     note: gives way to the man now named
     sources: [mehr-2022-07-25]
   - date: 2022-07-25
@@ -1305,9 +1575,15 @@ events:
     news: true
     known_why: public that day; the sources found are later accounts
     sources: [metrography-2022-07-31]
-  - 2022-07-27: The Sadrists will not vote for Mohammed Shia al-Sudani as prime minister (presumed).
-    basis: reported
-    says: the movement will not have Sudani
+  - date: 2022-07-27
+    commits:
+      id: sadrists-refuses-sudani
+      by: [sadrists]
+      refuses: {candidate: [sudani], office: prime_minister}
+      firmness: presumed
+      basis: reported
+      says: the movement will not have Sudani
+      depth: vote
     confidence: low
     note: from what its supporters did and what others say of its stance; no declaration of its own was found, and it has no seats to bind
     sources: [metrography-2022-07-31, shafaq-2022-08-stance]
@@ -1457,83 +1733,131 @@ events:
       claims: 273
     note: the Framework, Siyada, Azm, KDP, PUK and Babylon; "around 273" is the size in the press; members certain, size less so
     sources: [baghdadtoday-2022-09-24, shafaq-2023-08-22, kurdpress-2022-09-27, aawsat-2022-09]
-  - 2022-09-25: The KDP's stand in opposition ends.
+  - date: 2022-09-25
+    lifts: {id: kdp-august}
     note: by joining
     sources: [baghdadtoday-2022-09-24, shafaq-2022-09-27-kdp]
-  - 2022-09-25: Siyada's stand in opposition ends.
+  - date: 2022-09-25
+    lifts: {id: siyada-august}
     note: by joining
     sources: [baghdadtoday-2022-09-24]
-  - 2022-09-25: The Coordination Framework will come to the election of a president.
-    basis: inferred
-    says: the coalition forms the government, and its members come to elect the president
+  - date: 2022-09-25
+    commits:
+      id: framework-attends-president
+      by: [framework]
+      attends: president
+      basis: inferred
+      says: the coalition forms the government, and its members come to elect the president
     confidence: low
     note: follows from the coalition's purpose; 138 members (reading)
     sources: [baghdadtoday-2022-09-24, aawsat-2022-09]
-  - 2022-09-25: Siyada and Jamahir will come to the election of a president.
-    basis: inferred
-    says: the coalition forms the government, and its members come to elect the president
+  - date: 2022-09-25
+    commits:
+      id: siyada-attends-president-3
+      by: [siyada, jamahir]
+      attends: president
+      basis: inferred
+      says: the coalition forms the government, and its members come to elect the president
     confidence: low
     note: follows from the coalition's purpose; 82 members (reading). Jamahir stands for Samarrai's Azm, the rest of which is counted in Siyada
     sources: [baghdadtoday-2022-09-24, aawsat-2022-09]
-  - 2022-09-25: The KDP will come to the election of a president.
-    basis: inferred
-    says: the coalition forms the government, and its members come to elect the president
+  - date: 2022-09-25
+    commits:
+      id: kdp-attends-president-3
+      by: [kdp]
+      attends: president
+      basis: inferred
+      says: the coalition forms the government, and its members come to elect the president
     confidence: low
     note: follows from joining; 31 members
     sources: [baghdadtoday-2022-09-24, shafaq-2022-09-27-kdp]
-  - 2022-09-25: The PUK will come to the election of a president.
-    basis: inferred
-    says: the coalition forms the government, and its members come to elect the president
+  - date: 2022-09-25
+    commits:
+      id: puk-attends-president
+      by: [puk]
+      attends: president
+      basis: inferred
+      says: the coalition forms the government, and its members come to elect the president
     confidence: low
     note: follows from joining; 18 members
     sources: [baghdadtoday-2022-09-24, kurdpress-2022-09-27]
-  - 2022-09-25: Babylon will come to the election of a president.
-    basis: inferred
-    says: the coalition forms the government, and its members come to elect the president
+  - date: 2022-09-25
+    commits:
+      id: babylon-attends-president
+      by: [babylon]
+      attends: president
+      basis: inferred
+      says: the coalition forms the government, and its members come to elect the president
     confidence: low
     note: follows from joining; 4 members
     sources: [baghdadtoday-2022-09-24]
-  - 2022-09-25: Siyada will vote for Mohammed Shia al-Sudani as prime minister.
-    basis: reported
-    says: one coalition with a signed agreement, and Sudani as its candidate for prime minister
+  - date: 2022-09-25
+    commits:
+      id: siyada-backs-sudani
+      by: [siyada]
+      backs: {candidate: [sudani], office: prime_minister}
+      basis: reported
+      says: one coalition with a signed agreement, and Sudani as its candidate for prime minister
+      depth: vote
     confidence: medium
     note: on the day itself its head still spoke of the option of joining; the coalition's statement names it among those who signed
     sources: [anadolu-2022-09, baghdadtoday-2022-09-24, shafaq-2022-09-25-khanjar]
-  - 2022-09-25: Jamahir will vote for Mohammed Shia al-Sudani as prime minister.
-    basis: reported
-    says: one coalition with a signed agreement, and Sudani as its candidate for prime minister
+  - date: 2022-09-25
+    commits:
+      id: jamahir-backs-sudani
+      by: [jamahir]
+      backs: {candidate: [sudani], office: prime_minister}
+      basis: reported
+      says: one coalition with a signed agreement, and Sudani as its candidate for prime minister
+      depth: vote
     confidence: medium
     note: stands for Samarrai's Azm, the rest of which is counted in Siyada
     sources: [anadolu-2022-09, baghdadtoday-2022-09-24]
-  - 2022-09-25: The KDP will vote for Mohammed Shia al-Sudani as prime minister.
-    basis: reported
-    says: one coalition with a signed agreement, and Sudani as its candidate for prime minister
+  - date: 2022-09-25
+    commits:
+      id: kdp-backs-sudani
+      by: [kdp]
+      backs: {candidate: [sudani], office: prime_minister}
+      basis: reported
+      says: one coalition with a signed agreement, and Sudani as its candidate for prime minister
+      depth: vote
     confidence: medium
     note: signed the coalition's agenda for forming the government
     sources: [anadolu-2022-09, kurdpress-2022-09-27, shafaq-2022-09-27-kdp]
-  - 2022-09-25: The PUK will vote for Mohammed Shia al-Sudani as prime minister.
-    basis: reported
-    says: one coalition with a signed agreement, and Sudani as its candidate for prime minister
+  - date: 2022-09-25
+    commits:
+      id: puk-backs-sudani
+      by: [puk]
+      backs: {candidate: [sudani], office: prime_minister}
+      basis: reported
+      says: one coalition with a signed agreement, and Sudani as its candidate for prime minister
+      depth: vote
     confidence: medium
     note: signed the coalition's agenda for forming the government
     sources: [anadolu-2022-09, kurdpress-2022-09-27]
-  - 2022-09-25: Babylon will vote for Mohammed Shia al-Sudani as prime minister.
-    basis: reported
-    says: one coalition with a signed agreement, and Sudani as its candidate for prime minister
+  - date: 2022-09-25
+    commits:
+      id: babylon-backs-sudani
+      by: [babylon]
+      backs: {candidate: [sudani], office: prime_minister}
+      basis: reported
+      says: one coalition with a signed agreement, and Sudani as its candidate for prime minister
+      depth: vote
     confidence: medium
     note: as for the others
     sources: [anadolu-2022-09, baghdadtoday-2022-09-24]
-  - 2022-09-25: The KDP will now vote for Reber Ahmed as president.
-    depth: vote
+  - date: 2022-09-25
+    changes: {id: kdp-own-president, backs: {candidate: [reber_ahmed], office: president}, depth: vote}
     confidence: low
     note: both Kurdish parties are in one coalition, so the claim no longer reaches to the quorum (reading)
     sources: [baghdadtoday-2022-09-24]
-  - 2022-09-25: The PUK will now vote for Barham Salih as president.
-    depth: vote
+  - date: 2022-09-25
+    changes: {id: puk-salih-only, backs: {candidate: [salih], office: president}, depth: vote}
     confidence: low
     note: as for the KDP
     sources: [baghdadtoday-2022-09-24]
-  - 2022-09-26: The election of a deputy speaker is called for 28 September 2022.
+  - date: 2022-09-26
+    calls: {step: first_deputy, sitting: 2022-09-28}
     note: with the speaker's resignation on the agenda
     sources: [iraqinews-2022-09-26]
   - date: 2022-09-26
@@ -1552,13 +1876,23 @@ events:
     news: true
     note: a monitor has 220 to 13; 240 were present later in the sitting
     sources: [xinhua-2022-09-28, petra-2022-09-28, madarik-36]
-  - 2022-09-28: Mohsen al-Mandalawi is put forward for the election of a deputy speaker.
+  - date: 2022-09-28
+    nominates: {candidate: mandalawi, step: first_deputy}
     sources: [madarik-36]
-  - 2022-09-28: Bassem Khashan is put forward for the election of a deputy speaker.
+  - date: 2022-09-28
+    nominates: {candidate: khashan, step: first_deputy}
     sources: [madarik-36]
-  - 2022-09-28: Yasser al-Husseini is put forward for the election of a deputy speaker.
+  - date: 2022-09-28
+    nominates: {candidate: husseini, step: first_deputy}
     sources: [madarik-36]
-  - 2022-09-28: Iraq's parliament elected Mohsen al-Mandalawi first deputy speaker (Mohsen al-Mandalawi 203, Bassem Khashan 17, Yasser al-Husseini 7, 13 invalid, 240 present).
+  - date: 2022-09-28
+    ballot:
+      step: first_deputy
+      elected: mandalawi
+      votes: {mandalawi: 203, khashan: 17, husseini: 7}
+      invalid: 13
+      present: 240
+      outcome: passed
     sources: [madarik-36]
   - date: 2022-09-28
     incident: rockets hit Baghdad's Green Zone while parliament was sitting
@@ -1571,10 +1905,12 @@ events:
     confidence: medium
     note: does not tie with the nine empty seats, so no seats are moved on it
     sources: [madarik-37]
-  - 2022-10-11: The election of a president is called for 13 October 2022.
+  - date: 2022-10-11
+    calls: {step: president, sitting: 2022-10-13}
     note: by the speaker's office, with this one item on the agenda
     sources: [presstv-2022-10-11, medialine-2022-10-11]
-  - 2022-10-11: Omar Barzanji is put forward for the election of a president.
+  - date: 2022-10-11
+    nominates: {candidate: barzanji, step: president}
     known_why: the list of candidates was published that day
     confidence: low
     note: the day he entered was not found
@@ -1587,50 +1923,72 @@ events:
   - date: {used: 2022-10-13, why: the day of the candidate's own word and of the party's, others: [{value: 2022-10-12, sources: [shafaq-2022-10-12]}]}
     withdraws: {candidate: reber_ahmed, by: kdp, step: president}
     sources: [k24-2022-10-13, teba-2022-10-13, shafaq-2022-10-12]
-  - 2022-10-13: Omar Barzanji no longer stands.
+  - date: 2022-10-13
+    withdraws: {candidate: barzanji, step: president}
     sources: [urdupoint-2022-10-13]
-  - 2022-10-13: The KDP will now vote for Abdul Latif Rashid as president.
-    id: kdp-own-president
-    depth: vote
-    basis: stated
-    says: the KDP comes and votes for Rashid
+  - date: 2022-10-13
+    changes:
+      id: kdp-own-president
+      backs: {candidate: [rashid], office: president}
+      depth: vote
+      basis: stated
+      says: the KDP comes and votes for Rashid
     sources: [k24-2022-10-13, teba-2022-10-13]
-  - 2022-10-13: Siyada will vote for Abdul Latif Rashid as president on 13 October 2022.
-    basis: reported
-    says: the alliance votes for Rashid
+  - date: 2022-10-13
+    commits:
+      id: siyada-backs-rashid
+      by: [siyada]
+      backs: {candidate: [rashid], office: president}
+      sitting: 2022-10-13
+      basis: reported
+      says: the alliance votes for Rashid
+      depth: vote
     confidence: medium
     sources: [shafaq-2022-10-13-sides]
   - date: 2022-10-13
     incident: rockets hit Baghdad's Green Zone before parliament met
     news: true
     sources: [rudaw-2022-10-13]
-  - 2022-10-13: Iraq's parliament failed to elect a president (Abdul Latif Rashid 157, Barham Salih 99, 277 present).
-    ballot: first
-    present: {used: 277, why: those who voted, others: [{value: 269, sources: [iraqinews-2022-10-13]}]}
-    votes: {rashid: {used: 157, why: parliament by the state agency, others: [{value: 156, sources: [rudaw-2022-10-13, xinhua-2022-10-14]}, {value: 147, sources: [shafaq-2022-10-13-count]}]}, salih: {used: 99, why: most reports, others: [{value: 98, sources: [shafaq-2022-10-13-count]}]}}
+  - date: 2022-10-13
+    ballot:
+      step: president
+      votes: {rashid: {used: 157, why: parliament by the state agency, others: [{value: 156, sources: [rudaw-2022-10-13, xinhua-2022-10-14]}, {value: 147, sources: [shafaq-2022-10-13-count]}]}, salih: {used: 99, why: most reports, others: [{value: 98, sources: [shafaq-2022-10-13-count]}]}}
+      present: {used: 277, why: those who voted, others: [{value: 269, sources: [iraqinews-2022-10-13]}]}
+      outcome: failed
+      ballot: first
     note: 269 at the opening, 277 by the vote; 39 candidates, so 21 votes went to others or to none. Rashid had the KDP, Siyada and part of the Framework, Salih the PUK, the rest of the Framework and several individuals
     sources: [urdupoint-2022-10-13, iraqinews-2022-10-13, rudaw-2022-10-13, xinhua-2022-10-14, mehr-2022-10-13, shafaq-2022-10-13-sides, shafaq-2022-10-13-count]
   - date: 2022-10-13
     statement: New Generation stays out of the second ballot
     sources: [iraqinews-2022-10-13]
-  - 2022-10-13: Iraq's parliament elected Abdul Latif Rashid president (Abdul Latif Rashid 162, Barham Salih 99, 8 invalid, 269 present).
-    ballot: second
-    present: {used: 269, why: the ballots add up to it, others: [{value: 242, sources: [iraqinews-2022-10-13]}]}
+  - date: 2022-10-13
+    ballot:
+      step: president
+      elected: rashid
+      votes: {rashid: 162, salih: 99}
+      invalid: 8
+      present: {used: 269, why: the ballots add up to it, others: [{value: 242, sources: [iraqinews-2022-10-13]}]}
+      outcome: passed
+      ballot: second
     sources: [urdupoint-2022-10-13, xinhua-2022-10-14, iraqinews-2022-10-13]
   - date: 2022-10-13
     bloc: {registers: framework}
     confidence: medium
     note: a letter to the Council named it the largest bloc, and the president charged its nominee
     sources: [jagran-2022-10-14, xinhua-2022-10-14]
-  - 2022-10-13: The president asked Mohammed Shia al-Sudani to form a government.
-    of: framework
+  - date: 2022-10-13
+    act: {step: designation, whom: sudani, of: framework}
     sources: [xinhua-2022-10-14, k24-2022-10-13-barzani]
   - date: 2022-10-15
     statement: Muqtada al-Sadr's spokesman ruled out any part in the new government
     news: true
     sources: [trt-2022-10-15]
-  - 2022-10-15: The Sadrists will stay in opposition.
-    says: nobody of the movement takes part in the government
+  - date: 2022-10-15
+    commits:
+      id: sadrists-opposition-free-2
+      by: [sadrists]
+      opposition: free
+      says: nobody of the movement takes part in the government
     note: the movement has no seats since June
     sources: [trt-2022-10-15]
   - date: 2022-10-16
@@ -1679,18 +2037,24 @@ events:
     sources: [k24-2022-10-25, shafaq-2022-10-26]
   # The speaker agreed after a second request; the letter was seen on the morning of the sitting, so
   # the 26th is inferred
-  - 2022-10-26: The vote on the government's programme is called for 27 October 2022.
+  - date: 2022-10-26
+    calls: {step: programme, sitting: 2022-10-27}
     confidence: low
     note: the speaker agreed after a second request; the day is inferred
     sources: [k24-2022-10-27]
-  - 2022-10-27: Iraq's parliament approved the government's programme (253 present).
-    in_favour: {used: null, why: show of hands; tallies not found}
+  - date: 2022-10-27
+    ballot:
+      step: programme
+      present: 253
+      outcome: passed
+      in_favour: {used: null, why: show of hands; tallies not found}
     sources: [lusa-2022-10-27, aljazeera-2022-10]
   - date: 2022-10-27
     ballot: {step: ministers, present: 253, in_favour: {used: null, why: show of hands; tallies for each minister not found}, approved: 21, proposed: 23, outcome: passed}
     note: Housing and Environment are left open over a dispute of the KDP and the PUK
     sources: [lusa-2022-10-27, aljazeera-2022-10, iswnews-2022-10-28]
-  - 2022-10-27: The office of Prime Minister goes to Mohammed Shia al-Sudani.
+  - date: 2022-10-27
+    office: {prime_minister: sudani}
     note: the Framework within the coalition is put at 138 members that day
     sources: [mayadeen-2022-10-27]
   - date: 2022-12-03

@@ -81,8 +81,8 @@ events:
   - date: 2024-01-12
     nominates: {candidate: mashhadani, step: new_speaker}
     sources: [shafaq-2024-01-12]
-  - 2024-01-12: Taqaddum will vote for Shaalan al-Karim as speaker.
-    id: for-karim
+  - date: 2024-01-12
+    commits: {id: for-karim, by: [taqaddum], backs: {candidate: [karim], office: speaker}, depth: vote}
     sources: [shafaq-2024-01-12]
   - date: 2024-01-13
     ballot: {step: new_speaker, present: 314, votes: {karim: 152, issawi: 97, mashhadani: 48, abdul_jabbar: 6, zubai: 1}, invalid: 10, outcome: failed}
@@ -96,9 +96,13 @@ events:
       says: Shia members have gone to court against Taqaddum's candidate for speaker, Shaalan al-Karim, whom they accuse of glorifying Saddam Hussein's Baath party
       office: speaker
     sources: [waradana-2024-01-15, shafaq-2024-01-23]
-  - 2024-01-15: State of Law will not vote for Shaalan al-Karim as speaker.
-    id: against-karim
-    basis: reported
+  - date: 2024-01-15
+    commits:
+      id: against-karim
+      by: [state_of_law]
+      refuses: {candidate: [karim], office: speaker}
+      basis: reported
+      depth: vote
     confidence: medium
     sources: [waradana-2024-01-15]
   - date: 2024-01-23
@@ -123,13 +127,25 @@ events:
   - date: 2024-04-17
     settles: karim-dispute
     sources: [xinhua-2024-04-17]
-  - 2024-05-13: Taqaddum will vote for Mahmoud al-Mashhadani as speaker until 18 May 2024.
+  - date: 2024-05-13
+    commits:
+      id: taqaddum-backs-mashhadani
+      by: [taqaddum]
+      backs: {candidate: [mashhadani], office: speaker}
+      until: 2024-05-18
+      depth: vote
     sources: [rudaw-2024-05-18, memo-2024-05-14]
   - date: 2024-05-14
     calls: {step: new_speaker, sitting: 2024-05-18}
     sources: [memo-2024-05-14]
-  - 2024-05-14: State of Law will vote for Mahmoud al-Mashhadani as speaker until 18 May 2024.
-    basis: reported
+  - date: 2024-05-14
+    commits:
+      id: state-of-law-backs-mashhadani
+      by: [state_of_law]
+      backs: {candidate: [mashhadani], office: speaker}
+      until: 2024-05-18
+      basis: reported
+      depth: vote
     confidence: low
     note: announced in mid-May; the day was not found
     sources: [musings-2024-05-20, memo-2024-05-14]
@@ -157,28 +173,53 @@ events:
     statement: Azm and the Sovereignty party backed Mahmoud al-Mashhadani for speaker, after Taqaddum had reportedly proposed a new candidate, Ziad al-Janabi
     news: true
     sources: [shafaq-2024-08-14]
-  - 2024-10-20: The Coordination Framework will vote for Mahmoud al-Mashhadani as speaker.
-    basis: reported
+  - date: 2024-10-20
+    commits:
+      id: framework-backs-mashhadani
+      by: [framework]
+      backs: {candidate: [mashhadani], office: speaker}
+      basis: reported
+      depth: vote
     confidence: medium
     note: decided some days before this report
     sources: [shafaq-2024-10-20]
-  - 2024-10-23: Taqaddum will vote for Mahmoud al-Mashhadani as speaker.
-    basis: inferred
+  - date: 2024-10-23
+    commits:
+      id: taqaddum-backs-mashhadani-2
+      by: [taqaddum]
+      backs: {candidate: [mashhadani], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: they call on his rivals to withdraw; failing that, they want a new candidate
     sources: [shafaq-2024-10-30]
-  - 2024-10-23: Hasm will vote for Mahmoud al-Mashhadani as speaker.
-    basis: inferred
+  - date: 2024-10-23
+    commits:
+      id: hasm-backs-mashhadani
+      by: [hasm]
+      backs: {candidate: [mashhadani], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: they call on his rivals to withdraw; failing that, they want a new candidate
     sources: [shafaq-2024-10-30]
-  - 2024-10-23: Jamahir will vote for Mahmoud al-Mashhadani as speaker.
-    basis: inferred
+  - date: 2024-10-23
+    commits:
+      id: jamahir-backs-mashhadani
+      by: [jamahir]
+      backs: {candidate: [mashhadani], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: they call on his rivals to withdraw; failing that, they want a new candidate
     sources: [shafaq-2024-10-30]
-  - 2024-10-23: Iraqi National Project will vote for Mahmoud al-Mashhadani as speaker.
-    basis: inferred
+  - date: 2024-10-23
+    commits:
+      id: national-project-backs-mashhadani
+      by: [national_project]
+      backs: {candidate: [mashhadani], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: they call on his rivals to withdraw; failing that, they want a new candidate
     sources: [shafaq-2024-10-30]

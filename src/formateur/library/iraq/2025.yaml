@@ -160,9 +160,12 @@ events:
     confidence: medium
     note: "that Sudani's coalition signed is certain. The other lists are those whose leaders sit in the Framework or are named with it: together 174. Wasit Ajmal and the Sumerian list are our reading"
     sources: [shafaq-2025-11-17-bloc, presstv-2025-11-17, okaz-2025-11-19, wikimili-2025]
-  - 2025-11-17: The Coordination Framework will take part in a government only with somebody of the Coordination Framework as prime minister.
-    id: cf-names-pm
-    says: with all its lists it is the largest bloc, and names the prime minister
+  - date: 2025-11-17
+    commits:
+      id: cf-names-pm
+      by: [framework]
+      demands: {office: prime_minister, in: [framework]}
+      says: with all its lists it is the largest bloc, and names the prime minister
     confidence: medium
     note: signed by its lists; that each of them helps whomever the bloc names is our reading, and no word that they vote alike
     sources: [shafaq-2025-11-17-bloc, ifp-2025-11-18, peregraf-2025-12-08]
@@ -170,8 +173,13 @@ events:
     bloc: {registers: framework}
     note: its leaders sign a declaration
     sources: [shafaq-2025-11-17-bloc, ifp-2025-11-18]
-  - 2025-11-19: State of Law will not vote for Mohammed Shia al-Sudani as prime minister.
-    says: no second term for Sudani
+  - date: 2025-11-19
+    commits:
+      id: state-of-law-refuses-sudani
+      by: [state_of_law]
+      refuses: {candidate: [sudani], office: prime_minister}
+      says: no second term for Sudani
+      depth: vote
     note: a leader of the coalition; he names Asaib, Huquq and Services as opposed too
     sources: [okaz-2025-11-19]
   - date: 2025-11-19
@@ -211,13 +219,15 @@ events:
     changes: {id: cf-names-pm, demands: {office: prime_minister, in: [framework, shatri, abtan, badri]}}
     note: three of the five who handed in their papers to it belong to none of its lists
     sources: [shafaq-2025-11-five]
-  - 2025-12-14: The Federal Supreme Court ratified the results.
+  - date: 2025-12-14
+    act: {step: ratification}
     note: 235/federal/2025
     sources: [shafaq-2025-12-14, pukmedia-2025-12-14]
   - date: 2025-12-14
     incident: "The judicial council publishes the calendar: 29 December, 28 January, 12 February"
     sources: [media964-2025-12-14, shafaq-2025-12-15]
-  - 2025-12-16: The first sitting is called for 29 December 2025.
+  - date: 2025-12-16
+    calls: {step: first_sitting, sitting: 2025-12-29}
     note: by decree of the president; the day of the decree was not found, it is known by the 16th
     sources: [worldwebnewspapers-2025-12-16, shafaq-2025-12-18]
   - date: 2025-12-18
@@ -231,76 +241,123 @@ events:
     sources: [newregion-2025-12-18, k24-2025-12-28]
 
   # --- 28 to 30 December 2025: the presidium
-  - 2025-12-28: Haibat al-Halbousi is put forward by Taqaddum, Siyada, Hasm and Jamahir for the election of a speaker.
+  - date: 2025-12-28
+    nominates: {candidate: haibat, by: [taqaddum, siyada_party, hasm, jamahir], step: speaker}
     sources: [k24-2025-12-28, shafaq-2025-12-28-samarrai]
-  - 2025-12-28: Muthanna al-Samarrai is put forward by Azm for the election of a speaker.
+  - date: 2025-12-28
+    nominates: {candidate: samarrai, by: [azm], step: speaker}
     sources: [shafaq-2025-12-28-samarrai, k24-2025-12-28]
-  - 2025-12-28: Azm will vote for Muthanna al-Samarrai as speaker.
-    says: Samarrai is its sole nominee and does not withdraw
+  - date: 2025-12-28
+    commits:
+      id: azm-backs-samarrai
+      by: [azm]
+      backs: {candidate: [samarrai], office: speaker}
+      says: Samarrai is its sole nominee and does not withdraw
+      depth: vote
     sources: [k24-2025-12-28, newregion-2025-12-28]
-  - 2025-12-29: The president convened the new parliament.
+  - date: 2025-12-29
+    act: {step: first_sitting}
     note: 292 present at the opening, under Amer al-Fayez as the eldest
     sources: [k24-2025-12-29-speaker]
-  - 2025-12-29: Muthanna al-Samarrai no longer stands.
-    by: azm
+  - date: 2025-12-29
+    withdraws: {candidate: samarrai, step: speaker, by: azm}
     note: at the wish of the Framework and of Sunni members, he says, and for al-Halbousi
     sources: [shafaq-2025-12-29-samarrai, newregion-2025-12-29]
-  - 2025-12-29: Azm's support for Muthanna al-Samarrai as speaker ends.
+  - date: 2025-12-29
+    lifts: {id: azm-backs-samarrai}
     sources: [shafaq-2025-12-29-samarrai, newregion-2025-12-29]
-  - 2025-12-29: Salem al-Issawi is put forward for the election of a speaker.
+  - date: 2025-12-29
+    nominates: {candidate: issawi, step: speaker}
     sources: [shafaq-2025-12-29-samarrai, newregion-2025-12-29]
-  - 2025-12-29: Amer Abdul-Jabbar is put forward for the election of a speaker.
+  - date: 2025-12-29
+    nominates: {candidate: abdul_jabbar, step: speaker}
     sources: [shafaq-2025-12-29-samarrai, newregion-2025-12-29]
-  - 2025-12-29: Iraq's parliament elected Haibat al-Halbousi speaker (Haibat al-Halbousi 208, Salem al-Issawi 66, Amer Abdul-Jabbar 9, 26 invalid, 309 present).
+  - date: 2025-12-29
+    ballot:
+      step: speaker
+      elected: haibat
+      votes: {haibat: 208, issawi: 66, abdul_jabbar: 9}
+      invalid: 26
+      present: 309
+      outcome: passed
     note: several outlets put the absolute majority at 166
     sources: [shafaq-2025-12-29-speaker, k24-2025-12-29-speaker, national-2025-12-29]
   - date: 2025-12-29
     bloc: {registers: framework}
     note: the signatures are handed to the new speaker
     sources: [shafaq-2025-12-29-largest]
-  - 2025-12-29: Adnan Faihan is put forward by the Coordination Framework for the election of a deputy speaker.
+  - date: 2025-12-29
+    nominates: {candidate: faihan, by: [framework], step: first_deputy}
     sources: [k24-2025-12-29-deputy]
-  - 2025-12-29: Mohsen al-Mandalawi is put forward for the election of a deputy speaker.
+  - date: 2025-12-29
+    nominates: {candidate: mandalawi, step: first_deputy}
     note: head of a list of the Framework, against its nominee
     sources: [k24-2025-12-29-deputy, gulf365-2025-12-29]
-  - 2025-12-29: Iraq's parliament elected Adnan Faihan first deputy speaker (Adnan Faihan 177, Mohsen al-Mandalawi 107, 22 invalid, 306 present).
-    votes: {faihan: {used: 177, why: with it the parts add up to the 306 ballots; the 178 of parliament's own statement makes 307, others: [{value: 178, sources: [k24-2025-12-29-deputy, gulf365-2025-12-29]}]}, mandalawi: 107}
+  - date: 2025-12-29
+    ballot:
+      step: first_deputy
+      elected: faihan
+      votes: {faihan: {used: 177, why: with it the parts add up to the 306 ballots; the 178 of parliament's own statement makes 307, others: [{value: 178, sources: [k24-2025-12-29-deputy, gulf365-2025-12-29]}]}, mandalawi: 107}
+      invalid: 22
+      present: 306
+      outcome: passed
     sources: [shafaq-2025-12-29-deputy, k24-2025-12-29-deputy, gulf365-2025-12-29]
-  - 2025-12-29: Shakhawan Abdullah is put forward by the KDP for the election of a second deputy speaker.
+  - date: 2025-12-29
+    nominates: {candidate: shakhawan, by: [kdp], step: second_deputy}
     sources: [shafaq-2025-12-29-candidates]
-  - 2025-12-29: Rebwar Karim is put forward by Halwest for the election of a second deputy speaker.
+  - date: 2025-12-29
+    nominates: {candidate: karim, by: [halwest], step: second_deputy}
     sources: [shafaq-2025-12-29-candidates]
-  - 2025-12-29: Iraq's parliament failed to elect a second deputy speaker (Rebwar Karim 153, Shakhawan Abdullah 119).
+  - date: 2025-12-29
+    ballot: {step: second_deputy, votes: {karim: 153, shakhawan: 119}, outcome: failed}
     confidence: medium
     note: one outlet with the count; the sitting was then interrupted for want of a quorum. The KDP speaks of a broken agreement
     sources: [rudaw-2025-12-29, shafaq-2025-12-29-round]
-  - 2025-12-29: The KDP will vote for Shakhawan Abdullah as second deputy speaker.
-    says: Abdullah remains its sole nominee
+  - date: 2025-12-29
+    commits:
+      id: kdp-backs-shakhawan
+      by: [kdp]
+      backs: {candidate: [shakhawan], office: second_deputy}
+      says: Abdullah remains its sole nominee
+      depth: vote
     sources: [shafaq-2025-12-29-round]
-  - 2025-12-29: Iraq's parliament failed to elect a second deputy speaker (Rebwar Karim 156, Shakhawan Abdullah 102, 22 invalid).
+  - date: 2025-12-29
+    ballot: {step: second_deputy, votes: {karim: 156, shakhawan: 102}, invalid: 22, outcome: failed}
     note: referred to the next day, since nobody had the absolute majority
     sources: [shafaq-2025-12-29-second, shafaq-2025-12-30-kdp]
-  - 2025-12-29: The election of a second deputy speaker is called for 30 December 2025.
+  - date: 2025-12-29
+    calls: {step: second_deputy, sitting: 2025-12-30}
     sources: [shafaq-2025-12-29-second]
-  - 2025-12-30: Shakhawan Abdullah no longer stands.
-    by: kdp
+  - date: 2025-12-30
+    withdraws: {candidate: shakhawan, step: second_deputy, by: kdp}
     sources: [shafaq-2025-12-30-kdp, shafaq-2025-12-30-barzani]
-  - 2025-12-30: Farhad Atrushi is put forward by the KDP for the election of a second deputy speaker.
+  - date: 2025-12-30
+    nominates: {candidate: atrushi, by: [kdp], step: second_deputy}
     sources: [shafaq-2025-12-30-kdp, national-2025-12-30]
-  - 2025-12-30: The KDP will now vote for Farhad Atrushi as second deputy speaker.
+  - date: 2025-12-30
+    changes: {id: kdp-backs-shakhawan, backs: {candidate: [atrushi], office: second_deputy}}
     sources: [shafaq-2025-12-30-kdp]
-  - 2025-12-30: Iraq's parliament elected Farhad Atrushi second deputy speaker (Farhad Atrushi 178, Rebwar Karim 104).
+  - date: 2025-12-30
+    ballot: {step: second_deputy, elected: atrushi, votes: {atrushi: 178, karim: 104}, outcome: passed}
     sources: [shafaq-2025-12-30-atrushi, k24-2025-12-30, national-2025-12-30]
 
   # --- January 2026: candidates for president and prime minister
-  - 2026-01-05: Nizar Amedi is put forward by the PUK for the election of a president.
+  - date: 2026-01-05
+    nominates: {candidate: amedi, by: [puk], step: president}
     sources: [newregion-2026-01-05, shafaq-2026-01-05]
-  - 2026-01-05: The PUK will vote for Nizar Amedi as president.
-    says: Amedi is its only official candidate
+  - date: 2026-01-05
+    commits:
+      id: puk-backs-amedi
+      by: [puk]
+      backs: {candidate: [amedi], office: president}
+      says: Amedi is its only official candidate
+      depth: vote
     sources: [newregion-2026-01-05, shafaq-2026-01-05]
-  - 2026-01-05: Fuad Hussein is put forward by the KDP for the election of a president.
+  - date: 2026-01-05
+    nominates: {candidate: fuad, by: [kdp], step: president}
     sources: [shafaq-2026-01-05, k24-2026-01-05]
-  - 2026-01-05: Nawzad Hadi is put forward by the KDP for the election of a president.
+  - date: 2026-01-05
+    nominates: {candidate: nawzad, by: [kdp], step: president}
     sources: [shafaq-2026-01-05, k24-2026-01-05]
   - date: 2026-01-05
     id: presidency-dispute
@@ -311,7 +368,8 @@ events:
       says: the two main Kurdish parties, the KDP and the PUK, each claim the presidency
       office: president
     sources: [shafaq-2026-01-05, newregion-2026-01-05, shafaq-2026-02-01-delay]
-  - 2026-01-10: Mohammed Shia al-Sudani no longer stands.
+  - date: 2026-01-10
+    withdraws: {candidate: sudani, step: designation}
     confidence: medium
     note: in favour of Maliki, by unnamed sources
     sources: [k24-2026-01-10, k24-2026-01-11, ap-2026-01-13]
@@ -325,78 +383,117 @@ events:
       replaces: premier-dispute
     confidence: medium
     sources: [k24-2026-01-10, shafaq-2026-01-11]
-  - 2026-01-14: Abdul Latif Rashid is put forward for the election of a president.
+  - date: 2026-01-14
+    nominates: {candidate: rashid, step: president}
     note: the sitting president, on the list of those admitted, and without his party
     sources: [k24-2026-01-14]
-  - 2026-01-14: Muthanna Amin is put forward for the election of a president.
+  - date: 2026-01-14
+    nominates: {candidate: muthanna_amin, step: president}
     note: one of fifteen admitted; the others had no party of size behind them
     sources: [k24-2026-01-14]
   - date: 2026-01-19
     statement: Halbousi asks the Framework for a candidate with national acceptance and warns of a return to painful days
     sources: [shafaq-2026-01-19]
-  - 2026-01-24: Nawzad Hadi no longer stands.
-    by: kdp
+  - date: 2026-01-24
+    withdraws: {candidate: nawzad, step: president, by: kdp}
     confidence: medium
     note: the page says Saturday, which before the Sunday of its report is the 24th
     sources: [shafaq-2026-01-25]
-  - 2026-01-24: The KDP will vote for Fuad Hussein as president.
-    basis: reported
-    says: Fuad Hussein is the KDP's candidate
+  - date: 2026-01-24
+    commits:
+      id: kdp-backs-fuad
+      by: [kdp]
+      backs: {candidate: [fuad], office: president}
+      basis: reported
+      says: Fuad Hussein is the KDP's candidate
+      depth: vote
     confidence: medium
     note: with its second man withdrawn
     sources: [shafaq-2026-01-25]
-  - 2026-01-24: Nouri al-Maliki is put forward by the Coordination Framework for the choice of somebody to form a government.
+  - date: 2026-01-24
+    nominates: {candidate: maliki, by: [framework], step: designation}
     note: by a majority of its leaders, not by all
     sources: [shafaq-2026-01-24-maliki, althawra-2026-01]
-  - 2026-01-24: The Coordination Framework will vote for Nouri al-Maliki as prime minister.
-    says: Maliki is the nominee of the largest bloc
+  - date: 2026-01-24
+    commits:
+      id: framework-backs-maliki
+      by: [framework]
+      backs: {candidate: [maliki], office: prime_minister}
+      says: Maliki is the nominee of the largest bloc
+      depth: vote
     note: a decision by majority; Hakim, Khazali and Abadi are reported as opposed
     sources: [shafaq-2026-01-24-maliki, althawra-2026-01, madanyon-2026-02-03]
-  - 2026-01-24: Hamid al-Shatri no longer stands.
-    by: framework
+  - date: 2026-01-24
+    withdraws: {candidate: shatri, step: designation, by: framework}
     note: of those who had handed in their papers the Framework has chosen another
     sources: [shafaq-2026-01-24-maliki]
-  - 2026-01-24: Abdul-Hussein Abtan no longer stands.
-    by: framework
+  - date: 2026-01-24
+    withdraws: {candidate: abtan, step: designation, by: framework}
     note: as for al-Shatri
     sources: [shafaq-2026-01-24-maliki]
-  - 2026-01-24: Basim al-Badri no longer stands.
-    by: framework
+  - date: 2026-01-24
+    withdraws: {candidate: badri, step: designation, by: framework}
     note: as for al-Shatri
     sources: [shafaq-2026-01-24-maliki]
-  - 2026-01-24: The Coordination Framework will now take part in a government only with somebody of the Coordination Framework as prime minister.
+  - date: 2026-01-24
+    changes: {id: cf-names-pm, demands: {office: prime_minister, in: [framework]}}
     sources: [shafaq-2026-01-24-maliki]
-  - 2026-01-24: Siyada will not vote for Nouri al-Maliki as prime minister (preference).
-    basis: reported
-    says: the Council warns against repeating past experiences
+  - date: 2026-01-24
+    commits:
+      id: siyada-party-refuses-maliki
+      by: [siyada_party]
+      refuses: {candidate: [maliki], office: prime_minister}
+      firmness: preference
+      basis: reported
+      says: the Council warns against repeating past experiences
+      depth: vote
     confidence: low
     note: a paper of the National Political Council that Azm and Hasm disown at once; for Siyada it is our reading, and the weaker of preference and pledge
     sources: [shafaq-2026-01-24-sunni, shafaq-2026-01-27-taqaddum]
-  - 2026-01-24: Jamahir will not vote for Nouri al-Maliki as prime minister (preference).
-    basis: reported
-    says: the Council warns against repeating past experiences
+  - date: 2026-01-24
+    commits:
+      id: jamahir-refuses-maliki
+      by: [jamahir]
+      refuses: {candidate: [maliki], office: prime_minister}
+      firmness: preference
+      basis: reported
+      says: the Council warns against repeating past experiences
+      depth: vote
     confidence: low
     note: as for Siyada
     sources: [shafaq-2026-01-24-sunni, shafaq-2026-01-27-taqaddum]
   - date: 2026-01-24
     statement: Azm and Hasm support Maliki and disown the Council's paper
     sources: [shafaq-2026-01-24-sunni]
-  - 2026-01-25: The election of a president is called for 27 January 2026.
+  - date: 2026-01-25
+    calls: {step: president, sitting: 2026-01-27}
     note: announced in a sitting with 226 present
     sources: [shafaq-2026-01-25, shorouk-2026-01-25]
-  - 2026-01-27: 'Iraq''s parliament could not elect a president: only 85 members came.'
-    postponed_to: null
+  - date: 2026-01-27
+    lost_sitting: {step: president, present: 85, postponed_to: null}
     note: the speaker names the want of a quorum and requests of both Kurdish parties for a delay; who stayed away is not on record, and far more than the 41 of those two did
     sources: [shafaq-2026-01-27-talks, shafaq-2026-01-27-kdp, voe-2026-02-01]
-  - 2026-01-27: The KDP will stay away from the election of a president on 27 January 2026 (preference).
-    basis: inferred
-    says: more time is asked for an agreement between the two parties
+  - date: 2026-01-27
+    commits:
+      id: kdp-stays-away-president
+      by: [kdp]
+      stays_away: president
+      sitting: 2026-01-27
+      firmness: preference
+      basis: inferred
+      says: more time is asked for an agreement between the two parties
     confidence: low
     note: a request to wait is not a boycott, so no more than a preference
     sources: [shafaq-2026-01-27-talks, draw-2026-01-29]
-  - 2026-01-27: The PUK will stay away from the election of a president on 27 January 2026 (preference).
-    basis: inferred
-    says: more time is asked for an agreement between the two parties
+  - date: 2026-01-27
+    commits:
+      id: puk-stays-away-president
+      by: [puk]
+      stays_away: president
+      sitting: 2026-01-27
+      firmness: preference
+      basis: inferred
+      says: more time is asked for an agreement between the two parties
     confidence: low
     note: as for the KDP; one outlet names the PUK alone as having asked
     sources: [shafaq-2026-01-27-talks, k24-2026-01-30]
@@ -404,8 +501,13 @@ events:
     statement: President Donald Trump said that the United States would no longer assist Iraq if Nouri al-Maliki returned as prime minister
     news: true
     sources: [shafaq-2026-01-27-trump, k24-2026-01-27, livemint-2026-01-28]
-  - 2026-01-27: Taqaddum will not vote for Nouri al-Maliki as prime minister.
-    says: no support for and no part in a cabinet led by those who would revive sectarian division
+  - date: 2026-01-27
+    commits:
+      id: taqaddum-refuses-maliki
+      by: [taqaddum]
+      refuses: {candidate: [maliki], office: prime_minister}
+      says: no support for and no part in a cabinet led by those who would revive sectarian division
+      depth: vote
     confidence: medium
     note: without his name, which every report supplies; the page says Tuesday and that he was named the week before
     sources: [shafaq-2026-01-27-taqaddum, evrim-2026-02-05]
@@ -427,33 +529,50 @@ events:
     news: true
     known_why: public that day; the sources found are later accounts
     sources: [mehr-2026-02-01]
-  - 2026-01-30: The election of a president is called for 1 February 2026.
+  - date: 2026-01-30
+    calls: {step: president, sitting: 2026-02-01}
     sources: [k24-2026-01-30]
   - date: 2026-01-31
     statement: the Coordination Framework stood by Nouri al-Maliki and called the choice of a prime minister an internal matter
     news: true
     sources: [anews-2026-01-31]
-  - 2026-01-31: The Coordination Framework will stay away from the election of a president on 1 February 2026, unless both Kurdish parties come with one agreed candidate.
-    basis: reported
-    says: it attends only if both Kurdish parties do and agree on a candidate, and gives them time if not
+  - date: 2026-01-31
+    commits:
+      id: framework-stays-away-president
+      by: [framework]
+      stays_away: president
+      sitting: 2026-02-01
+      unless: both Kurdish parties come with one agreed candidate
+      basis: reported
+      says: it attends only if both Kurdish parties do and agree on a candidate, and gives them time if not
     confidence: medium
     note: a source in the Framework, to two outlets; a member says by name that a delegation leaves for Kurdistan if there is no agreement
     sources: [newregion-2026-01-31, aljeebal-2026-01-31]
   - date: 2026-02-01
     statement: Masrour Barzani says that there is no agreement and that both parties keep their candidates
     sources: [shafaq-2026-02-01-delay, turkiyetoday-2026-02-01]
-  - 2026-02-01: 'Iraq''s parliament could not elect a president: too few members came.'
-    present: {at_most: 119}
-    postponed_to: null
+  - date: 2026-02-01
+    lost_sitting: {step: president, present: {at_most: 119}, postponed_to: null}
     note: fewer than 120 by a source in parliament. Members of both Kurdish parties say that theirs were ready to vote and that the Shia lists hold back because of the American veto on Maliki
     sources: [voe-2026-02-01, shafaq-2026-02-01-delay, gulf365-2026-02-01]
-  - 2026-02-01: The KDP will come to the election of a president until 9 April 2026 (preference).
-    says: the party and its candidate are ready to enter the sitting and leave the choice to the Council
+  - date: 2026-02-01
+    commits:
+      id: kdp-attends-president
+      by: [kdp]
+      attends: president
+      until: 2026-04-09
+      firmness: preference
+      says: the party and its candidate are ready to enter the sitting and leave the choice to the Council
     confidence: low
     note: one member on television, so no more than a preference
     sources: [gulf365-2026-02-01]
-  - 2026-02-01: The PUK will come to the election of a president (preference).
-    says: the Union is ready to enter the sitting with its candidate
+  - date: 2026-02-01
+    commits:
+      id: puk-attends-president
+      by: [puk]
+      attends: president
+      firmness: preference
+      says: the Union is ready to enter the sitting with its candidate
     confidence: medium
     note: one member on television
     sources: [gulf365-2026-02-01]
@@ -487,12 +606,17 @@ events:
     statement: a leader of Sadiqoun said that six of the Coordination Framework's twelve leaders had withdrawn their support for Nouri al-Maliki
     news: true
     sources: [newregion-2026-02-18]
-  - 2026-02-18: The Coordination Framework will now vote for Nouri al-Maliki as prime minister (preference).
-    basis: reported
+  - date: 2026-02-18
+    changes:
+      id: framework-backs-maliki
+      backs: {candidate: [maliki], office: prime_minister}
+      firmness: preference
+      basis: reported
     confidence: medium
     note: chosen by a majority that he has lost; the Framework itself has not said so, and from here it is no more than a preference
     sources: [newregion-2026-02-18, shafaq-2026-02-21]
-  - 2026-02-18: The Coordination Framework will now take part in a government only with somebody of the Coordination Framework as prime minister (preference).
+  - date: 2026-02-18
+    changes: {id: cf-names-pm, demands: {office: prime_minister, in: [framework]}, firmness: preference}
     confidence: low
     note: the claim stands, but with its leaders divided the lists no longer promise their help to whomever the bloc names (reading)
     sources: [newregion-2026-02-18, shafaq-2026-02-21]
@@ -525,28 +649,43 @@ events:
       replaces: maliki-dispute
     confidence: medium
     sources: [shafaq-2026-03-09, shafaq-2026-02-26-cf]
-  - 2026-03-12: State of Law will not vote for Haider al-Abadi as prime minister.
-    basis: reported
-    says: Maliki withdraws if neither Sudani nor Abadi follows
+  - date: 2026-03-12
+    commits:
+      id: state-of-law-refuses-abadi
+      by: [state_of_law]
+      refuses: {candidate: [abadi], office: prime_minister}
+      basis: reported
+      says: Maliki withdraws if neither Sudani nor Abadi follows
+      depth: vote
     confidence: low
     note: by a source, through a mediator; a price for withdrawing rather than a vow
     sources: [shafaq-2026-03-12]
-  - 2026-03-12: Mohammed Shia al-Sudani is put forward by Sadiqoun for the choice of somebody to form a government.
+  - date: 2026-03-12
+    nominates: {candidate: sudani, by: [sadiqoun], step: designation}
     confidence: medium
     note: a member of its bloc calls for renewing his term
     sources: [shafaq-2026-03-12]
 
   # --- April 2026: the president
-  - 2026-04-06: The election of a president is called for 11 April 2026.
+  - date: 2026-04-06
+    calls: {step: president, sitting: 2026-04-11}
     confidence: medium
     note: the page says Monday; the last before the sitting is taken. At that time Masoud Barzani asks the Framework in a letter to wait
     sources: [kurdpress-2026-04]
-  - 2026-04-10: The KDP will stay away from the election of a president on 11 April 2026.
-    says: president and prime minister are one package; the bloc boycotts tomorrow's session
+  - date: 2026-04-10
+    commits:
+      id: kdp-stays-away-president-2
+      by: [kdp]
+      stays_away: president
+      sitting: 2026-04-11
+      says: president and prime minister are one package; the bloc boycotts tomorrow's session
     sources: [k24-2026-04-10]
-  - 2026-04-11: Iraq's parliament failed to elect a president.
-    ballot: first
-    votes: {amedi: {used: null, why: count not found}, fuad: {used: null, why: count not found}}
+  - date: 2026-04-11
+    ballot:
+      step: president
+      outcome: failed
+      ballot: first
+      votes: {amedi: {used: null, why: count not found}, fuad: {used: null, why: count not found}}
     confidence: medium
     note: that there was a first ballot without a result follows from the report of a second
     sources: [qodsna-2026-04-11]
@@ -565,12 +704,19 @@ events:
     statement: the KDP rejected Nizar Amedi's election and recalled its lawmakers and ministers from Baghdad for consultations
     news: true
     sources: [k24-2026-04-11]
-  - 2026-04-13: The Coordination Framework's support for Nouri al-Maliki as prime minister ends.
+  - date: 2026-04-13
+    lifts: {id: framework-backs-maliki}
     confidence: medium
     note: a leader of Badr says that the names put forward earlier have run out and that two-thirds of the Framework must agree on a new one
     sources: [nabamart-2026-04-13]
-  - 2026-04-13: Badr will not vote for Nouri al-Maliki or Mohammed Shia al-Sudani as prime minister (preference).
-    says: the names previously put forward have expired
+  - date: 2026-04-13
+    commits:
+      id: badr-refuses-maliki
+      by: [badr]
+      refuses: {candidate: [maliki, sudani], office: prime_minister}
+      firmness: preference
+      says: the names previously put forward have expired
+      depth: vote
     confidence: low
     note: of one leader, and about the choice within the Framework, so the weaker of preference and pledge
     sources: [nabamart-2026-04-13]
@@ -589,39 +735,51 @@ events:
     confidence: medium
     note: with the choice of a prime minister on the agenda
     sources: [afp-2026-04-18]
-  - 2026-04-24: Basim al-Badri is put forward for the choice of somebody to form a government.
+  - date: 2026-04-24
+    nominates: {candidate: badri, step: designation}
     confidence: low
     note: named again beside Maliki and Sudani, in an undated report from shortly before the deadline; the day is our estimate
     sources: [rafidainscope-2026-04]
-  - 2026-04-24: The Coordination Framework will now take part in a government only with somebody of the Coordination Framework or Basim al-Badri as prime minister (preference).
+  - date: 2026-04-24
+    changes: {id: cf-names-pm, demands: {office: prime_minister, in: [framework, badri]}, firmness: preference}
     confidence: low
     sources: [rafidainscope-2026-04]
   - date: 2026-04-26
     incident: the constitution's 15-day deadline for naming a prime minister ran out without a nominee
     news: true
     sources: [kpa-2026-04-26, nexnews-2026]
-  - 2026-04-27: Nouri al-Maliki no longer stands.
+  - date: 2026-04-27
+    withdraws: {candidate: maliki, step: designation}
     note: with Sudani, before the new name
     sources: [offstream-2026-04-27]
-  - 2026-04-27: Mohammed Shia al-Sudani no longer stands.
+  - date: 2026-04-27
+    withdraws: {candidate: sudani, step: designation}
     sources: [offstream-2026-04-27]
-  - 2026-04-27: Basim al-Badri no longer stands.
-    by: framework
+  - date: 2026-04-27
+    withdraws: {candidate: badri, step: designation, by: framework}
     note: the Framework has chosen another
     sources: [offstream-2026-04-27]
-  - 2026-04-27: State of Law's support for Nouri al-Maliki as prime minister ends.
+  - date: 2026-04-27
+    lifts: {id: sol-keeps-maliki}
     note: by the withdrawal
     sources: [offstream-2026-04-27]
-  - 2026-04-27: Ali al-Zaidi is put forward by the Coordination Framework for the choice of somebody to form a government.
+  - date: 2026-04-27
+    nominates: {candidate: zaidi, by: [framework], step: designation}
     note: a businessman without a party
     sources: [offstream-2026-04-27, nexnews-2026]
-  - 2026-04-27: The Coordination Framework will vote for Ali al-Zaidi as prime minister.
-    basis: reported
-    says: Zaidi is the Framework's candidate to form the government
+  - date: 2026-04-27
+    commits:
+      id: framework-backs-zaidi
+      by: [framework]
+      backs: {candidate: [zaidi], office: prime_minister}
+      basis: reported
+      says: Zaidi is the Framework's candidate to form the government
+      depth: vote
     confidence: medium
     note: agreed upon after Maliki and Sudani had both withdrawn
     sources: [offstream-2026-04-27, nexnews-2026]
-  - 2026-04-27: The president asked Ali al-Zaidi to form a government.
+  - date: 2026-04-27
+    act: {step: designation, whom: zaidi}
     note: one day after the fifteen days
     sources: [offstream-2026-04-27, melbournelegal-2026-04-27]
   - date: 2026-04-27
@@ -632,15 +790,19 @@ events:
   - date: 2026-05-14
     statement: Hakim calls support for Zaidi a national duty; his list will vote for the government
     sources: [voe-2026-05-14]
-  - 2026-05-14: State Forces will vote for Ali al-Zaidi as prime minister.
-    says: support for the prime minister-designate is a national duty
+  - date: 2026-05-14
+    commits:
+      id: state-forces-backs-zaidi
+      by: [state_forces]
+      backs: {candidate: [zaidi], office: prime_minister}
+      says: support for the prime minister-designate is a national duty
+      depth: vote
     sources: [voe-2026-05-14]
-  - 2026-05-14: Iraq's parliament approved the government's programme.
-    in_favour: {used: null, why: count and attendance not found}
+  - date: 2026-05-14
+    ballot: {step: programme, outcome: passed, in_favour: {used: null, why: count and attendance not found}}
     sources: [ina-2026-05-14, rbtfl-2026-05-14]
-  - 2026-05-14: Iraq's parliament confirmed the ministers.
-    in_favour: {used: null, why: counts not found}
-    approved: 14
+  - date: 2026-05-14
+    ballot: {step: ministers, outcome: passed, in_favour: {used: null, why: counts not found}, approved: 14}
     confidence: low
     note: 14 of 23 ministries, by one machine-written page; Defence and Interior among those left empty. How many names were put is not on record
     sources: [rbtfl-2026-05-14]

@@ -36,14 +36,16 @@ events:
       says: smaller opposition parties allege that the election was rigged
       secondary: true
     sources: [ikurd-2024-10-27, kiu, rudaw-2024-12-31]
-  - 2024-11-02: The Islamic Union will stay in opposition.
+  - date: 2024-11-02
+    commits: {id: kiu-opposition-free, by: [kiu], opposition: free}
     sources: [kiu]
-  - 2024-11-02: The Justice Group will stay in opposition.
-    basis: inferred
+  - date: 2024-11-02
+    commits: {id: kjg-opposition-free, by: [kjg], opposition: free, basis: inferred}
     confidence: medium
     note: it rejects the result and says that it will not take its seats
     sources: [kiu]
-  - 2024-11-24: The electoral commission ratified the results.
+  - date: 2024-11-24
+    act: {step: ratification}
     sources: [ratified]
   - date: 2024-11-24
     settles: result
@@ -52,7 +54,8 @@ events:
   - date: 2024-11-30
     talks: {parties: [kdp, puk], do: begin}
     sources: [pukmedia-2024-12-17]
-  - 2024-12-02: The president convened the new parliament.
+  - date: 2024-12-02
+    act: {step: first_sitting}
     note: 97 are sworn in
     sources: [first, zoom]
   - date: 2024-12-02
@@ -70,8 +73,8 @@ events:
   - date: 2024-12-17
     statement: The KDP and the PUK set up a committee to draft a joint programme
     sources: [pukmedia-2024-12-17]
-  - 2025-01-18: New Generation will stay in opposition, unless it is given top posts.
-    id: ngm-opposition
+  - date: 2025-01-18
+    commits: {id: ngm-opposition, by: [ngm], opposition: free, unless: it is given top posts}
     sources: [rudaw-jan]
   - date: 2025-01-22
     lost_sitting: {step: speaker, present: 26, stayed_away: [kdp, puk]}
@@ -101,10 +104,15 @@ events:
       says: the two ruling parties, the KDP and the PUK, agree on a programme but not on who gets which posts
       replaces: power-sharing
     sources: [peregraf-2025-06-25, june]
-  - 2025-06-25: The KDP will take part in a government only with the PUK (preference).
-    basis: inferred
+  - date: 2025-06-25
+    commits:
+      id: kdp-only-with-puk
+      by: [kdp]
+      only_with: [puk]
+      firmness: preference
+      basis: inferred
+      says: wants the main parties to work together
     confidence: medium
-    says: wants the main parties to work together
     sources: [peregraf-2025-06-25]
   - date: 2025-07-21
     incident: Iraq's Federal Supreme Court declined to hear two suits to dissolve the region's parliament
@@ -172,8 +180,8 @@ events:
     statement: New Generation claimed the region's premiership or presidency for its alliance with the PUK
     news: true
     sources: [bloc]
-  - 2026-02-17: The PUK will take part in a government only with the KDP (preference).
-    basis: inferred
+  - date: 2026-02-17
+    commits: {id: puk-only-with-kdp, by: [puk], only_with: [kdp], firmness: preference, basis: inferred}
     confidence: medium
     note: its leader denies seeking a cabinet without the KDP
     sources: [talabani]

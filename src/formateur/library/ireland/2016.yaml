@@ -41,95 +41,174 @@ people:
   osullivan: {name: "Maureen O'Sullivan", pronoun: she, party: other_ind}
 holders: {ceann_comhairle: barrett}
 events:
-  - 2016-02-27: Fianna Fáil will sit in no cabinet with Fine Gael.
-    firmness: red line
-    says: no coalition with Fine Gael under any circumstances
+  - date: 2016-02-27
+    commits:
+      id: ff-never-with-fg
+      by: [ff]
+      never_with: [fg]
+      cabinet_only: true
+      firmness: red line
+      says: no coalition with Fine Gael under any circumstances
     note: said in January and all through the campaign
     # with hindsight: repeated by the parliamentary party on 7 April, when it turns down an equal partnership
     sources: [irishtimes-2016-01-16, irishcentral-2016-04-07]
-  - 2016-02-27: Fianna Fáil will not vote for any candidate of Fine Gael as taoiseach.
-    basis: reported
-    says: no circumstances in which it does business with Fine Gael
+  - date: 2016-02-27
+    commits:
+      id: ff-refuses-fg
+      by: [ff]
+      refuses: {of: [fg], office: taoiseach}
+      basis: reported
+      says: no circumstances in which it does business with Fine Gael
+      depth: vote
     note: said in January and all through the campaign
     # with hindsight: it votes against Kenny on 10 March, 6 and 14 April
     sources: [irishtimes-2016-01-16]
-  - 2016-02-27: Fianna Fáil will take no part in a government with Sinn Féin.
-    firmness: red line
-    says: no coalition with Sinn Féin under any circumstances
+  - date: 2016-02-27
+    commits:
+      id: ff-never-with-sf
+      by: [ff]
+      never_with: [sf]
+      firmness: red line
+      says: no coalition with Sinn Féin under any circumstances
     note: said in January and all through the campaign; of a coalition; that it also means no government with its help is our reading
     sources: [irishtimes-2016-01-16]
-  - 2016-02-27: Fine Gael will take no part in a government with Sinn Féin.
-    firmness: red line
-    basis: reported
-    says: no coalition with Sinn Féin
+  - date: 2016-02-27
+    commits:
+      id: fg-never-with-sf
+      by: [fg]
+      never_with: [sf]
+      firmness: red line
+      basis: reported
+      says: no coalition with Sinn Féin
     note: the party's line since 2015
     sources: [irishtimes-2015-02, lidtime-2016-04-14]
-  - 2016-02-28: Sinn Féin will not vote for any candidate of Fine Gael or Fianna Fáil as taoiseach.
-    firmness: red line
-    says: will not go in and prop up an old conservative government
+  - date: 2016-02-28
+    commits:
+      id: sf-refuses-fg
+      by: [sf]
+      refuses: {of: [fg, ff], office: taoiseach}
+      firmness: red line
+      says: will not go in and prop up an old conservative government
+      depth: vote
     note: its conference had ruled out being the junior partner
     # with hindsight: votes against both every time
     sources: [aol-2016-02-28, examiner-2016-03-11]
-  - 2016-03-03: Fine Gael will vote for Enda Kenny as taoiseach.
-    basis: inferred
+  - date: 2016-03-03
+    commits:
+      id: fg-backs-kenny
+      by: [fg]
+      backs: {candidate: [kenny], office: taoiseach}
+      basis: inferred
+      depth: vote
     confidence: low
     note: its own leader; that it lets no other lead is our reading
     # with hindsight: its own leader, proposed every time; that it lets no other lead is our reading
     sources: [examiner-2016-03-01]
-  - 2016-03-08: Gerry Adams is put forward by Sinn Féin for the election of a taoiseach.
+  - date: 2016-03-08
+    nominates: {candidate: adams, by: [sf], step: taoiseach}
     sources: [rte-2016-03-08]
-  - 2016-03-10: Parliament held its first sitting.
+  - date: 2016-03-10
+    act: {step: first_sitting}
     sources: [thejournal-2016-03-10]
-  - 2016-03-10: Ireland's parliament failed to elect a speaker (Seán Ó Fearghaíl 56, Andrew Doyle 32, Caoimhghín Ó Caoláin 24, Maureen O'Sullivan 24, Bernard Durkan 21, 1 absent).
-    ballot: first
-    scattered: 0
+  - date: 2016-03-10
+    ballot:
+      step: ceann_comhairle
+      votes: {o_fearghail: 56, doyle: 32, o_caolain: 24, osullivan: 24, durkan: 21}
+      absent: 1
+      outcome: failed
+      ballot: first
+      scattered: 0
     note: 157 of 158 vote; the first secret ballot for the chair
     sources: [irishtimes-cc-2016-03-10, wikipedia-cc-2016]
-  - 2016-03-10: Ireland's parliament failed to elect a speaker (Seán Ó Fearghaíl 60, Andrew Doyle 48, Maureen O'Sullivan 25, Caoimhghín Ó Caoláin 24, 1 absent).
-    ballot: transfers
-    scattered: 0
+  - date: 2016-03-10
+    ballot:
+      step: ceann_comhairle
+      votes: {o_fearghail: 60, doyle: 48, osullivan: 25, o_caolain: 24}
+      absent: 1
+      outcome: failed
+      ballot: transfers
+      scattered: 0
     note: Durkan is out
     sources: [irishtimes-cc-2016-03-10, wikipedia-cc-2016]
-  - 2016-03-10: Ireland's parliament failed to elect a speaker (Seán Ó Fearghaíl 61, Andrew Doyle 48, Maureen O'Sullivan 42, 1 absent).
-    ballot: transfers
-    scattered: 0
-    blank: {used: 6, why: papers without a further preference}
+  - date: 2016-03-10
+    ballot:
+      step: ceann_comhairle
+      votes: {o_fearghail: 61, doyle: 48, osullivan: 42}
+      absent: 1
+      outcome: failed
+      ballot: transfers
+      scattered: 0
+      blank: {used: 6, why: papers without a further preference}
     note: Ó Caoláin is out
     sources: [irishtimes-cc-2016-03-10, wikipedia-cc-2016]
-  - 2016-03-10: Ireland's parliament elected Seán Ó Fearghaíl speaker (Seán Ó Fearghaíl 74, Andrew Doyle 58, 1 absent).
-    ballot: transfers
-    scattered: 0
-    blank: {used: 25, why: papers without a further preference}
+  - date: 2016-03-10
+    ballot:
+      step: ceann_comhairle
+      elected: o_fearghail
+      votes: {o_fearghail: 74, doyle: 58}
+      absent: 1
+      outcome: passed
+      ballot: transfers
+      scattered: 0
+      blank: {used: 25, why: papers without a further preference}
     note: "O'Sullivan is out; the house then elects Ó Fearghaíl without a division. A table of the counts adds a fifth, with 95 for Ó Fearghaíl alone"
     sources: [irishtimes-cc-2016-03-10, broadsheet-2016-03-10, wikipedia-cc-2016]
   - date: 2016-03-10
     party: {forms: chair, name: the chair, group: chair}
     note: Ó Fearghaíl no longer votes, except to break a tie
     sources: [irishtimes-cc-2016-03-10]
-  - 2016-03-10: 1 seat goes from Fianna Fáil to the chair.
+  - date: 2016-03-10
+    seats: {ff: -1, chair: 1}
     sources: [irishtimes-cc-2016-03-10]
-  - 2016-03-10: Enda Kenny is put forward by Fine Gael for the election of a taoiseach.
+  - date: 2016-03-10
+    nominates: {candidate: kenny, by: [fg], step: taoiseach}
     sources: [oireachtas-2016-03-10]
-  - 2016-03-10: Micheál Martin is put forward by Fianna Fáil for the election of a taoiseach.
+  - date: 2016-03-10
+    nominates: {candidate: martin, by: [ff], step: taoiseach}
     sources: [irishtimes-vote-2016-03-10]
-  - 2016-03-10: Richard Boyd Barrett is put forward by the AAA-PBP for the election of a taoiseach.
+  - date: 2016-03-10
+    nominates: {candidate: boyd_barrett, by: [pbp_s], step: taoiseach}
     sources: [irishtimes-vote-2016-03-10]
-  - 2016-03-10: Ireland's parliament failed to elect Enda Kenny taoiseach (57 in favour, 94 against).
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2016-03-10
+    ballot:
+      step: taoiseach
+      candidate: kenny
+      in_favour: 57
+      against: 94
+      outcome: failed
+      groups: {chair: {in_favour: 0, against: 0}}
     note: in favour FG 50 and Labour 7
     sources: [irishtimes-vote-2016-03-10]
-  - 2016-03-10: Ireland's parliament failed to elect Micheál Martin taoiseach (43 in favour, 108 against).
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2016-03-10
+    ballot:
+      step: taoiseach
+      candidate: martin
+      in_favour: 43
+      against: 108
+      outcome: failed
+      groups: {chair: {in_favour: 0, against: 0}}
     confidence: low
     note: "the 43 are reported; the number against is from general knowledge"
     sources: [irishtimes-vote-2016-03-10]
-  - 2016-03-10: Ireland's parliament failed to elect Gerry Adams taoiseach (24 in favour, 116 against).
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2016-03-10
+    ballot:
+      step: taoiseach
+      candidate: adams
+      in_favour: 24
+      against: 116
+      outcome: failed
+      groups: {chair: {in_favour: 0, against: 0}}
     confidence: low
     note: "in favour SF 23 and Healy; the number against is from general knowledge"
     sources: [irishtimes-vote-2016-03-10]
-  - 2016-03-10: Ireland's parliament failed to elect Richard Boyd Barrett taoiseach (9 in favour, 111 against).
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2016-03-10
+    ballot:
+      step: taoiseach
+      candidate: boyd_barrett
+      in_favour: 9
+      against: 111
+      outcome: failed
+      groups: {chair: {in_favour: 0, against: 0}}
     confidence: low
     note: "the 9 are reported; the number against is from general knowledge"
     sources: [irishtimes-vote-2016-03-10, irishtimes-2016-04-06]
@@ -137,60 +216,110 @@ events:
     resigns: {who: kenny}
     note: he resigns as Taoiseach and carries on with his ministers until there is a successor
     sources: [irishtimes-vote-2016-03-10]
-  - 2016-03-10: The election of a taoiseach is called for 6 April 2016, with Enda Kenny as the candidate.
+  - date: 2016-03-10
+    calls: {step: taoiseach, sitting: 2016-04-06, candidate: kenny}
     note: other names are put after his
     # with hindsight: the Dáil also sits on 22 March, without a vote
     sources: [irishtimes-vote-2016-03-10]
-  - 2016-03-10: The AAA-PBP will not vote for any candidate of Fine Gael, Fianna Fáil or Labour as taoiseach.
-    firmness: red line
-    basis: inferred
+  - date: 2016-03-10
+    commits:
+      id: pbp-s-refuses-fg
+      by: [pbp_s]
+      refuses: {of: [fg, ff, lab], office: taoiseach}
+      firmness: red line
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading of its candidate of its own and of its votes against
     sources: [irishtimes-vote-2016-03-10]
   - date: 2016-04-05
     statement: Kenny confirms that he has asked Martin for a meeting, the first since the election
     sources: [irishtimes-abstain-2016-04-06]
-  - 2016-04-06: The Independent Alliance will abstain on Enda Kenny or Micheál Martin on 6 April 2016.
-    says: abstains in the vote for Taoiseach
+  - date: 2016-04-06
+    commits:
+      id: ia-abstains-kenny
+      by: [ia]
+      abstains: {candidate: [kenny, martin]}
+      sitting: 2016-04-06
+      says: abstains in the vote for Taoiseach
     sources: [irishtimes-abstain-2016-04-06]
-  - 2016-04-06: Labour will abstain on Enda Kenny on 6 April 2016.
-    says: abstains on Kenny
+  - date: 2016-04-06
+    commits:
+      id: lab-abstains-kenny
+      by: [lab]
+      abstains: {candidate: [kenny]}
+      sitting: 2016-04-06
+      says: abstains on Kenny
     sources: [irishtimes-2016-04-06]
-  - 2016-04-06: Ruth Coppinger is put forward by the AAA-PBP for the election of a taoiseach.
+  - date: 2016-04-06
+    nominates: {candidate: coppinger, by: [pbp_s], step: taoiseach}
     sources: [newstalk-2016-04-06]
-  - 2016-04-06: Gerry Adams no longer stands.
+  - date: 2016-04-06
+    withdraws: {candidate: adams, step: taoiseach}
     sources: [sinnfein-2016-04-06]
-  - 2016-04-06: Richard Boyd Barrett no longer stands.
+  - date: 2016-04-06
+    withdraws: {candidate: boyd_barrett, step: taoiseach}
     sources: [newstalk-2016-04-06]
-  - 2016-04-06: Ireland's parliament failed to elect Enda Kenny taoiseach (51 in favour, 80 against).
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2016-04-06
+    ballot:
+      step: taoiseach
+      candidate: kenny
+      in_favour: 51
+      against: 80
+      outcome: failed
+      groups: {chair: {in_favour: 0, against: 0}}
     note: "in favour FG 50 and Lowry; Labour, the Independent Alliance, the rural five, Zappone and O'Sullivan abstain"
     sources: [irishtimes-2016-04-06, independent-2016-04-06, irishtimes-abstain-2016-04-06]
-  - 2016-04-06: Ireland's parliament failed to elect Micheál Martin taoiseach (43 in favour, 95 against).
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2016-04-06
+    ballot:
+      step: taoiseach
+      candidate: martin
+      in_favour: 43
+      against: 95
+      outcome: failed
+      groups: {chair: {in_favour: 0, against: 0}}
     sources: [irishtimes-2016-04-06, independent-2016-04-06]
-  - 2016-04-06: Ireland's parliament failed to elect Ruth Coppinger taoiseach (10 in favour, 108 against).
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2016-04-06
+    ballot:
+      step: taoiseach
+      candidate: coppinger
+      in_favour: 10
+      against: 108
+      outcome: failed
+      groups: {chair: {in_favour: 0, against: 0}}
     sources: [irishtimes-2016-04-06, independent-2016-04-06]
-  - 2016-04-06: Ruth Coppinger no longer stands.
+  - date: 2016-04-06
+    withdraws: {candidate: coppinger, step: taoiseach}
     sources: [independent-2016-04-06]
-  - 2016-04-06: Zappone, Lowry and O'Sullivan will vote for Enda Kenny as taoiseach (2 of its members excepted).
-    basis: reported
-    says: votes for Kenny, as leader of the largest party
+  - date: 2016-04-06
+    commits:
+      id: other-ind-backs-kenny
+      by: [other_ind]
+      backs: {candidate: [kenny], office: taoiseach}
+      except: 2
+      basis: reported
+      says: votes for Kenny, as leader of the largest party
+      depth: vote
     note: Lowry alone
     sources: [independent-2016-04-06, independent-2016-04-14]
-  - 2016-04-06: I4C will not vote for any candidate of Fine Gael or Fianna Fáil as taoiseach.
-    basis: inferred
+  - date: 2016-04-06
+    commits: {id: i4c-refuses-fg, by: [i4c], refuses: {of: [fg, ff], office: taoiseach}, basis: inferred, depth: vote}
     confidence: low
     note: our reading of its votes against both
     sources: [irishtimes-2016-04-06]
-  - 2016-04-06: The independents of the left will not vote for any candidate of Fine Gael or Fianna Fáil as taoiseach.
-    basis: inferred
+  - date: 2016-04-06
+    commits:
+      id: left-ind-refuses-fg
+      by: [left_ind]
+      refuses: {of: [fg, ff], office: taoiseach}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading of their votes against both
     # with hindsight: on 6 and 14 April
     sources: [irishtimes-2016-04-06]
-  - 2016-04-06: The election of a taoiseach is called for 14 April 2016, with Enda Kenny as the candidate.
+  - date: 2016-04-06
+    calls: {step: taoiseach, sitting: 2016-04-14, candidate: kenny}
     note: other names are put after his
     sources: [newstalk-2016-04-06]
   - date: 2016-04-06
@@ -204,28 +333,47 @@ events:
   - date: 2016-04-13
     incident: FG decides that the vote goes ahead, though nobody is expected to win
     sources: [wexfordecho-2016-04-13]
-  - 2016-04-14: Ireland's parliament failed to elect Enda Kenny taoiseach (52 in favour, 77 against, 24 abstaining).
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2016-04-14
+    ballot:
+      step: taoiseach
+      candidate: kenny
+      in_favour: 52
+      against: 77
+      abstaining: 24
+      outcome: failed
+      groups: {chair: {in_favour: 0, against: 0}}
     note: "in favour FG 50, Zappone, Lowry; against FF 43, SF 22, AAA-PBP 5, I4C 4, Connolly, Healy, Pringle; abstaining Labour 6, SD 3, Greens 2, Independent Alliance 6, the rural five, the two Healy-Raes; absent four"
     sources: [irishtimes-who-2016-04-14, independent-2016-04-14]
-  - 2016-04-14: Ireland's parliament failed to elect Micheál Martin taoiseach (43 in favour, 91 against, 19 abstaining).
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2016-04-14
+    ballot:
+      step: taoiseach
+      candidate: martin
+      in_favour: 43
+      against: 91
+      abstaining: 19
+      outcome: failed
+      groups: {chair: {in_favour: 0, against: 0}}
     note: against FG 50, SF 22, Labour 6, AAA-PBP 5, I4C 4, Zappone and three of the left
     sources: [irishtimes-who-2016-04-14, independent-2016-04-14]
-  - 2016-04-14: Zappone, Lowry and O'Sullivan will now vote for Enda Kenny as taoiseach (1 of its members excepted).
+  - date: 2016-04-14
+    changes: {id: other-ind-backs-kenny, backs: {candidate: [kenny], office: taoiseach}, except: 1}
     note: Zappone votes for Kenny as well
     sources: [irishtimes-who-2016-04-14]
-  - 2016-04-14: Micheál Martin no longer stands.
+  - date: 2016-04-14
+    withdraws: {candidate: martin, step: taoiseach, why: he had won fewer votes than Enda Kenny}
     confidence: low
     note: he had said that without a lead over Kenny he would stop; that evening FF agrees to negotiate on a government of FG
-    why: he had won fewer votes than Enda Kenny
     sources: [irishtimes-live-2016-04-14, lidtime-2016-04-14]
-  - 2016-04-14: Fianna Fáil will abstain on Enda Kenny (preference).
-    says: will negotiate to let a Fine Gael minority government in
+  - date: 2016-04-14
+    commits:
+      id: ff-abstains-kenny
+      by: [ff]
+      abstains: {candidate: [kenny]}
+      firmness: preference
+      says: will negotiate to let a Fine Gael minority government in
     sources: [lidtime-2016-04-14]
-  - 2016-04-14: Fianna Fáil will now not vote for any candidate of Fine Gael as taoiseach.
-    depth: support
-    basis: inferred
+  - date: 2016-04-14
+    changes: {id: ff-refuses-fg, refuses: {of: [fg], office: taoiseach}, depth: support, basis: inferred}
     confidence: low
     note: that evening it agrees to talk about letting a FG government in; that it would still not vote for one is our reading
     sources: [lidtime-2016-04-14]
@@ -239,10 +387,13 @@ events:
     note: the day on which Fianna Fáil agreed to negotiate; the demand is older
     confidence: medium
     sources: [lidtime-2016-04-14, newstalk-2016-03, examiner-2016-04-water, newstalk-2016-04-25]
-  - 2016-04-29: Fianna Fáil will now abstain on Enda Kenny.
-    firmness: pledge
-    basis: reported
-    says: agrees to let a Fine Gael minority government pass three budgets
+  - date: 2016-04-29
+    changes:
+      id: ff-abstains-kenny
+      abstains: {candidate: [kenny]}
+      firmness: pledge
+      basis: reported
+      says: agrees to let a Fine Gael minority government pass three budgets
     note: the texts are still to be drafted
     sources: [examiner-2016-04-29, bbc-2016-04-29]
   - date: 2016-04-29
@@ -256,26 +407,45 @@ events:
       about: the independents' terms
       says: Fianna Fáil has agreed to tolerate a minority government, but Enda Kenny still needs independents, who want policy concessions first
     sources: [independent-2016-04-price, examiner-2016-04-29, thejournal-2016-05-05]
-  - 2016-05-03: Fianna Fáil will now abstain on Enda Kenny.
-    basis: stated
-    says: abstains on Taoiseach, ministers and confidence
+  - date: 2016-05-03
+    changes:
+      id: ff-abstains-kenny
+      abstains: {candidate: [kenny]}
+      basis: stated
+      says: abstains on Taoiseach, ministers and confidence
     note: text of the arrangement published; both parliamentary parties approve without dissent
     sources: [irishtimes-2016-05-04, guardian-2016-05-03]
-  - 2016-05-02: The Greens will abstain on Enda Kenny (preference).
-    basis: reported
-    says: likely to abstain
+  - date: 2016-05-02
+    commits:
+      id: gp-abstains-kenny
+      by: [gp]
+      abstains: {candidate: [kenny]}
+      firmness: preference
+      basis: reported
+      says: likely to abstain
     sources: [irishtimes-2016-05-02]
-  - 2016-05-05: The election of a taoiseach is called for 6 May 2016, with Enda Kenny as the candidate.
+  - date: 2016-05-05
+    calls: {step: taoiseach, sitting: 2016-05-06, candidate: kenny}
     note: at noon; the independents got the draft programme that afternoon and had not decided
     sources: [thejournal-2016-05-05, joe-2016-05-05]
-  - 2016-05-06: Ireland's parliament elected Enda Kenny taoiseach (59 in favour, 49 against).
-    abstaining: {at_least: 47}
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2016-05-06
+    ballot:
+      step: taoiseach
+      candidate: kenny
+      elected: kenny
+      in_favour: 59
+      against: 49
+      outcome: passed
+      abstaining: {at_least: 47}
+      groups: {chair: {in_favour: 0, against: 0}}
     note: "in favour FG 50, Ross, Halligan, McGrath, Moran, Canney, Naughten, Harty, Zappone, Lowry; abstaining FF 43, Grealish, Fitzmaurice, M. Healy-Rae, O'Sullivan; the Greens' two are in neither list; Labour among those against"
     sources: [thejournal-2016-05-06, hotpress-2016-05-06, povonews-2016-05]
-  - 2016-05-06: Ireland's parliament confirmed the ministers.
-    in_favour: {used: null, why: no count found}
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2016-05-06
+    ballot:
+      step: ministers
+      outcome: passed
+      in_favour: {used: null, why: no count found}
+      groups: {chair: {in_favour: 0, against: 0}}
     note: the Dáil resumes that evening to approve the ministers
     sources: [irishtimes-live-2016-05-06, kildarestreet-2017-02-21]
 sources:

@@ -38,37 +38,64 @@ people:
   naughten: {name: Denis Naughten, pronoun: he, party: other_ind}
 holders: {ceann_comhairle: o_fearghail}
 events:
-  - 2020-02-09: Fianna Fáil will take no part in a government with Sinn Féin.
-    firmness: red line
-    says: will not go into government with Sinn Féin
+  - date: 2020-02-09
+    commits:
+      id: ff-never-with-sf
+      by: [ff]
+      never_with: [sf]
+      firmness: red line
+      says: will not go into government with Sinn Féin
     note: pledged in the campaign
     # with hindsight: on 13 February the parliamentary party lets Martin speak with anybody but SF
     sources: [times-2020-02-06, politico-2020-02-13]
-  - 2020-02-09: Fianna Fáil will take no part in a government with Fine Gael.
-    says: no grand coalition, and no confidence and supply either
+  - date: 2020-02-09
+    commits:
+      id: ff-never-with-fg
+      by: [ff]
+      never_with: [fg]
+      says: no grand coalition, and no confidence and supply either
     note: of 23 January, for after the election
     sources: [examiner-2020-01-23, irishtimes-2020-01-23]
-  - 2020-02-09: Fine Gael will take no part in a government with Sinn Féin.
-    firmness: red line
-    basis: reported
-    says: strongly ruled out governing with Sinn Féin
+  - date: 2020-02-09
+    commits:
+      id: fg-never-with-sf
+      by: [fg]
+      never_with: [sf]
+      firmness: red line
+      basis: reported
+      says: strongly ruled out governing with Sinn Féin
     note: the party's line all through the campaign
     sources: [businesslive-2020-02-11]
-  - 2020-02-09: Fianna Fáil will not vote for any candidate of Fine Gael as taoiseach.
-    says: wants Fine Gael out of office; no confidence and supply
+  - date: 2020-02-09
+    commits:
+      id: ff-refuses-fg
+      by: [ff]
+      refuses: {of: [fg], office: taoiseach}
+      says: wants Fine Gael out of office; no confidence and supply
+      depth: vote
     note: the same words of 23 January, for the vote on a Taoiseach
     # with hindsight: FF votes against Varadkar on 20 February
     sources: [irishtimes-2020-01-23]
-  - 2020-02-09: Fianna Fáil will not vote for any candidate of Sinn Féin as taoiseach.
-    firmness: red line
-    basis: inferred
+  - date: 2020-02-09
+    commits:
+      id: ff-refuses-sf
+      by: [ff]
+      refuses: {of: [sf], office: taoiseach}
+      firmness: red line
+      basis: inferred
+      depth: vote
     confidence: low
     note: follows from the pledge not to govern with SF
     # with hindsight: FF votes against McDonald on 20 February
     sources: [times-2020-02-06]
-  - 2020-02-09: Fine Gael will not vote for any candidate of Sinn Féin as taoiseach.
-    firmness: red line
-    basis: inferred
+  - date: 2020-02-09
+    commits:
+      id: fg-refuses-sf
+      by: [fg]
+      refuses: {of: [sf], office: taoiseach}
+      firmness: red line
+      basis: inferred
+      depth: vote
     confidence: low
     note: the party's line all through the campaign; follows from its refusal to govern with SF
     # with hindsight: FG votes against McDonald on 20 February
@@ -81,49 +108,95 @@ events:
       about: governing with Sinn Féin
       says: Fianna Fáil and Fine Gael both refuse to govern with Sinn Féin, and have not agreed to govern with each other
     sources: [independent-five-months, times-2020-02-06, politico-2020-02-13, examiner-2020-01-23, irishtimes-2020-01-23, businesslive-2020-02-11]
-  - 2020-02-17: Fine Gael will stay in opposition (preference).
-    says: preparing to go into opposition
+  - date: 2020-02-17
+    commits:
+      id: fg-opposition-free
+      by: [fg]
+      opposition: free
+      firmness: preference
+      says: preparing to go into opposition
     note: after six hours of the parliamentary party; it does not tie its hands, hence a preference
     # with hindsight: after six hours of the parliamentary party; the next morning its deputy leader says that it does not tie its hands, hence a preference
     sources: [joe-2020-02-17, irishtimes-2020-02-18]
-  - 2020-02-20: Parliament held its first sitting.
+  - date: 2020-02-20
+    act: {step: first_sitting}
     sources: [insideireland-2020-02-20]
-  - 2020-02-20: Ireland's parliament elected Seán Ó Fearghaíl speaker (Seán Ó Fearghaíl 130, Denis Naughten 28, 2 invalid).
-    ballot: first
-    scattered: 0
-    absent: 0
+  - date: 2020-02-20
+    ballot:
+      step: ceann_comhairle
+      elected: o_fearghail
+      votes: {o_fearghail: 130, naughten: 28}
+      invalid: 2
+      outcome: passed
+      ballot: first
+      scattered: 0
+      absent: 0
     note: secret; two papers had no first preference
     sources: [examiner-cc-2020-02-20, insideireland-2020-02-20]
   - date: 2020-02-20
     party: {forms: chair, name: the chair, group: chair}
     note: Ó Fearghaíl votes only to break a tie
     sources: [her-2020-02-20]
-  - 2020-02-20: 1 seat goes from Fianna Fáil to the chair.
+  - date: 2020-02-20
+    seats: {ff: -1, chair: 1}
     sources: [her-2020-02-20]
-  - 2020-02-20: Leo Varadkar is put forward by Fine Gael for the election of a taoiseach.
+  - date: 2020-02-20
+    nominates: {candidate: varadkar, by: [fg], step: taoiseach}
     sources: [insideireland-2020-02-20]
-  - 2020-02-20: Micheál Martin is put forward by Fianna Fáil for the election of a taoiseach.
+  - date: 2020-02-20
+    nominates: {candidate: martin, by: [ff], step: taoiseach}
     sources: [gno-2020-02-24]
-  - 2020-02-20: Mary Lou McDonald is put forward by Sinn Féin for the election of a taoiseach.
+  - date: 2020-02-20
+    nominates: {candidate: mcdonald, by: [sf], step: taoiseach}
     sources: [extra-2020-02-20]
-  - 2020-02-20: Eamon Ryan is put forward by the Greens for the election of a taoiseach.
+  - date: 2020-02-20
+    nominates: {candidate: ryan, by: [gp], step: taoiseach}
     sources: [extra-2020-02-20]
-  - 2020-02-20: Ireland's parliament failed to elect Leo Varadkar taoiseach (36 in favour, 107 against, 16 abstaining).
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2020-02-20
+    ballot:
+      step: taoiseach
+      candidate: varadkar
+      in_favour: 36
+      against: 107
+      abstaining: 16
+      outcome: failed
+      groups: {chair: {in_favour: 0, against: 0}}
     note: in favour FG 35 and Canney
     sources: [thejournal-2020-02-20, extra-2020-02-20, her-2020-02-20]
-  - 2020-02-20: Ireland's parliament failed to elect Micheál Martin taoiseach (41 in favour, 97 against, 19 abstaining).
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2020-02-20
+    ballot:
+      step: taoiseach
+      candidate: martin
+      in_favour: 41
+      against: 97
+      abstaining: 19
+      outcome: failed
+      groups: {chair: {in_favour: 0, against: 0}}
     note: in favour FF 37, Berry, Canney, Grealish and McNamara
     sources: [thejournal-2020-02-20, extra-2020-02-20, gno-2020-02-24]
-  - 2020-02-20: Ireland's parliament failed to elect Mary Lou McDonald taoiseach (45 in favour, 84 against, 29 abstaining).
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2020-02-20
+    ballot:
+      step: taoiseach
+      candidate: mcdonald
+      in_favour: 45
+      against: 84
+      abstaining: 29
+      outcome: failed
+      groups: {chair: {in_favour: 0, against: 0}}
     note: "in favour SF 37, S-PBP 5, Collins of I4C, Connolly and Pringle; the Social Democrats abstain"
     sources: [thejournal-2020-02-20, extra-2020-02-20, her-2020-02-20]
-  - 2020-02-20: Ireland's parliament failed to elect Eamon Ryan taoiseach (12 in favour, 115 against, 28 abstaining).
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2020-02-20
+    ballot:
+      step: taoiseach
+      candidate: ryan
+      in_favour: 12
+      against: 115
+      abstaining: 28
+      outcome: failed
+      groups: {chair: {in_favour: 0, against: 0}}
     sources: [thejournal-2020-02-20, extra-2020-02-20]
-  - 2020-02-20: Eamon Ryan no longer stands.
+  - date: 2020-02-20
+    withdraws: {candidate: ryan, step: taoiseach}
     confidence: low
     note: a nomination lasts for the sitting; the other three leaders stay in the running
     # with hindsight: a nomination lasts for the sitting; the other three leaders stay in the running, he does not claim the office again
@@ -132,19 +205,29 @@ events:
     resigns: {who: varadkar}
     note: he resigns as Taoiseach and carries on with his ministers until there is a successor
     sources: [extra-2020-02-20]
-  - 2020-02-20: Sinn Féin will vote for Mary Lou McDonald as taoiseach.
-    basis: inferred
+  - date: 2020-02-20
+    commits:
+      id: sf-backs-mcdonald
+      by: [sf]
+      backs: {candidate: [mcdonald], office: taoiseach}
+      basis: inferred
+      depth: vote
     confidence: low
     note: its own leader, who wants to lead the next government; that it votes for nobody else is our reading of its votes that day
     sources: [guardian-2020-02-17, her-2020-02-20]
-  - 2020-02-20: S-PBP will not vote for any candidate of Fianna Fáil or Fine Gael as taoiseach.
-    firmness: red line
-    basis: inferred
+  - date: 2020-02-20
+    commits:
+      id: pbp-s-refuses-ff
+      by: [pbp_s]
+      refuses: {of: [ff, fg], office: taoiseach}
+      firmness: red line
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading of its votes that day
     sources: [thejournal-2020-02-20]
-  - 2020-02-20: Fine Gael will not vote for any candidate of Fianna Fáil as taoiseach.
-    basis: inferred
+  - date: 2020-02-20
+    commits: {id: fg-refuses-ff, by: [fg], refuses: {of: [ff], office: taoiseach}, basis: inferred, depth: vote}
     confidence: low
     note: our reading of its vote that day, after it had said that FF should govern with SF or with others
     sources: [extra-2020-02-20, joe-2020-02-17]
@@ -155,7 +238,8 @@ events:
     talks: {parties: [ff, fg], do: begin}
     note: as equal partners; both also go on talking to the Greens
     sources: [examiner-2020-03-10]
-  - 2020-03-10: Fianna Fáil's refusal to govern with Fine Gael ends.
+  - date: 2020-03-10
+    lifts: {id: ff-never-with-fg}
     note: the two open formal talks on a government
     sources: [examiner-2020-03-10]
   - date: 2020-03-10
@@ -163,18 +247,26 @@ events:
     note: Fianna Fáil and Fine Gael open talks without it
     confidence: medium
     sources: [examiner-2020-03-10]
-  - 2020-04-06: Labour will stay in opposition.
-    basis: reported
-    says: wants to go into opposition
+  - date: 2020-04-06
+    commits: {id: lab-opposition-free, by: [lab], opposition: free, basis: reported, says: wants to go into opposition}
     note: a growing minority in it wanted exploratory talks
     sources: [kclr-2020-04-06, irishtimes-2020-04-14]
-  - 2020-04-06: The Social Democrats will take no part in a government with Fianna Fáil or Fine Gael (preference).
-    basis: reported
-    says: not interested in forming a government with the two
+  - date: 2020-04-06
+    commits:
+      id: sd-never-with-ff
+      by: [sd]
+      never_with: [ff, fg]
+      firmness: preference
+      basis: reported
+      says: not interested in forming a government with the two
     sources: [kclr-2020-04-06, irishtimes-2020-04-14]
-  - 2020-04-06: The Greens will stay in opposition.
-    basis: reported
-    says: not interested in forming a government with the two
+  - date: 2020-04-06
+    commits:
+      id: gp-opposition-free
+      by: [gp]
+      opposition: free
+      basis: reported
+      says: not interested in forming a government with the two
     sources: [kclr-2020-04-06]
   - date: 2020-04-06
     id: third-party-dispute
@@ -184,30 +276,45 @@ events:
       about: a third coalition partner
       says: Fianna Fáil and Fine Gael need a third partner for a majority, and the Greens, Labour and the Social Democrats are reluctant to join
     sources: [irishtimes-inch, kclr-2020-04-06, irishtimes-2020-04-14, independent-2020-04-14]
-  - 2020-04-14: Fianna Fáil's refusal of any candidate of Fine Gael as taoiseach ends.
+  - date: 2020-04-14
+    lifts: {id: ff-refuses-fg}
     note: Martin and Varadkar agree on a framework for a full and equal partnership of five years, with a third party
     sources: [irishtimes-2020-04-14, independent-2020-04-14]
-  - 2020-04-14: Fine Gael's stand in opposition ends.
+  - date: 2020-04-14
+    lifts: {id: fg-opposition-free}
     sources: [irishtimes-2020-04-14, independent-2020-04-14]
-  - 2020-04-14: Fine Gael's refusal of any candidate of Fianna Fáil as taoiseach ends.
+  - date: 2020-04-14
+    lifts: {id: fg-refuses-ff}
     note: FF is to have the office first
     sources: [irishtimes-2020-04-14, independent-2020-04-14]
-  - 2020-04-14: 'Fianna Fáil will act as one: Fianna Fáil and Fine Gael.'
-    basis: reported
-    says: a majority government with a full and equal partnership of the two
+  - date: 2020-04-14
+    commits:
+      id: ff-together-ff
+      by: [ff]
+      together: [ff, fg]
+      basis: reported
+      says: a majority government with a full and equal partnership of the two
     note: FF is understood to have the office first; the members are to vote on the programme, once there is one
     sources: [irishtimes-2020-04-14, independent-2020-04-14]
-  - 2020-04-14: 'Fine Gael will act as one: Fine Gael and Fianna Fáil.'
-    basis: reported
-    says: a majority government with a full and equal partnership of the two
+  - date: 2020-04-14
+    commits:
+      id: fg-together-fg
+      by: [fg]
+      together: [fg, ff]
+      basis: reported
+      says: a majority government with a full and equal partnership of the two
     sources: [irishtimes-2020-04-14, independent-2020-04-14]
   - date: 2020-04-14
     incident: Fianna Fáil and Fine Gael agreed on a framework for governing together as equal partners
     news: true
     sources: [irishtimes-2020-04-14, independent-2020-04-14]
-  - 2020-05-03: The Greens will now stay in opposition, unless two-thirds of its members approve a programme.
-    basis: stated
-    says: in opposition unless two-thirds of the members approve a transformative programme
+  - date: 2020-05-03
+    changes:
+      id: gp-opposition-free
+      opposition: free
+      unless: two-thirds of its members approve a programme
+      basis: stated
+      says: in opposition unless two-thirds of the members approve a transformative programme
     note: the deputies vote to negotiate; a cut of carbon emissions by 7 per cent a year is the known price
     sources: [independent-2020-05-03, joe-2020-05-03]
   - date: 2020-05-03
@@ -232,16 +339,33 @@ events:
     observed: true
     confidence: medium
     sources: [irishtimes-2020-06-06]
-  - 2020-06-15: Fianna Fáil will vote for Micheál Martin as taoiseach.
-    basis: inferred
+  - date: 2020-06-15
+    commits:
+      id: ff-backs-martin
+      by: [ff]
+      backs: {candidate: [martin], office: taoiseach}
+      basis: inferred
+      depth: vote
     note: its own leader
     sources: [thejournal-2020-06-15]
-  - 2020-06-15: Fine Gael will vote for Micheál Martin as taoiseach (preference).
-    says: Martin first, until December 2022; then Varadkar
+  - date: 2020-06-15
+    commits:
+      id: fg-backs-martin
+      by: [fg]
+      backs: {candidate: [martin], office: taoiseach}
+      firmness: preference
+      says: Martin first, until December 2022; then Varadkar
+      depth: vote
     note: a draft programme of the three leaders, subject to the members of each party
     sources: [thejournal-2020-06-15, lovin-2020-06-15]
-  - 2020-06-15: The Greens will vote for Micheál Martin as taoiseach (preference).
-    says: the programme, if the members approve
+  - date: 2020-06-15
+    commits:
+      id: gp-backs-martin
+      by: [gp]
+      backs: {candidate: [martin], office: taoiseach}
+      firmness: preference
+      says: the programme, if the members approve
+      depth: vote
     # with hindsight: nine of its twelve deputies approve the next day and three abstain
     sources: [todayfm-2020-06-15, intallaght-2020-06-16]
   - date: 2020-06-15
@@ -254,30 +378,41 @@ events:
   - date: 2020-06-15
     talks: {parties: [ff, fg, gp], do: conclude}
     sources: [thejournal-2020-06-15]
-  - 2020-06-16: The election of a taoiseach is called for 27 June 2020, with Micheál Martin as the candidate.
+  - date: 2020-06-16
+    calls: {step: taoiseach, sitting: 2020-06-27, candidate: martin}
     confidence: medium
     note: on the 27th or the 29th in the convention centre, if the members of the three parties approve on the 26th
     sources: [intallaght-2020-06-16, newstalk-2020-06-26]
-  - 2020-06-26: Fine Gael will now vote for Micheál Martin as taoiseach.
-    firmness: pledge
+  - date: 2020-06-26
+    changes: {id: fg-backs-martin, backs: {candidate: [martin], office: taoiseach}, firmness: pledge}
     note: "80 per cent in its electoral college; FF's members 74 per cent, 8,194 or 8,149 to 2,864"
     sources: [newstalk-2020-06-26, independent-2020-06-26, radiokerry-2020-06-26]
-  - 2020-06-26: The Greens' stand in opposition ends.
+  - date: 2020-06-26
+    lifts: {id: gp-opposition-free}
     note: 1,435 to 457, 76 per cent of the members
     sources: [radiokerry-2020-06-26, independent-2020-06-26]
-  - 2020-06-26: The Greens will now vote for Micheál Martin as taoiseach.
-    firmness: pledge
+  - date: 2020-06-26
+    changes: {id: gp-backs-martin, backs: {candidate: [martin], office: taoiseach}, firmness: pledge}
     sources: [radiokerry-2020-06-26, independent-2020-06-26]
-  - 2020-06-26: Fianna Fáil, Fine Gael and the Greens sign a deal to govern under Micheál Martin.
+  - date: 2020-06-26
+    agreement: {parties: [ff, fg, gp], under: martin}
     note: the programme of 15 June is final, now that all three parties have approved it
     sources: [newstalk-2020-06-26, independent-2020-06-26, radiokerry-2020-06-26]
-  - 2020-06-27: Ireland's parliament elected Micheál Martin taoiseach (93 in favour, 63 against, 3 abstaining).
-    absent: 0
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2020-06-27
+    ballot:
+      step: taoiseach
+      candidate: martin
+      elected: martin
+      in_favour: 93
+      against: 63
+      abstaining: 3
+      outcome: passed
+      absent: 0
+      groups: {chair: {in_favour: 0, against: 0}}
     note: "in favour FF 37, FG 35, Greens 12, and Berry, Fitzpatrick, Grealish, Harkin, Lowry, McNamara, Murphy, O'Donoghue and Shanahan; abstaining Naughten, Mattie McGrath and Nolan"
     sources: [irishtimes-2020-06-27, wicklownews-2020-06-27, northernsound-2020-06-27]
-  - 2020-06-27: Ireland's parliament confirmed the ministers.
-    in_favour: {used: null, why: no count found}
+  - date: 2020-06-27
+    ballot: {step: ministers, outcome: passed, in_favour: {used: null, why: no count found}}
     sources: [thejournal-2020-06-27]
 sources:
   examiner-2020-01-23: {title: Martin rules out a grand coalition, publisher: Irish Examiner, date: 2020-01-23, url: "https://www.irishexaminer.com/breakingnews/ireland/fianna-fail-leader-micheal-martin-rules-out-grand-coalition-with-fine-gael-977237.html"}

@@ -38,23 +38,36 @@ people:
   murphy: {name: Verona Murphy, pronoun: she, party: rig}
 holders: {ceann_comhairle: o_fearghail}
 events:
-  - 2024-11-30: Fianna Fáil will take no part in a government with Sinn Féin.
-    firmness: red line
-    says: will not be governing with Sinn Féin
+  - date: 2024-11-30
+    commits:
+      id: ff-never-with-sf
+      by: [ff]
+      never_with: [sf]
+      firmness: red line
+      says: will not be governing with Sinn Féin
     note: of 17 September, as the line of the party and not of its leader alone
     known_why: "said on 17 September 2024"
     sources: [extra-2024-09-18]
-  - 2024-11-30: Fianna Fáil will not vote for any candidate of Sinn Féin as taoiseach.
-    firmness: red line
-    basis: inferred
+  - date: 2024-11-30
+    commits:
+      id: ff-refuses-sf
+      by: [ff]
+      refuses: {of: [sf], office: taoiseach}
+      firmness: red line
+      basis: inferred
+      depth: vote
     confidence: low
     note: follows from the refusal to govern with SF
     # with hindsight: FF votes against McDonald on 18 December
     sources: [extra-2024-09-18]
-  - 2024-11-30: Fine Gael will take no part in a government with Sinn Féin.
-    firmness: red line
-    basis: reported
-    says: ruled out any chance of a coalition deal with Sinn Féin
+  - date: 2024-11-30
+    commits:
+      id: fg-never-with-sf
+      by: [fg]
+      never_with: [sf]
+      firmness: red line
+      basis: reported
+      says: ruled out any chance of a coalition deal with Sinn Féin
     note: said again by Harris a week before the election
     known_why: "said in the campaign, and reported on 22 November 2024"
     sources: [irishtimes-2024-11-22]
@@ -67,57 +80,89 @@ events:
     confidence: medium
     note: informal with the independents
     sources: [highland-2024-12-15, journal-2024-12-pause]
-  - 2024-12-18: Parliament held its first sitting.
+  - date: 2024-12-18
+    act: {step: first_sitting}
     sources: [rte-2024-12-18, irishcentral-2024-12-18]
   - date: 2024-12-18
     resigns: {who: harris}
     note: he resigns as Taoiseach before the sitting, since he cannot command a majority, and carries on
     sources: [irishcentral-2024-12-18]
-  - 2024-12-18: Ireland's parliament failed to elect a speaker (Verona Murphy 76, John McGuinness 21, 1 absent).
-    ballot: first
-    votes: {murphy: 76, mcguinness: 21, o_fearghail: {used: null, why: not in the reports read}, o_snodaigh: {used: null, why: not in the reports read}}
-    scattered: 0
-    blank: 0
-    invalid: {at_most: 1}
-    not_voting: 0
+  - date: 2024-12-18
+    ballot:
+      step: ceann_comhairle
+      votes: {murphy: 76, mcguinness: 21, o_fearghail: {used: null, why: not in the reports read}, o_snodaigh: {used: null, why: not in the reports read}}
+      absent: 1
+      outcome: failed
+      ballot: first
+      scattered: 0
+      blank: 0
+      invalid: {at_most: 1}
+      not_voting: 0
     note: "secret; 173 vote, and the reported quota of 87 leaves room for one invalid paper at most; FF and FG had asked their deputies to back her"
     sources: [rte-2024-12-18, easybranches-2024-12]
-  - 2024-12-18: Ireland's parliament failed to elect a speaker (Verona Murphy 76, Aengus Ó Snodaigh 54, Seán Ó Fearghaíl 42, 1 absent).
-    ballot: transfers
-    scattered: 0
+  - date: 2024-12-18
+    ballot:
+      step: ceann_comhairle
+      votes: {murphy: 76, o_snodaigh: 54, o_fearghail: 42}
+      absent: 1
+      outcome: failed
+      ballot: transfers
+      scattered: 0
     note: McGuinness is out, and none of his papers goes to her
     sources: [rte-2024-12-18, her-2024-12-18]
-  - 2024-12-18: Ireland's parliament elected Verona Murphy speaker (Verona Murphy 89, 1 absent).
-    ballot: transfers
-    votes: {murphy: 89, o_snodaigh: {at_least: 54}}
-    scattered: 0
+  - date: 2024-12-18
+    ballot:
+      step: ceann_comhairle
+      elected: murphy
+      votes: {murphy: 89, o_snodaigh: {at_least: 54}}
+      absent: 1
+      outcome: passed
+      ballot: transfers
+      scattered: 0
     note: Ó Fearghaíl is out, and 13 of his papers go to her
     sources: [rte-2024-12-18, her-2024-12-18]
   - date: 2024-12-18
     party: {forms: chair, name: the chair, group: chair}
     note: Murphy votes only to break a tie
     sources: [rte-2024-12-18]
-  - 2024-12-18: 1 seat goes from the Regional group to the chair.
+  - date: 2024-12-18
+    seats: {rig: -1, chair: 1}
     sources: [rte-2024-12-18]
-  - 2024-12-18: Mary Lou McDonald is put forward by Sinn Féin for the election of a taoiseach.
+  - date: 2024-12-18
+    nominates: {candidate: mcdonald, by: [sf], step: taoiseach}
     note: the only name put
     sources: [easybranches-2024-12]
-  - 2024-12-18: Sinn Féin will vote for Mary Lou McDonald as taoiseach.
-    basis: inferred
+  - date: 2024-12-18
+    commits:
+      id: sf-backs-mcdonald
+      by: [sf]
+      backs: {candidate: [mcdonald], office: taoiseach}
+      basis: inferred
+      depth: vote
     confidence: low
     note: its own leader; that it votes for nobody else is our reading
     sources: [easybranches-2024-12]
-  - 2024-12-18: Ireland's parliament failed to elect Mary Lou McDonald taoiseach (44 in favour, 110 against, 14 abstaining).
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2024-12-18
+    ballot:
+      step: taoiseach
+      candidate: mcdonald
+      in_favour: 44
+      against: 110
+      abstaining: 14
+      outcome: failed
+      groups: {chair: {in_favour: 0, against: 0}}
     sources: [irishnewstoday-2024-12-18, easybranches-2024-12]
-  - 2024-12-18: The election of a taoiseach is called for 22 January 2025.
+  - date: 2024-12-18
+    calls: {step: taoiseach, sitting: 2025-01-22}
     note: 88 to 71 for this day, against 15 January
     sources: [irishnewstoday-2024-12-18]
-  - 2024-12-18: Mary Lou McDonald no longer stands.
+  - date: 2024-12-18
+    withdraws: {candidate: mcdonald, step: taoiseach}
     confidence: low
     note: a nomination lasts for the sitting; SF had known that she would lose it
     sources: [easybranches-2024-12]
-  - 2024-12-18: Micheál Martin is put forward by Fianna Fáil for the election of a taoiseach.
+  - date: 2024-12-18
+    nominates: {candidate: martin, by: [ff], step: taoiseach}
     confidence: medium
     note: the leader of the largest party; the vote for the chair was to open the way for FF, FG and the Regional group
     # with hindsight: Formally proposed on 22 January
@@ -128,42 +173,72 @@ events:
     confidence: low
     note: the report has no day; it is of the days after the first sitting
     sources: [journal-2024-12-pause]
-  - 2025-01-08: Labour will stay in opposition.
-    basis: reported
-    says: on the opposition benches for the next five years
+  - date: 2025-01-08
+    commits:
+      id: lab-opposition-free
+      by: [lab]
+      opposition: free
+      basis: reported
+      says: on the opposition benches for the next five years
     sources: [highlandradio-2025-01-08]
-  - 2025-01-08: The Social Democrats will stay in opposition.
-    basis: reported
-    says: on the opposition benches for the next five years
+  - date: 2025-01-08
+    commits:
+      id: sd-opposition-free
+      by: [sd]
+      opposition: free
+      basis: reported
+      says: on the opposition benches for the next five years
     sources: [highlandradio-2025-01-08]
   - date: 2025-01-08
     statement: with the Social Democrats out, the Regional group alone is left in the talks with Fianna Fáil and Fine Gael
     sources: [highlandradio-2025-01-08, journal-2025-01]
-  - 2025-01-14: Fianna Fáil will vote for Micheál Martin as taoiseach.
-    basis: inferred
+  - date: 2025-01-14
+    commits:
+      id: ff-backs-martin
+      by: [ff]
+      backs: {candidate: [martin], office: taoiseach}
+      basis: inferred
+      depth: vote
     note: its own leader
     sources: [beat-2025-01-14]
-  - 2025-01-14: Fine Gael will vote for Micheál Martin as taoiseach (preference).
-    basis: reported
-    says: Martin first, for three years; then Harris
+  - date: 2025-01-14
+    commits:
+      id: fg-backs-martin
+      by: [fg]
+      backs: {candidate: [martin], office: taoiseach}
+      firmness: preference
+      basis: reported
+      says: Martin first, for three years; then Harris
+      depth: vote
     note: subject to FG's members
     sources: [beat-2025-01-14, irishtimes-2025-01-14]
-  - 2025-01-14: The Regional group will vote for Micheál Martin as taoiseach.
-    says: supports the next government on the good days and the bad days
+  - date: 2025-01-14
+    commits:
+      id: rig-backs-martin
+      by: [rig]
+      backs: {candidate: [martin], office: taoiseach}
+      says: supports the next government on the good days and the bad days
+      depth: vote
     note: two of the seven are to attend cabinet, two are junior ministers
     sources: [irishtimes-2025-01-14, slugger-2025-01-15]
   - date: 2025-01-15
     talks: {parties: [ff, fg, rig], do: conclude}
     sources: [slugger-2025-01-15, irishcentral-programme]
-  - 2025-01-15: The Healy-Raes will vote for Micheál Martin as taoiseach.
-    basis: reported
-    says: a deal which will see them support the new government
+  - date: 2025-01-15
+    commits:
+      id: healy-raes-backs-martin
+      by: [healy_raes]
+      backs: {candidate: [martin], office: taoiseach}
+      basis: reported
+      says: a deal which will see them support the new government
+      depth: vote
     sources: [kclr-2025-01]
-  - 2025-01-20: Fine Gael will now vote for Micheál Martin as taoiseach.
-    firmness: pledge
+  - date: 2025-01-20
+    changes: {id: fg-backs-martin, backs: {candidate: [martin], office: taoiseach}, firmness: pledge}
     note: "93.9 per cent in FG; FF's members 812 to 62 the day before"
     sources: [irelandnews-2025-01-21]
-  - 2025-01-20: Fianna Fáil and Fine Gael sign a deal to govern under Micheál Martin.
+  - date: 2025-01-20
+    agreement: {parties: [ff, fg], under: martin}
     note: the programme is final, now that both parties have approved it; the independents gave their promises the week before
     sources: [irelandnews-2025-01-21]
   - date: 2025-01-22
@@ -171,16 +246,25 @@ events:
     note: the sitting is suspended three times, and put off to the next day
     news: true
     sources: [irishtimes-2025-01-22]
-  - 2025-01-22: The election of a taoiseach on 22 January 2025 is called off.
+  - date: 2025-01-22
+    calls: {step: taoiseach, sitting: 2025-01-22, cancels: true}
     sources: [irishtimes-2025-01-22]
-  - 2025-01-22: The election of a taoiseach is called for 23 January 2025, with Micheál Martin as the candidate.
+  - date: 2025-01-22
+    calls: {step: taoiseach, sitting: 2025-01-23, candidate: martin}
     sources: [irishtimes-2025-01-22]
-  - 2025-01-23: Ireland's parliament elected Micheál Martin taoiseach (95 in favour, 76 against).
-    groups: {chair: {in_favour: 0, against: 0}}
+  - date: 2025-01-23
+    ballot:
+      step: taoiseach
+      candidate: martin
+      elected: martin
+      in_favour: 95
+      against: 76
+      outcome: passed
+      groups: {chair: {in_favour: 0, against: 0}}
     note: as many as FF 48, FG 38, seven of the Regional group and the two Healy-Raes; who voted how was not read
     sources: [thejournal-2025-01, derryjournal-2025-01-23, irishcentral-2025-01-23]
-  - 2025-01-23: Ireland's parliament confirmed the ministers.
-    in_favour: {used: null, why: no count found}
+  - date: 2025-01-23
+    ballot: {step: ministers, outcome: passed, in_favour: {used: null, why: no count found}}
     note: that evening
     sources: [thejournal-2025-01]
 sources:

@@ -31,59 +31,109 @@ people:
   edelstein: {name: Yuli Edelstein, pronoun: he, party: likud}
 holders: {speaker: edelstein}
 events:
-  - 2019-04-09: Shas will take no part in a government with Blue and White, unless Lapid is not in it.
-    firmness: red line
-    says: no negotiations on a coalition that includes Lapid under any situation
+  - date: 2019-04-09
+    commits:
+      id: shas-never-with-blue-white
+      by: [shas]
+      never_with: [blue_white]
+      unless: Lapid is not in it
+      firmness: red line
+      says: no negotiations on a coalition that includes Lapid under any situation
     note: joint statement with UTJ before the election; Lapid is second on the list of Blue and White
     sources: [toi-haredi-lapid]
-  - 2019-04-09: UTJ will take no part in a government with Blue and White, unless Lapid is not in it.
-    firmness: red line
-    says: no negotiations on a coalition that includes Lapid under any situation
+  - date: 2019-04-09
+    commits:
+      id: utj-never-with-blue-white
+      by: [utj]
+      never_with: [blue_white]
+      unless: Lapid is not in it
+      firmness: red line
+      says: no negotiations on a coalition that includes Lapid under any situation
     sources: [toi-haredi-lapid]
-  - 2019-04-09: Labor will not vote for Benjamin Netanyahu as prime minister.
-    id: labor-no-netanyahu
-    firmness: red line
-    basis: reported
-    says: would not sit with Netanyahu
+  - date: 2019-04-09
+    commits:
+      id: labor-no-netanyahu
+      by: [labor]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: would not sit with Netanyahu
+      depth: vote
     known_why: a promise of the campaign, recalled in May
     sources: [inn-gabbay, haaretz-2019-05-30, toi-gabbay-film]
-  - 2019-04-09: Shas will vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    says: we will join, united and together, only a coalition formed by Netanyahu
+  - date: 2019-04-09
+    commits:
+      id: shas-backs-netanyahu
+      by: [shas]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      says: we will join, united and together, only a coalition formed by Netanyahu
+      depth: vote
     note: from the same statement with UTJ
     sources: [toi-haredi-netanyahu, jpost-haredi-vow]
-  - 2019-04-09: UTJ will vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    says: we will join, united and together, only a coalition formed by Netanyahu
+  - date: 2019-04-09
+    commits:
+      id: utj-backs-netanyahu
+      by: [utj]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      says: we will join, united and together, only a coalition formed by Netanyahu
+      depth: vote
     sources: [toi-haredi-netanyahu, jpost-haredi-vow]
-  - 2019-04-09: Likud will vote for Benjamin Netanyahu as prime minister.
-    basis: inferred
+  - date: 2019-04-09
+    commits:
+      id: likud-backs-netanyahu
+      by: [likud]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      basis: inferred
+      depth: vote
     known_why: he leads the list
     note: its own leader
     # with hindsight: whom it recommends to the President
     sources: [toi-2019-04-16]
-  - 2019-04-10: Benny Gantz is put forward by Blue and White for the vote on the government.
+  - date: 2019-04-10
+    nominates: {candidate: gantz, by: [blue_white], step: confidence}
     sources: [toi-liberman-options]
-  - 2019-04-10: Yisrael Beytenu will not vote for Benny Gantz as prime minister.
-    says: joining Netanyahu's government or staying in the opposition
+  - date: 2019-04-10
+    commits:
+      id: yb-refuses-gantz
+      by: [yb]
+      refuses: {candidate: [gantz], office: prime_minister}
+      says: joining Netanyahu's government or staying in the opposition
+      depth: vote
     note: to join Netanyahu is not a given; without its five the right has 60
     sources: [toi-liberman-options]
-  - 2019-04-15: Blue and White will not vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    says: no national unity government led by Netanyahu
+  - date: 2019-04-15
+    commits:
+      id: blue-white-refuses-netanyahu
+      by: [blue_white]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      says: no national unity government led by Netanyahu
+      depth: vote
     note: to the President; he also asks whether they would serve under somebody else than Gantz, which they rule out
     sources: [haaretz-2019-04-15, jewishpress-2019-04-15, toi-unity]
-  - 2019-04-15: Hadash-Ta'al will not vote for Benjamin Netanyahu as prime minister.
-    id: hadash-taal-no-netanyahu
-    firmness: red line
-    basis: reported
-    says: rules him out and recommends nobody
+  - date: 2019-04-15
+    commits:
+      id: hadash-taal-no-netanyahu
+      by: [hadash_taal]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: rules him out and recommends nobody
+      depth: vote
     known_why: said to the President in a meeting that was broadcast
     confidence: medium
     # with hindsight: in almost the same words as Ra'am-Balad the next day, and less flexible
     sources: [jpost-2019-04-16]
-  - 2019-04-15: Yisrael Beytenu will vote for Benjamin Netanyahu as prime minister until 12 May 2019.
-    basis: reported
+  - date: 2019-04-15
+    commits:
+      id: yb-backs-netanyahu
+      by: [yb]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      until: 2019-05-12
+      basis: reported
+      depth: vote
     note: its recommendation to the President; how long it lasts is our reading
     # with hindsight: its recommendation to the President; that it lasts until Netanyahu needs more time is our reading
     sources: [jpost-consultations, toi-majority]
@@ -95,56 +145,92 @@ events:
       about: the conscription of ultra-Orthodox men
       says: Avigdor Liberman will join Benjamin Netanyahu only if a bill on drafting ultra-Orthodox men passes unchanged, which the ultra-Orthodox parties reject
     sources: [jpost-consultations, globes-2019-05-27, hamodia-draft]
-  - 2019-04-16: Ra'am-Balad will not vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    basis: reported
-    says: rules him out for racism and incitement
+  - date: 2019-04-16
+    commits:
+      id: raam-balad-refuses-netanyahu
+      by: [raam_balad]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: rules him out for racism and incitement
+      depth: vote
     sources: [jpost-2019-04-16]
-  - 2019-04-16: Benjamin Netanyahu is put forward by Likud, Shas, UTJ, URWP, Yisrael Beytenu and Kulanu for the vote on the government.
+  - date: 2019-04-16
+    nominates: {candidate: netanyahu, by: [likud, shas, utj, urwp, yb, kulanu], step: confidence}
     note: "recommendations to the President: 65 = Likud 35, Shas 8, UTJ 8, Union of Right-Wing Parties 5, Yisrael Beytenu 5, Kulanu 4"
     sources: [toi-2019-04-16, toi-majority]
-  - 2019-04-16: Benny Gantz is put forward by Blue and White, Labor and Meretz for the vote on the government.
+  - date: 2019-04-16
+    nominates: {candidate: gantz, by: [blue_white, labor, meretz], step: confidence}
     note: "recommendations: 45 = Blue and White 35, Labor 6, Meretz 4; the two Arab lists name nobody"
     sources: [toi-2019-04-16, toi-majority]
-  - 2019-04-16: URWP will vote for Benjamin Netanyahu as prime minister.
-    says: the people have made themselves clear, we recommend Netanyahu
+  - date: 2019-04-16
+    commits:
+      id: urwp-backs-netanyahu
+      by: [urwp]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      says: the people have made themselves clear, we recommend Netanyahu
+      depth: vote
     note: a recommendation to the President; read as holding out for him
     sources: [toi-2019-04-16]
-  - 2019-04-16: Kulanu will vote for Benjamin Netanyahu as prime minister.
-    basis: inferred
+  - date: 2019-04-16
+    commits:
+      id: kulanu-backs-netanyahu
+      by: [kulanu]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: a recommendation to the President, read as holding out for him
     # with hindsight: on 28 May Kulanu joins Likud
     sources: [toi-majority]
-  - 2019-04-16: Meretz will not vote for Benjamin Netanyahu as prime minister.
-    basis: inferred
+  - date: 2019-04-16
+    commits:
+      id: meretz-refuses-netanyahu
+      by: [meretz]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: nothing found in so many words; it recommends Gantz and is asked by nobody
     sources: [toi-majority]
-  - 2019-04-17: The Central Elections Committee published the results.
+  - date: 2019-04-17
+    act: {step: results}
     sources: [toi-majority, inn-2019-04-17]
-  - 2019-04-17: The president asked Benjamin Netanyahu to form a government.
-    of: likud
-    support: [likud, shas, utj, urwp, yb, kulanu]
+  - date: 2019-04-17
+    act: {step: assignment, whom: netanyahu, of: likud, support: [likud, shas, utj, urwp, yb, kulanu]}
     sources: [inn-2019-04-17, newsam-2019-05-13]
   - date: 2019-04-30
     incident: the new Knesset takes its oath
     sources: [debka-2019-04-30]
-  - 2019-04-30: Israel's parliament elected Yuli Edelstein speaker.
-    in_favour: {used: null, why: no figure found; by tradition the vote on a sole candidate is nearly unanimous}
+  - date: 2019-04-30
+    ballot:
+      step: speaker
+      candidate: edelstein
+      elected: edelstein
+      outcome: passed
+      in_favour: {used: null, why: no figure found; by tradition the vote on a sole candidate is nearly unanimous}
     note: his third term, the only candidate
     sources: [debka-2019-04-30, toi-edelstein-interim, jpost-2019-04-28]
-  - 2019-05-13: The mandate is extended until 29 May 2019.
+  - date: 2019-05-13
+    act: {step: assignment, until: 2019-05-29, outcome: extended}
     note: the whole fourteen days
     sources: [toi-2019-05-13, jewishpress-2019-05-13]
-  - 2019-05-25: Yisrael Beytenu will now not vote for Benny Gantz as prime minister.
-    firmness: red line
-    says: we will not endorse any other candidate for prime minister
+  - date: 2019-05-25
+    changes:
+      id: yb-refuses-gantz
+      refuses: {candidate: [gantz], office: prime_minister}
+      firmness: red line
+      says: we will not endorse any other candidate for prime minister
     note: than Netanyahu
     sources: [toi-liberman-pledge]
-  - 2019-05-25: Yisrael Beytenu will not support a government that relies on UTJ, unless the conscription bill passes as it was drafted.
-    firmness: red line
-    says: would not move an inch
+  - date: 2019-05-25
+    commits:
+      id: yb-not-relying-on-utj
+      by: [yb]
+      not_relying_on: [utj]
+      unless: the conscription bill passes as it was drafted
+      firmness: red line
+      says: would not move an inch
     note: the religious members may leave the hall when it passes, and if not there are elections again; he refuses not UTJ but its terms
     sources: [toi-liberman-pledge, jpost-consultations]
   - date: 2019-05-26
@@ -156,17 +242,24 @@ events:
     statement: Avigdor Liberman rejected a compromise on the conscription bill and said that he would vote to dissolve parliament
     news: true
     sources: [globes-2019-05-27, ynet-2019-05-27]
-  - 2019-05-27: Israel's parliament approved its dissolution in a preliminary vote (65 in favour, 43 against, 6 abstaining).
+  - date: 2019-05-27
+    ballot: {step: motions.dissolution_bill, in_favour: 65, against: 43, abstaining: 6, outcome: passed}
     note: "Likud's bill, so that no second member be charged; the six are Hadash-Ta'al, who would not serve Netanyahu's spin"
     sources: [sputnik-2019-05-28, maki-18746]
-  - 2019-05-27: Hadash-Ta'al will now take no part in a government with Likud.
-    id: hadash-taal-no-netanyahu
-    basis: stated
-    says: no support for an extreme government of the right
+  - date: 2019-05-27
+    changes:
+      id: hadash-taal-no-netanyahu
+      never_with: [likud]
+      basis: stated
+      says: no support for an extreme government of the right
     sources: [maki-18746]
-  - 2019-05-28: Israel's parliament approved its dissolution at first reading (66 in favour, 44 against, 5 abstaining).
-    in_favour: {used: 66, why: two reports, others: [{value: 64, sources: [newsam-2019-05-28]}]}
-    abstaining: {used: 5, why: an agency; another report has the six of Hadash-Ta'al, others: [{value: 6, sources: [maki-18746]}, {value: 1, sources: [newsam-2019-05-28]}]}
+  - date: 2019-05-28
+    ballot:
+      step: motions.dissolution_first
+      in_favour: {used: 66, why: two reports, others: [{value: 64, sources: [newsam-2019-05-28]}]}
+      against: 44
+      abstaining: {used: 5, why: an agency; another report has the six of Hadash-Ta'al, others: [{value: 6, sources: [maki-18746]}, {value: 1, sources: [newsam-2019-05-28]}]}
+      outcome: passed
     note: in the early hours
     sources: [oana-2019-05-28, maki-18746, newsam-2019-05-28]
   - date: 2019-05-28

@@ -28,59 +28,94 @@ people:
   edelstein: {name: Yuli Edelstein, pronoun: he, party: likud}
 holders: {speaker: edelstein}
 events:
-  - 2019-09-17: The Democratic Union will take no part in a government with Likud or Yamina.
-    firmness: red line
-    says: no hand to a right-wing government, in any situation, in any scenario
+  - date: 2019-09-17
+    commits:
+      id: dem-union-never-with-likud
+      by: [dem_union]
+      never_with: [likud, yamina]
+      firmness: red line
+      says: no hand to a right-wing government, in any situation, in any scenario
     note: a vow of its three leaders in July
     sources: [jpost-dem-union]
-  - 2019-09-17: The Joint List will not vote for Benjamin Netanyahu as prime minister.
-    id: joint-list-no-netanyahu
-    firmness: red line
-    says: so that Netanyahu and his cronies are sent home
+  - date: 2019-09-17
+    commits:
+      id: joint-list-no-netanyahu
+      by: [joint_list]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      says: so that Netanyahu and his cronies are sent home
+      depth: vote
     note: Odeh in August, on the aim of the list
     sources: [toi-2019-08-01]
-  - 2019-09-17: Labor-Gesher will not vote for Benjamin Netanyahu as prime minister.
-    id: labor-no-netanyahu
-    firmness: red line
-    says: we won't sit in any government with Netanyahu
+  - date: 2019-09-17
+    commits:
+      id: labor-no-netanyahu
+      by: [labor]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      says: we won't sit in any government with Netanyahu
+      depth: vote
     # with hindsight: repeated the next day, on 26 September and in November
     sources: [ynet-labor, toi-labor, toi-union-boss]
-  - 2019-09-17: Yisrael Beytenu will take part in a government only with Likud and Blue and White.
-    firmness: red line
-    says: only in a coalition of both Likud and Blue and White
+  - date: 2019-09-17
+    commits:
+      id: yb-only-with-likud
+      by: [yb]
+      only_with: [likud, blue_white]
+      firmness: red line
+      says: only in a coalition of both Likud and Blue and White
     note: announced in July
     # with hindsight: on 20 November he refuses a minority government of either side for the last time
     known_why: said since July and again on election night
     sources: [toi-liberman-slate, toi-liberman-election-night, toi-2019-11-20]
-  - 2019-09-17: Benjamin Netanyahu is put forward by Likud for the vote on the government.
+  - date: 2019-09-17
+    nominates: {candidate: netanyahu, by: [likud], step: confidence}
     known_why: each led his list
     sources: [jpost-haredi-bloc]
-  - 2019-09-17: Benny Gantz is put forward by Blue and White for the vote on the government.
+  - date: 2019-09-17
+    nominates: {candidate: gantz, by: [blue_white], step: confidence}
     known_why: each led his list
     sources: [jpost-haredi-bloc]
   - date: 2019-09-18
     bloc: {forms: right_bloc, name: bloc of the right and the religious, aliases: [Right-wing bloc, Right bloc], article: the, members: [likud, shas, utj, yamina]}
     note: one negotiating team for all
     sources: [toi-bloc]
-  - 2019-09-19: 'The bloc of the right and the religious will act as one: Likud, Shas, UTJ and Yamina.'
-    outside: nothing
-    firmness: red line
-    says: no party negotiates separately for any government without the others
+  - date: 2019-09-19
+    commits:
+      id: right-bloc-together-likud
+      by: [right_bloc]
+      together: [likud, shas, utj, yamina]
+      outside: nothing
+      firmness: red line
+      says: no party negotiates separately for any government without the others
     note: signed by the leaders
     # with hindsight: signed again on 16 October by all but New Right's three, who called it needless
     sources: [inn-2019-09-19, jpost-2019-10-16]
-  - 2019-09-19: The bloc of the right and the religious will vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    says: our candidate for prime minister is Netanyahu
+  - date: 2019-09-19
+    commits:
+      id: right-bloc-backs-netanyahu
+      by: [right_bloc]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      says: our candidate for prime minister is Netanyahu
+      depth: vote
     sources: [inn-2019-09-19, inn-2019-10-16]
-  - 2019-09-18: Blue and White will not vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    basis: reported
-    says: has ruled out sitting in a government with Netanyahu
+  - date: 2019-09-18
+    commits:
+      id: blue-white-refuses-netanyahu
+      by: [blue_white]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: has ruled out sitting in a government with Netanyahu
+      depth: vote
     sources: [jpost-haredi-bloc]
-  - 2019-09-19: Blue and White will now not vote for Benjamin Netanyahu as prime minister.
-    basis: stated
-    says: we will not enter a coalition led by Netanyahu
+  - date: 2019-09-19
+    changes:
+      id: blue-white-refuses-netanyahu
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      basis: stated
+      says: we will not enter a coalition led by Netanyahu
     note: Gantz wants unity under himself
     # with hindsight: in December the refusal is of Netanyahu as the first of two
     sources: [nationalpost-2019-09-19, toi-gantz-unity]
@@ -92,23 +127,24 @@ events:
       about: who should lead a unity government
       says: Benjamin Netanyahu and Benny Gantz each want to lead a unity government first, and Gantz will not serve under Netanyahu, who faces corruption allegations
     sources: [nationalpost-2019-09-19, toi-gantz-unity, toi-unity]
-  - 2019-09-22: Benjamin Netanyahu is put forward by Likud, Shas, UTJ and Yamina for the vote on the government.
+  - date: 2019-09-22
+    nominates: {candidate: netanyahu, by: [likud, shas, utj, yamina], step: confidence}
     note: "recommendations to the President: 55 = Likud 32, Shas 9, UTJ 7, Yamina 7"
     sources: [toi-2019-09-23, jpost-2019-09-23]
-  - 2019-09-22: Benny Gantz is put forward by Blue and White, the Joint List, Labor-Gesher and the Democratic Union for the vote on the government.
+  - date: 2019-09-22
+    nominates: {candidate: gantz, by: [blue_white, joint_list, labor, dem_union], step: confidence}
     note: "54 = Blue and White 33, ten of the Joint List (Balad's three take their names back), Labor-Gesher 6, Democratic Union 5; Yisrael Beytenu names nobody"
     sources: [toi-2019-09-23, jpost-2019-09-23, toi-joint-list-ten]
-  - 2019-09-22: The Joint List will now take no part in a government with Likud.
-    id: joint-list-no-netanyahu
-    says: it joins no coalition and wants Netanyahu out
+  - date: 2019-09-22
+    changes: {id: joint-list-no-netanyahu, never_with: [likud], says: it joins no coalition and wants Netanyahu out}
     sources: [toi-joint-list-ten]
-  - 2019-09-25: The Central Elections Committee published the results.
+  - date: 2019-09-25
+    act: {step: results}
     confidence: medium
     note: the day for which the official result was announced, and on which the President acted
     sources: [jtimes-2019-10-21, jpost-gantz-recs]
-  - 2019-09-25: The president asked Benjamin Netanyahu to form a government.
-    of: likud
-    support: [likud, shas, utj, yamina]
+  - date: 2019-09-25
+    act: {step: assignment, whom: netanyahu, of: likud, support: [likud, shas, utj, yamina]}
     sources: [thenews-2019-09-26, jtimes-2019-10-21]
   - date: 2019-09-27
     id: bloc-dispute
@@ -121,53 +157,74 @@ events:
   - date: 2019-10-03
     incident: the new Knesset takes its oath without a vote on a Speaker; Edelstein goes on until there is a government
     sources: [toi-edelstein-interim, toi-sworn-in]
-  - 2019-10-16: Yisrael Beytenu will not support a government that relies on the Joint List.
-    firmness: red line
-    basis: reported
-    says: would not cooperate with the Joint List
+  - date: 2019-10-16
+    commits:
+      id: yb-not-relying-on-joint-list
+      by: [yb]
+      not_relying_on: [joint_list]
+      firmness: red line
+      basis: reported
+      says: would not cooperate with the Joint List
     sources: [jpost-2019-10-18]
     known: 2019-10-18
     known_why: reported that Friday
-  - 2019-10-21: The mandate is returned.
+  - date: 2019-10-21
+    act:
+      step: assignment
+      outcome: returned
+      result: failed
+      why: Blue and White refused to join a government under Benjamin Netanyahu and his bloc
     note: two days before its end
-    result: failed
-    why: Blue and White refused to join a government under Benjamin Netanyahu and his bloc
     sources: [jtimes-2019-10-21, jweekly-2019-10-23, toi-unity]
-  - 2019-10-23: The president asked Benny Gantz to form a government.
-    of: blue_white
+  - date: 2019-10-23
+    act: {step: assignment, whom: gantz, of: blue_white}
     sources: [toi-2019-10-23, jweekly-2019-10-23]
   - date: 2019-10-24
     statement: Odeh calls on Gantz to invite the Joint List into talks on a government
     sources: [toi-2019-10-24]
-  - 2019-11-09: Yisrael Beytenu's condition that Likud and Blue and White must be in the government ends.
+  - date: 2019-11-09
+    lifts: {id: yb-only-with-likud}
     note: an ultimatum to both on television; if either refuses unity on the President's terms, he supports the other's government, narrow or not
     sources: [jpost-2019-11-09, globes-2019-11-10, hamodia-2019-11-09]
-  - 2019-11-09: Yisrael Beytenu's refusal to rely on the Joint List ends.
+  - date: 2019-11-09
+    lifts: {id: yb-not-relying-on-joint-list}
     note: such a government of Gantz's would need the Joint List
     sources: [jpost-2019-11-09, hamodia-2019-11-09]
-  - 2019-11-20: Yisrael Beytenu will take part in a government only with Likud and Blue and White.
-    firmness: red line
-    says: we will not join either a limited right- or left-wing government or a minority government
+  - date: 2019-11-20
+    commits:
+      id: yb-only-with-likud-2
+      by: [yb]
+      only_with: [likud, blue_white]
+      firmness: red line
+      says: we will not join either a limited right- or left-wing government or a minority government
     note: he blames both leaders
     sources: [ani-2019-11-20, toi-2019-11-20]
-  - 2019-11-20: The mandate is returned.
-    result: failed
-    why: unity talks with Likud failed and Yisrael Beytenu refused to back a narrow government
+  - date: 2019-11-20
+    act:
+      step: assignment
+      outcome: returned
+      result: failed
+      why: unity talks with Likud failed and Yisrael Beytenu refused to back a narrow government
     sources: [tellerreport-2019-11-20, mishmar-2019-11-20, ani-2019-11-20, toi-2019-11-20]
-  - 2019-11-21: The president handed the search for a prime minister to parliament.
+  - date: 2019-11-21
+    act: {step: notice}
     sources: [jewishpress-2019-11-21, jpost-2019-11-21]
   - date: 2019-11-21
     deadline: {step: signatures, due: 2019-12-11, by: "the President, who counts the first day"}
     note: his notice has the 21 days end at midnight of 11 December
     sources: [jewishpress-2019-11-21, mishmar-2019-11-20]
-  - 2019-11-21: Benjamin Netanyahu is put forward by Likud, Shas, UTJ and Yamina for parliament's choice of somebody to form a government.
+  - date: 2019-11-21
+    nominates: {candidate: netanyahu, by: [likud, shas, utj, yamina], step: signatures}
     note: both may be named again, says the President's notice
     sources: [jewishpress-2019-11-21]
-  - 2019-11-21: Benny Gantz is put forward by Blue and White, Labor-Gesher and the Democratic Union for parliament's choice of somebody to form a government.
+  - date: 2019-11-21
+    nominates: {candidate: gantz, by: [blue_white, labor, dem_union], step: signatures}
     sources: [jewishpress-2019-11-21]
-  - 2019-11-21: Benjamin Netanyahu is put forward by Likud, Shas, UTJ and Yamina for the last-chance vote on a government.
+  - date: 2019-11-21
+    nominates: {candidate: netanyahu, by: [likud, shas, utj, yamina], step: confidence_on_request}
     sources: [jewishpress-2019-11-21]
-  - 2019-11-21: Benny Gantz is put forward by Blue and White, Labor-Gesher and the Democratic Union for the last-chance vote on a government.
+  - date: 2019-11-21
+    nominates: {candidate: gantz, by: [blue_white, labor, dem_union], step: confidence_on_request}
     sources: [jewishpress-2019-11-21]
   - date: 2019-11-30
     statement: Liberman says that his eight would sign for both, to win two weeks more for a government of unity

@@ -34,65 +34,107 @@ people:
   cohen: {name: Meir Cohen, pronoun: he, party: blue_white}
 holders: {speaker: edelstein}
 events:
-  - 2020-03-02: Shas will vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    says: we'll only support Netanyahu
+  - date: 2020-03-02
+    commits:
+      id: shas-backs-netanyahu
+      by: [shas]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      says: we'll only support Netanyahu
+      depth: vote
     note: letter of the three parties in February
     sources: [toi-renew-pledge]
-  - 2020-03-02: UTJ will vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    says: we'll only support Netanyahu
+  - date: 2020-03-02
+    commits:
+      id: utj-backs-netanyahu
+      by: [utj]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      says: we'll only support Netanyahu
+      depth: vote
     sources: [toi-renew-pledge]
-  - 2020-03-02: Yamina will vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    says: we'll only support Netanyahu
+  - date: 2020-03-02
+    commits:
+      id: yamina-backs-netanyahu
+      by: [yamina]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      says: we'll only support Netanyahu
+      depth: vote
     sources: [toi-renew-pledge]
-  - 2020-03-02: Likud will vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    basis: inferred
+  - date: 2020-03-02
+    commits:
+      id: likud-backs-netanyahu
+      by: [likud]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      basis: inferred
+      depth: vote
     note: its own leader
     # with hindsight: it asks for nobody else in the first turn until the end
     sources: [toi-renew-pledge, toi-offer]
     known_why: he leads the list
-  - 2020-03-02: Meretz will take no part in a government with Likud.
-    firmness: red line
-    basis: inferred
+  - date: 2020-03-02
+    commits: {id: meretz-never-with-likud, by: [meretz], never_with: [likud], firmness: red line, basis: inferred}
     confidence: low
     note: our reading of its campaign
     # with hindsight: our reading of its campaign, and of its part in every attempt at a government without him
     sources: [toi-2020-03-10]
-  - 2020-03-02: Benjamin Netanyahu is put forward by Likud, Shas, UTJ and Yamina for the vote on the government.
+  - date: 2020-03-02
+    nominates: {candidate: netanyahu, by: [likud, shas, utj, yamina], step: confidence}
     sources: [toi-renew-pledge]
-  - 2020-03-02: Benny Gantz is put forward by Blue and White for the vote on the government.
+  - date: 2020-03-02
+    nominates: {candidate: gantz, by: [blue_white], step: confidence}
     sources: [toi-2020-03-10]
-  - 2020-03-02: Blue and White will not vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    basis: reported
-    says: would not serve under a prime minister charged with corruption
+  - date: 2020-03-02
+    commits:
+      id: blue-white-refuses-netanyahu
+      by: [blue_white]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: would not serve under a prime minister charged with corruption
+      depth: vote
     known_why: the party's promise in three campaigns
     # with hindsight: given up on 26 March
     sources: [mia-2020-03-30, wjw-2020-04-14]
-  - 2020-03-02: Labor will not vote for Benjamin Netanyahu as prime minister.
-    id: labor-no-netanyahu
-    firmness: red line
-    basis: reported
-    says: would not sit under Netanyahu
+  - date: 2020-03-02
+    commits:
+      id: labor-no-netanyahu
+      by: [labor]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: would not sit under Netanyahu
+      depth: vote
     known_why: vowed in both campaigns before
     sources: [hamodia-2020-04-04]
-  - 2020-03-02: The Joint List will not vote for Benjamin Netanyahu as prime minister.
-    id: joint-list-no-unity
-    firmness: red line
-    basis: reported
-    says: its aim is to prevent Netanyahu from forming a government
+  - date: 2020-03-02
+    commits:
+      id: joint-list-no-unity
+      by: [joint_list]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: its aim is to prevent Netanyahu from forming a government
+      depth: vote
     sources: [maki-22039]
-  - 2020-03-02: The Joint List will take no part in a government with Yisrael Beytenu.
-    says: there is no chance we will back any government with Liberman
+  - date: 2020-03-02
+    commits:
+      id: joint-list-never-with-yb
+      by: [joint_list]
+      never_with: [yb]
+      says: there is no chance we will back any government with Liberman
     note: in February
     # with hindsight: given up when it recommends Gantz beside him
     sources: [jpost-2020-02-11]
-  - 2020-03-02: Yisrael Beytenu will not support a government that relies on the Joint List.
-    basis: reported
-    says: rules out any cooperation with Odeh
+  - date: 2020-03-02
+    commits:
+      id: yb-not-relying-on-joint-list
+      by: [yb]
+      not_relying_on: [joint_list]
+      basis: reported
+      says: rules out any cooperation with Odeh
     sources: [jpost-2020-02-11]
   - date: 2020-03-02
     id: netanyahu-dispute
@@ -102,31 +144,51 @@ events:
       about: Benjamin Netanyahu as prime minister
       says: Blue and White has promised not to serve under Benjamin Netanyahu, who is charged with corruption, while his bloc accepts nobody else
     sources: [toi-2020-03-03, win-gantz, mia-2020-03-30, wjw-2020-04-14, toi-renew-pledge]
-  - 2020-03-05: Yisrael Beytenu's refusal to rely on the Joint List ends.
+  - date: 2020-03-05
+    lifts: {id: yb-not-relying-on-joint-list}
     confidence: medium
     note: Liberman joins the effort for a law against Netanyahu, whose majority has the Joint List in it, and so a minority government gains ground
     sources: [jpost-2020-03-05]
-  - 2020-03-05: Yisrael Beytenu will not vote for Benjamin Netanyahu as prime minister.
-    basis: reported
-    says: form a government as soon as possible and send Netanyahu to retirement
+  - date: 2020-03-05
+    commits:
+      id: yb-refuses-netanyahu
+      by: [yb]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      basis: reported
+      says: form a government as soon as possible and send Netanyahu to retirement
+      depth: vote
     note: quoted from a meeting of his members
     sources: [jpost-2020-03-05]
   - date: 2020-03-09
     seats: {blue_white: -2, hendel_hauser: 2}
     note: they stay in Blue and White's group, and are counted apart because they go their own way
     sources: [jpost-2020-03-09, jewishpress-2020-03-08]
-  - 2020-03-09: Hendel and Hauser will not support a government that relies on the Joint List.
-    firmness: red line
-    says: no minority government backed by the Joint List
+  - date: 2020-03-09
+    commits:
+      id: hendel-hauser-not-relying-on-joint-list
+      by: [hendel_hauser]
+      not_relying_on: [joint_list]
+      firmness: red line
+      says: no minority government backed by the Joint List
     note: Yoaz Hendel and Zvi Hauser, two of the 33
     sources: [jpost-2020-03-09, jewishpress-2020-03-08, ynet-hendel]
-  - 2020-03-09: Hendel and Hauser will not vote for Benjamin Netanyahu as prime minister until 25 March 2020.
-    basis: inferred
+  - date: 2020-03-09
+    commits:
+      id: hendel-hauser-refuses-netanyahu
+      by: [hendel_hauser]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      until: 2020-03-25
+      basis: inferred
+      depth: vote
     note: the promise of Blue and White, on whose list they stood
     sources: [mia-2020-03-30]
-  - 2020-03-10: Gesher will not support a government that relies on the Joint List.
-    firmness: red line
-    says: such a government violates basic norms and values
+  - date: 2020-03-10
+    commits:
+      id: gesher-not-relying-on-joint-list
+      by: [gesher]
+      not_relying_on: [joint_list]
+      firmness: red line
+      says: such a government violates basic norms and values
     # with hindsight: she leaves the list and will recommend nobody, on the 13th, neither Gantz nor Netanyahu
     sources: [jpost-2020-03-10, toi-2020-03-10, hamodia-2020-03-13]
   - date: 2020-03-10
@@ -137,45 +199,83 @@ events:
       about: relying on the Joint List
       says: three members of Benny Gantz's own camp refuse a minority government backed by the mainly Arab Joint List
     sources: [jpost-2020-03-09, jewishpress-2020-03-08, jpost-2020-03-10, toi-2020-03-10]
-  - 2020-03-11: The Central Elections Committee published the results.
+  - date: 2020-03-11
+    act: {step: results}
     sources: [jpost-2020-03-11]
   - date: 2020-03-15
     incident: Benjamin Netanyahu proposed an emergency government under himself, and Benny Gantz put him off
     note: for six months, or for four years with himself first
     news: true
     sources: [toi-offer]
-  - 2020-03-15: The Joint List will now take no part in a government with Likud.
-    id: joint-list-no-unity
-    basis: stated
-    says: if they go to a unity government or an emergency government, we will oppose it
+  - date: 2020-03-15
+    changes:
+      id: joint-list-no-unity
+      never_with: [likud]
+      basis: stated
+      says: if they go to a unity government or an emergency government, we will oppose it
     note: Odeh to the President, while recommending Gantz; from outside only
     sources: [redglobe-2020-03, cnm-2020-03-15]
-  - 2020-03-15: The Joint List's refusal to govern with Yisrael Beytenu ends.
+  - date: 2020-03-15
+    lifts: {id: joint-list-never-with-yb}
     sources: [redglobe-2020-03, cnm-2020-03-15]
-  - 2020-03-15: Benny Gantz is put forward by Blue and White, Hendel and Hauser, the Joint List, Yisrael Beytenu, Labor and Meretz for the vote on the government.
+  - date: 2020-03-15
+    nominates: {candidate: gantz, by: [blue_white, hendel_hauser, joint_list, yb, labor, meretz], step: confidence}
     note: "recommendations to the President: 61 = Blue and White 33, Joint List 15, Yisrael Beytenu 7, Labor and Meretz 6; Netanyahu 58 = Likud 36, Shas 9, UTJ 7, Yamina 6; Gesher's one names nobody"
     sources: [chabad-2020-03, jpost-split, redglobe-2020-03]
-  - 2020-03-15: The Joint List will vote for Benny Gantz as prime minister until 25 March 2020.
-    basis: reported
+  - date: 2020-03-15
+    commits:
+      id: joint-list-backs-gantz
+      by: [joint_list]
+      backs: {candidate: [gantz], office: prime_minister}
+      until: 2020-03-25
+      basis: reported
+      depth: vote
     note: it recommends him to the President; how long this lasts is our reading
     # with hindsight: it recommends him to the President, like the three below; that this lasts until he turns to Likud is our reading
     sources: [chabad-2020-03, jpost-split]
-  - 2020-03-15: Yisrael Beytenu will vote for Benny Gantz as prime minister until 25 March 2020.
-    basis: reported
+  - date: 2020-03-15
+    commits:
+      id: yb-backs-gantz
+      by: [yb]
+      backs: {candidate: [gantz], office: prime_minister}
+      until: 2020-03-25
+      basis: reported
+      depth: vote
     sources: [chabad-2020-03, jpost-split]
-  - 2020-03-15: Labor will vote for Benny Gantz as prime minister until 25 March 2020.
-    basis: reported
+  - date: 2020-03-15
+    commits:
+      id: labor-backs-gantz
+      by: [labor]
+      backs: {candidate: [gantz], office: prime_minister}
+      until: 2020-03-25
+      basis: reported
+      depth: vote
     sources: [chabad-2020-03, jpost-split]
-  - 2020-03-15: Meretz will vote for Benny Gantz as prime minister until 25 March 2020.
-    basis: reported
+  - date: 2020-03-15
+    commits:
+      id: meretz-backs-gantz
+      by: [meretz]
+      backs: {candidate: [gantz], office: prime_minister}
+      until: 2020-03-25
+      basis: reported
+      depth: vote
     sources: [chabad-2020-03, jpost-split]
-  - 2020-03-15: Hendel and Hauser will vote for Benny Gantz as prime minister until 25 March 2020.
-    basis: reported
+  - date: 2020-03-15
+    commits:
+      id: hendel-hauser-backs-gantz
+      by: [hendel_hauser]
+      backs: {candidate: [gantz], office: prime_minister}
+      until: 2020-03-25
+      basis: reported
+      depth: vote
     note: they are among the 33 of Blue and White who recommend him
     sources: [chabad-2020-03, jpost-split]
-  - 2020-03-16: The president asked Benny Gantz to form a government.
-    of: blue_white
-    support: [blue_white, hendel_hauser, joint_list, yb, labor, meretz]
+  - date: 2020-03-16
+    act:
+      step: assignment
+      whom: gantz
+      of: blue_white
+      support: [blue_white, hendel_hauser, joint_list, yb, labor, meretz]
     sources: [lfi-2020-03, jpost-split]
   - date: 2020-03-16
     incident: the Knesset takes its oath; Edelstein acts until a Speaker is elected
@@ -186,9 +286,13 @@ events:
     known_why: before the High Court that Sunday
     news: true
     sources: [haaretz-2020-03-22, justice-2144-20]
-  - 2020-03-21: Yisrael Beytenu will now not vote for Benjamin Netanyahu as prime minister, unless Blue and White joins the government.
-    basis: stated
-    says: I will agree to Netanyahu as well if there is agreement between the two big parties
+  - date: 2020-03-21
+    changes:
+      id: yb-refuses-netanyahu
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      unless: {cabinet: [blue_white]}
+      basis: stated
+      says: I will agree to Netanyahu as well if there is agreement between the two big parties
     note: to Gantz first too; all others should remain outside
     sources: [toi-2020-03-21]
   - date: 2020-03-23
@@ -199,37 +303,70 @@ events:
     incident: Yuli Edelstein resigned as speaker rather than obey a court order to hold a vote on his successor
     news: true
     sources: [stiri-edelstein, jwire-edelstein, asiaa-2020-03-25]
-  - 2020-03-25: The election of a speaker is called for 26 March 2020.
+  - date: 2020-03-25
+    calls: {step: speaker, sitting: 2020-03-26}
     note: that night the Court has the eldest member lead the sitting
     sources: [inn-2020-03-25]
-  - 2020-03-25: Meir Cohen is put forward by Blue and White for the election of a speaker.
+  - date: 2020-03-25
+    nominates: {candidate: cohen, by: [blue_white], step: speaker}
     sources: [inn-2020-03-25]
-  - 2020-03-25: The Joint List will vote for Meir Cohen as speaker on 26 March 2020.
-    basis: inferred
+  - date: 2020-03-25
+    commits:
+      id: joint-list-backs-cohen
+      by: [joint_list]
+      backs: {candidate: [cohen], office: speaker}
+      sitting: 2020-03-26
+      basis: inferred
+      depth: vote
     confidence: medium
     note: "61 members have asked for the vote, and he is expected to win with all of them; likewise the three below"
     sources: [inn-2020-03-25, haaretz-2020-03-22]
-  - 2020-03-25: Yisrael Beytenu will vote for Meir Cohen as speaker on 26 March 2020.
-    basis: inferred
+  - date: 2020-03-25
+    commits:
+      id: yb-backs-cohen
+      by: [yb]
+      backs: {candidate: [cohen], office: speaker}
+      sitting: 2020-03-26
+      basis: inferred
+      depth: vote
     confidence: medium
     sources: [inn-2020-03-25, haaretz-2020-03-22]
-  - 2020-03-25: Labor will vote for Meir Cohen as speaker on 26 March 2020.
-    basis: inferred
+  - date: 2020-03-25
+    commits:
+      id: labor-backs-cohen
+      by: [labor]
+      backs: {candidate: [cohen], office: speaker}
+      sitting: 2020-03-26
+      basis: inferred
+      depth: vote
     confidence: medium
     sources: [inn-2020-03-25, haaretz-2020-03-22]
-  - 2020-03-25: Meretz will vote for Meir Cohen as speaker on 26 March 2020.
-    basis: inferred
+  - date: 2020-03-25
+    commits:
+      id: meretz-backs-cohen
+      by: [meretz]
+      backs: {candidate: [cohen], office: speaker}
+      sitting: 2020-03-26
+      basis: inferred
+      depth: vote
     confidence: medium
     sources: [inn-2020-03-25, haaretz-2020-03-22]
-  - 2020-03-26: Meir Cohen no longer stands.
-    by: blue_white
+  - date: 2020-03-26
+    withdraws: {candidate: cohen, step: speaker, by: blue_white}
     note: until a few hours before he was widely thought to be the next Speaker; Gantz stands himself
     sources: [toi-cohen]
-  - 2020-03-26: Israel's parliament elected Benny Gantz speaker (74 in favour, 18 against).
-    against: {used: 18, why: a reporter in the hall and two agencies, others: [{value: 11, sources: [infosurhoy-2020-03-29]}]}
+  - date: 2020-03-26
+    ballot:
+      step: speaker
+      candidate: gantz
+      elected: gantz
+      in_favour: 74
+      against: {used: 18, why: a reporter in the hall and two agencies, others: [{value: 11, sources: [infosurhoy-2020-03-29]}]}
+      outcome: passed
     note: with the votes of the right; the sitting is led by the eldest member, whom the Court had put in Edelstein's place
     sources: [toi-2020-03-26, hawar-2020-03, infosurhoy-2020-03-29, oknesset-2020-03-26]
-  - 2020-03-26: Blue and White's refusal of Benjamin Netanyahu as prime minister ends.
+  - date: 2020-03-26
+    lifts: {id: blue-white-refuses-netanyahu}
     note: for Gantz and those who stay with him; Lapid and Ya'alon leave him that day
     sources: [hineni-2020-03, protothema-2020-03]
   - date: 2020-03-26
@@ -254,13 +391,21 @@ events:
     seats: {blue_white: -16, hendel_hauser: -2, yesh_atid: 16, derech_eretz: 2}
     note: one member each way between Gantz's and Lapid's lists leaves the numbers as they were
     sources: [toi-breakup, jpost-four-parties]
-  - 2020-03-29: Derech Eretz will not support a government that relies on the Joint List.
-    firmness: red line
-    says: no minority government backed by the Joint List
+  - date: 2020-03-29
+    commits:
+      id: derech-eretz-not-relying-on-joint-list
+      by: [derech_eretz]
+      not_relying_on: [joint_list]
+      firmness: red line
+      says: no minority government backed by the Joint List
     sources: [jpost-four-parties]
-  - 2020-03-29: Yesh Atid-Telem will take no part in a government with Likud.
-    firmness: red line
-    says: from the opposition, we will fight
+  - date: 2020-03-29
+    commits:
+      id: yesh-atid-never-with-likud
+      by: [yesh_atid]
+      never_with: [likud]
+      firmness: red line
+      says: from the opposition, we will fight
     sources: [inn-2020-03-29, mia-2020-03-30]
     known_why: the two parties' statement of that day
   - date: 2020-04-02
@@ -273,7 +418,8 @@ events:
     observed: true
     confidence: medium
     sources: [hamodia-2020-04-02]
-  - 2020-04-04: Labor's refusal of Benjamin Netanyahu as prime minister ends.
+  - date: 2020-04-04
+    lifts: {id: labor-no-netanyahu}
     note: Peretz ends the list with Meretz so as to join; Michaeli says that she stays in opposition
     sources: [hamodia-2020-04-04]
   - date: 2020-04-06
@@ -292,43 +438,68 @@ events:
     note: Gesher asks that Netanyahu be charged
     news: true
     sources: [jewishpress-2020-04-12, jpost-2020-04-12]
-  - 2020-04-12: Gesher's refusal to rely on the Joint List ends.
+  - date: 2020-04-12
+    lifts: {id: gesher-not-relying-on-joint-list}
     note: she is back with the right
     sources: [jpost-2020-04-12]
-  - 2020-04-12: Gesher will vote for Benjamin Netanyahu as prime minister.
-    says: the prime minister should be given the mandate
+  - date: 2020-04-12
+    commits:
+      id: gesher-backs-netanyahu
+      by: [gesher]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      says: the prime minister should be given the mandate
+      depth: vote
     sources: [jpost-2020-04-12]
-  - 2020-04-13: The mandate is extended until 15 April 2020.
+  - date: 2020-04-13
+    act: {step: assignment, until: 2020-04-15, outcome: extended}
     note: two days, at the request of both, minutes before the end
     sources: [wjw-2020-04-14, inn-2020-04-14]
-  - 2020-04-16: The choice of somebody to form a government is passed over.
+  - date: 2020-04-16
+    act: {step: assignment, outcome: skipped}
     note: no second member is charged
     sources: [jpost-2020-04-16, inn-2020-04-16]
-  - 2020-04-16: The president handed the search for a prime minister to parliament.
+  - date: 2020-04-16
+    act: {step: notice}
     note: to Gantz, as Speaker
     sources: [jpost-2020-04-16, inn-2020-04-16]
-  - 2020-04-16: Benjamin Netanyahu is put forward by Likud, Shas, UTJ and Gesher for parliament's choice of somebody to form a government.
+  - date: 2020-04-16
+    nominates: {candidate: netanyahu, by: [likud, shas, utj, gesher], step: signatures}
     sources: [inn-2020-04-16, jpost-2020-04-12]
-  - 2020-04-16: Benjamin Netanyahu is put forward by Likud, Shas, UTJ and Gesher for the last-chance vote on a government.
+  - date: 2020-04-16
+    nominates: {candidate: netanyahu, by: [likud, shas, utj, gesher], step: confidence_on_request}
     sources: [inn-2020-04-16, jpost-2020-04-12]
-  - 2020-04-16: Benny Gantz is put forward by Blue and White for parliament's choice of somebody to form a government.
+  - date: 2020-04-16
+    nominates: {candidate: gantz, by: [blue_white], step: signatures}
     sources: [jpost-2020-04-16]
-  - 2020-04-16: Benny Gantz is put forward by Blue and White for the last-chance vote on a government.
+  - date: 2020-04-16
+    nominates: {candidate: gantz, by: [blue_white], step: confidence_on_request}
     sources: [jpost-2020-04-16]
-  - 2020-04-20: Likud and Blue and White sign a deal to govern under Benjamin Netanyahu.
+  - date: 2020-04-20
+    agreement: {parties: [likud, blue_white], under: netanyahu}
     note: the emergency agreement; Netanyahu first for eighteen months, then Gantz
     known_why: announced and signed that evening
     sources: [nvk-2020-04-21, globes-2020-05-07]
-  - 2020-04-20: Derech Eretz will vote for Benjamin Netanyahu as prime minister.
-    basis: inferred
+  - date: 2020-04-20
+    commits:
+      id: derech-eretz-backs-netanyahu
+      by: [derech_eretz]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: one faction with Blue and White, and matchmakers of the agreement
     sources: [jpost-matchmakers, jpost-four-parties]
   - date: 2020-04-20
     settles: judges-dispute
     sources: [nvk-2020-04-21, globes-2020-05-07]
-  - 2020-04-26: Labor will vote for Benjamin Netanyahu as prime minister (1 of its members excepted).
-    basis: inferred
-    says: set to join, without Michaeli
+  - date: 2020-04-26
+    commits:
+      id: labor-backs-netanyahu
+      by: [labor]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      except: 1
+      basis: inferred
+      says: set to join, without Michaeli
+      depth: vote
     confidence: medium
     note: the day of the party's vote is not in the sources here; announced on 4 April
     # with hindsight: signed by 7 May
@@ -355,59 +526,92 @@ events:
     incident: the Knesset passed the laws for a rotating premiership by 72 votes to 36
     news: true
     sources: [haaretz-2020-05-07, hamodia-2020-05-07]
-  - 2020-05-07: Israel's parliament chose Benjamin Netanyahu to form a government (Benjamin Netanyahu 72).
+  - date: 2020-05-07
+    ballot: {step: signatures, elected: netanyahu, votes: {netanyahu: 72}, outcome: passed}
     note: "Likud 36, Blue and White 15, Shas 9, UTJ 7, Labor 2, Derech Eretz 2, Gesher 1 (our split); Yamina did not sign"
     sources: [haaretz-2020-05-07, globes-2020-05-07, tellerreport-2020-05-07]
-  - 2020-05-07: The president asked Benjamin Netanyahu to form a government.
-    of: likud
+  - date: 2020-05-07
+    act: {step: charge_on_request, whom: netanyahu, of: likud}
     sources: [haaretz-tasked, tellerreport-2020-05-07]
-  - 2020-05-07: Yamina's support for Benjamin Netanyahu as prime minister ends.
+  - date: 2020-05-07
+    lifts: {id: yamina-backs-netanyahu}
     note: Yamina does not sign; Bennett wants to know what the government would do and what weight he would have
     sources: [globes-2020-05-07]
-  - 2020-05-11: The last-chance vote on a government is called for 14 May 2020, with Benjamin Netanyahu as the candidate.
+  - date: 2020-05-11
+    calls: {step: confidence_on_request, sitting: 2020-05-14, candidate: netanyahu}
     sources: [urdupoint-2020-05-11]
   - date: 2020-05-12
     incident: Gantz resigns as Speaker so as to become a minister
     sources: [jpost-2020-05-12, haaretz-gantz-resigns, inn-2020-05-14]
-  - 2020-05-13: The nominee formed a government; cabinet of Likud, Blue and White, Shas, UTJ, Labor, Derech Eretz and Gesher.
-    whom: netanyahu
-    of: likud
+  - date: 2020-05-13
+    act:
+      step: formed_on_request
+      cabinet: [likud, blue_white, shas, utj, labor, derech_eretz, gesher]
+      whom: netanyahu
+      of: likud
     sources: [sputnik-2020-05-13]
-  - 2020-05-14: Yamina will stay in opposition and vote against the government.
-    says: our eight years in the Netanyahu government are over today
+  - date: 2020-05-14
+    commits:
+      id: yamina-opposition-against
+      by: [yamina]
+      opposition: against
+      says: our eight years in the Netanyahu government are over today
     sources: [win-peretz]
-  - 2020-05-14: 1 seat goes from Yamina to Jewish Home.
+  - date: 2020-05-14
+    seats: {yamina: -1, jewish_home: 1}
     note: Rafi Peretz leaves Yamina, which goes into opposition, for a ministry
     sources: [toi-peretz, inn-peretz]
-  - 2020-05-14: Jewish Home will vote for Benjamin Netanyahu as prime minister.
-    basis: inferred
+  - date: 2020-05-14
+    commits:
+      id: jewish-home-backs-netanyahu
+      by: [jewish_home]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: agreement with Likud, final in the night to Friday
     sources: [toi-peretz, toi-peretz-deal]
-  - 2020-05-14: The speaker announced the government.
+  - date: 2020-05-14
+    act: {step: announced_on_request}
     confidence: low
     note: no report of the announcement itself found; the sitting had been called for this day
     sources: [urdupoint-2020-05-11, inn-2020-05-14]
-  - 2020-05-14: The last-chance vote on a government on 14 May 2020 is called off.
+  - date: 2020-05-14
+    calls: {step: confidence_on_request, sitting: 2020-05-14, cancels: true}
     note: members of Likud are unhappy with their offices
     sources: [inn-2020-05-14, israele-2020-05-15]
-  - 2020-05-14: The last-chance vote on a government is called for 17 May 2020, with Benjamin Netanyahu as the candidate.
+  - date: 2020-05-14
+    calls: {step: confidence_on_request, sitting: 2020-05-17, candidate: netanyahu}
     sources: [inn-2020-05-14]
   - date: 2020-05-14
     incident: Gantz takes back his resignation as Speaker
     sources: [jpost-2020-05-12, haaretz-gantz-resigns]
-  - 2020-05-17: The office of Speaker of the Knesset falls vacant.
+  - date: 2020-05-17
+    office: {speaker: vacant}
     confidence: medium
     note: Gantz leaves the chair for the government
     sources: [newsam-2020-05-17, haaretz-gantz-resigns]
-  - 2020-05-17: Israel's parliament elected Yariv Levin speaker (73 in favour).
-    against: {used: null, why: no figure found}
+  - date: 2020-05-17
+    ballot:
+      step: speaker
+      candidate: levin
+      elected: levin
+      in_favour: 73
+      outcome: passed
+      against: {used: null, why: no figure found}
     confidence: medium
     sources: [affari-2020-05, explica-2020-05-17]
-  - 2020-05-17: Israel's parliament confirmed the government of Benjamin Netanyahu (73 in favour, 46 against).
-    in_favour: {used: 73, why: four agencies and papers; 76 and 46 are more than the house has, others: [{value: 76, sources: [explica-2020-05-17, affari-2020-05]}]}
+  - date: 2020-05-17
+    ballot:
+      step: confidence_on_request
+      candidate: netanyahu
+      elected: netanyahu
+      in_favour: {used: 73, why: four agencies and papers; 76 and 46 are more than the house has, others: [{value: 76, sources: [explica-2020-05-17, affari-2020-05]}]}
+      against: 46
+      outcome: passed
     note: "73 is the 72 of the signatures and Rafi Peretz, who left Yamina for a ministry; Labor's Michaeli voted against (our sum)"
     sources: [newsam-2020-05-17, haaretz-2020-05-17, ynet-2020-05-17, urdupoint-2020-05-17]
-  - 2020-05-17: The office of Alternate Prime Minister goes to Benny Gantz.
+  - date: 2020-05-17
+    office: {alternate_prime_minister: gantz}
     sources: [urdupoint-2020-05-17, haaretz-2020-05-17]
 sources:
   maki-22039: {title: "The aim of the Joint List in the election", publisher: Communist Party of Israel, url: "http://maki.org.il/en/?p=22039"}

@@ -34,87 +34,163 @@ people:
   margi: {name: Yaakov Margi, pronoun: he, party: shas}
 holders: {speaker: levin}
 events:
-  - 2021-03-23: Yamina will not vote for Yair Lapid as prime minister.
-    firmness: red line
-    says: won't allow Lapid to be prime minister, rotation included
+  - date: 2021-03-23
+    commits:
+      id: yamina-refuses-lapid
+      by: [yamina]
+      refuses: {candidate: [lapid], office: prime_minister}
+      firmness: red line
+      says: won't allow Lapid to be prime minister, rotation included
+      depth: vote
     note: signed on television two days before the vote
     # with hindsight: in June he agrees to a rotation in which Lapid comes second
     sources: [toi-2021-03-21, inn-2021-03-22]
-  - 2021-03-23: Yamina will not support a government that relies on Ra'am.
-    says: no government based on the support of Abbas
+  - date: 2021-03-23
+    commits:
+      id: yamina-not-relying-on-raam
+      by: [yamina]
+      not_relying_on: [raam]
+      says: no government based on the support of Abbas
     sources: [toi-2021-03-21, inn-2021-03-22]
-  - 2021-03-23: Likud will take no part in a government with Yesh Atid.
-    says: a right-wing government, definitely without Lapid in it
+  - date: 2021-03-23
+    commits:
+      id: likud-never-with-yesh-atid
+      by: [likud]
+      never_with: [yesh_atid]
+      says: a right-wing government, definitely without Lapid in it
     note: said on 15 March, in the campaign
     sources: [inn-2021-03-15]
-  - 2021-03-23: Likud will vote for Benjamin Netanyahu as prime minister.
-    basis: inferred
+  - date: 2021-03-23
+    commits:
+      id: likud-backs-netanyahu
+      by: [likud]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader
     # with hindsight: until he offers others the first turn
     sources: [inn-2021-03-15]
-  - 2021-03-23: Yair Lapid is put forward by Yesh Atid for the vote on the government.
+  - date: 2021-03-23
+    nominates: {candidate: lapid, by: [yesh_atid], step: confidence}
     note: Meretz and Labor say before the election that they will recommend him
     sources: [toi-2021-03-16]
-  - 2021-03-23: Yesh Atid will take no part in a government with Likud, unless somebody other than Netanyahu leads it.
-    firmness: red line
-    basis: reported
-    says: no coalition with Netanyahu
+  - date: 2021-03-23
+    commits:
+      id: yesh-atid-never-with-likud
+      by: [yesh_atid]
+      never_with: [likud]
+      unless: somebody other than Netanyahu leads it
+      firmness: red line
+      basis: reported
+      says: no coalition with Netanyahu
     known_why: ruled out in the campaign
     sources: [aijac-2021-04-07]
-  - 2021-03-23: Blue and White will take no part in a government with Likud, unless somebody other than Netanyahu leads it.
-    basis: reported
-    says: not in a government led by Netanyahu, open to all else
+  - date: 2021-03-23
+    commits:
+      id: blue-white-never-with-likud
+      by: [blue_white]
+      never_with: [likud]
+      unless: somebody other than Netanyahu leads it
+      basis: reported
+      says: not in a government led by Netanyahu, open to all else
     known_why: ruled out in the campaign
     sources: [aijac-2021-04-07]
-  - 2021-03-23: Labor will take no part in a government with Likud or Religious Zionism.
-    id: labor-no-netanyahu
-    basis: reported
-    says: no government with Netanyahu, Likud or Religious Zionism
+  - date: 2021-03-23
+    commits:
+      id: labor-no-netanyahu
+      by: [labor]
+      never_with: [likud, rzp]
+      basis: reported
+      says: no government with Netanyahu, Likud or Religious Zionism
     known_why: ruled out in the campaign
     sources: [aijac-2021-04-07]
-  - 2021-03-23: Meretz will take no part in a government with Likud or Religious Zionism.
-    basis: reported
-    says: no government with Netanyahu, Likud or Religious Zionism
+  - date: 2021-03-23
+    commits:
+      id: meretz-never-with-likud
+      by: [meretz]
+      never_with: [likud, rzp]
+      basis: reported
+      says: no government with Netanyahu, Likud or Religious Zionism
     known_why: ruled out in the campaign
     sources: [aijac-2021-04-07]
-  - 2021-03-23: The Joint List will take no part in a government with Likud or Religious Zionism.
-    basis: reported
-    says: no support for a government led by Netanyahu or Likud
+  - date: 2021-03-23
+    commits:
+      id: joint-list-never-with-likud
+      by: [joint_list]
+      never_with: [likud, rzp]
+      basis: reported
+      says: no support for a government led by Netanyahu or Likud
     known_why: ruled out in the campaign
     sources: [aijac-2021-04-07]
-  - 2021-03-23: Yisrael Beytenu will take no part in a government with Likud, unless somebody other than Netanyahu leads it.
-    firmness: red line
-    basis: reported
-    says: no government with Netanyahu
+  - date: 2021-03-23
+    commits:
+      id: yb-never-with-likud
+      by: [yb]
+      never_with: [likud]
+      unless: somebody other than Netanyahu leads it
+      firmness: red line
+      basis: reported
+      says: no government with Netanyahu
     known_why: ruled out in the campaign
     sources: [aijac-2021-04-07]
-  - 2021-03-23: New Hope will take no part in a government with Likud, unless somebody other than Netanyahu leads it.
-    firmness: red line
-    basis: reported
-    says: prevents Netanyahu from being prime minister again
+  - date: 2021-03-23
+    commits:
+      id: new-hope-never-with-likud
+      by: [new_hope]
+      never_with: [likud]
+      unless: somebody other than Netanyahu leads it
+      firmness: red line
+      basis: reported
+      says: prevents Netanyahu from being prime minister again
     known_why: the pledge on which he founded the party
     sources: [jewishnews-2021-04-07]
-  - 2021-03-23: Shas will not vote for Yair Lapid as prime minister.
-    firmness: red line
-    says: joins no government led by another party than Likud
+  - date: 2021-03-23
+    commits:
+      id: shas-refuses-lapid
+      by: [shas]
+      refuses: {candidate: [lapid], office: prime_minister}
+      firmness: red line
+      says: joins no government led by another party than Likud
+      depth: vote
     note: a pledge signed on 23 February
     sources: [toi-2021-02-23, hamodia-2021-02-23]
-  - 2021-03-23: UTJ will not vote for Yair Lapid as prime minister.
-    firmness: red line
-    says: joins no government led by another party than Likud
+  - date: 2021-03-23
+    commits:
+      id: utj-refuses-lapid
+      by: [utj]
+      refuses: {candidate: [lapid], office: prime_minister}
+      firmness: red line
+      says: joins no government led by another party than Likud
+      depth: vote
     note: a pledge signed on 23 February
     sources: [toi-2021-02-23, hamodia-2021-02-23]
-  - 2021-03-23: Shas will vote for Benjamin Netanyahu as prime minister until 4 May 2021.
+  - date: 2021-03-23
+    commits:
+      id: shas-backs-netanyahu
+      by: [shas]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      until: 2021-05-04
+      depth: vote
     note: the pledge of 23 February; how long it lasts is our reading
     # with hindsight: the pledge of 23 February; that it lasts as long as his mandate is our reading
     sources: [toi-2021-02-23, hamodia-2021-02-23]
-  - 2021-03-23: UTJ will vote for Benjamin Netanyahu as prime minister until 4 May 2021.
+  - date: 2021-03-23
+    commits:
+      id: utj-backs-netanyahu
+      by: [utj]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      until: 2021-05-04
+      depth: vote
     note: the pledge of 23 February; how long it lasts is our reading
     # with hindsight: the pledge of 23 February; that it lasts as long as his mandate is our reading
     sources: [toi-2021-02-23, hamodia-2021-02-23]
-  - 2021-03-25: Religious Zionism will not support a government that relies on Ra'am or the Joint List.
-    firmness: red line
-    says: not from inside, not from outside, not by abstaining
+  - date: 2021-03-25
+    commits:
+      id: rzp-not-relying-on-raam
+      by: [rzp]
+      not_relying_on: [raam, joint_list]
+      firmness: red line
+      says: not from inside, not from outside, not by abstaining
     note: said of Ra'am; that the Joint List is meant too is plain from his words on it
     # with hindsight: said of Ra'am, and on 2 April of Ra'am "or other terror supporters"; that the Joint List is meant is plain from his words on it
     sources: [jpost-2021-03-25, toi-2021-04-02]
@@ -126,46 +202,78 @@ events:
       about: relying on the Arab party Ra'am
       says: Benjamin Netanyahu needs the Arab party Ra'am for a majority, and his far-right ally Religious Zionism refuses to rely on it
     sources: [jpost-2021-03-25, toi-2021-04-02, allisrael-2021-05-03, ywn-2021-05-03]
-  - 2021-03-30: Religious Zionism will vote for Benjamin Netanyahu as prime minister until 4 May 2021.
-    says: supports Netanyahu to form and lead the next government
+  - date: 2021-03-30
+    commits:
+      id: rzp-backs-netanyahu
+      by: [rzp]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      until: 2021-05-04
+      says: supports Netanyahu to form and lead the next government
+      depth: vote
     note: how long it lasts is our reading
     # with hindsight: that it lasts as long as his mandate is our reading
     sources: [toi-smotrich-backs, toi-2021-04-05]
-  - 2021-03-31: The Central Elections Committee published the results.
+  - date: 2021-03-31
+    act: {step: results}
     sources: [cfoi-2021-04-01]
-  - 2021-03-31: New Hope will now take no part in a government with Likud, unless somebody other than Netanyahu leads it.
-    basis: stated
-    says: I will not join, nor will I support a government led by Netanyahu
+  - date: 2021-03-31
+    changes:
+      id: new-hope-never-with-likud
+      never_with: [likud]
+      unless: somebody other than Netanyahu leads it
+      basis: stated
+      says: I will not join, nor will I support a government led by Netanyahu
     note: a rotation with him was ruled out in January; another Likud leader would be welcome, so what is written as Likud means Netanyahu
     # with hindsight: a rotation with him is ruled out too, in January and against rumours on 18 and 24 May; another Likud leader would be welcome, so what is written as Likud means Netanyahu
     sources: [jpost-2021-03-31, jpost-2021-04-19, jpost-2021-05-18, toi-saar-rotation]
-  - 2021-04-02: Ra'am will not vote against Benjamin Netanyahu, Yair Lapid or Naftali Bennett (preference).
-    basis: reported
-    says: willing to work with either side
+  - date: 2021-04-02
+    commits:
+      id: raam-tolerates-netanyahu
+      by: [raam]
+      tolerates: {candidate: [netanyahu, lapid, bennett]}
+      firmness: preference
+      basis: reported
+      says: willing to work with either side
     confidence: medium
     note: Abbas courts both
     # with hindsight: on 5 May he writes to the President that he will cooperate with whoever has most recommendations
     sources: [toi-2021-04-02, globes-2021-05-05]
-  - 2021-04-05: Benjamin Netanyahu is put forward by Likud, Shas, UTJ and Religious Zionism for the vote on the government.
+  - date: 2021-04-05
+    nominates: {candidate: netanyahu, by: [likud, shas, utj, rzp], step: confidence}
     note: "recommendations to the President: 52 = Likud 30, Shas 9, UTJ 7, Religious Zionism 6"
     sources: [toi-2021-04-05]
-  - 2021-04-05: Yair Lapid is put forward by Yesh Atid, Blue and White, Yisrael Beytenu, Labor and Meretz for the vote on the government.
+  - date: 2021-04-05
+    nominates: {candidate: lapid, by: [yesh_atid, blue_white, yb, labor, meretz], step: confidence}
     note: "recommendations: 45 = Yesh Atid 17, Blue and White 8, Yisrael Beytenu 7, Labor 7, Meretz 6; New Hope, the Joint List and Ra'am (16) name nobody"
     sources: [toi-2021-04-05]
-  - 2021-04-05: Naftali Bennett is put forward by Yamina for the vote on the government.
+  - date: 2021-04-05
+    nominates: {candidate: bennett, by: [yamina], step: confidence}
     note: its own seven recommend him
     sources: [toi-2021-04-05, ywn-2021-04-06]
-  - 2021-04-05: Yesh Atid will vote for Yair Lapid or Naftali Bennett as prime minister.
-    says: offers Bennett the first turn of a rotation
+  - date: 2021-04-05
+    commits:
+      id: yesh-atid-backs-lapid
+      by: [yesh_atid]
+      backs: {candidate: [lapid, bennett], office: prime_minister}
+      says: offers Bennett the first turn of a rotation
+      depth: vote
     known_why: Lapid said it in public that evening
     sources: [ywn-2021-04-06]
-  - 2021-04-05: Shas will take part in a government only with Likud.
-    firmness: red line
-    says: no way in the world without the Likud
+  - date: 2021-04-05
+    commits:
+      id: shas-only-with-likud
+      by: [shas]
+      only_with: [likud]
+      firmness: red line
+      says: no way in the world without the Likud
     sources: [inn-2021-04-05]
-  - 2021-04-05: UTJ will take part in a government only with Likud.
-    basis: reported
-    says: will not join such a government either
+  - date: 2021-04-05
+    commits:
+      id: utj-only-with-likud
+      by: [utj]
+      only_with: [likud]
+      basis: reported
+      says: will not join such a government either
     confidence: medium
     note: said by Deri of UTJ; a table of pledges has it as a strong preference for Netanyahu that excludes nothing
     # with hindsight: on 6 May UTJ itself prefers opposition to a government under Bennett
@@ -173,98 +281,168 @@ events:
   - date: 2021-04-06
     incident: "the new Knesset takes its oath; Levin, Speaker of the old one, goes on until one is elected"
     sources: [albawaba-2021-04-06, toi-2021-06-06]
-  - 2021-04-06: The president asked Benjamin Netanyahu to form a government.
-    of: likud
-    support: [likud, shas, utj, rzp]
+  - date: 2021-04-06
+    act: {step: assignment, whom: netanyahu, of: likud, support: [likud, shas, utj, rzp]}
     note: Rivlin says that nobody has a chance of the Knesset's confidence, and that he would hand it to the Knesset if the law let him
     sources: [globes-2021-04-06, albawaba-2021-04-06]
-  - 2021-04-07: Yisrael Beytenu will sit in no cabinet with Ra'am or the Joint List.
-    basis: reported
-    says: no government with Arab parties
+  - date: 2021-04-07
+    commits:
+      id: yb-never-with-raam
+      by: [yb]
+      never_with: [raam, joint_list]
+      cabinet_only: true
+      basis: reported
+      says: no government with Arab parties
     confidence: medium
     note: read as no common cabinet
     # with hindsight: in June it signs beside Ra'am, which takes no ministry
     sources: [aijac-2021-04-07]
-  - 2021-04-07: Yamina will not support a government that relies on the Joint List.
-    basis: reported
-    says: not a government that depends on anti-Zionist parties
+  - date: 2021-04-07
+    commits:
+      id: yamina-not-relying-on-joint-list
+      by: [yamina]
+      not_relying_on: [joint_list]
+      basis: reported
+      says: not a government that depends on anti-Zionist parties
     note: the same table; the pledge of March named Ra'am alone
     sources: [aijac-2021-04-07]
-  - 2021-04-07: Likud will take no part in a government with the Joint List.
-    basis: reported
-    says: no coalition with the Joint List
+  - date: 2021-04-07
+    commits:
+      id: likud-never-with-joint-list
+      by: [likud]
+      never_with: [joint_list]
+      basis: reported
+      says: no coalition with the Joint List
     sources: [aijac-2021-04-07]
-  - 2021-04-07: Religious Zionism will take no part in a government with Meretz or the Joint List.
-    basis: reported
-    says: no government with Meretz or the Joint List
+  - date: 2021-04-07
+    commits:
+      id: rzp-never-with-meretz
+      by: [rzp]
+      never_with: [meretz, joint_list]
+      basis: reported
+      says: no government with Meretz or the Joint List
     sources: [aijac-2021-04-07]
   - date: 2021-04-21
     statement: Bennett calls on Netanyahu to form a government of the right and says that Yamina works for one of national unity if he fails
     sources: [ynet-2021-04-21]
-  - 2021-05-03: Yamina's refusal to rely on Ra'am ends.
+  - date: 2021-05-03
+    lifts: {id: yamina-not-relying-on-raam}
     confidence: medium
     note: Bennett blames Netanyahu's failure on Religious Zionism's refusal of Ra'am, so that Yamina's own is no longer in the way
     sources: [allisrael-2021-05-03, ywn-2021-05-03]
-  - 2021-05-03: Naftali Bennett is put forward by Likud for the vote on the government.
+  - date: 2021-05-03
+    nominates: {candidate: bennett, by: [likud], step: confidence}
     note: Netanyahu offers him the first year of a rotation; Bennett answers that he asked for a government, and that there is none
     sources: [matzav-2021-05-03, ywn-2021-05-03]
-  - 2021-05-03: Likud's support for Benjamin Netanyahu as prime minister ends.
+  - date: 2021-05-03
+    lifts: {id: likud-backs-netanyahu}
     sources: [matzav-2021-05-03, ywn-2021-05-03]
-  - 2021-05-03: Likud will support no government that it is not in.
-    basis: inferred
-    says: would let Bennett serve first in a rotation
+  - date: 2021-05-03
+    commits:
+      id: likud-only-with-likud
+      by: [likud]
+      only_with: [likud]
+      basis: inferred
+      says: would let Bennett serve first in a rotation
     confidence: medium
     note: that it also helps no government from outside is our reading, never said because never asked
     sources: [matzav-2021-05-03, ywn-2021-05-03]
-  - 2021-05-04: The mandate is returned.
+  - date: 2021-05-04
+    act:
+      step: assignment
+      outcome: returned
+      result: failed
+      why: Religious Zionism refused a government that relied on the Arab party Ra'am
     note: minutes before midnight; he did not ask for the fourteen days more
-    result: failed
-    why: Religious Zionism refused a government that relied on the Arab party Ra'am
     sources: [toi-2021-05-04, algemeiner-2021-05-04, allisrael-2021-05-03, ywn-2021-05-03]
   - date: 2021-05-04
     settles: raam-dispute
     note: Netanyahu has returned the mandate
     sources: [toi-2021-05-04, algemeiner-2021-05-04]
-  - 2021-05-05: Yair Lapid is put forward by New Hope and the Joint List for the vote on the government.
+  - date: 2021-05-05
+    nominates: {candidate: lapid, by: [new_hope, joint_list], step: confidence}
     note: "56 recommend him: the 45 of April, New Hope's 6 and 5 of the Joint List's 6 (Balad's member does not)"
     sources: [globes-2021-05-05]
-  - 2021-05-05: Blue and White will vote for Yair Lapid or Naftali Bennett as prime minister.
-    basis: reported
+  - date: 2021-05-05
+    commits:
+      id: blue-white-backs-lapid
+      by: [blue_white]
+      backs: {candidate: [lapid, bennett], office: prime_minister}
+      basis: reported
+      depth: vote
     note: "it recommends Lapid, like the four below; that this covers the rotation that he has offered Bennett is our reading"
     sources: [globes-2021-05-05, ywn-2021-04-06]
-  - 2021-05-05: Yisrael Beytenu will vote for Yair Lapid or Naftali Bennett as prime minister.
-    basis: reported
+  - date: 2021-05-05
+    commits:
+      id: yb-backs-lapid
+      by: [yb]
+      backs: {candidate: [lapid, bennett], office: prime_minister}
+      basis: reported
+      depth: vote
     sources: [globes-2021-05-05, ywn-2021-04-06]
-  - 2021-05-05: Labor will vote for Yair Lapid or Naftali Bennett as prime minister.
-    basis: reported
+  - date: 2021-05-05
+    commits:
+      id: labor-backs-lapid
+      by: [labor]
+      backs: {candidate: [lapid, bennett], office: prime_minister}
+      basis: reported
+      depth: vote
     sources: [globes-2021-05-05, ywn-2021-04-06]
-  - 2021-05-05: Meretz will vote for Yair Lapid or Naftali Bennett as prime minister.
-    basis: reported
+  - date: 2021-05-05
+    commits:
+      id: meretz-backs-lapid
+      by: [meretz]
+      backs: {candidate: [lapid, bennett], office: prime_minister}
+      basis: reported
+      depth: vote
     sources: [globes-2021-05-05, ywn-2021-04-06]
-  - 2021-05-05: New Hope will vote for Yair Lapid or Naftali Bennett as prime minister.
-    basis: reported
+  - date: 2021-05-05
+    commits:
+      id: new-hope-backs-lapid
+      by: [new_hope]
+      backs: {candidate: [lapid, bennett], office: prime_minister}
+      basis: reported
+      depth: vote
     sources: [globes-2021-05-05, ywn-2021-04-06]
-  - 2021-05-05: The Joint List will vote for Yair Lapid as prime minister until 29 May 2021 (1 of its members excepted).
-    basis: reported
+  - date: 2021-05-05
+    commits:
+      id: joint-list-backs-lapid
+      by: [joint_list]
+      backs: {candidate: [lapid], office: prime_minister}
+      until: 2021-05-29
+      except: 1
+      basis: reported
+      depth: vote
     note: five of its six recommend him; how long this lasts is our reading
     # with hindsight: five of its six recommend him; that this lasts until Bennett takes the lead is our reading
     sources: [globes-2021-05-05]
-  - 2021-05-05: The president asked Yair Lapid to form a government.
-    of: yesh_atid
-    support: [yesh_atid, blue_white, yb, labor, meretz, new_hope, joint_list]
+  - date: 2021-05-05
+    act:
+      step: assignment
+      whom: lapid
+      of: yesh_atid
+      support: [yesh_atid, blue_white, yb, labor, meretz, new_hope, joint_list]
     note: he may lead the government or be alternate prime minister; Bennett's seven still name Bennett, and the 52 ask that the Knesset choose
     sources: [globes-2021-05-05, pledgetimes-2021-05-05]
-  - 2021-05-06: Religious Zionism will take part in a government only with Likud.
-    basis: inferred
-    says: opposition rather than a government led by Bennett
+  - date: 2021-05-06
+    commits:
+      id: rzp-only-with-likud
+      by: [rzp]
+      only_with: [likud]
+      basis: inferred
+      says: opposition rather than a government led by Bennett
     confidence: low
     note: said by the leaders of the bloc after a meeting that Smotrich missed through illness; that it holds for Religious Zionism is our reading
     sources: [jpost-2021-05-06]
   - date: 2021-05-06
     statement: Yamina's Amichai Chikli says that he votes against a government formed with the Joint List and Meretz
     sources: [jpost-2021-05-06]
-  - 2021-05-13: Yamina will not support a government that relies on Ra'am.
-    says: these are things that cannot be done when relying on Mansour Abbas
+  - date: 2021-05-13
+    commits:
+      id: yamina-not-relying-on-raam-2
+      by: [yamina]
+      not_relying_on: [raam]
+      says: these are things that cannot be done when relying on Mansour Abbas
     note: amid the violence in the mixed towns Bennett takes the government with Lapid off the table and talks with Likud again
     sources: [haaretz-2021-05-13, jpost-2021-05-13]
   - date: 2021-05-13
@@ -275,7 +453,8 @@ events:
       about: a government that relies on Ra'am
       says: Naftali Bennett, whom Yair Lapid needs, has backed away from a government relying on the Arab party Ra'am, citing violence between Jews and Arabs
     sources: [haaretz-2021-05-13, jpost-2021-05-13]
-  - 2021-05-30: Yamina's refusal to rely on Ra'am ends.
+  - date: 2021-05-30
+    lifts: {id: yamina-not-relying-on-raam-2}
     sources: [globes-2021-05-30, hamodia-2021-05-30]
   - date: 2021-05-30
     party: {forms: chikli, name: Amichai Chikli}
@@ -284,23 +463,39 @@ events:
     seats: {yamina: -1, chikli: 1}
     note: he stays in Yamina's group, and is counted apart because he goes his own way
     sources: [globes-2021-05-30, jpost-2021-05-06]
-  - 2021-05-30: Amichai Chikli will not vote for Naftali Bennett as prime minister.
-    basis: reported
+  - date: 2021-05-30
+    commits:
+      id: chikli-refuses-bennett
+      by: [chikli]
+      refuses: {candidate: [bennett], office: prime_minister}
+      basis: reported
+      depth: vote
     sources: [globes-2021-05-30, jpost-2021-05-06]
-  - 2021-05-30: Yamina will vote for Naftali Bennett as prime minister.
-    says: I work with all my might for a unity government with Yair Lapid
+  - date: 2021-05-30
+    commits:
+      id: yamina-backs-bennett
+      by: [yamina]
+      backs: {candidate: [bennett], office: prime_minister}
+      says: I work with all my might for a unity government with Yair Lapid
+      depth: vote
     note: all but Chikli
     sources: [globes-2021-05-30, hamodia-2021-05-30]
-  - 2021-05-30: Yesh Atid will now vote for Naftali Bennett as prime minister.
+  - date: 2021-05-30
+    changes: {id: yesh-atid-backs-lapid, backs: {candidate: [bennett], office: prime_minister}}
     note: Bennett takes up the offer of April
     sources: [globes-2021-05-30, ywn-2021-04-06]
   - date: 2021-05-30
     talks: {parties: [yesh_atid, yamina], do: begin}
     note: their teams meet again that evening; Lapid has been dealing with the other parties since he got the mandate
     sources: [globes-2021-05-30, medialine-2021-05-31]
-  - 2021-05-30: Likud will not vote for Naftali Bennett as prime minister.
-    basis: reported
-    says: the fraud of the century
+  - date: 2021-05-30
+    commits:
+      id: likud-refuses-bennett
+      by: [likud]
+      refuses: {candidate: [bennett], office: prime_minister}
+      basis: reported
+      says: the fraud of the century
+      depth: vote
     note: Netanyahu on television that evening
     sources: [medialine-2021-05-31]
   - date: 2021-05-30
@@ -309,26 +504,39 @@ events:
   - date: 2021-05-30
     settles: bennett-dispute
     sources: [globes-2021-05-30, hamodia-2021-05-30]
-  - 2021-06-01: The Joint List will not vote for Naftali Bennett as prime minister (2 of its members excepted).
-    says: changing policies, not changing characters
+  - date: 2021-06-01
+    commits:
+      id: joint-list-refuses-bennett
+      by: [joint_list]
+      refuses: {candidate: [bennett], office: prime_minister}
+      except: 2
+      says: changing policies, not changing characters
+      depth: vote
     note: "Hadash's three and Balad's one vote against; Ta'al's two are undeclared and hint that they would abstain if it mattered"
     sources: [toi-2021-06-01, maki-2021-06-02]
-  - 2021-06-02: Yesh Atid, Blue and White, Yamina, Labor, Yisrael Beytenu, New Hope and Meretz sign a deal to govern under Naftali Bennett, supported by Ra'am.
+  - date: 2021-06-02
+    agreement: {parties: [yesh_atid, blue_white, yamina, labor, yb, new_hope, meretz], under: bennett, support: [raam]}
     note: the leaders of the eight parties sign that evening, Abbas last; Ra'am takes no ministry; 62 seats, 61 without Chikli
     known_why: signed and announced that evening, before midnight
     sources: [globes-2021-06-03, toi-2021-06-02]
-  - 2021-06-02: The nominee formed a government; cabinet of Yesh Atid, Blue and White, Yamina, Labor, Yisrael Beytenu, New Hope and Meretz, supported by Ra'am.
-    whom: bennett
-    of: yamina
+  - date: 2021-06-02
+    act:
+      step: formed
+      cabinet: [yesh_atid, blue_white, yamina, labor, yb, new_hope, meretz]
+      support: [raam]
+      whom: bennett
+      of: yamina
     note: Lapid to the President, half an hour before midnight; an alternation under s. 13A, Bennett first
     sources: [globes-2021-06-03, islamtimes-2021-06-03]
   - date: 2021-06-03
     incident: an attempt to replace the Speaker before the vote on the government fails when Yamina's Nir Orbach withdraws his signature
     sources: [toi-2021-06-03]
-  - 2021-06-07: The speaker announced the government.
+  - date: 2021-06-07
+    act: {step: announced}
     known_why: read out in the sitting of Monday, as the Speaker had confirmed on Friday
     sources: [jpost-2021-06-08, globes-2021-06-08]
-  - 2021-06-08: The vote on the government is called for 13 June 2021, with Naftali Bennett as the candidate.
+  - date: 2021-06-08
+    calls: {step: confidence, sitting: 2021-06-13, candidate: bennett}
     note: the vote for a new Speaker is set for the same day
     sources: [ywn-2021-06-08]
   - date: 2021-06-08
@@ -342,15 +550,29 @@ events:
   - date: 2021-06-13
     statement: "Ra'am's Said al-Harumi says in the morning that he may not vote for the government, over building in the Negev"
     sources: [ywn-2021-06-13]
-  - 2021-06-13: Israel's parliament elected Mickey Levy speaker (Mickey Levy 67, Yaakov Margi 52).
-    absent: {used: null, why: one member is missing from the count and the reports do not say who}
+  - date: 2021-06-13
+    ballot:
+      step: speaker
+      elected: levy
+      votes: {levy: 67, margi: 52}
+      outcome: passed
+      absent: {used: null, why: one member is missing from the count and the reports do not say who}
     note: "67 is the coalition's 61 and the Joint List's 6, and 52 the four parties of the right (our sum)"
     sources: [inn-2021-06-13, newsru-2021-06-13]
-  - 2021-06-13: Israel's parliament confirmed the government of Naftali Bennett (60 in favour, 59 against, 1 abstaining).
-    absent: 0
+  - date: 2021-06-13
+    ballot:
+      step: confidence
+      candidate: bennett
+      elected: bennett
+      in_favour: 60
+      against: 59
+      abstaining: 1
+      outcome: passed
+      absent: 0
     note: "in favour Yesh Atid 17, Blue and White 8, Yisrael Beytenu 7, Labor 7, New Hope 6, Meretz 6, Yamina 6, Ra'am 3; abstaining al-Harumi; against Likud, Shas, UTJ, Religious Zionism, the Joint List and Chikli; three of the Joint List stayed outside until it was clear that their abstention was not needed"
     sources: [inn-2021-06-13, setapart-2021-06-13, maki-2021-06-14]
-  - 2021-06-13: The office of Alternate Prime Minister goes to Yair Lapid.
+  - date: 2021-06-13
+    office: {alternate_prime_minister: lapid}
     sources: [inn-2021-06-13]
 sources:
   jewishnews-2021-04-07: {title: "By refusing Lapid, Sa'ar made Netanyahu the choice (Ynet)", publisher: Jewish News, date: 2021-04-07, url: "https://jewishnews.com/2021/04/07/mexican-standoff-gave-netanyahu-his-win/"}

@@ -31,84 +31,144 @@ people:
   ohana: {name: Amir Ohana, pronoun: he, party: likud}
 holders: {speaker: levy}
 events:
-  - 2022-11-01: Likud will vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    basis: inferred
+  - date: 2022-11-01
+    commits:
+      id: likud-backs-netanyahu
+      by: [likud]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      basis: inferred
+      depth: vote
     note: its own leader
     sources: [inn-2022-10-24]
-  - 2022-11-01: Shas will vote for Benjamin Netanyahu as prime minister.
-    says: in every situation, we are together in one bloc with Netanyahu
+  - date: 2022-11-01
+    commits:
+      id: shas-backs-netanyahu
+      by: [shas]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      says: in every situation, we are together in one bloc with Netanyahu
+      depth: vote
     note: said a week before the election
     # with hindsight: it recommends him on 9 November and signs on 8 December
     sources: [inn-2022-10-24, israel365-2022-11-13]
-  - 2022-11-01: Yair Lapid is put forward by Yesh Atid for the vote on the government.
+  - date: 2022-11-01
+    nominates: {candidate: lapid, by: [yesh_atid], step: confidence}
     known_why: the prime minister, at the head of his list
     sources: [jpost-2022-11-11]
   # Counted in his bloc by the report of the next day; the campaign is from general knowledge
-  - 2022-11-01: UTJ will vote for Benjamin Netanyahu as prime minister.
-    basis: reported
+  - date: 2022-11-01
+    commits:
+      id: utj-backs-netanyahu
+      by: [utj]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      basis: reported
+      depth: vote
     known_why: it campaigned as part of his bloc
     note: the campaign is from general knowledge
     unchecked: true
     sources: [toi-2022-11-02]
   # Counted in his bloc by the report of the next day; the campaign is from general knowledge
-  - 2022-11-01: Religious Zionism will vote for Benjamin Netanyahu as prime minister.
-    basis: reported
+  - date: 2022-11-01
+    commits:
+      id: rzp-backs-netanyahu
+      by: [rzp]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      basis: reported
+      depth: vote
     known_why: it campaigned as part of his bloc
     note: the campaign is from general knowledge
     unchecked: true
     sources: [toi-2022-11-02]
-  - 2022-11-01: National Unity will not vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    says: I won't sit with Netanyahu, under any scenario
+  - date: 2022-11-01
+    commits:
+      id: national-unity-refuses-netanyahu
+      by: [national_unity]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      says: I won't sit with Netanyahu, under any scenario
+      depth: vote
     note: Gantz, on 20 October
     sources: [inn-2022-10-20]
-  - 2022-11-01: Yesh Atid will not vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
+  - date: 2022-11-01
+    commits:
+      id: yesh-atid-refuses-netanyahu
+      by: [yesh_atid]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      depth: vote
     note: its line throughout the campaign
     unchecked: true
-  - 2022-11-01: Labor will not vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
+  - date: 2022-11-01
+    commits:
+      id: labor-refuses-netanyahu
+      by: [labor]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      depth: vote
     note: its line throughout the campaign
     unchecked: true
-  - 2022-11-01: Yisrael Beytenu will not vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
+  - date: 2022-11-01
+    commits:
+      id: yb-refuses-netanyahu
+      by: [yb]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      depth: vote
     note: its line throughout the campaign
     unchecked: true
-  - 2022-11-02: National Unity will stay in opposition.
-    says: we will serve as a responsible and level-headed opposition
+  - date: 2022-11-02
+    commits:
+      id: national-unity-opposition-free
+      by: [national_unity]
+      opposition: free
+      says: we will serve as a responsible and level-headed opposition
     sources: [toi-2022-11-02]
-  - 2022-11-04: Yisrael Beytenu will now not vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    says: no problem with Likud, but only after Netanyahu retires
+  - date: 2022-11-04
+    changes:
+      id: yb-refuses-netanyahu
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      says: no problem with Likud, but only after Netanyahu retires
     confidence: medium
     note: the day is our reading of a Friday after the election; with Shas and UTJ there is nothing to talk about either
     sources: [toi-liberman]
-  - 2022-11-09: The Central Elections Committee published the results.
+  - date: 2022-11-09
+    act: {step: results}
     sources: [devdiscourse-2022-11-09]
-  - 2022-11-10: UTJ will now vote for Benjamin Netanyahu as prime minister.
-    basis: reported
-    says: recommends Netanyahu
+  - date: 2022-11-10
+    changes:
+      id: utj-backs-netanyahu
+      backs: {candidate: [netanyahu], office: prime_minister}
+      basis: reported
+      says: recommends Netanyahu
     sources: [israel365-2022-11-13, jpost-2022-11-11]
     known_why: given that day, in public
-  - 2022-11-10: Religious Zionism will now vote for Benjamin Netanyahu as prime minister.
-    basis: reported
-    says: recommends Netanyahu
+  - date: 2022-11-10
+    changes:
+      id: rzp-backs-netanyahu
+      backs: {candidate: [netanyahu], office: prime_minister}
+      basis: reported
+      says: recommends Netanyahu
     note: Religious Zionism, Otzma Yehudit and Noam, each for itself
     sources: [israel365-2022-11-13, jpost-2022-11-11]
     known_why: given that day, in public
-  - 2022-11-10: Yesh Atid will stay in opposition and vote against the government.
-    says: a parliamentary, legal and civil struggle
+  - date: 2022-11-10
+    commits:
+      id: yesh-atid-opposition-against
+      by: [yesh_atid]
+      opposition: against
+      says: a parliamentary, legal and civil struggle
     sources: [haaretz-2022-11-10]
-  - 2022-11-11: Benjamin Netanyahu is put forward by Likud, Shas, UTJ and Religious Zionism for the vote on the government.
+  - date: 2022-11-11
+    nominates: {candidate: netanyahu, by: [likud, shas, utj, rzp], step: confidence}
     note: "recommendations to the President: 64 = Likud 32, Religious Zionism's list 14, Shas 11, UTJ 7"
     sources: [jpost-2022-11-11, inn-2022-11-11]
-  - 2022-11-11: Yair Lapid is put forward by Yesh Atid and Labor for the vote on the government.
+  - date: 2022-11-11
+    nominates: {candidate: lapid, by: [yesh_atid, labor], step: confidence}
     note: "28 = Yesh Atid 24, Labor 4; National Unity, Yisrael Beytenu, Ra'am and Hadash-Ta'al (28) name nobody"
     sources: [jpost-2022-11-11, inn-2022-11-11]
-  - 2022-11-13: The president asked Benjamin Netanyahu to form a government.
-    of: likud
-    support: [likud, shas, utj, rzp]
+  - date: 2022-11-13
+    act: {step: assignment, whom: netanyahu, of: likud, support: [likud, shas, utj, rzp]}
     sources: [israel365-2022-11-13, pledgetimes-2022-11-13]
   - date: 2022-11-13
     talks: {parties: [likud, shas, utj, rzp], do: begin}
@@ -139,7 +199,8 @@ events:
     news: true
     sources: [palestinechronicle-2022-12-11, jewishpress-2022-12-13]
     known_why: announced by Likud that day
-  - 2022-12-09: The mandate is extended until 21 December 2022.
+  - date: 2022-12-09
+    act: {step: assignment, until: 2022-12-21, outcome: extended}
     note: ten days of the fourteen that he asked for
     sources: [jpost-2022-12-09, reuters-2022-12-09]
   - date: 2022-12-12
@@ -150,17 +211,22 @@ events:
       about: changes to the law before the government takes office
       says: Benjamin Netanyahu's partners will not take office until laws are passed that let Aryeh Deri be a minister and widen Itamar Ben-Gvir's powers
     sources: [latestly-2022-12-27, jewishpress-2022-12-13, toi-levin]
-  - 2022-12-13: Israel's parliament elected Yariv Levin speaker (Yariv Levin 64, Merav Ben-Ari 45, Ayman Odeh 5, 6 absent).
-    absent: {used: 6, why: 114 votes of 120}
+  - date: 2022-12-13
+    ballot:
+      step: speaker
+      elected: levin
+      votes: {levin: 64, ben_ari: 45, odeh: 5}
+      absent: {used: 6, why: 114 votes of 120}
+      outcome: passed
     note: for the time being, so that the laws may be passed
     # with hindsight: for two weeks, so that the laws may be passed
     sources: [newarab-2022-12-13, toi-levin]
-  - 2022-12-21: The nominee formed a government; cabinet of Likud, Shas, UTJ and Religious Zionism.
-    whom: netanyahu
-    of: likud
+  - date: 2022-12-21
+    act: {step: formed, cabinet: [likud, shas, utj, rzp], whom: netanyahu, of: likud}
     note: twenty minutes before midnight, with one agreement signed
     sources: [haaretz-2022-12-21, haaretz-2022-12-22, toi-2022-12-21]
-  - 2022-12-26: The speaker announced the government.
+  - date: 2022-12-26
+    act: {step: announced}
     confidence: medium
     note: foretold for the sitting of that Monday; it lets the vote wait until 2 January
     sources: [haaretz-2022-12-21, jpost-2022-12-22]
@@ -172,19 +238,24 @@ events:
     settles: laws-dispute
     confidence: medium
     sources: [latestly-2022-12-27]
-  - 2022-12-28: Likud, Shas, UTJ and Religious Zionism sign a deal to govern under Benjamin Netanyahu.
+  - date: 2022-12-28
+    agreement: {parties: [likud, shas, utj, rzp], under: netanyahu}
     note: Likud signs with each partner separately; these are the last of the agreements
     sources: [haaretz-2022-12-28, sputnik-2022-12-28]
-  - 2022-12-28: The vote on the government is called for 29 December 2022, with Benjamin Netanyahu as the candidate.
+  - date: 2022-12-28
+    calls: {step: confidence, sitting: 2022-12-29, candidate: netanyahu}
     note: the last agreements are signed that day
     sources: [haaretz-2022-12-28, sputnik-2022-12-28]
-  - 2022-12-29: The office of Speaker of the Knesset falls vacant.
+  - date: 2022-12-29
+    office: {speaker: vacant}
     note: Levin, who becomes a minister
     sources: [haaretz-2022-12-28, sputnik-2022-12-28]
-  - 2022-12-29: Israel's parliament elected Amir Ohana speaker (63 in favour, 5 against, 1 abstaining).
+  - date: 2022-12-29
+    ballot: {step: speaker, candidate: ohana, elected: ohana, in_favour: 63, against: 5, abstaining: 1, outcome: passed}
     note: most of the opposition took no part
     sources: [bluewin-2022-12-29]
-  - 2022-12-29: Israel's parliament confirmed the government of Benjamin Netanyahu (63 in favour, 54 against).
+  - date: 2022-12-29
+    ballot: {step: confidence, candidate: netanyahu, elected: netanyahu, in_favour: 63, against: 54, outcome: passed}
     note: one member of the coalition was abroad
     sources: [bluewin-2022-12-29, jpost-2022-12-29]
 sources:

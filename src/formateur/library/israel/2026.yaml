@@ -31,73 +31,132 @@ people:
 holders: {speaker: ohana}
 events:
   # Said in the campaign, and still held after it
-  - 2026-10-27: Yisrael Beytenu will not vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    says: not under Netanyahu even if the world turns upside down
+  - date: 2026-10-27
+    commits:
+      id: yb-refuses-netanyahu
+      by: [yb]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      says: not under Netanyahu even if the world turns upside down
+      depth: vote
     known_why: said in August
     sources: [jpost-2026-08-25]
-  - 2026-10-27: Yisrael Beytenu will not support a government that relies on the Joint List or Ra'am.
-    firmness: red line
-    says: no government with the Arab parties or leaning on them
+  - date: 2026-10-27
+    commits:
+      id: yb-not-relying-on-joint-list
+      by: [yb]
+      not_relying_on: [joint_list, raam]
+      firmness: red line
+      says: no government with the Arab parties or leaning on them
     known_why: "said in August, on 2 November, and again on 6 and 8 November: not on their abstention either"
     sources: [jpost-2026-08-25, jpost-2026-11-06]
-  - 2026-10-27: Yisrael Beytenu will sit in no cabinet with Shas or UTJ.
-    firmness: red line
-    says: no coalition with Shas and UTJ, over the draft and the sabbath
+  - date: 2026-10-27
+    commits:
+      id: yb-never-with-shas
+      by: [yb]
+      never_with: [shas, utj]
+      cabinet_only: true
+      firmness: red line
+      says: no coalition with Shas and UTJ, over the draft and the sabbath
     known_why: said in August
     sources: [jpost-2026-08-25]
-  - 2026-10-27: Yashar will not vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    says: will not serve under Netanyahu, not even in a rotation
+  - date: 2026-10-27
+    commits:
+      id: yashar-refuses-netanyahu
+      by: [yashar]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      says: will not serve under Netanyahu, not even in a rotation
+      depth: vote
     known_why: said in the campaign, and repeated on 8 November
     sources: [ynet-2026-10-21, toi-2026-11-08]
-  - 2026-10-27: Yashar will sit in no cabinet with the Joint List or Ra'am.
-    firmness: red line
-    says: Ra'am will not be part of the government
+  - date: 2026-10-27
+    commits:
+      id: yashar-never-with-joint-list
+      by: [yashar]
+      never_with: [joint_list, raam]
+      cabinet_only: true
+      firmness: red line
+      says: Ra'am will not be part of the government
     known_why: said on television on 26 September
     sources: [n12-2026-09-26]
-  - 2026-10-27: Together will not vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    says: will not join a government led by Netanyahu
+  - date: 2026-10-27
+    commits:
+      id: together-refuses-netanyahu
+      by: [together]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      says: will not join a government led by Netanyahu
+      depth: vote
     known_why: said in February
     sources: [ynet-2026-02-17]
-  - 2026-10-27: Together will not support a government that relies on the Joint List or Ra'am.
-    firmness: red line
-    says: the Arab parties are not Zionist, so we will not rely on them
+  - date: 2026-10-27
+    commits:
+      id: together-not-relying-on-joint-list
+      by: [together]
+      not_relying_on: [joint_list, raam]
+      firmness: red line
+      says: the Arab parties are not Zionist, so we will not rely on them
     known_why: reported on 21 October
     sources: [ynet-2026-10-21]
-  - 2026-10-27: The Democrats will not vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    basis: reported
-    says: will not sit with those who served in the government of 7 October
+  - date: 2026-10-27
+    commits:
+      id: democrats-refuses-netanyahu
+      by: [democrats]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: will not sit with those who served in the government of 7 October
+      depth: vote
     known_why: reported on 21 October
     sources: [ynet-2026-10-21]
-  - 2026-10-27: Likud will vote for Benjamin Netanyahu as prime minister.
-    basis: inferred
+  - date: 2026-10-27
+    commits:
+      id: likud-backs-netanyahu
+      by: [likud]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader
     # with hindsight: whom it recommends to the President on 5 November
     known_why: plain from the campaign
     sources: [jns-2026-11-05]
-  - 2026-10-27: Yashar will vote for Gadi Eisenkot as prime minister.
-    basis: inferred
+  - date: 2026-10-27
+    commits:
+      id: yashar-backs-eisenkot
+      by: [yashar]
+      backs: {candidate: [eisenkot], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader
     # with hindsight: whom it recommends to the President on 5 November
     known_why: plain from the campaign
     sources: [jns-2026-11-05]
-  - 2026-10-27: Benjamin Netanyahu is put forward by Likud for the vote on the government.
+  - date: 2026-10-27
+    nominates: {candidate: netanyahu, by: [likud], step: confidence}
     known_why: plain from the campaign
     sources: [jns-2026-11-05]
-  - 2026-10-27: Gadi Eisenkot is put forward by Yashar for the vote on the government.
+  - date: 2026-10-27
+    nominates: {candidate: eisenkot, by: [yashar], step: confidence}
     known_why: plain from the campaign
     sources: [jns-2026-11-05]
-  - 2026-10-28: The Joint List will not vote for Benjamin Netanyahu as prime minister.
-    firmness: red line
-    says: will pave the way for removing the government of Netanyahu
+  - date: 2026-10-28
+    commits:
+      id: joint-list-refuses-netanyahu
+      by: [joint_list]
+      refuses: {candidate: [netanyahu], office: prime_minister}
+      firmness: red line
+      says: will pave the way for removing the government of Netanyahu
+      depth: vote
     note: it does not ask to sit in a government, and offers a safety net from outside
     sources: [ynet-2026-10-28]
-  - 2026-10-28: Likud will not support a government that relies on the Joint List or Ra'am.
-    firmness: red line
-    says: we must not form a government that relies on Arab parties
+  - date: 2026-10-28
+    commits:
+      id: likud-not-relying-on-joint-list
+      by: [likud]
+      not_relying_on: [joint_list, raam]
+      firmness: red line
+      says: we must not form a government that relies on Arab parties
     sources: [mako-2026-10-28]
   - date: 2026-10-28
     id: arab-support-dispute
@@ -108,49 +167,91 @@ events:
       says: the Joint List offers outside support to unseat Benjamin Netanyahu, but Gadi Eisenkot's allies Yisrael Beytenu and Together refuse to rely on Arab parties
     unchecked: true
     sources: [jpost-2026-08-25, jpost-2026-11-06, ynet-2026-10-21, ynet-2026-10-28]
-  - 2026-11-04: The Central Elections Committee published the results.
+  - date: 2026-11-04
+    act: {step: results}
     sources: [ynet-2026-11-04]
-  - 2026-11-05: Gadi Eisenkot is put forward by Yashar, Together, the Joint List, the Democrats, Ra'am and Yisrael Beytenu for the vote on the government.
+  - date: 2026-11-05
+    nominates: {candidate: eisenkot, by: [yashar, together, joint_list, democrats, raam, yb], step: confidence}
     note: "recommendations to the President: 67 = Yashar 21, Together 12, the Joint List 11, the Democrats 8, Ra'am 8, Yisrael Beytenu 7"
     sources: [jns-2026-11-05, inn-2026-11-05]
-  - 2026-11-05: Benjamin Netanyahu is put forward by Likud, Otzma Yehudit, Religious Zionism and Shas for the vote on the government.
+  - date: 2026-11-05
+    nominates: {candidate: netanyahu, by: [likud, otzma, rzp, shas], step: confidence}
     note: "46 = Likud 27, Otzma Yehudit 7, Religious Zionism 6, Shas 6; UTJ's 7 name nobody"
     sources: [jns-2026-11-05, inn-2026-11-05]
-  - 2026-11-05: Otzma Yehudit will vote for Benjamin Netanyahu as prime minister.
-    basis: reported
-    says: recommends Netanyahu
+  - date: 2026-11-05
+    commits:
+      id: otzma-backs-netanyahu
+      by: [otzma]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      basis: reported
+      says: recommends Netanyahu
+      depth: vote
     sources: [jns-2026-11-05]
-  - 2026-11-05: Religious Zionism will vote for Benjamin Netanyahu as prime minister.
-    basis: reported
-    says: recommends Netanyahu
+  - date: 2026-11-05
+    commits:
+      id: rzp-backs-netanyahu
+      by: [rzp]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      basis: reported
+      says: recommends Netanyahu
+      depth: vote
     sources: [jns-2026-11-05]
-  - 2026-11-05: Shas will vote for Benjamin Netanyahu as prime minister.
-    basis: reported
-    says: recommends Netanyahu
+  - date: 2026-11-05
+    commits:
+      id: shas-backs-netanyahu
+      by: [shas]
+      backs: {candidate: [netanyahu], office: prime_minister}
+      basis: reported
+      says: recommends Netanyahu
+      depth: vote
     sources: [jns-2026-11-05]
-  - 2026-11-05: Together will vote for Gadi Eisenkot as prime minister.
-    basis: reported
-    says: recommends Eisenkot
+  - date: 2026-11-05
+    commits:
+      id: together-backs-eisenkot
+      by: [together]
+      backs: {candidate: [eisenkot], office: prime_minister}
+      basis: reported
+      says: recommends Eisenkot
+      depth: vote
     sources: [jns-2026-11-05]
-  - 2026-11-05: The Democrats will vote for Gadi Eisenkot as prime minister.
-    basis: reported
-    says: recommends Eisenkot
+  - date: 2026-11-05
+    commits:
+      id: democrats-backs-eisenkot
+      by: [democrats]
+      backs: {candidate: [eisenkot], office: prime_minister}
+      basis: reported
+      says: recommends Eisenkot
+      depth: vote
     sources: [jns-2026-11-05]
-  - 2026-11-05: Yisrael Beytenu will vote for Gadi Eisenkot as prime minister.
-    basis: reported
-    says: recommends Eisenkot
+  - date: 2026-11-05
+    commits:
+      id: yb-backs-eisenkot
+      by: [yb]
+      backs: {candidate: [eisenkot], office: prime_minister}
+      basis: reported
+      says: recommends Eisenkot
+      depth: vote
     sources: [jns-2026-11-05]
-  - 2026-11-05: The Joint List will not vote against Gadi Eisenkot.
-    says: recommends Eisenkot, and offers a safety net from outside the government
+  - date: 2026-11-05
+    commits:
+      id: joint-list-tolerates-eisenkot
+      by: [joint_list]
+      tolerates: {candidate: [eisenkot]}
+      says: recommends Eisenkot, and offers a safety net from outside the government
     sources: [jns-2026-11-05, ynet-2026-10-28]
-  - 2026-11-05: Ra'am will not vote against Gadi Eisenkot.
-    basis: inferred
+  - date: 2026-11-05
+    commits: {id: raam-tolerates-eisenkot, by: [raam], tolerates: {candidate: [eisenkot]}, basis: inferred}
     confidence: medium
     note: our reading of its recommendation; what it asks for its votes was not found
     sources: [jns-2026-11-05]
-  - 2026-11-06: Yisrael Beytenu will now sit in no cabinet with Shas or UTJ (preference).
-    basis: reported
-    says: will be flexible and compromise on the draft law
+  - date: 2026-11-06
+    changes:
+      id: yb-never-with-shas
+      never_with: [shas, utj]
+      cabinet_only: true
+      firmness: preference
+      basis: reported
+      says: will be flexible and compromise on the draft law
     note: Channel 12 reports that Liberman has dropped his veto on sitting with the ultra-Orthodox parties
     sources: [jpost-2026-11-06]
   - date: 2026-11-06
@@ -159,9 +260,8 @@ events:
   - date: 2026-11-07
     statement: Shas calls reports that it will join Eisenkot "complete fake news"
     sources: [jpost-2026-11-07]
-  - 2026-11-08: The president asked Gadi Eisenkot to form a government.
-    of: yashar
-    support: [yashar, together, joint_list, democrats, raam, yb]
+  - date: 2026-11-08
+    act: {step: assignment, whom: eisenkot, of: yashar, support: [yashar, together, joint_list, democrats, raam, yb]}
     note: announced the evening before; 28 days
     sources: [toi-2026-11-08, aljazeera-2026-11-08]
   - date: 2026-11-09
@@ -184,13 +284,19 @@ events:
     observed: true
     note: an hour's meeting in Herzliya brought no progress
     unchecked: true
-  - 2026-11-16: The election of a speaker is called for 17 November 2026.
+  - date: 2026-11-16
+    calls: {step: speaker, sitting: 2026-11-17}
     known_why: "the last day for it, a week after the oath"
     confidence: low
     note: the day on which it was set was not found
     sources: [jta-2026-11-17]
-  - 2026-11-17: Israel's parliament elected Matan Kahana speaker (Matan Kahana 66, Ofir Katz 52, 2 absent).
-    absent: {used: 2, why: 118 votes of 120}
+  - date: 2026-11-17
+    ballot:
+      step: speaker
+      elected: kahana
+      votes: {kahana: 66, katz: 52}
+      absent: {used: 2, why: 118 votes of 120}
+      outcome: passed
     note: with the votes of the Joint List and Ra'am
     sources: [jta-2026-11-17]
   - date: 2026-11-22

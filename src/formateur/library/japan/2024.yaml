@@ -43,89 +43,156 @@ events:
     incident: the results showed that the LDP and Komeito had lost their majority, with 215 of 465 seats
     news: true
     sources: [bunshun-2024-10-28]
-  - 2024-10-29: Yuichiro Tamaki is put forward by the DPFP for the election of a prime minister.
+  - date: 2024-10-29
+    nominates: {candidate: tamaki, by: [dpfp], step: designation}
     sources: [asahi-2024-10-30]
-  - 2024-10-29: The DPFP will vote for Yuichiro Tamaki as prime minister.
-    firmness: red line
-    says: in the second ballot, too, there is no choice but to write Yuichiro Tamaki
+  - date: 2024-10-29
+    commits:
+      id: dpfp-backs-tamaki
+      by: [dpfp]
+      backs: {candidate: [tamaki], office: prime_minister}
+      firmness: red line
+      says: in the second ballot, too, there is no choice but to write Yuichiro Tamaki
+      depth: vote
     note: in a run-off too
     # with hindsight: adopted by the party on 30 October, the words are of 5 November
     sources: [asahi-2024-10-30, tospo-2024-10-30, yorozoo-2024-11-05]
-  - 2024-10-29: The DPFP will abstain on Shigeru Ishiba or Yoshihiko Noda as prime minister, at the runoff ballot.
-    firmness: red line
-    basis: inferred
+  - date: 2024-10-29
+    commits:
+      id: dpfp-abstains-ishiba
+      by: [dpfp]
+      abstains: {candidate: [ishiba, noda], office: prime_minister}
+      ballots: [runoff]
+      firmness: red line
+      basis: inferred
     note: its papers with Tamaki's name are invalid there
     sources: [asahi-2024-10-30, yorozoo-2024-11-05]
-  - 2024-10-30: Shigeru Ishiba is put forward by the LDP for the election of a prime minister.
+  - date: 2024-10-30
+    nominates: {candidate: ishiba, by: [ldp], step: designation}
     sources: [asahi-2024-10-30]
-  - 2024-10-30: The LDP will vote for Shigeru Ishiba as prime minister.
-    basis: reported
-    says: the ruling coalition parties are expected to vote for Ishiba
+  - date: 2024-10-30
+    commits:
+      id: ldp-backs-ishiba
+      by: [ldp]
+      backs: {candidate: [ishiba], office: prime_minister}
+      basis: reported
+      says: the ruling coalition parties are expected to vote for Ishiba
+      depth: vote
     note: its own leader
     sources: [asahi-2024-10-30]
-  - 2024-10-30: Komeito will vote for Shigeru Ishiba as prime minister.
-    basis: reported
-    says: the ruling coalition parties are expected to vote for Ishiba
+  - date: 2024-10-30
+    commits:
+      id: komeito-backs-ishiba
+      by: [komeito]
+      backs: {candidate: [ishiba], office: prime_minister}
+      basis: reported
+      says: the ruling coalition parties are expected to vote for Ishiba
+      depth: vote
     # with hindsight: its new leader and Ishiba confirm on 9 November that they go on together
     sources: [asahi-2024-10-30, xinhua-2024-11-09]
-  - 2024-10-30: Yoshihiko Noda is put forward by the CDP for the election of a prime minister.
+  - date: 2024-10-30
+    nominates: {candidate: noda, by: [cdp], step: designation}
     note: he asks Ishin and the Communists for their votes in a run-off; Tamaki has declined to see him
     sources: [asahi-2024-10-30, tospo-2024-10-30]
-  - 2024-10-30: The CDP will vote for Yoshihiko Noda as prime minister.
-    basis: reported
-    says: wants its leader to be named prime minister
+  - date: 2024-10-30
+    commits:
+      id: cdp-backs-noda
+      by: [cdp]
+      backs: {candidate: [noda], office: prime_minister}
+      basis: reported
+      says: wants its leader to be named prime minister
+      depth: vote
     sources: [asahi-2024-10-30]
-  - 2024-10-30: The Communists will vote for Yoshihiko Noda as prime minister, at the runoff ballot (preference).
-    says: will consider it positively
+  - date: 2024-10-30
+    commits:
+      id: jcp-backs-noda
+      by: [jcp]
+      backs: {candidate: [noda], office: prime_minister}
+      ballots: [runoff]
+      firmness: preference
+      says: will consider it positively
+      depth: vote
     sources: [tospo-2024-10-30]
-  - 2024-11-01: The independents close to the LDP will vote for Shigeru Ishiba as prime minister.
-    basis: inferred
+  - date: 2024-11-01
+    commits:
+      id: ldp-ind-backs-ishiba
+      by: [ldp_ind]
+      backs: {candidate: [ishiba], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: "Seko, Nishimura, Hagiuda, Hirasawa, Mitazono and Hirose join the LDP's group, which now has 197 members"
     sources: [yahoo-2024-11-01]
-  - 2024-11-04: The Communists will now vote for Yoshihiko Noda as prime minister, at the runoff ballot.
-    firmness: pledge
+  - date: 2024-11-04
+    changes:
+      id: jcp-backs-noda
+      backs: {candidate: [noda], office: prime_minister}
+      ballots: [runoff]
+      firmness: pledge
     confidence: medium
     note: Kyodo has it that Tamura agreed in effect on 30 October
     # with hindsight: she says so in public on the day of the vote
     sources: [kyodo-2024-11-04, akahata-2024-11-12]
-  - 2024-11-05: The cabinet convened the new parliament.
+  - date: 2024-11-05
+    act: {step: convocation}
     note: for 11 November
     sources: [yomiuri-2024-11-05]
-  - 2024-11-05: The election of a prime minister is called for 11 November 2024.
+  - date: 2024-11-05
+    calls: {step: designation, sitting: 2024-11-11}
     sources: [yomiuri-2024-11-05]
-  - 2024-11-05: Nobuyuki Baba is put forward by Ishin for the election of a prime minister.
+  - date: 2024-11-05
+    nominates: {candidate: baba, by: [ishin], step: designation}
     sources: [asahi-2024-11-05]
-  - 2024-11-05: Ishin will vote for Nobuyuki Baba as prime minister.
-    says: votes for Baba, in the run-off too
+  - date: 2024-11-05
+    commits:
+      id: ishin-backs-baba
+      by: [ishin]
+      backs: {candidate: [baba], office: prime_minister}
+      says: votes for Baba, in the run-off too
+      depth: vote
     note: said by Fujita, its secretary-general
     # with hindsight: adopted unanimously on 10 November, four days after Baba had announced that he would go as leader
     sources: [asahi-2024-11-05, livedoor-2024-11-10]
-  - 2024-11-05: Ishin will abstain on Shigeru Ishiba or Yoshihiko Noda as prime minister, at the runoff ballot.
-    basis: inferred
+  - date: 2024-11-05
+    commits:
+      id: ishin-abstains-ishiba
+      by: [ishin]
+      abstains: {candidate: [ishiba, noda], office: prime_minister}
+      ballots: [runoff]
+      basis: inferred
     note: its papers with Baba's name are invalid there
     sources: [asahi-2024-11-05, livedoor-2024-11-10]
-  - 2024-11-11: Japan's parliament failed to elect a prime minister (Shigeru Ishiba 221, Yoshihiko Noda 151, Nobuyuki Baba 38, Yuichiro Tamaki 28, Taro Yamamoto 9, Tomoko Tamura 8, Shuji Kira 4, Sohei Kamiya 3, Takashi Kawamura 3).
-    ballot: first
-    votes: {ishiba: 221, noda: 151, baba: 38, tamaki: 28, yamamoto: {used: 9, why: with 9 the votes add up to 465, others: [{value: 10, sources: [yahoo-2024-11-11-result]}]}, tamura: 8, kira: 4, kamiya: 3, kawamura: 3}
-    scattered: 0
-    blank: 0
-    invalid: 0
-    not_voting: 0
-    absent: 0
+  - date: 2024-11-11
+    ballot:
+      step: designation
+      votes: {ishiba: 221, noda: 151, baba: 38, tamaki: 28, yamamoto: {used: 9, why: with 9 the votes add up to 465, others: [{value: 10, sources: [yahoo-2024-11-11-result]}]}, tamura: 8, kira: 4, kamiya: 3, kawamura: 3}
+      outcome: failed
+      ballot: first
+      scattered: 0
+      blank: 0
+      invalid: 0
+      not_voting: 0
+      absent: 0
     note: "Noda has the CDP, the SDP's member and two independents"
     sources: [yahoo-2024-11-11-invalid, yomiuri-2024-11-11, sankeiweekly-2024-11-11]
   - date: 2024-11-11
     incident: the House of Councillors chooses Ishiba too, at its first ballot, with 142 of 239 votes; Noda has 46
     sources: [nhk-2024-11-11]
-  - 2024-11-11: Japan's parliament elected Shigeru Ishiba prime minister (Shigeru Ishiba 221, Yoshihiko Noda 160, 84 invalid).
-    ballot: runoff
-    blank: 0
-    not_voting: 0
-    absent: 0
+  - date: 2024-11-11
+    ballot:
+      step: designation
+      elected: ishiba
+      votes: {ishiba: 221, noda: 160}
+      invalid: 84
+      outcome: passed
+      ballot: runoff
+      blank: 0
+      not_voting: 0
+      absent: 0
     note: "the Communists and one member of Yushi no Kai come to Noda; invalid are the papers of Ishin 38, the DPFP 28, Reiwa 9, Sanseito 3, the Conservatives 3 and three of Yushi no Kai"
     sources: [yahoo-2024-11-11-invalid, yomiuri-2024-11-11, sankeiweekly-2024-11-11, kira-2024-11-13]
-  - 2024-11-11: The emperor appointed Shigeru Ishiba prime minister; cabinet of the LDP and Komeito, supported by the independents close to the LDP.
+  - date: 2024-11-11
+    act: {step: appointment, whom: ishiba, cabinet: [ldp, komeito], support: [ldp_ind]}
     note: that evening; a minority government
     sources: [yomiuri-2024-11-11]
 sources:

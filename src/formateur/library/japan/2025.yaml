@@ -34,7 +34,8 @@ people:
   tamaki: {name: Yuichiro Tamaki, pronoun: he, party: dpfp}
   saito: {name: Tetsuo Saito, pronoun: he, party: komeito}
 events:
-  - 2025-09-07: The office of Prime Minister falls vacant.
+  - date: 2025-09-07
+    office: {prime_minister: vacant}
     note: Ishiba announces that he will resign, after the defeat in the election of the upper house in July; he carries on until there is a successor
     sources: [jiji-2025-09-07]
   - date: 2025-09-07
@@ -44,10 +45,16 @@ events:
     incident: the LDP elected Sanae Takaichi as its leader, with 185 votes to 156 for Shinjiro Koizumi
     news: true
     sources: [theletter-2025-10]
-  - 2025-10-04: Sanae Takaichi is put forward by the LDP for the election of a prime minister.
+  - date: 2025-10-04
+    nominates: {candidate: takaichi, by: [ldp], step: designation}
     sources: [theletter-2025-10]
-  - 2025-10-04: The LDP will vote for Sanae Takaichi as prime minister.
-    basis: inferred
+  - date: 2025-10-04
+    commits:
+      id: ldp-backs-takaichi
+      by: [ldp]
+      backs: {candidate: [takaichi], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its new leader
     sources: [theletter-2025-10]
   - date: 2025-10-07
@@ -59,27 +66,42 @@ events:
       says: Komeito will not renew its coalition with Sanae Takaichi's LDP without tighter rules on corporate donations, which the LDP has not accepted
     known_why: the meeting of the two leaders ended without agreement that day
     sources: [yomiuri-2025-10-09, asahi-2025-10-10]
-  - 2025-10-10: Komeito withdraws support from the government.
+  - date: 2025-10-10
+    cabinet: {parties: [komeito], do: withdraw}
     note: it leaves the coalition with the LDP after 26 years, over donations to parties
     sources: [yomiuri-2025-10-10]
-  - 2025-10-10: Komeito will not vote for Sanae Takaichi as prime minister.
-    firmness: red line
-    says: there's no way we could write 'Sanae Takaichi' on the ballot
+  - date: 2025-10-10
+    commits:
+      id: komeito-refuses-takaichi
+      by: [komeito]
+      refuses: {candidate: [takaichi], office: prime_minister}
+      firmness: red line
+      says: there's no way we could write 'Sanae Takaichi' on the ballot
+      depth: vote
     sources: [yomiuri-2025-10-10]
-  - 2025-10-10: Tetsuo Saito is put forward by Komeito for the election of a prime minister.
+  - date: 2025-10-10
+    nominates: {candidate: saito, by: [komeito], step: designation}
     sources: [asahi-2025-10-10]
-  - 2025-10-10: Komeito will vote for Tetsuo Saito as prime minister, at the first ballot.
-    says: will vote for him
+  - date: 2025-10-10
+    commits:
+      id: komeito-backs-saito
+      by: [komeito]
+      backs: {candidate: [saito], office: prime_minister}
+      ballots: [first]
+      says: will vote for him
+      depth: vote
     # with hindsight: for a run-off it keeps every possibility open from 13 October
     sources: [asahi-2025-10-10, asahi-2025-10-14]
   - date: 2025-10-11
     statement: Tamaki declines to be the joint candidate of the opposition; "we cannot join with the CDP as it is now, since our basic policies differ"
     sources: [livedoor-2025-10-11]
-  - 2025-10-15: The cabinet summoned parliament.
+  - date: 2025-10-15
+    act: {step: session}
     confidence: medium
     note: for 21 October; that the government tells both houses so on this day is from a report of the day before
     sources: [livedoor-2025-10-14]
-  - 2025-10-15: The election of a prime minister is called for 21 October 2025.
+  - date: 2025-10-15
+    calls: {step: designation, sitting: 2025-10-21}
     note: the vote is expected on the first day of the session
     # with hindsight: the LDP and the CDP agree on it on 17 October
     confidence: medium
@@ -91,37 +113,57 @@ events:
     settles: donations-dispute
     note: dropped; the LDP turns to Ishin
     sources: [jiji-2025-10-16]
-  - 2025-10-17: Yuichiro Tamaki is put forward by the DPFP for the election of a prime minister.
+  - date: 2025-10-17
+    nominates: {candidate: tamaki, by: [dpfp], step: designation}
     sources: [livedoor-2025-10-17-dpfp]
-  - 2025-10-17: The DPFP will vote for Yuichiro Tamaki as prime minister.
-    basis: reported
-    says: votes for Tamaki in the first ballot and in a run-off
+  - date: 2025-10-17
+    commits:
+      id: dpfp-backs-tamaki
+      by: [dpfp]
+      backs: {candidate: [tamaki], office: prime_minister}
+      basis: reported
+      says: votes for Tamaki in the first ballot and in a run-off
+      depth: vote
     confidence: medium
     note: the direction that day, with the last word left to Tamaki himself
     sources: [livedoor-2025-10-17-dpfp]
-  - 2025-10-20: Yoshihiko Noda is put forward by the CDP for the election of a prime minister.
+  - date: 2025-10-20
+    nominates: {candidate: noda, by: [cdp], step: designation}
     note: it had offered to vote for somebody else if the opposition agreed on one name
     sources: [livedoor-2025-10-20]
-  - 2025-10-20: The CDP will vote for Yoshihiko Noda as prime minister.
+  - date: 2025-10-20
+    commits: {id: cdp-backs-noda, by: [cdp], backs: {candidate: [noda], office: prime_minister}, depth: vote}
     sources: [livedoor-2025-10-20]
-  - 2025-10-20: The LDP signs a deal to govern under Sanae Takaichi, supported by Ishin.
+  - date: 2025-10-20
+    agreement: {parties: [ldp], under: takaichi, support: [ishin]}
     note: signed that evening; Ishin takes no ministry, and the house is to lose a tenth of its seats
     sources: [jiji-2025-10-20]
-  - 2025-10-20: Kaikaku no Kai will vote for Sanae Takaichi as prime minister.
-    says: from the first ballot we write Sanae Takaichi, all of us
+  - date: 2025-10-20
+    commits:
+      id: kaikaku-backs-takaichi
+      by: [kaikaku]
+      backs: {candidate: [takaichi], office: prime_minister}
+      says: from the first ballot we write Sanae Takaichi, all of us
+      depth: vote
     note: three members whom Ishin had expelled in September
     sources: [daily-2025-10-21]
-  - 2025-10-21: Japan's parliament elected Sanae Takaichi prime minister (Sanae Takaichi 237, Yoshihiko Noda 149, Yuichiro Tamaki 28).
-    ballot: first
-    scattered: {used: 51, why: '465 papers less the others; blank or invalid ones, if there were any, are among them'}
-    not_voting: 0
-    absent: 0
+  - date: 2025-10-21
+    ballot:
+      step: designation
+      elected: takaichi
+      votes: {takaichi: 237, noda: 149, tamaki: 28}
+      outcome: passed
+      ballot: first
+      scattered: {used: 51, why: '465 papers less the others; blank or invalid ones, if there were any, are among them'}
+      not_voting: 0
+      absent: 0
     note: "the LDP 197, Ishin 35, Kaikaku no Kai 3, Keiro Kitagami of Yushi no Kai and Hayato Nakamura, who had voted for Noda the year before"
     sources: [yomiuri-2025-10-21, yomiuri-2025-10-22, livedoor-2025-10-21]
   - date: 2025-10-21
     incident: the House of Councillors chooses Takaichi too, but only in a run-off, with 125 votes to 46 for Noda, 47 invalid and 28 blank; at the first ballot she had 123 of 246, one short
     sources: [niigata-2025-10-21, livedoor-2025-10-21-upper]
-  - 2025-10-21: The emperor appointed Sanae Takaichi prime minister; cabinet of the LDP, supported by Ishin.
+  - date: 2025-10-21
+    act: {step: appointment, whom: takaichi, cabinet: [ldp], support: [ishin]}
     note: the first woman to lead a government of Japan
     sources: [yomiuri-2025-10-21]
 sources:

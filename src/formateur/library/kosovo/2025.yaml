@@ -34,18 +34,30 @@ people:
   osmani: {name: Vjosa Osmani, pronoun: she}
 holders: {president: osmani}
 events:
-  - 2025-02-10: PDK will take no part in a government with Vetëvendosje.
-    firmness: red line
-    says: will not enter any coalition that includes Kurti's party
+  - date: 2025-02-10
+    commits:
+      id: pdk-never-with-lvv
+      by: [pdk]
+      never_with: [lvv]
+      firmness: red line
+      says: will not enter any coalition that includes Kurti's party
     sources: [a2-2025-02-10]
-  - 2025-02-10: AAK will take no part in a government with Vetëvendosje.
-    firmness: red line
-    says: '"certainly not with Vetëvendosje"'
+  - date: 2025-02-10
+    commits:
+      id: aak-never-with-lvv
+      by: [aak]
+      never_with: [lvv]
+      firmness: red line
+      says: '"certainly not with Vetëvendosje"'
     sources: [a2-2025-02-10]
-  - 2025-02-10: Vetëvendosje will not support a government that relies on the Serb List.
-    firmness: red line
-    basis: reported
-    says: no government that needs the votes of the Serb List
+  - date: 2025-02-10
+    commits:
+      id: lvv-not-relying-on-sl
+      by: [lvv]
+      not_relying_on: [sl]
+      firmness: red line
+      basis: reported
+      says: no government that needs the votes of the Serb List
     confidence: medium
     note: "Kurti has said so since 2019; no word of these days was found, but he calls the List a state and not a party"
     sources: [n1-2019-10-07, politiko-sl]
@@ -57,21 +69,35 @@ events:
       about: a government led by Albin Kurti's party
       says: Albin Kurti's Vetëvendosje has lost its majority, and its main rivals refuse to govern with it
     sources: [a2-2025-02-10]
-  - 2025-03-15: The Central Election Commission certified the results.
+  - date: 2025-03-15
+    act: {step: results}
     sources: [rks-2025-03-14]
-  - 2025-04-14: The members for the minorities will vote for any candidate of Vetëvendosje as prime minister (3 of its members excepted).
-    basis: reported
-    says: seven of the ten will back a government led by Vetëvendosje
+  - date: 2025-04-14
+    commits:
+      id: minorities-backs-lvv
+      by: [minorities]
+      backs: {of: [lvv], office: prime_minister}
+      except: 3
+      basis: reported
+      says: seven of the ten will back a government led by Vetëvendosje
+      depth: vote
     confidence: medium
     note: the day of the report is inferred, the eve of the first sitting   # in the votes of October and November it had eight
     sources: [rks-krasniqi]
-  - 2025-04-14: The members for the minorities will vote for any candidate of Vetëvendosje as speaker (3 of its members excepted).
-    basis: reported
-    says: seven of the ten will back the new assembly
+  - date: 2025-04-14
+    commits:
+      id: minorities-backs-lvv-2
+      by: [minorities]
+      backs: {of: [lvv], office: speaker}
+      except: 3
+      basis: reported
+      says: seven of the ten will back the new assembly
+      depth: vote
     confidence: medium
     # each time Vetëvendosje had 57 votes, nine more than its own
     sources: [rks-krasniqi]
-  - 2025-04-15: The president opened the first sitting.
+  - date: 2025-04-15
+    act: {step: first_sitting}
     note: "called by President Osmani; the report on the mandates is voted down, because ministers elected as members had not resigned"
     sources: [rks-2025-04-19, argumentum-2025-04-17]
   - date: 2025-04-15
@@ -83,12 +109,15 @@ events:
       says: the opposition will not confirm the members' mandates, objecting that ministers elected to parliament have not resigned
       office: speaker
     sources: [argumentum-2025-04-17, rks-2025-04-19]
-  - 2025-04-19: Albulena Haxhiu is put forward by Vetëvendosje for the election of a speaker.
+  - date: 2025-04-19
+    nominates: {candidate: haxhiu, by: [lvv], step: speaker}
     sources: [a2-2025-04-19]
-  - 2025-04-19: Kosovo's parliament failed to elect Albulena Haxhiu speaker (57 in favour).
+  - date: 2025-04-19
+    ballot: {step: speaker, candidate: haxhiu, in_favour: 57, outcome: failed}
     note: "Vetëvendosje has 48 seats; LDK votes against, Nisma abstains, PDK stays out of the vote"
     sources: [rks-2025-04-19, a2-2025-04-19]
-  - 2025-04-19: Kosovo's parliament failed to elect Albulena Haxhiu speaker (57 in favour).
+  - date: 2025-04-19
+    ballot: {step: speaker, candidate: haxhiu, in_favour: 57, outcome: failed}
     note: a second vote on the same day, with the same result
     sources: [rks-2025-04-19, a2-2025-04-19]
   - date: 2025-04-19
@@ -101,34 +130,56 @@ events:
       office: speaker
       replaces: mandates
     sources: [a2-2025-04-19, rks-2025-04-21]
-  - 2025-04-21: LDK will take no part in a government with Vetëvendosje.
-    firmness: red line
-    says: under no circumstances will LDK find a compromise with Vetëvendosje
+  - date: 2025-04-21
+    commits:
+      id: ldk-never-with-lvv
+      by: [ldk]
+      never_with: [lvv]
+      firmness: red line
+      says: under no circumstances will LDK find a compromise with Vetëvendosje
     sources: [rks-2025-04-21]
-  - 2025-04-21: PDK will not vote for Albulena Haxhiu as speaker.
-    depth: support
-    says: finds her candidacy unacceptable
+  - date: 2025-04-21
+    commits:
+      id: pdk-refuses-haxhiu
+      by: [pdk]
+      refuses: {candidate: [haxhiu], office: speaker}
+      depth: support
+      says: finds her candidacy unacceptable
     sources: [rks-2025-04-21]
-  - 2025-04-21: AAK will not vote for Albulena Haxhiu as speaker.
-    depth: support
-    says: would vote for another name of the same party
+  - date: 2025-04-21
+    commits:
+      id: aak-refuses-haxhiu
+      by: [aak]
+      refuses: {candidate: [haxhiu], office: speaker}
+      depth: support
+      says: would vote for another name of the same party
     sources: [rks-2025-04-21, a2-2025-04-19]
-  - 2025-04-21: LDK will not vote for Albulena Haxhiu as speaker.
-    basis: reported
-    says: votes against her
+  - date: 2025-04-21
+    commits:
+      id: ldk-refuses-haxhiu
+      by: [ldk]
+      refuses: {candidate: [haxhiu], office: speaker}
+      basis: reported
+      says: votes against her
+      depth: vote
     sources: [rks-2025-04-21, a2-2025-04-19]
-  - 2025-04-23: Kosovo's parliament failed to elect Albulena Haxhiu speaker (57 in favour, 46 against, 3 abstaining).
+  - date: 2025-04-23
+    ballot: {step: speaker, candidate: haxhiu, in_favour: 57, against: 46, abstaining: 3, outcome: failed}
     sources: [rks-2025-04-23]
-  - 2025-04-23: The election of a speaker is called for 25 April 2025.
+  - date: 2025-04-23
+    calls: {step: speaker, sitting: 2025-04-25}
     note: the sitting is broken off and goes on every 48 hours
     sources: [rks-2025-04-23]
-  - 2025-04-25: Kosovo's parliament failed to elect Albulena Haxhiu speaker (57 in favour).
+  - date: 2025-04-25
+    ballot: {step: speaker, candidate: haxhiu, in_favour: 57, outcome: failed}
     confidence: medium
     note: "\"our only name is Albulena Haxhiu\", says Konjufca before the vote"
     sources: [koha-2025-04-25]
-  - 2025-04-27: Kosovo's parliament failed to elect Albulena Haxhiu speaker (57 in favour, 41 against, 3 abstaining).
+  - date: 2025-04-27
+    ballot: {step: speaker, candidate: haxhiu, in_favour: 57, against: 41, abstaining: 3, outcome: failed}
     sources: [vreme-2025-04-27]
-  - 2025-04-29: Kosovo's parliament failed to elect Albulena Haxhiu speaker.
+  - date: 2025-04-29
+    ballot: {step: speaker, candidate: haxhiu, outcome: failed}
     confidence: medium
     note: the sixth vote; its count was not found
     sources: [vreme-2025-04-27, rks-2025-05-05]
@@ -163,8 +214,13 @@ events:
     incident: the Constitutional Court gave parliament 30 days to elect its speaker and deputy speakers
     news: true
     sources: [rks-2025-06-judgment, telesur-2025-07-26]
-  - 2025-07-19: Nisma will take part in a government only with somebody of Nisma as speaker until 26 August 2025.
-    says: wants its leader Limaj as speaker for its three votes
+  - date: 2025-07-19
+    commits:
+      id: nisma-demands-speaker
+      by: [nisma]
+      demands: {office: speaker, in: [nisma]}
+      until: 2025-08-26
+      says: wants its leader Limaj as speaker for its three votes
     note: Kurti refuses to give the office to a party of three
     sources: [noa-2025-07-19, rks-2025-kurti]
   - date: 2025-07-26
@@ -189,54 +245,88 @@ events:
     deadline: {step: speaker, due: 2025-09-17, by: Constitutional Court}
     note: thirty days from the publication of the judgment
     sources: [prishtinainsight-2025-08-26, kosovo20-2025-08]
-  - 2025-08-20: Kosovo's parliament failed to elect Albulena Haxhiu speaker (57 in favour, 56 against, 3 abstaining).
+  - date: 2025-08-20
+    ballot: {step: speaker, candidate: haxhiu, in_favour: 57, against: 56, abstaining: 3, outcome: failed}
     sources: [vna-2025-08-20, trt-2025-08-20]
-  - 2025-08-20: Albulena Haxhiu no longer stands.
+  - date: 2025-08-20
+    withdraws: {candidate: haxhiu, step: speaker}
     note: Vetëvendosje puts forward Gërvalla in her place
     sources: [topchannel-2025-08-20]
-  - 2025-08-20: Donika Gërvalla is put forward by Vetëvendosje for the election of a speaker.
+  - date: 2025-08-20
+    nominates: {candidate: gervalla, by: [lvv], step: speaker}
     sources: [topchannel-2025-08-20]
-  - 2025-08-20: Kosovo's parliament failed to elect Donika Gërvalla speaker (57 in favour, 56 against, 3 abstaining).
+  - date: 2025-08-20
+    ballot: {step: speaker, candidate: gervalla, in_favour: 57, against: 56, abstaining: 3, outcome: failed}
     sources: [vna-2025-08-20, topchannel-2025-08-20]
-  - 2025-08-20: The election of a speaker is called for 22 August 2025.
+  - date: 2025-08-20
+    calls: {step: speaker, sitting: 2025-08-22}
     sources: [trt-2025-08-20]
-  - 2025-08-22: PDK will not vote for Albulena Haxhiu, Donika Gërvalla, Hekuran Murati or Arbërie Nagavci as speaker.
-    depth: support
-    says: will vote for nobody who sat in Kurti's cabinet, and could support another
+  - date: 2025-08-22
+    commits:
+      id: pdk-refuses-haxhiu-2
+      by: [pdk]
+      refuses: {candidate: [haxhiu, gervalla, murati, nagavci], office: speaker}
+      depth: support
+      says: will vote for nobody who sat in Kurti's cabinet, and could support another
     sources: [lajmi-2025-08-22, rks-2025-08-25]
-  - 2025-08-22: LDK will not vote for Albulena Haxhiu, Donika Gërvalla, Hekuran Murati or Arbërie Nagavci as speaker.
-    says: will vote for nobody who sat in Kurti's cabinet
+  - date: 2025-08-22
+    commits:
+      id: ldk-refuses-haxhiu-2
+      by: [ldk]
+      refuses: {candidate: [haxhiu, gervalla, murati, nagavci], office: speaker}
+      says: will vote for nobody who sat in Kurti's cabinet
+      depth: vote
     sources: [lajmi-2025-08-22, rks-2025-08-25]
-  - 2025-08-22: AAK will not vote for Albulena Haxhiu, Donika Gërvalla, Hekuran Murati or Arbërie Nagavci as speaker.
-    depth: support
-    says: will vote for nobody who sat in Kurti's cabinet
+  - date: 2025-08-22
+    commits:
+      id: aak-refuses-haxhiu-2
+      by: [aak]
+      refuses: {candidate: [haxhiu, gervalla, murati, nagavci], office: speaker}
+      depth: support
+      says: will vote for nobody who sat in Kurti's cabinet
     sources: [lajmi-2025-08-22, rks-2025-08-25]
-  - 2025-08-22: Donika Gërvalla no longer stands.
+  - date: 2025-08-22
+    withdraws: {candidate: gervalla, step: speaker}
     note: Vetëvendosje puts forward Murati in her place
     sources: [lajmi-2025-08-22]
-  - 2025-08-22: Hekuran Murati is put forward by Vetëvendosje for the election of a speaker.
+  - date: 2025-08-22
+    nominates: {candidate: murati, by: [lvv], step: speaker}
     sources: [lajmi-2025-08-22]
-  - 2025-08-22: Kosovo's parliament failed to elect Hekuran Murati speaker (57 in favour, 52 against, 6 abstaining).
+  - date: 2025-08-22
+    ballot: {step: speaker, candidate: murati, in_favour: 57, against: 52, abstaining: 6, outcome: failed}
     sources: [lajmi-2025-08-22, shqipet-2025-08-22]
-  - 2025-08-24: Kosovo's parliament failed to elect Hekuran Murati speaker (55 in favour, 46 against, 5 abstaining).
+  - date: 2025-08-24
+    ballot: {step: speaker, candidate: murati, in_favour: 55, against: 46, abstaining: 5, outcome: failed}
     sources: [prizrenpress-2025-08-24, infosot-2025-08-24]
-  - 2025-08-24: Dimal Basha is put forward by Vetëvendosje for the election of a speaker.
+  - date: 2025-08-24
+    nominates: {candidate: basha, by: [lvv], step: speaker}
     note: after Murati and Nagavci
     sources: [infosot-2025-08-24]
-  - 2025-08-24: Kosovo's parliament failed to elect Arbërie Nagavci speaker (55 in favour, 47 against, 4 abstaining).
+  - date: 2025-08-24
+    ballot: {step: speaker, candidate: nagavci, in_favour: 55, against: 47, abstaining: 4, outcome: failed}
     sources: [prizrenpress-2025-08-24, infosot-2025-08-24]
-  - 2025-08-24: Kosovo's parliament failed to elect Dimal Basha speaker (57 in favour, 25 against, 24 abstaining).
+  - date: 2025-08-24
+    ballot: {step: speaker, candidate: basha, in_favour: 57, against: 25, abstaining: 24, outcome: failed}
     note: PDK abstains and asks for time to think about him
     sources: [prizrenpress-2025-08-24, infosot-2025-08-24, rks-2025-08-25]
-  - 2025-08-24: The election of a speaker is called for 26 August 2025.
+  - date: 2025-08-24
+    calls: {step: speaker, sitting: 2025-08-26}
     confidence: medium
     note: the sittings go on every 48 hours; no report of the call was found
     sources: [rks-2025-08-25]
-  - 2025-08-26: Kosovo's parliament elected Dimal Basha speaker (73 in favour, 30 against, 3 abstaining).
-    abstaining: {used: 3, why: the count of most reports, others: [{value: 8, sources: [prishtinainsight-2025-08-26]}]}
+  - date: 2025-08-26
+    ballot:
+      step: speaker
+      candidate: basha
+      elected: basha
+      in_favour: 73
+      against: 30
+      abstaining: {used: 3, why: the count of most reports, others: [{value: 8, sources: [prishtinainsight-2025-08-26]}]}
+      outcome: passed
     note: "with the votes of PDK and AAK, at the fifty-eighth sitting; LDK votes against, Nisma abstains"
     sources: [noa-2025-08-26, kurir-2025-08-26, intellinews-2025-08-26, prishtinainsight-2025-08-26]
-  - 2025-08-26: Kosovo's parliament failed to elect Slavko Simić deputy speaker for the Serbs (10 in favour, 56 against).
+  - date: 2025-08-26
+    ballot: {step: serb_deputy, candidate: simic, in_favour: 10, against: 56, outcome: failed}
     note: "the last of three votes on him; the other four deputy speakers are elected"
     sources: [danas-2025-08-26, prishtinainsight-2025-08-26]
   - date: 2025-08-26
@@ -248,7 +338,8 @@ events:
       says: the Serb List claims the deputy speaker's post reserved for Serbs, and Vetëvendosje will not vote for its candidates
       office: serb_deputy
     sources: [danas-2025-08-26, prishtinainsight-2025-08-26]
-  - 2025-08-30: Kosovo's parliament failed to elect Nenad Rašić deputy speaker for the Serbs (56 in favour).
+  - date: 2025-08-30
+    ballot: {step: serb_deputy, candidate: rasic, in_favour: 56, outcome: failed}
     note: "two members of the Serb List, drawn by lot, got no vote; Speaker Basha declares the first sitting closed all the same"
     sources: [slobodnaevropa-2025-08-30, rks-2025-09-02]
   - date: 2025-08-30
@@ -286,63 +377,99 @@ events:
       office: serb_deputy
       replaces: court-freeze
     sources: [telegrafi-2025-10-09, prishtinainsight-2025-08-26]
-  - 2025-10-09: The election of a deputy speaker for the Serbs is called for 10 October 2025.
+  - date: 2025-10-09
+    calls: {step: serb_deputy, sitting: 2025-10-10}
     note: the first report of the day
     sources: [telegrafi-2025-10-09]
-  - 2025-10-10: Kosovo's parliament elected Nenad Rašić deputy speaker for the Serbs (71 in favour).
+  - date: 2025-10-10
+    ballot: {step: serb_deputy, candidate: rasic, elected: rasic, in_favour: 71, outcome: passed}
     note: "after nine members of the Serb List had failed one by one"   # early in 2026 the Court found that his election broke article 67(4)
     sources: [dtt-2025-10-10, rks-2025-10-serb-list]
-  - 2025-10-11: The president asked Albin Kurti to form a government.
-    of: lvv
+  - date: 2025-10-11
+    act: {step: designation, whom: kurti, of: lvv}
     sources: [sarajevotimes-2025-10-11, prizrenpress-2025-10-11]
-  - 2025-10-11: Vetëvendosje will vote for any candidate of Vetëvendosje as prime minister.
-    basis: inferred
+  - date: 2025-10-11
+    commits: {id: lvv-backs-lvv, by: [lvv], backs: {of: [lvv], office: prime_minister}, basis: inferred, depth: vote}
     note: its own leader
     sources: [sarajevotimes-2025-10-11]
-  - 2025-10-23: AAK will not vote for Albin Kurti.
-    firmness: red line
-    says: '"there will be no vote", not even for the office of president'
+  - date: 2025-10-23
+    commits:
+      id: aak-refuses-kurti
+      by: [aak]
+      refuses: {candidate: [kurti]}
+      firmness: red line
+      says: '"there will be no vote", not even for the office of president'
+      depth: vote
     sources: [lajmi-2025-10-23]
-  - 2025-10-23: LDK will not vote for Albin Kurti.
-    says: its position has not changed
+  - date: 2025-10-23
+    commits:
+      id: ldk-refuses-kurti
+      by: [ldk]
+      refuses: {candidate: [kurti]}
+      says: its position has not changed
+      depth: vote
     sources: [lajmi-2025-10-23]
-  - 2025-10-24: The vote on the government is called for 26 October 2025, with Albin Kurti as the candidate.
+  - date: 2025-10-24
+    calls: {step: investiture, sitting: 2025-10-26, candidate: kurti}
     sources: [lajmifundit-2025-10-24]
-  - 2025-10-26: Kosovo's parliament failed to elect the government of Albin Kurti (56 in favour, 52 against, 4 abstaining).
-    against: {used: 52, why: the count of most reports, others: [{value: 48, sources: [prizrenpress-2025-10-26]}]}
+  - date: 2025-10-26
+    ballot:
+      step: investiture
+      candidate: kurti
+      in_favour: 56
+      against: {used: 52, why: the count of most reports, others: [{value: 48, sources: [prizrenpress-2025-10-26]}]}
+      abstaining: 4
+      outcome: failed
     sources: [ewb-2025-10-27, prizrenpress-2025-10-26]
-  - 2025-10-26: The Serb List will not vote for any candidate of Vetëvendosje as prime minister.
-    depth: support
-    basis: reported
-    says: accuses Kurti of having worked against the Serbs
+  - date: 2025-10-26
+    commits:
+      id: sl-refuses-lvv
+      by: [sl]
+      refuses: {of: [lvv], office: prime_minister}
+      depth: support
+      basis: reported
+      says: accuses Kurti of having worked against the Serbs
     sources: [rfe-2025-10-26]
-  - 2025-11-04: The president asked Glauk Konjufca to form a government.
-    of: lvv
+  - date: 2025-11-04
+    act: {step: designation, whom: konjufca, of: lvv}
     note: the largest party proposes him, and no other party proposes anybody
     sources: [mesazhi-2025-11-04, rks-2025-11-05]
-  - 2025-11-04: PDK will not vote for Glauk Konjufca.
-    says: the only solution is an election
+  - date: 2025-11-04
+    commits:
+      id: pdk-refuses-konjufca
+      by: [pdk]
+      refuses: {candidate: [konjufca]}
+      says: the only solution is an election
+      depth: vote
     sources: [rks-2025-11-05]
-  - 2025-11-04: LDK will not vote for Glauk Konjufca.
-    says: calls it a theatrical performance
+  - date: 2025-11-04
+    commits:
+      id: ldk-refuses-konjufca
+      by: [ldk]
+      refuses: {candidate: [konjufca]}
+      says: calls it a theatrical performance
+      depth: vote
     sources: [rks-2025-11-05]
-  - 2025-11-04: AAK will not vote for Glauk Konjufca.
-    basis: reported
+  - date: 2025-11-04
+    commits: {id: aak-refuses-konjufca, by: [aak], refuses: {candidate: [konjufca]}, basis: reported, depth: vote}
     sources: [rks-2025-11-05]
-  - 2025-11-04: Nisma will not vote for Glauk Konjufca.
-    basis: reported
+  - date: 2025-11-04
+    commits: {id: nisma-refuses-konjufca, by: [nisma], refuses: {candidate: [konjufca]}, basis: reported, depth: vote}
     sources: [rks-2025-11-05]
-  - 2025-11-18: The vote on the government is called for 19 November 2025, with Glauk Konjufca as the candidate.
+  - date: 2025-11-18
+    calls: {step: investiture, sitting: 2025-11-19, candidate: konjufca}
     confidence: low
     note: the day is that of the vote; when it was set was not found
     sources: [prishtinainsight-2025-11-19]
-  - 2025-11-19: Kosovo's parliament failed to elect the government of Glauk Konjufca (56 in favour, 53 against, 4 abstaining).
+  - date: 2025-11-19
+    ballot: {step: investiture, candidate: konjufca, in_favour: 56, against: 53, abstaining: 4, outcome: failed}
     sources: [prishtinainsight-2025-11-19, krstarica-2025-11-19]
   - date: 2025-11-20
     settles: no-partner
     note: left to the voters
     sources: [ewb-2025-11-20]
-  - 2025-11-20: The president called an early election.
+  - date: 2025-11-20
+    act: {step: early_election}
     note: President Osmani sets the election for 28 December
     sources: [ewb-2025-11-20, noa-2025-11-20]
 sources:

@@ -35,7 +35,8 @@ events:
     term: {office: president, ends: 2026-04-04}
     known_why: she was elected on 4 April 2021, for five years
     sources: [ewb-2026-03-06]
-  - 2025-12-28: The office of President of the Republic is to be filled for the time after 4 April 2026.
+  - date: 2025-12-28
+    office: {president: expires}
     known_why: she was elected on 4 April 2021, for five years
     sources: [ewb-2026-03-06]
   - date: 2026-01-13
@@ -73,23 +74,42 @@ events:
     incident: an appeals panel ordered the publication of the Serb List's result, which the election commission had withheld after a full recount
     news: true
     sources: [b92-2026-02-03, ewb-2026-02-03]
-  - 2026-02-09: The Central Election Commission certified the results.
+  - date: 2026-02-09
+    act: {step: results}
     sources: [lajmi-2026-02-09, rks-certified]
-  - 2026-02-11: The president opened the first sitting.
+  - date: 2026-02-11
+    act: {step: first_sitting}
     sources: [rks-constituted, balkaninsight-2026-02-11]
-  - 2026-02-11: Albulena Haxhiu is put forward by Vetëvendosje for the election of a speaker.
+  - date: 2026-02-11
+    nominates: {candidate: haxhiu, by: [lvv], step: speaker}
     sources: [arbresh-2026-02-11]
-  - 2026-02-11: Kosovo's parliament elected Albulena Haxhiu speaker (66 in favour, 44 against, 8 abstaining).
+  - date: 2026-02-11
+    ballot:
+      step: speaker
+      candidate: haxhiu
+      elected: haxhiu
+      in_favour: 66
+      against: 44
+      abstaining: 8
+      outcome: passed
     note: "57 of Vetëvendosje and nine for the minorities; a year before it had taken 58 sittings"
     sources: [balkaninsight-2026-02-11, magyarhirlap-2026-02-12]
-  - 2026-02-11: Kosovo's parliament elected Slavko Simić deputy speaker for the Serbs (104 in favour, 3 against, 6 abstaining).
+  - date: 2026-02-11
+    ballot:
+      step: serb_deputy
+      candidate: simic
+      elected: simic
+      in_favour: 104
+      against: 3
+      abstaining: 6
+      outcome: passed
     note: the five deputy speakers are voted on together, as the Constitutional Court now asks
     sources: [rks-constituted]
-  - 2026-02-11: The president asked Albin Kurti to form a government.
-    of: lvv
+  - date: 2026-02-11
+    act: {step: designation, whom: kurti, of: lvv}
     sources: [balkaninsight-2026-02-11]
-  - 2026-02-11: Kosovo's parliament elected the government of Albin Kurti (66 in favour, 49 against).
-    abstaining: 0
+  - date: 2026-02-11
+    ballot: {step: investiture, candidate: kurti, in_favour: 66, against: 49, outcome: passed, abstaining: 0}
     sources: [ore24-2026-02-11, turkiyetoday-2026-02-12]
   - date: 2026-02-22
     statement: "Hamza for PDK: it will not stand in the way of the state, but will not support a candidate who does not stand for the unity of the citizens"
@@ -97,9 +117,14 @@ events:
   - date: 2026-02-23
     statement: "Abdixhiku has said that there must be an agreement if LDK is to be in the hall for the vote"
     sources: [rfe-2026-02-23]
-  - 2026-02-23: LDK will stay away from the election of a president, unless there is an agreement with LDK.
-    basis: reported
-    says: in the hall only if there is an agreement
+  - date: 2026-02-23
+    commits:
+      id: ldk-stays-away-president
+      by: [ldk]
+      stays_away: president
+      unless: there is an agreement with LDK
+      basis: reported
+      says: in the hall only if there is an agreement
     sources: [rfe-2026-02-23]
   - date: 2026-02-23
     id: presidency
@@ -113,26 +138,35 @@ events:
   - date: 2026-02-28
     statement: "Hamza offers \"a concrete and last possibility\": a president from the ranks of PDK; Kurti says that there is no agreement on a name"
     sources: [lajmi-2026-02-28, shenja-2026-02-28]
-  - 2026-02-28: PDK will stay away from the election of a president, unless the president comes from PDK.
-    basis: inferred
+  - date: 2026-02-28
+    commits:
+      id: pdk-stays-away-president
+      by: [pdk]
+      stays_away: president
+      unless: the president comes from PDK
+      basis: inferred
     confidence: medium
     note: our reading of its last offer
     sources: [lajmi-2026-02-28]
-  - 2026-03-04: Glauk Konjufca is put forward by Vetëvendosje for the election of a president.
+  - date: 2026-03-04
+    nominates: {candidate: konjufca, by: [lvv], step: president}
     note: "signed by 30 members; the Speaker calls no sitting until there are two candidates"
     sources: [shenja-2026-03-04]
-  - 2026-03-04: The election of a president is called for 5 March 2026, with Glauk Konjufca as the candidate.
+  - date: 2026-03-04
+    calls: {step: president, sitting: 2026-03-05, candidate: konjufca}
     confidence: medium
     note: "the last day in time"   # the Speaker called the sitting once there was a second name
     sources: [gazetaexpress-2026-03-04, ewb-2026-03-06]
-  - 2026-03-05: Fatmire Kollçaku is put forward by Vetëvendosje for the election of a president.
+  - date: 2026-03-05
+    nominates: {candidate: kollcaku, by: [lvv], step: president}
     note: the second name that the rule asks for
     sources: [ewb-2026-03-06]
-  - 2026-03-05: 'Kosovo''s parliament could not elect a president: only 66 members came.'
-    stayed_away: [pdk, ldk, aak, sl]
+  - date: 2026-03-05
+    lost_sitting: {step: president, present: 66, stayed_away: [pdk, ldk, aak, sl]}
     note: that the Serb List was absent follows from the count
     sources: [ewb-2026-03-06, shenja-2026-03-05]
-  - 2026-03-06: Kosovo's parliament is dissolved.
+  - date: 2026-03-06
+    act: {step: dissolved_for_president}
     id: decree
     note: "Osmani's decree: the Assembly has not elected a president in time"
     sources: [ewb-2026-03-06, ap-2026-03-06]
@@ -162,25 +196,33 @@ events:
   - date: 2026-03-25
     settles: dissolution
     sources: [balkanview-2026-03-25]
-  - 2026-04-04: The office of President of the Republic falls vacant.
+  - date: 2026-04-04
+    office: {president: vacant}
     note: "Osmani's term ends; Speaker Haxhiu acts as President, for six months at most"
     sources: [ewb-2026-03-06, fairpress-2026-04]
-  - 2026-04-27: Feride Rushiti is put forward by Vetëvendosje for the election of a president.
+  - date: 2026-04-27
+    nominates: {candidate: rushiti, by: [lvv], step: president}
     note: Konjufca and Kollçaku have withdrawn
     sources: [periskopi-2026-04]
   - date: 2026-04-27
     incident: the governing side cast 63 votes for Feride Rushiti as president without the quorum of 80, which the opposition called unlawful
     news: true
     sources: [periskopi-2026-04, gazetaexpress-2026-04-28]
-  - 2026-04-27: The election of a president is called for 28 April 2026.
+  - date: 2026-04-27
+    calls: {step: president, sitting: 2026-04-28}
     note: "Speaker Haxhiu: the sitting goes on on the last day in time"
     sources: [periskopi-2026-04]
-  - 2026-04-27: AAK will stay away from the election of a president until 28 April 2026.
-    basis: reported
-    says: the opposition boycotts the vote and calls it unlawful
+  - date: 2026-04-27
+    commits:
+      id: aak-stays-away-president
+      by: [aak]
+      stays_away: president
+      until: 2026-04-28
+      basis: reported
+      says: the opposition boycotts the vote and calls it unlawful
     sources: [periskopi-2026-04]
-  - 2026-04-28: 'Kosovo''s parliament could not elect a president: too few members came.'
-    stayed_away: [pdk, ldk, aak]
+  - date: 2026-04-28
+    lost_sitting: {step: president, stayed_away: [pdk, ldk, aak]}
     note: "broken off in the day and called again for eleven in the evening, an hour before the time limit"
     sources: [rks-2026-04-28]
   - date: 2026-04-29

@@ -64,9 +64,8 @@ customs:
   - {id: sunni-prime-minister, by: polity, custom: {office: prime_minister, community: sunni}, says: the prime minister is a Sunni Muslim}
   - {id: shia-speaker, by: polity, custom: {office: speaker, community: shia}, says: the speaker is a Shia Muslim}
 events:
-  - 2009-06-25: Lebanon's parliament elected Nabih Berri speaker (Nabih Berri 90, 127 present).
-    ballot: first
-    blank: 28
+  - date: 2009-06-25
+    ballot: {step: speaker, elected: berri, votes: {berri: 90}, present: 127, outcome: passed, ballot: first, blank: 28}
     note: the nine other papers name others, one of them dead
     sources: [mideasti-2009-06-25]
   - date: 2009-06-25
@@ -75,8 +74,8 @@ events:
     # elected at the same sitting; in office to the end of this house
     note: elected at the same sitting
     sources: [mideasti-2009-06-25, naharnet-2016-10-20-mps]
-  - 2009-06-27: Lebanon's parliament chose Saad Hariri to form a government (Saad Hariri 86).
-    ballot: names
+  - date: 2009-06-27
+    ballot: {step: consultations, elected: saad_hariri, votes: {saad_hariri: 86}, outcome: passed, ballot: names}
     note: 71 of his own alliance, Amal and two Armenians; Hezbollah and the FPM name nobody
     sources: [afp-2009-06-27, trend-2009-06-27]
   - date: 2009-06-27
@@ -128,13 +127,16 @@ events:
       replaces: ministries-2009
     known_why: public that day; the sources found are later accounts
     sources: [thenational-2009-08-17, dailystar-2009-08-18, ap-2009-11-07]
-  - 2009-09-10: Saad Hariri gave up.
-    whom: saad_hariri
-    result: failed
-    why: Hezbollah and its allies had rejected his cabinet list
+  - date: 2009-09-10
+    act:
+      step: decree
+      choice: gives up
+      whom: saad_hariri
+      result: failed
+      why: Hezbollah and its allies had rejected his cabinet list
     sources: [jpost-2009-09-16, rantburg-2009-09-16]
-  - 2009-09-16: Lebanon's parliament chose Saad Hariri to form a government (Saad Hariri 73).
-    ballot: names
+  - date: 2009-09-16
+    ballot: {step: consultations, elected: saad_hariri, votes: {saad_hariri: 73}, outcome: passed, ballot: names}
     sources: [jpost-2009-09-16]
   - date: 2009-11-07
     settles: telecoms-dispute
@@ -143,10 +145,16 @@ events:
     incident: Hezbollah and its allies announced that they would join Saad Hariri's unity government
     news: true
     sources: [ap-2009-11-07]
-  - 2009-11-09: The president agreed on a government led by Saad Hariri; cabinet of Future, the Lebanese Forces, Kataeb, PSP, FPM, Hezbollah and Amal.
+  - date: 2009-11-09
+    act:
+      step: decree
+      whom: saad_hariri
+      choice: forms the government
+      cabinet: [future, lf, kataeb, psp, fpm, hezbollah, amal]
     note: a government of national unity
     sources: [calendarz-2009-12-10]
-  - 2009-11-09: The office of President of the Council of Ministers goes to Saad Hariri.
+  - date: 2009-11-09
+    office: {prime_minister: saad_hariri}
     sources: [calendarz-2009-12-10]
   - date: 2009-11-24
     id: arms-clause
@@ -170,14 +178,15 @@ events:
     confidence: medium
     known_why: public that day; the sources found are later accounts
     sources: [docstalk-2009-11]
-  - 2009-12-10: Lebanon's parliament confirmed the government (122 in favour, 1 against, 1 abstaining, 4 absent).
-    ballot: vote
+  - date: 2009-12-10
+    ballot: {step: confidence, in_favour: 122, against: 1, abstaining: 1, absent: 4, outcome: passed, ballot: vote}
     note: against is Nicolas Fattoush
     sources: [mideasti-2009-12-11, calendarz-2009-12-10]
   - date: 2011-01-12
     cabinet: {group: Hezbollah and its allies, do: leave}
     sources: [ap-2011-01-12]
-  - 2011-01-12: The office of President of the Council of Ministers falls vacant.
+  - date: 2011-01-12
+    office: {prime_minister: vacant}
     note: eleven of thirty ministers resign, more than a third, so that the government counts as resigned (art. 69(1)(b))
     sources: [ap-2011-01-12]
   - date: 2011-01-12
@@ -188,8 +197,8 @@ events:
       about: the tribunal on Rafic Hariri's killing
       says: Hezbollah wants Lebanon to stop cooperating with the international tribunal on Rafic Hariri's killing, which his son Saad Hariri refuses
     sources: [wikipedia-2011-government]
-  - 2011-01-25: Lebanon's parliament chose Najib Mikati to form a government (Najib Mikati 68, Saad Hariri 60).
-    ballot: names
+  - date: 2011-01-25
+    ballot: {step: consultations, elected: mikati, votes: {mikati: 68, saad_hariri: 60}, outcome: passed, ballot: names}
     note: the PSP has changed sides
     sources: [estadao-2011-01-25, reportk-2011-01-25]
   - date: 2011-01-25
@@ -234,9 +243,15 @@ events:
   - date: 2011-06-13
     settles: shares-dispute
     sources: [fanack-2011]
-  - 2011-06-13: The president agreed on a government led by Najib Mikati; cabinet of other centrists, PSP, FPM, Marada, Hezbollah and Amal.
+  - date: 2011-06-13
+    act:
+      step: decree
+      whom: mikati
+      choice: forms the government
+      cabinet: [centre, psp, fpm, marada, hezbollah, amal]
     sources: [fanack-2011]
-  - 2011-06-13: The office of President of the Council of Ministers goes to Najib Mikati.
+  - date: 2011-06-13
+    office: {prime_minister: mikati}
     sources: [fanack-2011]
   - date: 2011-06-21
     id: clause-dispute
@@ -250,18 +265,19 @@ events:
     settles: clause-dispute
     confidence: medium
     sources: [dailystar-2011-06-29]
-  - 2011-07-07: Lebanon's parliament confirmed the government (68 in favour, 0 against, 2 abstaining).
-    ballot: vote
+  - date: 2011-07-07
+    ballot: {step: confidence, in_favour: 68, against: 0, abstaining: 2, outcome: passed, ballot: vote}
     note: 14 March walks out before the vote; Ghanem and Hout stay and abstain
     sources: [naharnet-2011-07-07, now-2011-07-07]
-  - 2013-03-22: Najib Mikati resigns.
+  - date: 2013-03-22
+    resigns: {who: mikati, offices: {prime_minister: vacant}}
     sources: [infoplease-2013, wikipedia-salam]
   - date: 2013-03-22
     incident: Najib Mikati's government fell after Hezbollah and its allies refused to set up an election supervisory body or extend the police chief's term
     news: true
     sources: [irishtimes-2013-03-22]
-  - 2013-04-06: Lebanon's parliament chose Tammam Salam to form a government (Tammam Salam 124).
-    ballot: names
+  - date: 2013-04-06
+    ballot: {step: consultations, elected: tammam_salam, votes: {tammam_salam: 124}, outcome: passed, ballot: names}
     sources: [wikipedia-salam]
   - date: 2013-04-09
     id: shape-dispute
@@ -315,10 +331,16 @@ events:
   - date: 2014-02-15
     settles: energy-dispute
     sources: [naharnet-2014-02]
-  - 2014-02-15: The president agreed on a government led by Tammam Salam; cabinet of Future, Kataeb, PSP, FPM, Marada, Hezbollah and Amal.
+  - date: 2014-02-15
+    act:
+      step: decree
+      whom: tammam_salam
+      choice: forms the government
+      cabinet: [future, kataeb, psp, fpm, marada, hezbollah, amal]
     note: 24 ministers of both camps; the LF stays outside
     sources: [wikipedia-salam, khazen-2014-02]
-  - 2014-02-15: The office of President of the Council of Ministers goes to Tammam Salam.
+  - date: 2014-02-15
+    office: {prime_minister: tammam_salam}
     sources: [wikipedia-salam]
   - date: 2014-02-17
     id: statement-dispute
@@ -335,47 +357,84 @@ events:
     incident: the cabinet agreed on a compromise policy statement, clearing the way for a vote of confidence
     news: true
     sources: [reuters-2014-03-14]
-  - 2014-03-20: Lebanon's parliament confirmed the government (96 in favour, 101 present).
-    ballot: vote
+  - date: 2014-03-20
+    ballot: {step: confidence, in_favour: 96, present: 101, outcome: passed, ballot: vote}
     sources: [paltoday-2014-03]
-  - 2014-03-25: The office of President of the Republic comes to the end of its term.
+  - date: 2014-03-25
+    office: {president: expires}
     note: the two months in which the Chamber elects a successor begin, and Berri counts the Chamber as in session for it from then on; the term itself runs to 25 May
     sources: [naharnet-2015-05-berri]
-  - 2014-04-22: Samir Geagea is put forward by the Lebanese Forces, Future and Kataeb for the election of a president.
+  - date: 2014-04-22
+    nominates: {candidate: geagea, by: [lf, future, kataeb], step: president}
     note: the candidate of 14 March
     sources: [naharnet-2014-04-23]
-  - 2014-04-22: Henri Helou is put forward by PSP for the election of a president.
+  - date: 2014-04-22
+    nominates: {candidate: helou, by: [psp], step: president}
     sources: [naharnet-2014-04-22-psp]
-  - 2014-04-22: The election of a president is called for 23 April 2014.
+  - date: 2014-04-22
+    calls: {step: president, sitting: 2014-04-23}
     sources: [naharnet-2014-04-22-reform]
-  - 2014-04-22: PSP will vote for Henri Helou as president.
-    says: we will never cast a blank vote
+  - date: 2014-04-22
+    commits:
+      id: psp-backs-helou
+      by: [psp]
+      backs: {candidate: [helou], office: president}
+      says: we will never cast a blank vote
+      depth: vote
     # repeated in June as a candidacy that is not withdrawn for the sake of others
     sources: [naharnet-2014-04-22-psp, naharnet-2014-06-psp]
-  - 2014-04-22: The Lebanese Forces will vote for Samir Geagea as president.
+  - date: 2014-04-22
+    commits: {id: lf-backs-geagea, by: [lf], backs: {candidate: [geagea], office: president}, depth: vote}
     note: its own leader
     sources: [naharnet-2014-04-23]
-  - 2014-04-22: Future will vote for Samir Geagea as president.
-    basis: reported
-    says: official backing by the alliance
+  - date: 2014-04-22
+    commits:
+      id: future-backs-geagea
+      by: [future]
+      backs: {candidate: [geagea], office: president}
+      basis: reported
+      says: official backing by the alliance
+      depth: vote
     sources: [naharnet-2014-04-23]
-  - 2014-04-22: Kataeb will vote for Samir Geagea as president.
-    says: its deputies attend and vote in favour of Geagea
+  - date: 2014-04-22
+    commits:
+      id: kataeb-backs-geagea
+      by: [kataeb]
+      backs: {candidate: [geagea], office: president}
+      says: its deputies attend and vote in favour of Geagea
+      depth: vote
     sources: [examiner-2014-04-22]
-  - 2014-04-22: FPM will come to the election of a president on 23 April 2014.
-    says: we will take part and cast blank votes
+  - date: 2014-04-22
+    commits:
+      id: fpm-attends-president
+      by: [fpm]
+      attends: president
+      sitting: 2014-04-23
+      says: we will take part and cast blank votes
     sources: [naharnet-2014-04-22-reform]
-  - 2014-04-22: FPM will not vote for Samir Geagea as president.
-    basis: inferred
+  - date: 2014-04-22
+    commits:
+      id: fpm-refuses-geagea
+      by: [fpm]
+      refuses: {candidate: [geagea], office: president}
+      basis: inferred
+      depth: vote
     note: blank papers are announced against Geagea's candidacy; nothing is said of leaving the hall
     sources: [naharnet-2014-04-22-reform]
-  - 2014-04-23: Lebanon's parliament failed to elect a president (Samir Geagea 48, Henri Helou 16, Amin Gemayel 1, 7 invalid, 4 absent, 124 present).
-    ballot: first
-    blank: 52
+  - date: 2014-04-23
+    ballot:
+      step: president
+      votes: {geagea: 48, helou: 16, gemayel: 1}
+      invalid: 7
+      absent: 4
+      present: 124
+      outcome: failed
+      ballot: first
+      blank: 52
     note: away are Hariri, Sakr, Elie Aoun and Daher; 51 deputies of 14 March came
     sources: [naharnet-2014-04-23, memo-2014-05-04]
-  - 2014-04-23: 'Lebanon''s parliament could not elect a president: too few members came; put off to 30 April 2014.'
-    present: {at_most: 85}
+  - date: 2014-04-23
+    lost_sitting: {step: president, postponed_to: 2014-04-30, present: {at_most: 85}}
     note: many of 8 March walk out. Berri says that at the next sitting 65 votes will do
     sources: [mideasttimes-2014-04-23, naharnet-2014-04-23]
   - date: 2014-04-23
@@ -387,66 +446,99 @@ events:
       says: Saad Hariri's camp backs Samir Geagea for president, while Hezbollah and Michel Aoun's FPM reject him and want a candidate agreed beforehand
       office: president
     sources: [naharnet-2014-10-29, naharnet-2014-04-23, islamtimes-2014-05-01]
-  - 2014-04-30: 'Lebanon''s parliament could not elect a president: only 76 members came; put off to 7 May 2014.'
-    stayed_away: [fpm, hezbollah]
+  - date: 2014-04-30
+    lost_sitting: {step: president, present: 76, postponed_to: 2014-05-07, stayed_away: [fpm, hezbollah]}
     note: sitting 2
     sources: [qna-2014-04-30, islamtimes-2014-05-01]
-  - 2014-04-30: FPM will stay away from the election of a president, unless there is an agreement on the president first.
-    basis: reported
-    says: no vote without an agreement on the candidate
+  - date: 2014-04-30
+    commits:
+      id: fpm-stays-away-president
+      by: [fpm]
+      stays_away: president
+      unless: there is an agreement on the president first
+      basis: reported
+      says: no vote without an agreement on the candidate
     # some of its deputies are in the building on some days, but do not let a quorum be made
     sources: [islamtimes-2014-05-01, dailystar-2014-05-15]
-  - 2014-04-30: Hezbollah will stay away from the election of a president, unless there is an agreement on the president first.
-    basis: reported
-    says: no vote without an agreement on the candidate
+  - date: 2014-04-30
+    commits:
+      id: hezbollah-stays-away-president
+      by: [hezbollah]
+      stays_away: president
+      unless: there is an agreement on the president first
+      basis: reported
+      says: no vote without an agreement on the candidate
     sources: [islamtimes-2014-05-01, naharnet-2014-05-15]
-  - 2014-04-30: Marada will stay away from the election of a president, unless there is an agreement on the president first.
-    basis: reported
+  - date: 2014-04-30
+    commits:
+      id: marada-stays-away-president
+      by: [marada]
+      stays_away: president
+      unless: there is an agreement on the president first
+      basis: reported
     confidence: medium
     # then a part of the bloc of Change and Reform; still named among those who stay away in August and September 2016, when its leader is himself a candidate
     note: then a part of the bloc of Change and Reform
     sources: [saba-2014-04-30, dailystar-2015-06-03, anadolu-2016-08, dailystar-2016-09-07]
-  - 2014-04-30: Others of 8 March will stay away from the election of a president, unless there is an agreement on the president first.
-    basis: reported
+  - date: 2014-04-30
+    commits:
+      id: march-8-stays-away-president
+      by: [march_8]
+      stays_away: president
+      unless: there is an agreement on the president first
+      basis: reported
     confidence: medium
     note: "the absent are reported as most of 8 March; Amal comes, and is not among them"
     sources: [saba-2014-04-30, dailystar-2015-06-03]
-  - 2014-05-07: 'Lebanon''s parliament could not elect a president: too few members came; put off to 15 May 2014.'
+  - date: 2014-05-07
+    lost_sitting: {step: president, postponed_to: 2014-05-15}
     confidence: medium
     note: sitting 3; how many came was not found
     sources: [dates, alarab-2014-10-29]
-  - 2014-05-15: 'Lebanon''s parliament could not elect a president: only 73 members came; put off to 22 May 2014.'
-    present: {used: 73, why: the count given after the sitting; the other is that of noon, others: [{value: 71, sources: [dailystar-2014-05-15]}]}
-    stayed_away: [hezbollah]
+  - date: 2014-05-15
+    lost_sitting:
+      step: president
+      present: {used: 73, why: the count given after the sitting; the other is that of noon, others: [{value: 71, sources: [dailystar-2014-05-15]}]}
+      postponed_to: 2014-05-22
+      stayed_away: [hezbollah]
     note: sitting 4
     sources: [naharnet-2014-05-15, dailystar-2014-05-15]
-  - 2014-05-22: 'Lebanon''s parliament could not elect a president: only 73 members came; put off to 9 June 2014.'
-    stayed_away: [hezbollah]
+  - date: 2014-05-22
+    lost_sitting: {step: president, present: 73, postponed_to: 2014-06-09, stayed_away: [hezbollah]}
     note: sitting 5
     sources: [dailystar-2014-05-22]
-  - 2014-05-25: The office of President of the Republic falls vacant.
+  - date: 2014-05-25
+    office: {president: vacant}
     note: the powers pass to the Council of Ministers as a body (art. 62)
     sources: [lbci-2014-05-26]
-  - 2014-06-09: 'Lebanon''s parliament could not elect a president: only 64 members came; put off to 18 June 2014.'
-    present: {used: 64, why: the paper that describes the sitting, others: [{value: 68, sources: [aujourdhui-2014-06]}]}
+  - date: 2014-06-09
+    lost_sitting:
+      step: president
+      present: {used: 64, why: the paper that describes the sitting, others: [{value: 68, sources: [aujourdhui-2014-06]}]}
+      postponed_to: 2014-06-18
     note: sitting 6
     sources: [aljazirah-2014-06, aujourdhui-2014-06]
-  - 2014-06-18: 'Lebanon''s parliament could not elect a president: too few members came; put off to 2 July 2014.'
+  - date: 2014-06-18
+    lost_sitting: {step: president, postponed_to: 2014-07-02}
     confidence: medium
     note: sitting 7; how many came was not found
     sources: [dates, alarab-2014-10-29]
-  - 2014-07-02: 'Lebanon''s parliament could not elect a president: too few members came; put off to 23 July 2014.'
+  - date: 2014-07-02
+    lost_sitting: {step: president, postponed_to: 2014-07-23}
     confidence: medium
     note: sitting 8; how many came was not found
     sources: [dates, alwatan-2014-07]
-  - 2014-07-23: 'Lebanon''s parliament could not elect a president: only 65 members came; put off to 12 August 2014.'
+  - date: 2014-07-23
+    lost_sitting: {step: president, present: 65, postponed_to: 2014-08-12}
     note: sitting 9
     sources: [memo-2014-07-23]
-  - 2014-08-12: 'Lebanon''s parliament could not elect a president: only 55 members came; put off to 2 September 2014.'
+  - date: 2014-08-12
+    lost_sitting: {step: president, present: 55, postponed_to: 2014-09-02}
     confidence: medium
     note: sitting 10; a round number
     sources: [radio2moro-2014-08]
-  - 2014-09-02: 'Lebanon''s parliament could not elect a president: only 50 members came; put off to 23 September 2014.'
+  - date: 2014-09-02
+    lost_sitting: {step: president, present: 50, postponed_to: 2014-09-23}
     confidence: medium
     note: sitting 11; a round number
     sources: [menafn-2014-09]
@@ -461,28 +553,39 @@ events:
       replaces: geagea-dispute
     confidence: medium
     sources: [dailystar-2014-09-deal]
-  - 2014-09-23: 'Lebanon''s parliament could not elect a president: only 18 members came; put off to 9 October 2014.'
+  - date: 2014-09-23
+    lost_sitting: {step: president, present: 18, postponed_to: 2014-10-09}
     confidence: medium
     note: sitting 12; those in the building when it was put off; the report numbers it thirteenth
     sources: [arabstoday-2014-09, alarab-2014-10-29]
-  - 2014-10-09: 'Lebanon''s parliament could not elect a president: only 58 members came; put off to 29 October 2014.'
+  - date: 2014-10-09
+    lost_sitting: {step: president, present: 58, postponed_to: 2014-10-29}
     note: sitting 13
     sources: [mina-2014-10-09]
-  - 2014-10-29: 'Lebanon''s parliament could not elect a president: only 54 members came; put off to 19 November 2014.'
-    stayed_away: [fpm, hezbollah]
+  - date: 2014-10-29
+    lost_sitting: {step: president, present: 54, postponed_to: 2014-11-19, stayed_away: [fpm, hezbollah]}
     note: sitting 14
     sources: [imlebanon-2014-10-29, alarab-2014-10-29]
-  - 2014-11-13: Hezbollah will vote for Michel Aoun as president.
-    depth: quorum
-    says: a conviction that we will not change until further notice
+  - date: 2014-11-13
+    commits:
+      id: hezbollah-backs-aoun
+      by: [hezbollah]
+      backs: {candidate: [aoun], office: president}
+      depth: quorum
+      says: a conviction that we will not change until further notice
     # Hussein Khalil after seeing Aoun; in January 2016 Nasrallah calls it a moral commitment that ends only if Aoun withdraws
     note: Hussein Khalil after seeing Aoun
     sources: [dailystar-2014-11-14, naharnet-2016-01-29]
-  - 2014-11-13: Michel Aoun is put forward by Hezbollah for the election of a president.
+  - date: 2014-11-13
+    nominates: {candidate: aoun, by: [hezbollah], step: president}
     sources: [dailystar-2014-11-14]
-  - 2014-11-13: FPM will vote for Michel Aoun as president.
-    depth: quorum
-    basis: inferred
+  - date: 2014-11-13
+    commits:
+      id: fpm-backs-aoun
+      by: [fpm]
+      backs: {candidate: [aoun], office: president}
+      depth: quorum
+      basis: inferred
     confidence: low
     note: "its own leader, who would stand only by agreement; that it does not come for anybody else is what it did"
     sources: [dailystar-2014-11-14]
@@ -497,80 +600,95 @@ events:
       replaces: compromise-dispute
     known_why: public that day; the sources found are later accounts
     sources: [dailystar-2014-09-deal, alalam-2015-08-20, dailystar-2014-11-14, dailystar-2015-06-03]
-  - 2014-11-19: 'Lebanon''s parliament could not elect a president: too few members came; put off to 10 December 2014.'
+  - date: 2014-11-19
+    lost_sitting: {step: president, postponed_to: 2014-12-10}
     confidence: medium
     note: sitting 15; how many came was not found
     sources: [dates]
-  - 2014-12-10: 'Lebanon''s parliament could not elect a president: only 56 members came; put off to 7 January 2015.'
+  - date: 2014-12-10
+    lost_sitting: {step: president, present: 56, postponed_to: 2015-01-07}
     note: sitting 16
     sources: [alsharq-2014-12]
-  - 2015-01-07: 'Lebanon''s parliament could not elect a president: only 48 members came; put off to 28 January 2015.'
+  - date: 2015-01-07
+    lost_sitting: {step: president, present: 48, postponed_to: 2015-01-28}
     note: sitting 17
     sources: [attajdid-2015-01]
-  - 2015-01-28: 'Lebanon''s parliament could not elect a president: too few members came; put off to 18 February 2015.'
-    stayed_away: [fpm, hezbollah]
+  - date: 2015-01-28
+    lost_sitting: {step: president, postponed_to: 2015-02-18, stayed_away: [fpm, hezbollah]}
     confidence: medium
     note: sitting 18; how many came was not found
     sources: [xinhua-2015-01-28]
-  - 2015-02-18: 'Lebanon''s parliament could not elect a president: only 56 members came; put off to 11 March 2015.'
+  - date: 2015-02-18
+    lost_sitting: {step: president, present: 56, postponed_to: 2015-03-11}
     note: sitting 19
     sources: [burathanews-2015-02-19]
-  - 2015-03-11: 'Lebanon''s parliament could not elect a president: too few members came; put off to 2 April 2015.'
+  - date: 2015-03-11
+    lost_sitting: {step: president, postponed_to: 2015-04-02}
     confidence: medium
     note: sitting 20; how many came was not found
     sources: [dates]
-  - 2015-04-02: 'Lebanon''s parliament could not elect a president: too few members came; put off to 22 April 2015.'
-    stayed_away: [fpm, hezbollah]
+  - date: 2015-04-02
+    lost_sitting: {step: president, postponed_to: 2015-04-22, stayed_away: [fpm, hezbollah]}
     confidence: medium
     note: sitting 21; how many came was not found
     sources: [naharnet-2015-04-02]
-  - 2015-04-22: 'Lebanon''s parliament could not elect a president: only 10 members came; put off to 13 May 2015.'
+  - date: 2015-04-22
+    lost_sitting: {step: president, present: 10, postponed_to: 2015-05-13}
     confidence: medium
     note: sitting 22; no more than about ten
     sources: [afadak-2015-04]
-  - 2015-05-13: 'Lebanon''s parliament could not elect a president: too few members came; put off to 3 June 2015.'
+  - date: 2015-05-13
+    lost_sitting: {step: president, postponed_to: 2015-06-03}
     confidence: medium
     note: sitting 23; how many came was not found
     sources: [dates]
-  - 2015-06-03: 'Lebanon''s parliament could not elect a president: too few members came; put off to 24 June 2015.'
-    stayed_away: [fpm, hezbollah]
+  - date: 2015-06-03
+    lost_sitting: {step: president, postponed_to: 2015-06-24, stayed_away: [fpm, hezbollah]}
     confidence: medium
     note: sitting 24; how many came was not found
     sources: [dailystar-2015-06-03]
-  - 2015-06-24: 'Lebanon''s parliament could not elect a president: too few members came; put off to 15 July 2015.'
-    stayed_away: [fpm, hezbollah]
+  - date: 2015-06-24
+    lost_sitting: {step: president, postponed_to: 2015-07-15, stayed_away: [fpm, hezbollah]}
     confidence: medium
     note: sitting 25; how many came was not found
     sources: [naharnet-2015-06-24]
-  - 2015-07-15: 'Lebanon''s parliament could not elect a president: too few members came; put off to 12 August 2015.'
+  - date: 2015-07-15
+    lost_sitting: {step: president, postponed_to: 2015-08-12}
     confidence: medium
     note: sitting 26; how many came was not found
     sources: [dates]
-  - 2015-08-12: 'Lebanon''s parliament could not elect a president: too few members came; put off to 2 September 2015.'
+  - date: 2015-08-12
+    lost_sitting: {step: president, postponed_to: 2015-09-02}
     confidence: medium
     note: sitting 27; how many came was not found
     sources: [dates]
-  - 2015-09-02: 'Lebanon''s parliament could not elect a president: only 30 members came; put off to 30 September 2015.'
-    stayed_away: [fpm, hezbollah]
+  - date: 2015-09-02
+    lost_sitting: {step: president, present: 30, postponed_to: 2015-09-30, stayed_away: [fpm, hezbollah]}
     note: sitting 28
     sources: [memo-2015-09-03]
-  - 2015-09-30: 'Lebanon''s parliament could not elect a president: only 43 members came; put off to 21 October 2015.'
-    present: {used: 43, why: a later count than that of the agency, others: [{value: 34, sources: [alhayat-2015-09-30]}]}
-    stayed_away: [fpm, hezbollah]
+  - date: 2015-09-30
+    lost_sitting:
+      step: president
+      present: {used: 43, why: a later count than that of the agency, others: [{value: 34, sources: [alhayat-2015-09-30]}]}
+      postponed_to: 2015-10-21
+      stayed_away: [fpm, hezbollah]
     note: sitting 29
     sources: [albawaba-2015-09-30, alhayat-2015-09-30]
-  - 2015-10-21: 'Lebanon''s parliament could not elect a president: too few members came; put off to 11 November 2015.'
+  - date: 2015-10-21
+    lost_sitting: {step: president, postponed_to: 2015-11-11}
     confidence: medium
     note: sitting 30; how many came was not found
     sources: [dates]
   - date: 2015-11-08
     statement: Raad says that Hezbollah prefers the vacancy to a president elected by a majority without a clear view
     sources: [yalibnan-2015-11-08]
-  - 2015-11-11: 'Lebanon''s parliament could not elect a president: too few members came; put off to 2 December 2015.'
+  - date: 2015-11-11
+    lost_sitting: {step: president, postponed_to: 2015-12-02}
     confidence: medium
     note: sitting 31; how many came was not found
     sources: [dates]
-  - 2015-12-02: 'Lebanon''s parliament could not elect a president: only 39 members came; put off to 16 December 2015.'
+  - date: 2015-12-02
+    lost_sitting: {step: president, present: 39, postponed_to: 2015-12-16}
     note: sitting 32
     sources: [alyaum-2015-12]
   - date: 2015-12-03
@@ -587,33 +705,55 @@ events:
     statement: Saudi Arabia backed a plan to make Sleiman Frangieh president and Saad Hariri prime minister
     news: true
     sources: [reuters-2015-12-03]
-  - 2015-12-13: Sleiman Frangieh is put forward by Future for the election of a president.
+  - date: 2015-12-13
+    nominates: {candidate: frangieh, by: [future], step: president}
     sources: [dailystar-2015-12]
-  - 2015-12-13: Future's support for Samir Geagea as president ends.
+  - date: 2015-12-13
+    lifts: {id: future-backs-geagea}
     sources: [dailystar-2015-12]
-  - 2015-12-13: Future will vote for Sleiman Frangieh as president.
-    basis: reported
-    says: continues on the joint path to elect a president
+  - date: 2015-12-13
+    commits:
+      id: future-backs-frangieh
+      by: [future]
+      backs: {candidate: [frangieh], office: president}
+      basis: reported
+      says: continues on the joint path to elect a president
+      depth: vote
     # said by Hariri himself on 15 February 2016: our commitment to Sleiman is clear
     sources: [dailystar-2015-12, gulftimes-2016-02-15]
-  - 2015-12-13: The Lebanese Forces will not vote for Sleiman Frangieh as president.
-    basis: reported
-    says: would not budge on its rejection of the nomination
+  - date: 2015-12-13
+    commits:
+      id: lf-refuses-frangieh
+      by: [lf]
+      refuses: {candidate: [frangieh], office: president}
+      basis: reported
+      says: would not budge on its rejection of the nomination
+      depth: vote
     sources: [dailystar-2015-12]
-  - 2015-12-16: 'Lebanon''s parliament could not elect a president: only 45 members came; put off to 7 January 2016.'
+  - date: 2015-12-16
+    lost_sitting: {step: president, present: 45, postponed_to: 2016-01-07}
     note: sitting 33
     sources: [presstv-2015-12-17]
-  - 2016-01-07: 'Lebanon''s parliament could not elect a president: only 36 members came; put off to 8 February 2016.'
+  - date: 2016-01-07
+    lost_sitting: {step: president, present: 36, postponed_to: 2016-02-08}
     note: sitting 34
     sources: [kuna-2016-01-07]
-  - 2016-01-18: The Lebanese Forces' support for Samir Geagea as president ends.
+  - date: 2016-01-18
+    lifts: {id: lf-backs-geagea}
     sources: [opemam-2016-01-19]
-  - 2016-01-18: Samir Geagea no longer stands.
+  - date: 2016-01-18
+    withdraws: {candidate: geagea, step: president}
     sources: [opemam-2016-01-19]
-  - 2016-01-18: The Lebanese Forces will vote for Michel Aoun as president.
-    says: I declare the nomination of MP Michel Aoun as president
+  - date: 2016-01-18
+    commits:
+      id: lf-backs-aoun
+      by: [lf]
+      backs: {candidate: [aoun], office: president}
+      says: I declare the nomination of MP Michel Aoun as president
+      depth: vote
     sources: [opemam-2016-01-19, aljazeera-2016-01-19]
-  - 2016-01-18: Kataeb's support for Samir Geagea as president ends.
+  - date: 2016-01-18
+    lifts: {id: kataeb-backs-geagea}
     note: its candidate no longer stands
     sources: [opemam-2016-01-19]
   - date: 2016-01-18
@@ -621,57 +761,83 @@ events:
     news: true
     known_why: public that day; the sources found are later accounts
     sources: [opemam-2016-01-19, aljazeera-2016-01-19]
-  - 2016-02-06: Hezbollah will now stay away from the election of a president, unless the election of Aoun is agreed.
-    basis: stated
-    says: when an agreement is reached on the election of General Aoun we will be the first to arrive
+  - date: 2016-02-06
+    changes:
+      id: hezbollah-stays-away-president
+      stays_away: president
+      unless: the election of Aoun is agreed
+      basis: stated
+      says: when an agreement is reached on the election of General Aoun we will be the first to arrive
     sources: [yalibnan-2016-02-07]
-  - 2016-02-08: 'Lebanon''s parliament could not elect a president: only 58 members came; put off to 2 March 2016.'
-    stayed_away: [hezbollah]
+  - date: 2016-02-08
+    lost_sitting: {step: president, present: 58, postponed_to: 2016-03-02, stayed_away: [hezbollah]}
     note: sitting 35
     sources: [xinhua-2016-02-09]
-  - 2016-03-02: 'Lebanon''s parliament could not elect a president: only 72 members came; put off to 23 March 2016.'
+  - date: 2016-03-02
+    lost_sitting: {step: president, present: 72, postponed_to: 2016-03-23}
     note: sitting 36
     sources: [saba-2016-03]
-  - 2016-03-16: Kataeb will not vote for Michel Aoun as president.
-    says: will vote neither for Aoun nor for Frangieh
+  - date: 2016-03-16
+    commits:
+      id: kataeb-refuses-aoun
+      by: [kataeb]
+      refuses: {candidate: [aoun], office: president}
+      says: will vote neither for Aoun nor for Frangieh
+      depth: vote
     sources: [bejjani-2016-03-17]
-  - 2016-03-16: Kataeb will not vote for Sleiman Frangieh as president.
-    says: will vote neither for Aoun nor for Frangieh
+  - date: 2016-03-16
+    commits:
+      id: kataeb-refuses-frangieh
+      by: [kataeb]
+      refuses: {candidate: [frangieh], office: president}
+      says: will vote neither for Aoun nor for Frangieh
+      depth: vote
     sources: [bejjani-2016-03-17]
-  - 2016-03-23: 'Lebanon''s parliament could not elect a president: too few members came; put off to 18 April 2016.'
+  - date: 2016-03-23
+    lost_sitting: {step: president, postponed_to: 2016-04-18}
     confidence: medium
     note: sitting 37; how many came was not found
     sources: [dates]
-  - 2016-04-18: 'Lebanon''s parliament could not elect a president: only 53 members came; put off to 10 May 2016.'
-    stayed_away: [hezbollah]
+  - date: 2016-04-18
+    lost_sitting: {step: president, present: 53, postponed_to: 2016-05-10, stayed_away: [hezbollah]}
     note: sitting 38
     sources: [naharnet-2016-04-18]
-  - 2016-05-10: 'Lebanon''s parliament could not elect a president: too few members came; put off to 2 June 2016.'
+  - date: 2016-05-10
+    lost_sitting: {step: president, postponed_to: 2016-06-02}
     confidence: medium
     note: sitting 39; how many came was not found
     sources: [dates]
-  - 2016-06-02: 'Lebanon''s parliament could not elect a president: only 40 members came; put off to 23 June 2016.'
+  - date: 2016-06-02
+    lost_sitting: {step: president, present: 40, postponed_to: 2016-06-23}
     note: sitting 40
     sources: [xinhua-2016-06-02]
-  - 2016-06-23: 'Lebanon''s parliament could not elect a president: too few members came; put off to 13 July 2016.'
+  - date: 2016-06-23
+    lost_sitting: {step: president, postponed_to: 2016-07-13}
     confidence: medium
     note: sitting 41; how many came was not found
     sources: [dates]
-  - 2016-07-13: 'Lebanon''s parliament could not elect a president: too few members came; put off to 8 August 2016.'
+  - date: 2016-07-13
+    lost_sitting: {step: president, postponed_to: 2016-08-08}
     confidence: medium
     note: sitting 42; how many came was not found
     sources: [dates]
-  - 2016-08-08: 'Lebanon''s parliament could not elect a president: only 33 members came; put off to 7 September 2016.'
-    present: {used: 33, why: an agency with a correspondent there, others: [{value: 20, sources: [shiitenews-2016-08]}]}
-    stayed_away: [fpm, hezbollah, marada]
+  - date: 2016-08-08
+    lost_sitting:
+      step: president
+      present: {used: 33, why: an agency with a correspondent there, others: [{value: 20, sources: [shiitenews-2016-08]}]}
+      postponed_to: 2016-09-07
+      stayed_away: [fpm, hezbollah, marada]
     note: sitting 43
     sources: [anadolu-2016-08, shiitenews-2016-08]
-  - 2016-09-07: 'Lebanon''s parliament could not elect a president: only 41 members came; put off to 28 September 2016.'
-    stayed_away: [fpm, hezbollah, marada]
+  - date: 2016-09-07
+    lost_sitting: {step: president, present: 41, postponed_to: 2016-09-28, stayed_away: [fpm, hezbollah, marada]}
     note: sitting 44
     sources: [dailystar-2016-09-07]
-  - 2016-09-28: 'Lebanon''s parliament could not elect a president: only 51 members came; put off to 31 October 2016.'
-    present: {used: 51, why: the figure given with the Speaker's name, others: [{value: 40, sources: [expression-2016-09]}]}
+  - date: 2016-09-28
+    lost_sitting:
+      step: president
+      present: {used: 51, why: the figure given with the Speaker's name, others: [{value: 40, sources: [expression-2016-09]}]}
+      postponed_to: 2016-10-31
     note: sitting 45
     sources: [sputnik-2016-09-29, expression-2016-09]
   - date: 2016-09-28
@@ -687,11 +853,21 @@ events:
       office: president
       replaces: frangieh-dispute
     sources: [naharnet-2016-09-28]
-  - 2016-10-18: Amal will not vote for Michel Aoun as president.
-    says: will take part and vote against Aoun
+  - date: 2016-10-18
+    commits:
+      id: amal-refuses-aoun
+      by: [amal]
+      refuses: {candidate: [aoun], office: president}
+      says: will take part and vote against Aoun
+      depth: vote
     sources: [lbci-2016-10-18]
-  - 2016-10-18: Amal will come to the election of a president on 31 October 2016.
-    says: will take part in the sitting of 31 October
+  - date: 2016-10-18
+    commits:
+      id: amal-attends-president
+      by: [amal]
+      attends: president
+      sitting: 2016-10-31
+      says: will take part in the sitting of 31 October
     # on the 26th Berri says that the quorum is guaranteed
     sources: [lbci-2016-10-18, naharnet-2016-10-26]
   - date: 2016-10-18
@@ -704,14 +880,21 @@ events:
       office: president
       secondary: true
     sources: [lbci-2016-10-18]
-  - 2016-10-20: Future's support for Sleiman Frangieh as president ends.
+  - date: 2016-10-20
+    lifts: {id: future-backs-frangieh}
     sources: [naharnet-2016-10-20-mps, odiaspora-2016-10-20]
-  - 2016-10-20: Future will vote for Michel Aoun as president (4 of its members excepted).
-    says: a political risk that I am ready to take
+  - date: 2016-10-20
+    commits:
+      id: future-backs-aoun
+      by: [future]
+      backs: {candidate: [aoun], office: president}
+      except: 4
+      says: a political risk that I am ready to take
+      depth: vote
     note: Hariri; the same day Siniora, Makari, Fatfat and Houri say that they will not vote for Aoun
     sources: [odiaspora-2016-10-20, naharnet-2016-10-20-mps]
-  - 2016-10-20: Future will come to the election of a president on 31 October 2016.
-    basis: inferred
+  - date: 2016-10-20
+    commits: {id: future-attends-president, by: [future], attends: president, sitting: 2016-10-31, basis: inferred}
     confidence: low
     note: Future has come to every sitting since 2014, and its leader is now for electing on the 31st
     sources: [odiaspora-2016-10-20]
@@ -722,69 +905,110 @@ events:
     statement: Saad Hariri endorsed Michel Aoun for president
     news: true
     sources: [odiaspora-2016-10-20]
-  - 2016-10-23: Hezbollah's boycott of the election of a president ends.
+  - date: 2016-10-23
+    lifts: {id: hezbollah-stays-away-president}
     sources: [nna-2016-10-23]
-  - 2016-10-23: Hezbollah will now vote for Michel Aoun as president.
-    depth: vote
+  - date: 2016-10-23
+    changes: {id: hezbollah-backs-aoun, backs: {candidate: [aoun], office: president}, depth: vote}
     sources: [nna-2016-10-23]
-  - 2016-10-23: Hezbollah will come to the election of a president on 31 October 2016.
-    says: all members of the bloc will attend and vote for Aoun
+  - date: 2016-10-23
+    commits:
+      id: hezbollah-attends-president
+      by: [hezbollah]
+      attends: president
+      sitting: 2016-10-31
+      says: all members of the bloc will attend and vote for Aoun
     sources: [nna-2016-10-23, xinhua-2016-10-24]
-  - 2016-10-23: FPM's boycott of the election of a president ends.
+  - date: 2016-10-23
+    lifts: {id: fpm-stays-away-president}
     confidence: medium
     note: with the agreement it waited for
     sources: [now-2016-10-24]
-  - 2016-10-23: FPM will now vote for Michel Aoun as president.
-    depth: vote
+  - date: 2016-10-23
+    changes: {id: fpm-backs-aoun, backs: {candidate: [aoun], office: president}, depth: vote}
     confidence: medium
     sources: [now-2016-10-24]
-  - 2016-10-23: FPM will come to the election of a president on 31 October 2016.
-    basis: inferred
+  - date: 2016-10-23
+    commits: {id: fpm-attends-president-2, by: [fpm], attends: president, sitting: 2016-10-31, basis: inferred}
     confidence: low
     note: "its own leader is to be elected that day"
     sources: [now-2016-10-24]
-  - 2016-10-24: Future will now vote for Michel Aoun as president (5 of its members excepted).
+  - date: 2016-10-24
+    changes: {id: future-backs-aoun, backs: {candidate: [aoun], office: president}, except: 5}
     note: Siniora is quoted that those who refuse have come down to five
     sources: [naharnet-2016-10-24]
   - date: 2016-10-25
     statement: a pollster counts 76 for Aoun and 30 who have not decided; an agency expects that two-thirds may be missed at the first ballot and that the second is enough
     sources: [aawsat-2016-10, arabtimes-2016-10-25]
-  - 2016-10-26: Others of 8 March's boycott of the election of a president ends.
+  - date: 2016-10-26
+    lifts: {id: march-8-stays-away-president}
     confidence: medium
     note: Berri says that the quorum is known and guaranteed
     sources: [naharnet-2016-10-26]
-  - 2016-10-28: Henri Helou no longer stands.
+  - date: 2016-10-28
+    withdraws: {candidate: helou, step: president}
     confidence: medium
     note: reported that day as what the bloc will announce on the 29th
     sources: [naharnet-2016-10-28, nna-2016-10-29-psp]
-  - 2016-10-28: PSP's support for Henri Helou as president ends.
+  - date: 2016-10-28
+    lifts: {id: psp-backs-helou}
     sources: [naharnet-2016-10-28]
-  - 2016-10-28: PSP will vote for Michel Aoun as president (3 of its members excepted).
-    says: most members will vote for General Aoun
+  - date: 2016-10-28
+    commits:
+      id: psp-backs-aoun
+      by: [psp]
+      backs: {candidate: [aoun], office: president}
+      except: 3
+      says: most members will vote for General Aoun
+      depth: vote
     note: eight of eleven
     sources: [naharnet-2016-10-28, nna-2016-10-29-psp]
-  - 2016-10-29: PSP will come to the election of a president on 31 October 2016 (3 of its members excepted).
-    says: the majority will vote for General Aoun on Monday
+  - date: 2016-10-29
+    commits:
+      id: psp-attends-president
+      by: [psp]
+      attends: president
+      sitting: 2016-10-31
+      except: 3
+      says: the majority will vote for General Aoun on Monday
     sources: [nna-2016-10-29-psp]
-  - 2016-10-29: Marada's boycott of the election of a president ends.
+  - date: 2016-10-29
+    lifts: {id: marada-stays-away-president}
     sources: [nna-2016-10-29-marada]
-  - 2016-10-29: Marada will not vote for Michel Aoun as president.
-    says: our battle is to register blank votes
+  - date: 2016-10-29
+    commits:
+      id: marada-refuses-aoun
+      by: [marada]
+      refuses: {candidate: [aoun], office: president}
+      says: our battle is to register blank votes
+      depth: vote
     sources: [nna-2016-10-29-marada]
-  - 2016-10-29: Marada will come to the election of a president on 31 October 2016.
-    says: he and his bloc attend and cast white votes
+  - date: 2016-10-29
+    commits:
+      id: marada-attends-president
+      by: [marada]
+      attends: president
+      sitting: 2016-10-31
+      says: he and his bloc attend and cast white votes
     sources: [nna-2016-10-29-marada]
-  - 2016-10-29: Sleiman Frangieh no longer stands.
+  - date: 2016-10-29
+    withdraws: {candidate: frangieh, step: president}
     note: he does not withdraw in words, but asks that nobody write his name
     sources: [nna-2016-10-29-marada]
-  - 2016-10-31: 1 seat of others of 14 March falls vacant.
+  - date: 2016-10-31
+    seats: {march_14: -1, vacant: 1}
     confidence: low
     note: one seat is empty that day; taken to be that of Robert Fadel, who had announced in May that he resigns
     sources: [yalibnan-2016-05-30, dailystar-2016-10-31]
-  - 2016-10-31: Lebanon's parliament failed to elect a president (Michel Aoun 84, Gilberte Zouein 1, 6 invalid, 127 present).
-    ballot: first
-    votes: {aoun: {used: 84, why: 'with it the papers are the 127 present, and he is two short of 86; 83 would leave one paper out', others: [{value: 83, sources: [lebanow-2016-10-31]}]}, zouein: 1}
-    blank: 36
+  - date: 2016-10-31
+    ballot:
+      step: president
+      votes: {aoun: {used: 84, why: 'with it the papers are the 127 present, and he is two short of 86; 83 would leave one paper out', others: [{value: 83, sources: [lebanow-2016-10-31]}]}, zouein: 1}
+      invalid: 6
+      present: 127
+      outcome: failed
+      ballot: first
+      blank: 36
     sources: [dailystar-2016-10-31, scmp-2016-10-31, lebanow-2016-10-31]
   - date: 2016-10-31
     ballot: {step: president, ballot: second, outcome: void}
@@ -794,19 +1018,28 @@ events:
     ballot: {step: president, ballot: second, outcome: void}
     note: 128 envelopes once more; the box is then put in the middle of the hall
     sources: [dailystar-2016-10-31, scmp-2016-10-31]
-  - 2016-10-31: Lebanon's parliament elected Michel Aoun president (Michel Aoun 83, Sethrida Geagea 1, 7 invalid, 127 present).
-    ballot: second
-    blank: 36
+  - date: 2016-10-31
+    ballot:
+      step: president
+      elected: aoun
+      votes: {aoun: 83, sethrida_geagea: 1}
+      invalid: 7
+      present: 127
+      outcome: passed
+      ballot: second
+      blank: 36
     note: the Speaker counts eight papers as void, the one with her name among them
     sources: [dailystar-2016-10-31, scmp-2016-10-31, wikipedia-2014-16, expression-2016-10-31]
-  - 2016-11-02: The choice of somebody to form a government is called for 3 November 2016.
+  - date: 2016-11-02
+    calls: {step: consultations, sitting: 2016-11-03}
     note: the second and last day
     sources: [aawsat-2016-11-02]
-  - 2016-11-02: Saad Hariri is put forward by Future for the choice of somebody to form a government.
+  - date: 2016-11-02
+    nominates: {candidate: saad_hariri, by: [future], step: consultations}
     note: on the first day 86 of 90 deputies name him; Amal and Hezbollah are due on the second
     sources: [aawsat-2016-11-02]
-  - 2016-11-03: Lebanon's parliament chose Saad Hariri to form a government (Saad Hariri 110).
-    ballot: names
+  - date: 2016-11-03
+    ballot: {step: consultations, elected: saad_hariri, votes: {saad_hariri: 110}, outcome: passed, ballot: names}
     note: all but Hezbollah, the Syrian nationalists and the Baath
     sources: [newarab-2016-11-03]
   - date: 2016-11-09
@@ -830,13 +1063,19 @@ events:
   - date: 2016-12-18
     settles: marada-dispute
     sources: [dailystar-2016-12-18]
-  - 2016-12-18: The president agreed on a government led by Saad Hariri; cabinet of Future, FPM, the Lebanese Forces, PSP, Marada, Hezbollah and Amal.
+  - date: 2016-12-18
+    act:
+      step: decree
+      whom: saad_hariri
+      choice: forms the government
+      cabinet: [future, fpm, lf, psp, marada, hezbollah, amal]
     note: the Kataeb refuse the seat offered to them
     sources: [yemenpress-2016-12, now-2016-12-18, naharnet-2016-12-18]
-  - 2016-12-18: The office of President of the Council of Ministers goes to Saad Hariri.
+  - date: 2016-12-18
+    office: {prime_minister: saad_hariri}
     sources: [yemenpress-2016-12]
-  - 2016-12-28: Lebanon's parliament confirmed the government (87 in favour, 4 against, 1 abstaining, 92 present).
-    ballot: vote
+  - date: 2016-12-28
+    ballot: {step: confidence, in_favour: 87, against: 4, abstaining: 1, present: 92, outcome: passed, ballot: vote}
     note: against are three of the Kataeb and Khaled Daher; Hout abstains
     sources: [naharnet-2016-12-28, ntb-2016-12]
 sources:

@@ -122,79 +122,176 @@ customs:
   - {id: shia-speaker, by: polity, custom: {office: speaker, community: shia}, says: the speaker is a Shia Muslim}
 events:
   # The new Chamber
-  - 2022-05-28: The election of a speaker is called for 31 May 2022.
+  - date: 2022-05-28
+    calls: {step: speaker, sitting: 2022-05-31}
     sources: [aawsat-2022-05-28]
-  - 2022-05-30: Nabih Berri is put forward by Amal for the election of a speaker.
+  - date: 2022-05-30
+    nominates: {candidate: berri, by: [amal], step: speaker}
     note: nobody stands against him
     sources: [aawsat-2022-05-28, sawtbeirut-2022-05]
-  - 2022-05-30: Amal will vote for Nabih Berri as speaker on 31 May 2022.
-    basis: inferred
+  - date: 2022-05-30
+    commits:
+      id: amal-backs-berri
+      by: [amal]
+      backs: {candidate: [berri], office: speaker}
+      sitting: 2022-05-31
+      basis: inferred
+      depth: vote
     note: its own leader
     sources: [sawtbeirut-2022-05]
-  - 2022-05-30: Hezbollah will vote for Nabih Berri as speaker on 31 May 2022.
-    basis: reported
+  - date: 2022-05-30
+    commits:
+      id: hezbollah-backs-berri
+      by: [hezbollah]
+      backs: {candidate: [berri], office: speaker}
+      sitting: 2022-05-31
+      basis: reported
+      depth: vote
     sources: [sawtbeirut-2022-05]
-  - 2022-05-30: The Lebanese Forces will not vote for Nabih Berri as speaker on 31 May 2022.
-    basis: reported
+  - date: 2022-05-30
+    commits:
+      id: lf-refuses-berri
+      by: [lf]
+      refuses: {candidate: [berri], office: speaker}
+      sitting: 2022-05-31
+      basis: reported
+      depth: vote
     note: a blank paper
     sources: [sawtbeirut-2022-05, naharnet-2022-05-31]
-  - 2022-05-30: Kataeb will not vote for Nabih Berri as speaker on 31 May 2022.
-    basis: reported
+  - date: 2022-05-30
+    commits:
+      id: kataeb-refuses-berri
+      by: [kataeb]
+      refuses: {candidate: [berri], office: speaker}
+      sitting: 2022-05-31
+      basis: reported
+      depth: vote
     note: a blank paper
     sources: [sawtbeirut-2022-05]
-  - 2022-05-30: Change deputies will not vote for Nabih Berri as speaker on 31 May 2022.
-    basis: reported
+  - date: 2022-05-30
+    commits:
+      id: change-refuses-berri
+      by: [change]
+      refuses: {candidate: [berri], office: speaker}
+      sitting: 2022-05-31
+      basis: reported
+      depth: vote
     note: a blank paper
     sources: [sawtbeirut-2022-05, naharnet-2022-05-31]
-  - 2022-05-31: Lebanon's parliament elected Nabih Berri speaker (Nabih Berri 65, 40 invalid).
-    ballot: first
-    blank: 23
+  - date: 2022-05-31
+    ballot: {step: speaker, elected: berri, votes: {berri: 65}, invalid: 40, outcome: passed, ballot: first, blank: 23}
     note: the 40 void papers carry slogans or the name of the LF's bloc
     sources: [naharnet-2022-05-31, irishtimes-2022-05-31]
-  - 2022-05-31: Lebanon's parliament failed to elect a deputy speaker (Elias Bou Saab 64, Ghassan Skaff 49, 2 invalid).
-    ballot: first
-    blank: 13
+  - date: 2022-05-31
+    ballot:
+      step: deputy_speaker
+      votes: {bou_saab: 64, skaff: 49}
+      invalid: 2
+      outcome: failed
+      ballot: first
+      blank: 13
     note: a quarrel over how the majority is counted follows; Fadlallah would leave the void papers out, Adwan and Yacoubian count all 128 envelopes, and the Speaker goes on to a second ballot
     sources: [youm7-2022-05-31, n112112-2022-05-31]
-  - 2022-05-31: Lebanon's parliament elected Elias Bou Saab deputy speaker (Elias Bou Saab 65, Ghassan Skaff 60, 1 invalid).
-    ballot: second
-    blank: 2
+  - date: 2022-05-31
+    ballot:
+      step: deputy_speaker
+      elected: bou_saab
+      votes: {bou_saab: 65, skaff: 60}
+      invalid: 1
+      outcome: passed
+      ballot: second
+      blank: 2
     sources: [youm7-2022-05-31, lorient-2022-05-31]
-  - 2022-06-22: The choice of somebody to form a government is called for 23 June 2022.
+  - date: 2022-06-22
+    calls: {step: consultations, sitting: 2022-06-23}
     confidence: medium
     note: the day is in the report of the eve; when it was set was not found
     sources: [aawsat-2022-06-22]
-  - 2022-06-22: Hezbollah will vote for Najib Mikati on 23 June 2022.
-    basis: reported
+  - date: 2022-06-22
+    commits:
+      id: hezbollah-backs-mikati
+      by: [hezbollah]
+      backs: {candidate: [mikati]}
+      sitting: 2022-06-23
+      basis: reported
+      depth: vote
     sources: [aawsat-2022-06-22]
-  - 2022-06-22: Amal will vote for Najib Mikati on 23 June 2022.
-    basis: reported
+  - date: 2022-06-22
+    commits:
+      id: amal-backs-mikati
+      by: [amal]
+      backs: {candidate: [mikati]}
+      sitting: 2022-06-23
+      basis: reported
+      depth: vote
     sources: [aawsat-2022-06-22]
-  - 2022-06-22: National Moderation will vote for Najib Mikati on 23 June 2022.
-    basis: reported
+  - date: 2022-06-22
+    commits:
+      id: moderation-backs-mikati
+      by: [moderation]
+      backs: {candidate: [mikati]}
+      sitting: 2022-06-23
+      basis: reported
+      depth: vote
     sources: [aawsat-2022-06-22]
-  - 2022-06-22: Marada will vote for Najib Mikati on 23 June 2022 (1 of its members excepted).
-    basis: reported
+  - date: 2022-06-22
+    commits:
+      id: marada-backs-mikati
+      by: [marada]
+      backs: {candidate: [mikati]}
+      sitting: 2022-06-23
+      except: 1
+      basis: reported
+      depth: vote
     note: the report counts three deputies
     sources: [aawsat-2022-06-22]
-  - 2022-06-22: PSP will vote for Nawaf Salam on 23 June 2022.
-    basis: reported
+  - date: 2022-06-22
+    commits:
+      id: psp-backs-nawaf-salam
+      by: [psp]
+      backs: {candidate: [nawaf_salam]}
+      sitting: 2022-06-23
+      basis: reported
+      depth: vote
     sources: [aawsat-2022-06-22]
-  - 2022-06-22: Kataeb will vote for Nawaf Salam on 23 June 2022.
-    basis: reported
+  - date: 2022-06-22
+    commits:
+      id: kataeb-backs-nawaf-salam
+      by: [kataeb]
+      backs: {candidate: [nawaf_salam]}
+      sitting: 2022-06-23
+      basis: reported
+      depth: vote
     sources: [aawsat-2022-06-22]
-  - 2022-06-22: The Lebanese Forces will not vote for Najib Mikati or Nawaf Salam on 23 June 2022.
-    says: we will not name him
+  - date: 2022-06-22
+    commits:
+      id: lf-refuses-mikati
+      by: [lf]
+      refuses: {candidate: [mikati, nawaf_salam]}
+      sitting: 2022-06-23
+      says: we will not name him
+      depth: vote
     note: Geagea; of Mikati as of Salam
     sources: [aawsat-2022-06-22]
-  - 2022-06-22: FPM will not vote for Najib Mikati on 23 June 2022.
-    basis: reported
+  - date: 2022-06-22
+    commits:
+      id: fpm-refuses-mikati
+      by: [fpm]
+      refuses: {candidate: [mikati]}
+      sitting: 2022-06-23
+      basis: reported
+      depth: vote
     note: Bassil, without a name of his own
     sources: [aawsat-2022-06-22]
-  - 2022-06-23: Lebanon's parliament chose Najib Mikati to form a government (Najib Mikati 54, Nawaf Salam 25, Saad Hariri 1, Rawaa Hallab 1, 1 absent).
-    ballot: names
-    votes: {mikati: 54, nawaf_salam: {used: 25, why: with it the figures close at 127 named or unnamed and one deputy who stayed away, others: [{value: 24, sources: [europapress-2022-06-23]}]}, saad_hariri: 1, hallab: 1}
-    blank: {used: 46, why: what is left of 128 with one away, others: [{value: 47, sources: [europapress-2022-06-23]}]}
+  - date: 2022-06-23
+    ballot:
+      step: consultations
+      elected: mikati
+      votes: {mikati: 54, nawaf_salam: {used: 25, why: with it the figures close at 127 named or unnamed and one deputy who stayed away, others: [{value: 24, sources: [europapress-2022-06-23]}]}, saad_hariri: 1, hallab: 1}
+      absent: 1
+      outcome: passed
+      ballot: names
+      blank: {used: 46, why: what is left of 128 with one away, others: [{value: 47, sources: [europapress-2022-06-23]}]}
     note: blank is naming nobody; Rifi boycotts the consultations
     sources: [paperfreenews-2022-06-25, europapress-2022-06-23, sawtbeirut-2022-06-23]
   - date: 2022-06-30
@@ -207,54 +304,99 @@ events:
     known_why: public that day; the sources found are later accounts
     sources: [aawsat-2022-07, aawsat-2022-07-list]
   # The two months before the end of the term
-  - 2022-09-01: The office of President of the Republic comes to the end of its term.
+  - date: 2022-09-01
+    office: {president: expires}
     note: the two months in which the Chamber elects a successor begin; the term itself runs to 31 October
     sources: [lorient-2022-10-24]
-  - 2022-09-27: The election of a president is called for 29 September 2022.
+  - date: 2022-09-27
+    calls: {step: president, sitting: 2022-09-29}
     note: 48 hours before
     sources: [the961-2022-09-27, waradana-2022-09-30]
-  - 2022-09-29: Michel Moawad is put forward by the Lebanese Forces, Kataeb, PSP and Renewal for the election of a president.
+  - date: 2022-09-29
+    nominates: {candidate: moawad, by: [lf, kataeb, psp, renewal], step: president}
     note: his name was not public on the evening before, as far as was found
     sources: [tellerreport-2022-09-30, waradana-2022-09-30]
-  - 2022-09-29: Salim Edde is put forward by Change deputies for the election of a president.
+  - date: 2022-09-29
+    nominates: {candidate: edde, by: [change], step: president}
     sources: [waradana-2022-09-30]
-  - 2022-09-29: Lebanon's parliament failed to elect a president (Michel Moawad 36, Salim Edde 11, 10 invalid, 122 present).
-    ballot: first
-    scattered: {used: 2, why: two papers for other names are left when "Lebanon" is counted apart}
-    blank: 63
-    invalid: {used: 10, why: papers that say Lebanon}
-    present: {used: 122, why: it is the sum of the papers, others: [{value: 120, sources: [alahed-2022-09-29]}]}
+  - date: 2022-09-29
+    ballot:
+      step: president
+      votes: {moawad: 36, edde: 11}
+      invalid: {used: 10, why: papers that say Lebanon}
+      present: {used: 122, why: it is the sum of the papers, others: [{value: 120, sources: [alahed-2022-09-29]}]}
+      outcome: failed
+      ballot: first
+      scattered: {used: 2, why: two papers for other names are left when "Lebanon" is counted apart}
+      blank: 63
     sources: [manar-2022-09-29, alahed-2022-09-29]
-  - 2022-09-29: 'Lebanon''s parliament could not elect a president: too few members came.'
-    present: {at_most: 85}
+  - date: 2022-09-29
+    lost_sitting: {step: president, present: {at_most: 85}}
     note: dozens leave after the first ballot, and Berri closes the sitting
     sources: [alahed-2022-09-29]
-  - 2022-09-29: The Lebanese Forces will vote for Michel Moawad as president.
-    basis: reported
+  - date: 2022-09-29
+    commits:
+      id: lf-backs-moawad
+      by: [lf]
+      backs: {candidate: [moawad], office: president}
+      basis: reported
+      depth: vote
     # before the sitting of 10 November it calls him the only serious candidate
     sources: [lorient-2022-10-moawad, tellerreport-2022-09-30, waradana-2022-11]
-  - 2022-09-29: Kataeb will vote for Michel Moawad as president.
-    basis: reported
+  - date: 2022-09-29
+    commits:
+      id: kataeb-backs-moawad
+      by: [kataeb]
+      backs: {candidate: [moawad], office: president}
+      basis: reported
+      depth: vote
     sources: [lorient-2022-10-moawad, tellerreport-2022-09-30, waradana-2022-11]
-  - 2022-09-29: PSP will vote for Michel Moawad as president.
-    basis: reported
-    says: our candidate is Michel Moawad
+  - date: 2022-09-29
+    commits:
+      id: psp-backs-moawad
+      by: [psp]
+      backs: {candidate: [moawad], office: president}
+      basis: reported
+      says: our candidate is Michel Moawad
+      depth: vote
     # Jumblatt's words are of November
     sources: [lorient-2022-10-moawad, tellerreport-2022-09-30, waradana-2022-11]
-  - 2022-09-29: Renewal will vote for Michel Moawad as president.
-    basis: inferred
+  - date: 2022-09-29
+    commits:
+      id: renewal-backs-moawad
+      by: [renewal]
+      backs: {candidate: [moawad], office: president}
+      basis: inferred
+      depth: vote
     note: its own leader
     sources: [lorient-2022-10-moawad]
-  - 2022-09-29: Amal will stay away from the election of a president, at the second ballot, unless there is an agreement on the president first.
-    basis: inferred
+  - date: 2022-09-29
+    commits:
+      id: amal-stays-away-president
+      by: [amal]
+      stays_away: president
+      ballots: [second]
+      unless: there is an agreement on the president first
+      basis: inferred
     note: "our reading: it casts blank papers at the first ballot and leaves the hall, so that there is no second"
     sources: [tellerreport-2022-09-30]
-  - 2022-09-29: Hezbollah will stay away from the election of a president, at the second ballot, unless there is an agreement on the president first.
-    basis: inferred
+  - date: 2022-09-29
+    commits:
+      id: hezbollah-stays-away-president
+      by: [hezbollah]
+      stays_away: president
+      ballots: [second]
+      unless: there is an agreement on the president first
+      basis: inferred
     note: "our reading: it casts blank papers at the first ballot and leaves the hall, so that there is no second"
     sources: [tellerreport-2022-09-30, waradana-2022-09-30]
-  - 2022-09-29: Amal will not vote for Michel Moawad as president.
-    basis: inferred
+  - date: 2022-09-29
+    commits:
+      id: amal-refuses-moawad
+      by: [amal]
+      refuses: {candidate: [moawad], office: president}
+      basis: inferred
+      depth: vote
     note: "our reading: it casts blank papers"
     sources: [tellerreport-2022-09-30]
   - date: 2022-09-29
@@ -267,50 +409,78 @@ events:
       office: president
     known_why: public that day; the sources found are later accounts
     sources: [tellerreport-2022-09-30, naharnet-2022-10-13]
-  - 2022-10-06: The election of a president is called for 13 October 2022.
+  - date: 2022-10-06
+    calls: {step: president, sitting: 2022-10-13}
     sources: [uniaolibanesa-2022-10]
-  - 2022-10-12: FPM will stay away from the election of a president on 13 October 2022.
-    basis: reported
-    says: no sitting on the anniversary of 13 October 1990
+  - date: 2022-10-12
+    commits:
+      id: fpm-stays-away-president
+      by: [fpm]
+      stays_away: president
+      sitting: 2022-10-13
+      basis: reported
+      says: no sitting on the anniversary of 13 October 1990
     sources: [the961-2022-10-12, lorient-2022-10-13]
-  - 2022-10-12: Salim Edde no longer stands.
+  - date: 2022-10-12
+    withdraws: {candidate: edde, step: president}
     note: the Change deputies now speak of three other names
     sources: [naharnet-2022-10-12]
-  - 2022-10-13: 'Lebanon''s parliament could not elect a president: only 71 members came; put off to 20 October 2022.'
-    stayed_away: [fpm, hezbollah]
+  - date: 2022-10-13
+    lost_sitting: {step: president, present: 71, postponed_to: 2022-10-20, stayed_away: [fpm, hezbollah]}
     sources: [thenational-2022-10-13, waradana-2022-10-13]
-  - 2022-10-13: Hezbollah will not vote for Michel Moawad as president.
-    says: a challenge candidate will lead to more delays
+  - date: 2022-10-13
+    commits:
+      id: hezbollah-refuses-moawad
+      by: [hezbollah]
+      refuses: {candidate: [moawad], office: president}
+      says: a challenge candidate will lead to more delays
+      depth: vote
     note: Fadlallah
     sources: [naharnet-2022-10-13]
-  - 2022-10-20: Lebanon's parliament failed to elect a president (Michel Moawad 42, 21 invalid, 119 present).
-    ballot: first
-    scattered: 1
-    blank: 55
+  - date: 2022-10-20
+    ballot:
+      step: president
+      votes: {moawad: 42}
+      invalid: 21
+      present: 119
+      outcome: failed
+      ballot: first
+      scattered: 1
+      blank: 55
     note: '17 of the void papers say "New Lebanon"; one vote for Miled Bou Malhab'
     sources: [a24now-2022-10-20, lorient-2022-10-20]
-  - 2022-10-20: 'Lebanon''s parliament could not elect a president: too few members came; put off to 24 October 2022.'
-    present: {at_most: 85}
+  - date: 2022-10-20
+    lost_sitting: {step: president, postponed_to: 2022-10-24, present: {at_most: 85}}
     sources: [a24now-2022-10-20, lorient-2022-10-20]
-  - 2022-10-20: FPM will not vote for Michel Moawad as president.
-    basis: inferred
-    says: the blank vote is a way to an agreement
+  - date: 2022-10-20
+    commits:
+      id: fpm-refuses-moawad
+      by: [fpm]
+      refuses: {candidate: [moawad], office: president}
+      basis: inferred
+      says: the blank vote is a way to an agreement
+      depth: vote
     note: Atallah, after the third sitting; that it votes for none of those who stand is our reading
     sources: [lorient-2022-10-20]
-  - 2022-10-24: Lebanon's parliament failed to elect a president (Michel Moawad 39, Issam Khalifeh 10, 15 invalid, 114 present).
-    ballot: first
-    blank: 50
-    invalid: {used: 15, why: 13 for New Lebanon and 2 void close at 114; the other figures belong to the sitting before, others: [{value: 21, sources: [telquel-2022-10-24]}]}
-    present: {used: 114, why: the count that the papers add up to, others: [{value: 110, sources: [shafaqna-2022-10-24]}]}
+  - date: 2022-10-24
+    ballot:
+      step: president
+      votes: {moawad: 39, khalifeh: 10}
+      invalid: {used: 15, why: 13 for New Lebanon and 2 void close at 114; the other figures belong to the sitting before, others: [{value: 21, sources: [telquel-2022-10-24]}]}
+      present: {used: 114, why: the count that the papers add up to, others: [{value: 110, sources: [shafaqna-2022-10-24]}]}
+      outcome: failed
+      ballot: first
+      blank: 50
     sources: [elsiyasa-2022-10-24, shafaqna-2022-10-24, telquel-2022-10-24]
-  - 2022-10-24: 'Lebanon''s parliament could not elect a president: too few members came.'
-    present: {at_most: 85}
+  - date: 2022-10-24
+    lost_sitting: {step: president, present: {at_most: 85}}
     sources: [elsiyasa-2022-10-24]
   - date: 2022-10-30
     incident: President Michel Aoun left the palace without a successor, after signing a decree on the government's resignation that Najib Mikati called void
     news: true
     sources: [aa-2022-10-30]
-  - 2022-10-31: The office of President of the Republic falls vacant.
+  - date: 2022-10-31
+    office: {president: vacant}
     note: the powers pass to the Council of Ministers as a body (art. 62)
     sources: [aa-2022-10-30, alarabiya-2022-10-30]
   - date: 2022-10-31
@@ -327,36 +497,57 @@ events:
       office: president
       replaces: moawad-dispute
     sources: [naharnet-2022-10-13, shafaqna-2022-10-30]
-  - 2022-11-08: The election of a president is called for 10 November 2022.
+  - date: 2022-11-08
+    calls: {step: president, sitting: 2022-11-10}
     confidence: medium
     note: the day is that of the report, which has the sitting on Thursday; when it was set was not found
     sources: [waradana-2022-11]
-  - 2022-11-08: National Accord will stay away from the election of a president, at the second ballot, unless there is an agreement on the president first.
-    id: accord-leaves
-    basis: reported
+  - date: 2022-11-08
+    commits:
+      id: accord-leaves
+      by: [accord]
+      stays_away: president
+      ballots: [second]
+      unless: there is an agreement on the president first
+      basis: reported
     confidence: low
     note: expected before the sitting, of Hezbollah's camp and its allies; who they are is our reading
     sources: [waradana-2022-11, asumetech-2022-11-10]
-  - 2022-11-08: Marada will stay away from the election of a president, at the second ballot, unless there is an agreement on the president first.
-    basis: reported
+  - date: 2022-11-08
+    commits:
+      id: marada-stays-away-president
+      by: [marada]
+      stays_away: president
+      ballots: [second]
+      unless: there is an agreement on the president first
+      basis: reported
     confidence: low
     note: expected before the sitting, of Hezbollah's camp and its allies; who they are is our reading
     sources: [waradana-2022-11, asumetech-2022-11-10]
-  - 2022-11-08: Independents near the two Shia parties will stay away from the election of a president, at the second ballot, unless there is an agreement on the president first.
-    id: near-duo-leaves
-    basis: reported
+  - date: 2022-11-08
+    commits:
+      id: near-duo-leaves
+      by: [near_duo]
+      stays_away: president
+      ballots: [second]
+      unless: there is an agreement on the president first
+      basis: reported
     confidence: low
     note: expected before the sitting, of Hezbollah's camp and its allies; who they are is our reading
     sources: [waradana-2022-11, asumetech-2022-11-10]
-  - 2022-11-10: Lebanon's parliament failed to elect a president (Michel Moawad 44, Issam Khalifeh 6, Ziad Baroud 1, 9 invalid).
-    ballot: first
-    scattered: 1
-    blank: 47
+  - date: 2022-11-10
+    ballot:
+      step: president
+      votes: {moawad: 44, khalifeh: 6, baroud: 1}
+      invalid: 9
+      outcome: failed
+      ballot: first
+      scattered: 1
+      blank: 47
     note: 'void with 7 "New Lebanon" and one "For Lebanon"; one vote for Ziad Hayek. Berri and Khalaf quarrel over the quorum of two-thirds'
     sources: [asumetech-2022-11-10]
-  - 2022-11-10: 'Lebanon''s parliament could not elect a president: too few members came; put off to 17 November 2022.'
-    present: {at_most: 85}
-    stayed_away: [hezbollah, amal]
+  - date: 2022-11-10
+    lost_sitting: {step: president, postponed_to: 2022-11-17, present: {at_most: 85}, stayed_away: [hezbollah, amal]}
     note: reported as deputies of 8 March leaving
     sources: [asumetech-2022-11-10]
   - date: 2022-11-10
@@ -369,79 +560,108 @@ events:
       office: president
       secondary: true
     sources: [asumetech-2022-11-10, naharnet-2022-11-17]
-  - 2022-11-17: Lebanon's parliament failed to elect a president (Michel Moawad 43, Issam Khalifeh 7, Ziad Baroud 3, Sleiman Frangieh 1, 11 invalid).
-    ballot: first
-    scattered: 1
-    blank: 46
+  - date: 2022-11-17
+    ballot:
+      step: president
+      votes: {moawad: 43, khalifeh: 7, baroud: 3, frangieh: 1}
+      invalid: 11
+      outcome: failed
+      ballot: first
+      scattered: 1
+      blank: 46
     note: 'void with 9 "New Lebanon"; one vote for Michel Daher. Gemayel asks which article wants two-thirds in the hall for the second ballot'
     sources: [naharnet-2022-11-17, electionsowl-2022-12-08]
-  - 2022-11-17: 'Lebanon''s parliament could not elect a president: too few members came; put off to 24 November 2022.'
-    present: {at_most: 85}
+  - date: 2022-11-17
+    lost_sitting: {step: president, postponed_to: 2022-11-24, present: {at_most: 85}}
     sources: [naharnet-2022-11-17]
-  - 2022-11-24: 1 seat goes from Change deputies to National Accord.
+  - date: 2022-11-24
+    seats: {change: -1, accord: 1}
     note: the Constitutional Council gives the seat of Rami Fanj to Faisal Karami, and that of one independent, Firas Salloum, to another, Haidar Nasser
     sources: [naharnet-2022-11-24]
-  - 2022-11-24: Lebanon's parliament failed to elect a president (Michel Moawad 42, Issam Khalifeh 6, Ziad Baroud 2, 9 invalid, 110 present).
-    ballot: first
-    votes: {moawad: {used: 42, why: two reports of the day, others: [{value: 43, sources: [electionsowl-2022-12-08]}]}, khalifeh: 6, baroud: 2}
-    scattered: 1
-    blank: 50
+  - date: 2022-11-24
+    ballot:
+      step: president
+      votes: {moawad: {used: 42, why: two reports of the day, others: [{value: 43, sources: [electionsowl-2022-12-08]}]}, khalifeh: 6, baroud: 2}
+      invalid: 9
+      present: 110
+      outcome: failed
+      ballot: first
+      scattered: 1
+      blank: 50
     note: 'void with 8 "New Lebanon"; one vote for Badri Daher'
     sources: [kataeb-2022-11-24, qna-2022-11-24]
-  - 2022-11-24: 'Lebanon''s parliament could not elect a president: too few members came; put off to 1 December 2022.'
-    present: {at_most: 85}
-    stayed_away: [hezbollah, amal]
+  - date: 2022-11-24
+    lost_sitting: {step: president, postponed_to: 2022-12-01, present: {at_most: 85}, stayed_away: [hezbollah, amal]}
     sources: [kataeb-2022-11-24]
-  - 2022-11-24: Amal will now stay away from the election of a president, at the second ballot, unless there is an agreement on the president first.
-    basis: stated
-    says: leaving so that the quorum is lost is one of the methods of expressing an opinion
+  - date: 2022-11-24
+    changes:
+      id: amal-stays-away-president
+      stays_away: president
+      ballots: [second]
+      unless: there is an agreement on the president first
+      basis: stated
+      says: leaving so that the quorum is lost is one of the methods of expressing an opinion
     note: Ali Hassan Khalil, Berri's aide
     sources: [arabnews-2022-11-24]
-  - 2022-12-01: Lebanon's parliament failed to elect a president (Michel Moawad 37, Issam Khalifeh 4, Ziad Baroud 2, 14 invalid).
-    ballot: first
-    scattered: 2
-    blank: 52
+  - date: 2022-12-01
+    ballot:
+      step: president
+      votes: {moawad: 37, khalifeh: 4, baroud: 2}
+      invalid: 14
+      outcome: failed
+      ballot: first
+      scattered: 2
+      blank: 52
     note: 'void with 9 "New Lebanon"; who the two others are is not settled between reports, and some have one void paper less'
     confidence: medium
     sources: [alkalima-2022-12-01, electionsowl-2022-12-08]
-  - 2022-12-01: 'Lebanon''s parliament could not elect a president: too few members came; put off to 8 December 2022.'
-    present: {at_most: 85}
+  - date: 2022-12-01
+    lost_sitting: {step: president, postponed_to: 2022-12-08, present: {at_most: 85}}
     sources: [alkalima-2022-12-01]
-  - 2022-12-08: Lebanon's parliament failed to elect a president (Michel Moawad 39, Issam Khalifeh 5, Ziad Baroud 1, 16 invalid, 105 present).
-    ballot: first
-    scattered: 5
-    blank: 39
+  - date: 2022-12-08
+    ballot:
+      step: president
+      votes: {moawad: 39, khalifeh: 5, baroud: 1}
+      invalid: 16
+      present: 105
+      outcome: failed
+      ballot: first
+      scattered: 5
+      blank: 39
     note: 'scattered: Badri Daher 3, Salah Honein and Fawzi Bou Malhab one each; void with 9 "New Lebanon", one each for "For Lebanon", "consensus" and "Moawad Badri Daher"'
     sources: [lebanontab-2022-12-08]
-  - 2022-12-08: 'Lebanon''s parliament could not elect a president: too few members came; put off to 15 December 2022.'
-    present: {at_most: 85}
+  - date: 2022-12-08
+    lost_sitting: {step: president, postponed_to: 2022-12-15, present: {at_most: 85}}
     note: deputies of 8 March leave
     sources: [lebanontab-2022-12-08]
-  - 2022-12-15: Lebanon's parliament failed to elect a president (Michel Moawad 38, Issam Khalifeh 8, 109 present).
-    ballot: first
-    blank: 37
+  - date: 2022-12-15
+    ballot: {step: president, votes: {moawad: 38, khalifeh: 8}, present: 109, outcome: failed, ballot: first, blank: 37}
     note: three void papers; the split of the 23 others was not found
     sources: [trt-2022-12-15, directinfo-2022-12-15]
-  - 2022-12-15: 'Lebanon''s parliament could not elect a president: too few members came.'
-    present: {at_most: 85}
-    postponed_to: null
+  - date: 2022-12-15
+    lost_sitting: {step: president, present: {at_most: 85}, postponed_to: null}
     sources: [trt-2022-12-15]
-  - 2023-01-10: The election of a president is called for 12 January 2023.
+  - date: 2023-01-10
+    calls: {step: president, sitting: 2023-01-12}
     confidence: medium
     note: the day is that of the report
     sources: [akhbaralyawm-2023-01-10]
-  - 2023-01-11: The election of a president is called for 19 January 2023.
+  - date: 2023-01-11
+    calls: {step: president, sitting: 2023-01-19}
     note: put off by a week for the death of a former Speaker
     sources: [nova-2023-01-11]
-  - 2023-01-19: Lebanon's parliament failed to elect a president (Michel Moawad 34, Issam Khalifeh 7, Ziad Baroud 2, 29 invalid).
-    ballot: first
-    scattered: 2
-    blank: 37
-    invalid: {used: 29, why: '14 for New Lebanon and 15 void, as one list sums them; the whole adds up to 111, and some reports have 110 present'}
+  - date: 2023-01-19
+    ballot:
+      step: president
+      votes: {moawad: 34, khalifeh: 7, baroud: 2}
+      invalid: {used: 29, why: '14 for New Lebanon and 15 void, as one list sums them; the whole adds up to 111, and some reports have 110 present'}
+      outcome: failed
+      ballot: first
+      scattered: 2
+      blank: 37
     sources: [lbci-2023-01-19, europearabs-2023-01-19]
-  - 2023-01-19: 'Lebanon''s parliament could not elect a president: too few members came.'
-    present: {at_most: 85}
-    postponed_to: null
+  - date: 2023-01-19
+    lost_sitting: {step: president, present: {at_most: 85}, postponed_to: null}
     note: no new date; Khalaf and Saliba stay in the hall and ask for sittings without interruption under arts 74 and 75
     sources: [europearabs-2023-01-19, lbci-2023-01-19-sitin]
   - date: 2023-01-19
@@ -449,26 +669,45 @@ events:
     news: true
     sources: [lbci-2023-01-19-sitin]
   # Frangieh
-  - 2023-03-02: The Lebanese Forces will stay away from the election of a president, if Sleiman Frangieh becomes president.
-    says: we will prevent a quorum so as to prevent the election of Hezbollah's candidate
+  - date: 2023-03-02
+    commits:
+      id: lf-stays-away-president
+      by: [lf]
+      stays_away: president
+      when: {in: [frangieh], office: president}
+      says: we will prevent a quorum so as to prevent the election of Hezbollah's candidate
     # Geagea in an interview; on 24 April he says it again for the case that the other side has 65
     note: Geagea in an interview
     sources: [lbci-2023-03-02, lbci-2023-04-24]
-  - 2023-03-02: Kataeb will stay away from the election of a president, if Sleiman Frangieh becomes president.
-    basis: reported
-    says: breaks the quorum if it comes to electing Frangieh
+  - date: 2023-03-02
+    commits:
+      id: kataeb-stays-away-president
+      by: [kataeb]
+      stays_away: president
+      when: {in: [frangieh], office: president}
+      basis: reported
+      says: breaks the quorum if it comes to electing Frangieh
     # answer to a newsroom's round of calls; on 7 March the party says that it will do what it can, even if parliament stands still
     note: answer to a newsroom's round of calls
     sources: [lbci-2023-03-02, lbci-2023-03-07]
-  - 2023-03-02: Renewal will stay away from the election of a president, if Sleiman Frangieh becomes president.
-    basis: reported
-    says: breaks the quorum if it comes to electing Frangieh
+  - date: 2023-03-02
+    commits:
+      id: renewal-stays-away-president
+      by: [renewal]
+      stays_away: president
+      when: {in: [frangieh], office: president}
+      basis: reported
+      says: breaks the quorum if it comes to electing Frangieh
     note: answer to a newsroom's round of calls
     sources: [lbci-2023-03-02]
-  - 2023-03-02: FPM will not vote for Sleiman Frangieh as president.
-    depth: quorum
-    basis: reported
-    says: breaks the quorum if it comes to electing Frangieh
+  - date: 2023-03-02
+    commits:
+      id: fpm-refuses-frangieh
+      by: [fpm]
+      refuses: {candidate: [frangieh], office: president}
+      depth: quorum
+      basis: reported
+      says: breaks the quorum if it comes to electing Frangieh
     confidence: low
     # counted so by LBCI; two days later a deputy says that the bloc plans no boycott, and another says so on 8 March
     note: counted so by LBCI
@@ -488,82 +727,132 @@ events:
     news: true
     confidence: medium
     sources: [lbci-2023-03-02-saudi]
-  - 2023-03-08: FPM will now not vote for Sleiman Frangieh as president.
-    depth: vote
+  - date: 2023-03-08
+    changes: {id: fpm-refuses-frangieh, refuses: {candidate: [frangieh], office: president}, depth: vote}
     note: no intention to boycott until now, says a deputy; that it does not back Frangieh stands
     sources: [naharnet-2023-03-08]
-  - 2023-03-04: PSP will come to the election of a president.
-    says: has boycotted no sitting and does not intend to
+  - date: 2023-03-04
+    commits:
+      id: psp-attends-president
+      by: [psp]
+      attends: president
+      says: has boycotted no sitting and does not intend to
     sources: [cradle-2023-03-04]
-  - 2023-03-04: National Moderation will come to the election of a president.
-    says: will not block the quorum
+  - date: 2023-03-04
+    commits: {id: moderation-attends-president, by: [moderation], attends: president, says: will not block the quorum}
     # said again on 13 May
     sources: [cradle-2023-03-04, lbci-2023-05-13]
-  - 2023-03-06: Sleiman Frangieh is put forward by Hezbollah for the election of a president.
+  - date: 2023-03-06
+    nominates: {candidate: frangieh, by: [hezbollah], step: president}
     sources: [ap-2023-03-06]
-  - 2023-03-06: Hezbollah will vote for Sleiman Frangieh as president.
-    says: the natural candidate whom we back
+  - date: 2023-03-06
+    commits:
+      id: hezbollah-backs-frangieh
+      by: [hezbollah]
+      backs: {candidate: [frangieh], office: president}
+      says: the natural candidate whom we back
+      depth: vote
     note: he would be elected only by all who come; that it also breaks the quorum against another is coded apart
     sources: [ap-2023-03-06, dailysabah-2023-03-06]
-  - 2023-03-06: Hezbollah's boycott of the election of a president ends.
+  - date: 2023-03-06
+    lifts: {id: hezbollah-stays-away-president}
     note: it has a candidate now, and would stay for him
     sources: [ap-2023-03-06]
-  - 2023-03-07: Amal will vote for Sleiman Frangieh as president.
-    basis: reported
-    says: Berri had already declared for Frangieh
+  - date: 2023-03-07
+    commits:
+      id: amal-backs-frangieh
+      by: [amal]
+      backs: {candidate: [frangieh], office: president}
+      basis: reported
+      says: Berri had already declared for Frangieh
+      depth: vote
     # on 7 June: we vote for Frangieh, all of us, and with no blank paper
     sources: [lbci-2023-03-07, lbci-2023-06-07]
-  - 2023-03-07: Marada will vote for Sleiman Frangieh as president.
-    basis: inferred
+  - date: 2023-03-07
+    commits:
+      id: marada-backs-frangieh
+      by: [marada]
+      backs: {candidate: [frangieh], office: president}
+      basis: inferred
+      depth: vote
     confidence: low
     note: its own leader
     sources: [lbci-2023-03-07]
-  - 2023-03-07: Amal's boycott of the election of a president ends.
+  - date: 2023-03-07
+    lifts: {id: amal-stays-away-president}
     note: it has a candidate now, and would stay for him
     sources: [lbci-2023-03-07]
-  - 2023-03-07: Marada's boycott of the election of a president ends.
+  - date: 2023-03-07
+    lifts: {id: marada-stays-away-president}
     note: its leader is a candidate
     sources: [lbci-2023-03-07]
   # Azour
-  - 2023-06-03: FPM will vote for Jihad Azour as president.
-    says: agreed with other blocs on Azour
+  - date: 2023-06-03
+    commits:
+      id: fpm-backs-azour
+      by: [fpm]
+      backs: {candidate: [azour], office: president}
+      says: agreed with other blocs on Azour
+      depth: vote
     note: several of its deputies are reported to object, so some of the 17 may not follow; how many was not known
     sources: [lbci-2023-06-04, lbci-2023-05-31]
-  - 2023-06-04: Jihad Azour is put forward by Renewal for the election of a president.
+  - date: 2023-06-04
+    nominates: {candidate: azour, by: [renewal], step: president}
     note: 32 deputies declare for Azour at Moawad's; Moawad withdraws
     sources: [naharnet-2023-06-05, lbci-2023-06-04]
-  - 2023-06-04: Michel Moawad no longer stands.
+  - date: 2023-06-04
+    withdraws: {candidate: moawad, step: president}
     sources: [naharnet-2023-06-05, lbci-2023-06-04]
-  - 2023-06-04: The Lebanese Forces' support for Michel Moawad as president ends.
+  - date: 2023-06-04
+    lifts: {id: lf-backs-moawad}
     note: its candidate has withdrawn
     sources: [naharnet-2023-06-05]
-  - 2023-06-04: Kataeb's support for Michel Moawad as president ends.
+  - date: 2023-06-04
+    lifts: {id: kataeb-backs-moawad}
     note: its candidate has withdrawn
     sources: [naharnet-2023-06-05]
-  - 2023-06-04: PSP's support for Michel Moawad as president ends.
+  - date: 2023-06-04
+    lifts: {id: psp-backs-moawad}
     note: its candidate has withdrawn
     sources: [naharnet-2023-06-05]
-  - 2023-06-04: Renewal's support for Michel Moawad as president ends.
+  - date: 2023-06-04
+    lifts: {id: renewal-backs-moawad}
     note: its candidate has withdrawn
     sources: [naharnet-2023-06-05]
-  - 2023-06-04: Hezbollah's refusal of Michel Moawad as president ends.
+  - date: 2023-06-04
+    lifts: {id: hezbollah-refuses-moawad}
     note: he has withdrawn
     sources: [naharnet-2023-06-05]
-  - 2023-06-04: Amal's refusal of Michel Moawad as president ends.
+  - date: 2023-06-04
+    lifts: {id: amal-refuses-moawad}
     note: he has withdrawn
     sources: [naharnet-2023-06-05]
-  - 2023-06-04: FPM's refusal of Michel Moawad as president ends.
+  - date: 2023-06-04
+    lifts: {id: fpm-refuses-moawad}
     note: it votes for a candidate now
     sources: [lbci-2023-06-04]
-  - 2023-06-04: The Lebanese Forces will vote for Jihad Azour as president.
-    says: our candidate is Azour
+  - date: 2023-06-04
+    commits:
+      id: lf-backs-azour
+      by: [lf]
+      backs: {candidate: [azour], office: president}
+      says: our candidate is Azour
+      depth: vote
     sources: [naharnet-2023-06-05, lbci-2023-06-04]
-  - 2023-06-04: Kataeb will vote for Jihad Azour as president.
+  - date: 2023-06-04
+    commits: {id: kataeb-backs-azour, by: [kataeb], backs: {candidate: [azour], office: president}, depth: vote}
     sources: [naharnet-2023-06-05, lbci-2023-06-04]
-  - 2023-06-04: Renewal will vote for Jihad Azour as president.
+  - date: 2023-06-04
+    commits: {id: renewal-backs-azour, by: [renewal], backs: {candidate: [azour], office: president}, depth: vote}
     sources: [naharnet-2023-06-05, lbci-2023-06-04]
-  - 2023-06-04: Change deputies will vote for Jihad Azour as president (9 of its members excepted).
-    says: Daou, Sadek and Douaihy are for Azour
+  - date: 2023-06-04
+    commits:
+      id: change-backs-azour
+      by: [change]
+      backs: {candidate: [azour], office: president}
+      except: 9
+      says: Daou, Sadek and Douaihy are for Azour
+      depth: vote
     note: two others, Zarazir and Kaakour, firmly refuse him; seven have not said
     sources: [lbci-2023-06-04]
   - date: 2023-06-04
@@ -576,74 +865,124 @@ events:
       office: president
       replaces: frangieh-dispute
     sources: [lbci-2023-06-04, thenational-2023-09-26, dailystar-dialogue, shafaqna-2022-10-30]
-  - 2023-06-05: The election of a president is called for 14 June 2023.
+  - date: 2023-06-05
+    calls: {step: president, sitting: 2023-06-14}
     sources: [naharnet-2023-06-05]
-  - 2023-06-05: Hezbollah will stay away from the election of a president, if Jihad Azour becomes president.
-    basis: reported
-    says: a candidate of confrontation will not reach Baabda
+  - date: 2023-06-05
+    commits:
+      id: hezbollah-stays-away-president-2
+      by: [hezbollah]
+      stays_away: president
+      when: {in: [azour], office: president}
+      basis: reported
+      says: a candidate of confrontation will not reach Baabda
     # Fadlallah's words; that it covers the quorum is our reading of the next days: on the 6th any choice within the constitution is open and two-thirds are a quorum meant for understanding, on the 8th sources near Berri claim the right to break it
     note: Fadlallah's words; that they cover the quorum is our reading
     sources: [manar-2023-06-05, naharnet-2023-06-06, naharnet-2023-06-08]
-  - 2023-06-08: Amal will stay away from the election of a president, if Jihad Azour becomes president.
-    basis: reported
-    says: the two parties have the right to break the quorum as the others said they would
+  - date: 2023-06-08
+    commits:
+      id: amal-stays-away-president-2
+      by: [amal]
+      stays_away: president
+      when: {in: [azour], office: president}
+      basis: reported
+      says: the two parties have the right to break the quorum as the others said they would
     # sources near Berri; on the 13th he says himself that whoever sees that he is losing will have the quorum lost
     note: sources near Berri
     sources: [naharnet-2023-06-08, lorient-2023-06-13]
-  - 2023-06-08: PSP will vote for Jihad Azour as president.
-    says: the bloc affirms its support for Azour
+  - date: 2023-06-08
+    commits:
+      id: psp-backs-azour
+      by: [psp]
+      backs: {candidate: [azour], office: president}
+      says: the bloc affirms its support for Azour
+      depth: vote
     sources: [naharnet-2023-06-08-psp, lbci-2023-06-08]
-  - 2023-06-09: Independents near the opposition will vote for Jihad Azour as president.
-    basis: reported
+  - date: 2023-06-09
+    commits:
+      id: near-opposition-backs-azour
+      by: [near_opposition]
+      backs: {candidate: [azour], office: president}
+      basis: reported
+      depth: vote
     note: counted so by An-Nahar
     sources: [yalibnan-2023-06-09]
-  - 2023-06-09: Independents near the two Shia parties will vote for Sleiman Frangieh as president.
-    basis: reported
+  - date: 2023-06-09
+    commits:
+      id: near-duo-backs-frangieh
+      by: [near_duo]
+      backs: {candidate: [frangieh], office: president}
+      basis: reported
+      depth: vote
     note: counted so by An-Nahar; LBCI counts 43 who could break the quorum, these among them
     sources: [yalibnan-2023-06-09, lbci-2023-06-10]
-  - 2023-06-10: Independents near the two Shia parties will stay away from the election of a president, if Jihad Azour becomes president.
-    basis: reported
-    says: among the 43 who could unsettle the sitting
+  - date: 2023-06-10
+    commits:
+      id: near-duo-stays-away-president
+      by: [near_duo]
+      stays_away: president
+      when: {in: [azour], office: president}
+      basis: reported
+      says: among the 43 who could unsettle the sitting
     confidence: low
     note: a newsroom counts them with those who could leave; no statement of theirs
     sources: [lbci-2023-06-10]
-  - 2023-06-10: Marada will stay away from the election of a president, if Jihad Azour becomes president.
-    basis: reported
-    says: among the 43 who could unsettle the sitting
+  - date: 2023-06-10
+    commits:
+      id: marada-stays-away-president-2
+      by: [marada]
+      stays_away: president
+      when: {in: [azour], office: president}
+      basis: reported
+      says: among the 43 who could unsettle the sitting
     confidence: low
     note: a newsroom counts them with those who could leave
     sources: [lbci-2023-06-10]
-  - 2023-06-10: National Accord will stay away from the election of a president, if Jihad Azour becomes president.
-    basis: reported
-    says: among the 43 who could unsettle the sitting
+  - date: 2023-06-10
+    commits:
+      id: accord-stays-away-president
+      by: [accord]
+      stays_away: president
+      when: {in: [azour], office: president}
+      basis: reported
+      says: among the 43 who could unsettle the sitting
     confidence: low
     note: a newsroom counts them with those who could leave
     sources: [lbci-2023-06-10]
-  - 2023-06-10: Independents near the two Shia parties' boycott of the election of a president ends.
-    id: near-duo-leaves
+  - date: 2023-06-10
+    lifts: {id: near-duo-leaves}
     note: counted for Frangieh now; it would leave only before a defeat
     sources: [yalibnan-2023-06-09, lbci-2023-06-10]
-  - 2023-06-10: National Accord's boycott of the election of a president ends.
-    id: accord-leaves
+  - date: 2023-06-10
+    lifts: {id: accord-leaves}
     note: counted with Frangieh's camp now; it would leave only before a defeat
     sources: [lbci-2023-06-10]
-  - 2023-06-13: National Accord will vote for Sleiman Frangieh as president.
-    says: the bloc will announce its support for Frangieh
+  - date: 2023-06-13
+    commits:
+      id: accord-backs-frangieh
+      by: [accord]
+      backs: {candidate: [frangieh], office: president}
+      says: the bloc will announce its support for Frangieh
+      depth: vote
     note: Karami had said before that between the two it would choose Frangieh
     sources: [lbci-2023-06-13-accord]
-  - 2023-06-13: Change deputies will now vote for Jihad Azour as president (7 of its members excepted).
+  - date: 2023-06-13
+    changes: {id: change-backs-azour, backs: {candidate: [azour], office: president}, except: 7}
     note: Yacoubian and Saliba declare for Azour
     sources: [lbci-2023-06-13-change, thisisbeirut-2023-06-13]
-  - 2023-06-14: Lebanon's parliament failed to elect a president (Jihad Azour 59, Sleiman Frangieh 51, Ziad Baroud 6, Joseph Aoun 1, 9 invalid, 128 present).
-    ballot: first
-    votes: {azour: 59, frangieh: 51, baroud: {used: 6, why: as counted; the paper that was missing was later put down to him without a new count, others: [{value: 7, sources: [appsnews-2023-06]}]}, joseph_aoun: 1}
-    blank: 1
+  - date: 2023-06-14
+    ballot:
+      step: president
+      votes: {azour: 59, frangieh: 51, baroud: {used: 6, why: as counted; the paper that was missing was later put down to him without a new count, others: [{value: 7, sources: [appsnews-2023-06]}]}, joseph_aoun: 1}
+      invalid: 9
+      present: 128
+      outcome: failed
+      ballot: first
+      blank: 1
     note: '127 papers for 128 present; void with 8 "New Lebanon"'
     sources: [alahed-2023-06-14, lbci-2023-06-14, appsnews-2023-06]
-  - 2023-06-14: 'Lebanon''s parliament could not elect a president: too few members came.'
-    present: {at_most: 85}
-    stayed_away: [hezbollah, amal]
-    postponed_to: null
+  - date: 2023-06-14
+    lost_sitting: {step: president, present: {at_most: 85}, stayed_away: [hezbollah, amal], postponed_to: null}
     note: all 128 came, and Frangieh's side left once the first ballot was in; no second ballot
     sources: [thenational-2023-06-14, lbci-2023-06-14]
   - date: 2023-06-14
@@ -651,9 +990,14 @@ events:
     news: true
     sources: [lbci-2023-06-14, thenational-2023-06-14]
   # Nineteen months without a sitting
-  - 2023-06-20: FPM will not vote for Joseph Aoun as president.
-    firmness: red line
-    says: I will not accept to be part of a doomed presidential project
+  - date: 2023-06-20
+    commits:
+      id: fpm-refuses-joseph-aoun
+      by: [fpm]
+      refuses: {candidate: [joseph_aoun], office: president}
+      firmness: red line
+      says: I will not accept to be part of a doomed presidential project
+      depth: vote
     note: Bassil, of the army commander; he had refused an amendment in his favour in October 2022
     sources: [naharnet-2023-06-20]
   - date: 2023-08-31
@@ -703,10 +1047,12 @@ events:
   - date: 2024-04-23
     party: {forms: ex_fpm, name: former FPM deputies, independents: true}
     sources: [naharnet-2024-04-23]
-  - 2024-04-23: 1 seat goes from FPM to former FPM deputies.
+  - date: 2024-04-23
+    seats: {fpm: -1, ex_fpm: 1}
     note: Bou Saab is out of the FPM
     sources: [naharnet-2024-04-23]
-  - 2024-08-02: 1 seat goes from FPM to former FPM deputies.
+  - date: 2024-08-02
+    seats: {fpm: -1, ex_fpm: 1}
     note: Alain Aoun is expelled; he had not followed the decision to vote for Azour
     sources: [lbci-2024-08-02]
   - date: {used: 2024-08, why: "the resignation is dated 7 August in one report; the bloc's other loss followed within weeks"}
@@ -750,24 +1096,37 @@ events:
     news: true
     known_why: public that day; the sources found are later accounts
     sources: [anews-2024-11-28]
-  - 2024-11-28: The election of a president is called for 9 January 2025.
+  - date: 2024-11-28
+    calls: {step: president, sitting: 2025-01-09}
     note: the day after the cease-fire with Israel; Berri gives the blocs a month to agree
     sources: [anews-2024-11-28, kuna-2024-11-28]
   - date: 2024-11-28
     settles: ceasefire-dispute
     sources: [anews-2024-11-28]
-  - 2024-12-11: Amal will come to the election of a president on 9 January 2025.
-    basis: inferred
-    says: Lebanon will have a president on 9 January
+  - date: 2024-12-11
+    commits:
+      id: amal-attends-president
+      by: [amal]
+      attends: president
+      sitting: 2025-01-09
+      basis: inferred
+      says: Lebanon will have a president on 9 January
     confidence: low
     note: Berri, who will not put the sitting off; that his own bloc comes is our reading
     sources: [lorient-2024-12-11, lbci-2024-12-11]
-  - 2024-12-18: PSP's support for Jihad Azour as president ends.
+  - date: 2024-12-18
+    lifts: {id: psp-backs-azour}
     sources: [lbci-2024-12-18]
-  - 2024-12-18: Joseph Aoun is put forward by PSP for the election of a president.
+  - date: 2024-12-18
+    nominates: {candidate: joseph_aoun, by: [psp], step: president}
     sources: [lbci-2024-12-18]
-  - 2024-12-18: PSP will vote for Joseph Aoun as president.
-    says: support for the election of General Joseph Aoun
+  - date: 2024-12-18
+    commits:
+      id: psp-backs-joseph-aoun
+      by: [psp]
+      backs: {candidate: [joseph_aoun], office: president}
+      says: support for the election of General Joseph Aoun
+      depth: vote
     sources: [lbci-2024-12-18]
   - date: 2025-01-06
     id: commander-dispute
@@ -782,86 +1141,169 @@ events:
   - date: 2025-01-06
     statement: Joseph Aoun, as serving army commander, is reported to need 86 votes at any ballot; others need 65 from the second on
     sources: [lbci-2025-01-06]
-  - 2025-01-07: Amal will not vote for Joseph Aoun as president.
-    basis: reported
-    says: will not back the army commander
+  - date: 2025-01-07
+    commits:
+      id: amal-refuses-joseph-aoun
+      by: [amal]
+      refuses: {candidate: [joseph_aoun], office: president}
+      basis: reported
+      says: will not back the army commander
+      depth: vote
     note: nothing said about staying away; Berri promises a president on the 9th
     sources: [lbci-2025-01-07-numbers]
-  - 2025-01-07: Hezbollah will not vote for Joseph Aoun as president.
-    basis: reported
-    says: will not elect a president in breach of the constitution
+  - date: 2025-01-07
+    commits:
+      id: hezbollah-refuses-joseph-aoun
+      by: [hezbollah]
+      refuses: {candidate: [joseph_aoun], office: president}
+      basis: reported
+      says: will not elect a president in breach of the constitution
+      depth: vote
     # on the 8th Raad tells the French envoy that Hezbollah will not stand in the way of a consensus
     sources: [lbci-2025-01-07-numbers, yalibnan-2025-01-09]
-  - 2025-01-08: Sleiman Frangieh no longer stands.
+  - date: 2025-01-08
+    withdraws: {candidate: frangieh, step: president}
     sources: [manar-2025-01-08]
-  - 2025-01-08: Hezbollah's support for Sleiman Frangieh as president ends.
+  - date: 2025-01-08
+    lifts: {id: hezbollah-backs-frangieh}
     note: its candidate has withdrawn
     sources: [manar-2025-01-08]
-  - 2025-01-08: Amal's support for Sleiman Frangieh as president ends.
+  - date: 2025-01-08
+    lifts: {id: amal-backs-frangieh}
     note: its candidate has withdrawn
     sources: [manar-2025-01-08]
-  - 2025-01-08: Marada's support for Sleiman Frangieh as president ends.
+  - date: 2025-01-08
+    lifts: {id: marada-backs-frangieh}
     sources: [manar-2025-01-08]
-  - 2025-01-08: National Accord's support for Sleiman Frangieh as president ends.
+  - date: 2025-01-08
+    lifts: {id: accord-backs-frangieh}
     sources: [manar-2025-01-08]
-  - 2025-01-08: Independents near the two Shia parties' support for Sleiman Frangieh as president ends.
+  - date: 2025-01-08
+    lifts: {id: near-duo-backs-frangieh}
     sources: [manar-2025-01-08]
-  - 2025-01-08: Marada will vote for Joseph Aoun as president.
-    says: I support General Joseph Aoun
+  - date: 2025-01-08
+    commits:
+      id: marada-backs-joseph-aoun
+      by: [marada]
+      backs: {candidate: [joseph_aoun], office: president}
+      says: I support General Joseph Aoun
+      depth: vote
     note: Sleiman Frangieh; all four deputies are on LBCI's list
     sources: [manar-2025-01-08, lbci-2025-01-08]
-  - 2025-01-08: Jihad Azour no longer stands.
+  - date: 2025-01-08
+    withdraws: {candidate: azour, step: president}
     note: the opposition, which had nominated him, declares for Joseph Aoun
     sources: [thisisbeirut-2025-01-08]
-  - 2025-01-08: The Lebanese Forces' support for Jihad Azour as president ends.
+  - date: 2025-01-08
+    lifts: {id: lf-backs-azour}
     sources: [thisisbeirut-2025-01-08]
-  - 2025-01-08: Kataeb's support for Jihad Azour as president ends.
+  - date: 2025-01-08
+    lifts: {id: kataeb-backs-azour}
     sources: [thisisbeirut-2025-01-08]
-  - 2025-01-08: Renewal's support for Jihad Azour as president ends.
+  - date: 2025-01-08
+    lifts: {id: renewal-backs-azour}
     sources: [thisisbeirut-2025-01-08]
-  - 2025-01-08: Change deputies' support for Jihad Azour as president ends.
+  - date: 2025-01-08
+    lifts: {id: change-backs-azour}
     sources: [thisisbeirut-2025-01-08]
-  - 2025-01-08: Independents near the opposition's support for Jihad Azour as president ends.
+  - date: 2025-01-08
+    lifts: {id: near-opposition-backs-azour}
     sources: [lbci-2025-01-08]
-  - 2025-01-08: FPM's support for Jihad Azour as president ends.
+  - date: 2025-01-08
+    lifts: {id: fpm-backs-azour}
     note: "no candidate of its own any more; that it gives up Azour with his withdrawal is our reading"
     confidence: medium
     sources: [thisisbeirut-2025-01-08]
-  - 2025-01-08: The Lebanese Forces will vote for Joseph Aoun as president.
-    says: the opposition endorses General Joseph Aoun
+  - date: 2025-01-08
+    commits:
+      id: lf-backs-joseph-aoun
+      by: [lf]
+      backs: {candidate: [joseph_aoun], office: president}
+      says: the opposition endorses General Joseph Aoun
+      depth: vote
     note: the day before, Geagea had made it depend on the other side
     sources: [thisisbeirut-2025-01-08, lbci-2025-01-07-geagea, lbci-2025-01-08]
-  - 2025-01-08: Kataeb will vote for Joseph Aoun as president.
+  - date: 2025-01-08
+    commits:
+      id: kataeb-backs-joseph-aoun
+      by: [kataeb]
+      backs: {candidate: [joseph_aoun], office: president}
+      depth: vote
     sources: [thisisbeirut-2025-01-08, lbci-2025-01-08]
-  - 2025-01-08: Renewal will vote for Joseph Aoun as president.
+  - date: 2025-01-08
+    commits:
+      id: renewal-backs-joseph-aoun
+      by: [renewal]
+      backs: {candidate: [joseph_aoun], office: president}
+      depth: vote
     sources: [thisisbeirut-2025-01-08, lbci-2025-01-08]
-  - 2025-01-08: National Moderation will vote for Joseph Aoun as president.
-    says: declares its support for General Joseph Aoun
+  - date: 2025-01-08
+    commits:
+      id: moderation-backs-joseph-aoun
+      by: [moderation]
+      backs: {candidate: [joseph_aoun], office: president}
+      says: declares its support for General Joseph Aoun
+      depth: vote
     sources: [lbci-2025-01-08-moderation, lbci-2025-01-08]
-  - 2025-01-08: National Accord will vote for Joseph Aoun as president.
-    basis: reported
+  - date: 2025-01-08
+    commits:
+      id: accord-backs-joseph-aoun
+      by: [accord]
+      backs: {candidate: [joseph_aoun], office: president}
+      basis: reported
+      depth: vote
     sources: [lbci-2025-01-08]
-  - 2025-01-08: Change deputies will vote for Joseph Aoun as president (4 of its members excepted).
-    basis: reported
+  - date: 2025-01-08
+    commits:
+      id: change-backs-joseph-aoun
+      by: [change]
+      backs: {candidate: [joseph_aoun], office: president}
+      except: 4
+      basis: reported
+      depth: vote
     note: eight of the twelve; Khalaf, Zarazir, Yacoubian and Kaakour have doubts about the constitution
     sources: [lbci-2025-01-08, lbci-2025-01-07-numbers]
-  - 2025-01-08: Former FPM deputies will vote for Joseph Aoun as president (1 of its members excepted).
-    basis: reported
+  - date: 2025-01-08
+    commits:
+      id: ex-fpm-backs-joseph-aoun
+      by: [ex_fpm]
+      backs: {candidate: [joseph_aoun], office: president}
+      except: 1
+      basis: reported
+      depth: vote
     note: all but Bou Saab
     sources: [lbci-2025-01-08, lbci-2025-01-07-numbers]
-  - 2025-01-08: 1 seat goes from Amal to independents near the two Shia parties.
+  - date: 2025-01-08
+    seats: {amal: -1, near_duo: 1}
     note: no deputy moves; the newspaper of 2023 counted with Amal one independent more than the list of 2025
     confidence: low
     sources: [lbci-2025-01-08, yalibnan-2023-06-09]
-  - 2025-01-08: Independents near the two Shia parties will vote for Joseph Aoun as president (2 of its members excepted).
-    basis: reported
+  - date: 2025-01-08
+    commits:
+      id: near-duo-backs-joseph-aoun
+      by: [near_duo]
+      backs: {candidate: [joseph_aoun], office: president}
+      except: 2
+      basis: reported
+      depth: vote
     note: Nasser, Bouchikian and Kabbara are on the list; two others are not
     sources: [lbci-2025-01-08]
-  - 2025-01-08: Independents near the opposition will vote for Joseph Aoun as president.
-    basis: reported
+  - date: 2025-01-08
+    commits:
+      id: near-opposition-backs-joseph-aoun
+      by: [near_opposition]
+      backs: {candidate: [joseph_aoun], office: president}
+      basis: reported
+      depth: vote
     sources: [lbci-2025-01-08]
-  - 2025-01-08: Independents will vote for Joseph Aoun as president (1 of its members excepted).
-    basis: reported
+  - date: 2025-01-08
+    commits:
+      id: independents-backs-joseph-aoun
+      by: [independents]
+      backs: {candidate: [joseph_aoun], office: president}
+      except: 1
+      basis: reported
+      depth: vote
     note: all but Osama Saad
     sources: [lbci-2025-01-08]
   - date: 2025-01-08
@@ -883,54 +1325,108 @@ events:
     note: a reported position, not a written ruling; it concerns Joseph Aoun alone, and another candidate would need 65 from the second ballot on
     # reported on the 6th; entered from the day on which Joseph Aoun is the only candidate, as it binds no other
     sources: [lbci-2025-01-06, nidrot-2025-01]
-  - 2025-01-09: Lebanon's parliament failed to elect a president (Joseph Aoun 71, Chibli Mallat 2, 18 invalid, 128 present).
-    ballot: first
-    blank: 37
+  - date: 2025-01-09
+    ballot:
+      step: president
+      votes: {joseph_aoun: 71, mallat: 2}
+      invalid: 18
+      present: 128
+      outcome: failed
+      ballot: first
+      blank: 37
     note: 'void with 14 "Sovereignty and Constitution"; the sitting is suspended for two hours'
     sources: [kataeb-2025-01-09, menafn-2025-01-09]
-  - 2025-01-09: Hezbollah's refusal of Joseph Aoun as president ends.
+  - date: 2025-01-09
+    lifts: {id: hezbollah-refuses-joseph-aoun}
     note: delegates of both parties see Aoun between the ballots; one of them speaks of an excellent meeting
     sources: [naharnet-2025-01-09]
-  - 2025-01-09: Amal's refusal of Joseph Aoun as president ends.
+  - date: 2025-01-09
+    lifts: {id: amal-refuses-joseph-aoun}
     sources: [naharnet-2025-01-09]
-  - 2025-01-09: Lebanon's parliament elected Joseph Aoun president (Joseph Aoun 99, Chibli Mallat 2, 18 invalid, 128 present).
-    ballot: second
-    blank: 9
+  - date: 2025-01-09
+    ballot:
+      step: president
+      elected: joseph_aoun
+      votes: {joseph_aoun: 99, mallat: 2}
+      invalid: 18
+      present: 128
+      outcome: passed
+      ballot: second
+      blank: 9
     note: 'void with 13 "Sovereignty and Constitution"'
     sources: [naharnet-2025-01-09, mizan-2025-01-09]
   # The government
-  - 2025-01-12: The choice of somebody to form a government is called for 13 January 2025.
+  - date: 2025-01-12
+    calls: {step: consultations, sitting: 2025-01-13}
     confidence: medium
     note: known by that Sunday; when it was set was not found
     sources: [lorient-2025-01-13]
-  - 2025-01-12: Hezbollah will vote for Najib Mikati on 13 January 2025.
-    basis: reported
+  - date: 2025-01-12
+    commits:
+      id: hezbollah-backs-mikati-2
+      by: [hezbollah]
+      backs: {candidate: [mikati]}
+      sitting: 2025-01-13
+      basis: reported
+      depth: vote
     note: over the weekend he was estimated at 50 names
     sources: [lorient-2025-01-13]
-  - 2025-01-12: Amal will vote for Najib Mikati on 13 January 2025.
-    basis: reported
+  - date: 2025-01-12
+    commits:
+      id: amal-backs-mikati-2
+      by: [amal]
+      backs: {candidate: [mikati]}
+      sitting: 2025-01-13
+      basis: reported
+      depth: vote
     sources: [lorient-2025-01-13]
-  - 2025-01-12: The Lebanese Forces will vote for Fouad Makhzoumi on 13 January 2025.
-    basis: reported
+  - date: 2025-01-12
+    commits:
+      id: lf-backs-makhzoumi
+      by: [lf]
+      backs: {candidate: [makhzoumi]}
+      sitting: 2025-01-13
+      basis: reported
+      depth: vote
     # 31 deputies around the LF are for him; he withdraws the next morning in favour of Salam
     note: 31 deputies around the LF are for him
     sources: [lorient-2025-01-13]
-  - 2025-01-12: Kataeb will vote for Fouad Makhzoumi on 13 January 2025.
-    basis: reported
+  - date: 2025-01-12
+    commits:
+      id: kataeb-backs-makhzoumi
+      by: [kataeb]
+      backs: {candidate: [makhzoumi]}
+      sitting: 2025-01-13
+      basis: reported
+      depth: vote
     sources: [lorient-2025-01-13]
-  - 2025-01-12: Renewal will vote for Fouad Makhzoumi on 13 January 2025.
-    basis: reported
+  - date: 2025-01-12
+    commits:
+      id: renewal-backs-makhzoumi
+      by: [renewal]
+      backs: {candidate: [makhzoumi]}
+      sitting: 2025-01-13
+      basis: reported
+      depth: vote
     sources: [lorient-2025-01-13]
-  - 2025-01-12: Najib Mikati is put forward by Hezbollah and Amal for the choice of somebody to form a government.
+  - date: 2025-01-12
+    nominates: {candidate: mikati, by: [hezbollah, amal], step: consultations}
     sources: [lorient-2025-01-13]
-  - 2025-01-12: Fouad Makhzoumi is put forward by the Lebanese Forces, Kataeb and Renewal for the choice of somebody to form a government.
+  - date: 2025-01-12
+    nominates: {candidate: makhzoumi, by: [lf, kataeb, renewal], step: consultations}
     sources: [lorient-2025-01-13]
-  - 2025-01-12: Nawaf Salam is put forward for the choice of somebody to form a government.
+  - date: 2025-01-12
+    nominates: {candidate: nawaf_salam, step: consultations}
     note: he says that he is ready; who names him is open that evening
     sources: [lorient-2025-01-13]
-  - 2025-01-13: Lebanon's parliament chose Nawaf Salam to form a government (Nawaf Salam 84, Najib Mikati 9).
-    ballot: names
-    blank: 35
+  - date: 2025-01-13
+    ballot:
+      step: consultations
+      elected: nawaf_salam
+      votes: {nawaf_salam: 84, mikati: 9}
+      outcome: passed
+      ballot: names
+      blank: 35
     note: blank is naming nobody, among them Hezbollah and Amal
     sources: [tehrantimes-2025-01-13, albinaa-2025-01-14]
   - date: 2025-01-13
@@ -974,36 +1470,50 @@ events:
   - date: 2025-02-08
     settles: shia-ministers-dispute
     sources: [lbci-2025-02-08]
-  - 2025-02-08: The president agreed on a government led by Nawaf Salam; cabinet of Hezbollah, Amal and the Lebanese Forces.
+  - date: 2025-02-08
+    act: {step: decree, whom: nawaf_salam, choice: forms the government, cabinet: [hezbollah, amal, lf]}
     note: 24 ministers, none a deputy; two each are counted for Hezbollah and Amal, some were put forward by the LF; not represented are the FPM and Marada. Other parties' names were not found in the reports read
     sources: [manar-2025-02-08, lbci-2025-02-08, aa-2025-02-08]
-  - 2025-02-08: The office of President of the Council of Ministers goes to Nawaf Salam.
+  - date: 2025-02-08
+    office: {prime_minister: nawaf_salam}
     sources: [aa-2025-02-08]
-  - 2025-02-18: The vote on the government is called for 26 February 2025.
+  - date: 2025-02-18
+    calls: {step: confidence, sitting: 2025-02-26}
     confidence: medium
     note: called for two days, the 25th and the 26th; the day of the call is inferred from the report
     sources: [lorient-2025-02-18]
-  - 2025-02-24: FPM will stay in opposition and vote against the government.
-    basis: reported
-    says: in opposition and against confidence
+  - date: 2025-02-24
+    commits:
+      id: fpm-opposition-against
+      by: [fpm]
+      opposition: against
+      basis: reported
+      says: in opposition and against confidence
     sources: [arabnews-2025-02-24, naharnet-2025-02-24]
-  - 2025-02-24: Amal will vote for Nawaf Salam.
-    basis: reported
+  - date: 2025-02-24
+    commits: {id: amal-backs-nawaf-salam, by: [amal], backs: {candidate: [nawaf_salam]}, basis: reported, depth: vote}
     confidence: medium
     note: expected to grant its confidence; two ministers are counted for it
     sources: [naharnet-2025-02-24, manar-2025-02-08]
-  - 2025-02-25: Hezbollah will vote for Nawaf Salam.
-    basis: reported
+  - date: 2025-02-25
+    commits:
+      id: hezbollah-backs-nawaf-salam
+      by: [hezbollah]
+      backs: {candidate: [nawaf_salam]}
+      basis: reported
+      depth: vote
     note: Raad in the debate, ready to cooperate; two ministers are counted for it
     sources: [thisisbeirut-2025-02-25, manar-2025-02-08]
-  - 2025-02-25: PSP will vote for Nawaf Salam.
+  - date: 2025-02-25
+    commits: {id: psp-backs-nawaf-salam-2, by: [psp], backs: {candidate: [nawaf_salam]}, depth: vote}
     note: in the debate
     sources: [thisisbeirut-2025-02-25]
-  - 2025-02-25: Renewal will vote for Nawaf Salam.
+  - date: 2025-02-25
+    commits: {id: renewal-backs-nawaf-salam, by: [renewal], backs: {candidate: [nawaf_salam]}, depth: vote}
     note: Moawad in the debate
     sources: [thisisbeirut-2025-02-25]
-  - 2025-02-26: Lebanon's parliament confirmed the government (95 in favour, 12 against, 4 abstaining, 17 absent).
-    ballot: vote
+  - date: 2025-02-26
+    ballot: {step: confidence, in_favour: 95, against: 12, abstaining: 4, absent: 17, outcome: passed, ballot: vote}
     note: against are 11 of the FPM's 13 and Zarazir; Hezbollah's bloc is in favour
     sources: [albinaa-2025-02-27, lorient-2025-02-26, arabnews-2025-02-26]
 sources:

@@ -23,7 +23,8 @@ events:
     news: true
     confidence: medium
     sources: [tagesschau-2026-09-21]
-  - 2026-09-27: The SPD nominates Manuela Schwesig as premier.
+  - date: 2026-09-27
+    nominates: {by: [spd], candidate: schwesig, step: election}
     observed: true
     note: she seeks a coalition with the Left and the Greens; no formal nomination is on record
     confidence: medium

@@ -29,13 +29,19 @@ people:
   khanal: {}
   gachhadar: {name: Bijay Kumar Gachhadar, pronoun: he, aliases: [Bijaya Kumar Gachchhadar], party: front}
 events:
-  - 2010-06-30: Madhav Kumar Nepal resigns.
+  - date: 2010-06-30
+    resigns: {who: nepal, offices: {prime_minister: vacant}}
     note: after weeks of Maoist protests and a paper of the three large parties of 28 May; he carries on until a successor is elected
     sources: [asianage-2010-06-30, peaceinsight-2010]
-  - 2010-06-30: Congress will not vote for any candidate of the Maoists as prime minister.
-    firmness: red line
-    basis: reported
-    says: no Maoist-led government before arms, fighters and the youth league are settled
+  - date: 2010-06-30
+    commits:
+      id: nc-refuses-maoist
+      by: [nc]
+      refuses: {of: [maoist], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: no Maoist-led government before arms, fighters and the youth league are settled
+      depth: vote
     note: "on the day of the resignation the other parties repeat that the Maoist camps must go first"   # the fullest words are of October
     sources: [asianage-2010-06-30, deccanherald-103837]
   - date: 2010-06-30
@@ -55,50 +61,86 @@ events:
     act: {step: election_called}
     confidence: medium
     sources: [peaceinsight-2010, ranabhola-2010-07-23]
-  - 2010-07-20: Pushpa Kamal Dahal is put forward by the Maoists for the election of a prime minister.
+  - date: 2010-07-20
+    nominates: {candidate: dahal, by: [maoist], step: prime_minister}
     sources: [zeenews-642383]
-  - 2010-07-20: Ram Chandra Poudel is put forward by Congress for the election of a prime minister.
+  - date: 2010-07-20
+    nominates: {candidate: poudel, by: [nc], step: prime_minister}
     sources: [zeenews-642383]
-  - 2010-07-20: Jhala Nath Khanal is put forward by UML for the election of a prime minister.
+  - date: 2010-07-20
+    nominates: {candidate: khanal, by: [uml], step: prime_minister}
     note: its committee lets him stand only if two-thirds of the house support him
     sources: [zeenews-642383, peaceinsight-2010]
-  - 2010-07-20: The Maoists will vote for Pushpa Kamal Dahal as prime minister.
-    basis: inferred
+  - date: 2010-07-20
+    commits:
+      id: maoist-backs-dahal
+      by: [maoist]
+      backs: {candidate: [dahal], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own chairman; a deputy says that it would back Khanal if it cannot lead itself
     sources: [zeenews-642383]
-  - 2010-07-20: Congress will vote for Ram Chandra Poudel as prime minister.
-    id: nc-backs-poudel
-    basis: inferred
+  - date: 2010-07-20
+    commits:
+      id: nc-backs-poudel
+      by: [nc]
+      backs: {candidate: [poudel], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader in the house
     sources: [zeenews-642383]
-  - 2010-07-20: The election of a prime minister is called for 21 July 2010.
+  - date: 2010-07-20
+    calls: {step: prime_minister, sitting: 2010-07-21}
     sources: [zeenews-642383]
-  - 2010-07-21: The Madhesi front will abstain on Pushpa Kamal Dahal, Ram Chandra Poudel or Jhala Nath Khanal as prime minister.
-    says: will not vote as none of the candidates agreed to its demands
+  - date: 2010-07-21
+    commits:
+      id: front-abstains-dahal
+      by: [front]
+      abstains: {candidate: [dahal, poudel, khanal], office: prime_minister}
+      says: will not vote as none of the candidates agreed to its demands
     sources: [rajneesh-2010-07-21, ndtv-424569]
-  - 2010-07-21: MJF-N will abstain on Pushpa Kamal Dahal, Ram Chandra Poudel or Jhala Nath Khanal as prime minister.
-    basis: reported
-    says: votes with the four Madhesi parties
+  - date: 2010-07-21
+    commits:
+      id: mjfn-abstains-dahal
+      by: [mjfn]
+      abstains: {candidate: [dahal, poudel, khanal], office: prime_minister}
+      basis: reported
+      says: votes with the four Madhesi parties
     note: its leader leans to the Maoists, the alliance decides otherwise
     sources: [rajneesh-2010-07-21, ndtv-424569, nepalitimes-17318]
-  - 2010-07-21: Jhala Nath Khanal no longer stands.
-    why: he lacked the two-thirds support that his own party required
+  - date: 2010-07-21
+    withdraws:
+      candidate: khanal
+      step: prime_minister
+      why: he lacked the two-thirds support that his own party required
     note: 390 had been promised him with the Maoists, his own party asks for 401
     sources: [ndtv-424569, peaceinsight-2010]
-  - 2010-07-21: UML will abstain on Pushpa Kamal Dahal or Ram Chandra Poudel as prime minister.
-    basis: reported
-    says: neutral until all agree on a government
+  - date: 2010-07-21
+    commits:
+      id: uml-abstains-dahal
+      by: [uml]
+      abstains: {candidate: [dahal, poudel], office: prime_minister}
+      basis: reported
+      says: neutral until all agree on a government
     note: it takes part and declares itself neutral   # so in rounds 1 to 7
     sources: [gaeatimes-2010-07-21, zeenews-643156]
-  - 2010-07-21: Nepal's parliament failed to elect Pushpa Kamal Dahal prime minister (242 in favour, 114 against, 236 abstaining).
+  - date: 2010-07-21
+    ballot: {step: prime_minister, candidate: dahal, in_favour: 242, against: 114, abstaining: 236, outcome: failed}
     sources: [gaeatimes-2010-07-21, ndtv-424569]
-  - 2010-07-21: Nepal's parliament failed to elect Ram Chandra Poudel prime minister (124 in favour, 235 against, 228 abstaining).
+  - date: 2010-07-21
+    ballot: {step: prime_minister, candidate: poudel, in_favour: 124, against: 235, abstaining: 228, outcome: failed}
     sources: [gaeatimes-2010-07-21, ndtv-424569]
-  - 2010-07-21: The Maoists will not vote for Ram Chandra Poudel as prime minister.
-    basis: inferred
+  - date: 2010-07-21
+    commits:
+      id: maoist-refuses-poudel
+      by: [maoist]
+      refuses: {candidate: [poudel], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: read from its vote that evening   # and from every round up to the seventh; it asks him to give up in October and will vote against him in January
     sources: [gaeatimes-2010-07-21]
-  - 2010-07-21: The election of a prime minister is called for 23 July 2010.
+  - date: 2010-07-21
+    calls: {step: prime_minister, sitting: 2010-07-23}
     sources: [ndtv-424569]
   - date: 2010-07-21
     id: neutral
@@ -108,21 +150,31 @@ events:
       about: who should lead the government
       says: the Maoists and Congress each claim the premiership, while UML, which wants a consensus government, and the Madhesi parties back neither
     sources: [gaeatimes-2010-07-21, ndtv-424569, zeenews-643156]
-  - 2010-07-23: Nepal's parliament failed to elect Pushpa Kamal Dahal prime minister (241 in favour, 113 against, 218 abstaining).
+  - date: 2010-07-23
+    ballot: {step: prime_minister, candidate: dahal, in_favour: 241, against: 113, abstaining: 218, outcome: failed}
     sources: [zeenews-643156, ranabhola-2010-07-23]
-  - 2010-07-23: Nepal's parliament failed to elect Ram Chandra Poudel prime minister (123 in favour, 243 against, 214 abstaining).
-    in_favour: {used: 123, why: agencies; a first blog report seems to have the two candidates mixed up, others: [{value: 113, sources: [ranabhola-2010-07-23]}]}
-    against: {used: 243, why: agencies, others: [{value: 241, sources: [ranabhola-2010-07-23]}]}
+  - date: 2010-07-23
+    ballot:
+      step: prime_minister
+      candidate: poudel
+      in_favour: {used: 123, why: agencies; a first blog report seems to have the two candidates mixed up, others: [{value: 113, sources: [ranabhola-2010-07-23]}]}
+      against: {used: 243, why: agencies, others: [{value: 241, sources: [ranabhola-2010-07-23]}]}
+      abstaining: 214
+      outcome: failed
     confidence: medium
     sources: [zeenews-643156, ranabhola-2010-07-23]
-  - 2010-07-23: The election of a prime minister is called for 2 August 2010.
+  - date: 2010-07-23
+    calls: {step: prime_minister, sitting: 2010-08-02}
     sources: [zeenews-643156, ranabhola-2010-07-23]
-  - 2010-08-02: Nepal's parliament failed to elect Pushpa Kamal Dahal prime minister (259 in favour, 114 against, 208 abstaining).
+  - date: 2010-08-02
+    ballot: {step: prime_minister, candidate: dahal, in_favour: 259, against: 114, abstaining: 208, outcome: failed}
     note: CPN-ML, the Peasants and Workers Party and others vote for him
     sources: [nepalitimes-17318, zeenews-645370]
-  - 2010-08-02: Nepal's parliament failed to elect Ram Chandra Poudel prime minister (124 in favour, 246 against, 186 abstaining).
+  - date: 2010-08-02
+    ballot: {step: prime_minister, candidate: poudel, in_favour: 124, against: 246, abstaining: 186, outcome: failed}
     sources: [nepalitimes-17318, zeenews-645370]
-  - 2010-08-03: The election of a prime minister is called for 6 August 2010.
+  - date: 2010-08-03
+    calls: {step: prime_minister, sitting: 2010-08-06}
     sources: [asianage-813]
   - date: 2010-08-05
     contact: {who: Shyam Saran, patron: india, meets: [maoist, nc, uml, front, mjfn], place: Kathmandu}
@@ -131,47 +183,68 @@ events:
   - date: 2010-08-06
     incident: the CPN-ML with nine members splits hours before the vote; its leader accuses the Maoists
     sources: [asianage-424]
-  - 2010-08-06: Nepal's parliament failed to elect Pushpa Kamal Dahal prime minister (213 in favour, 99 against).
-    in_favour: {used: 213, why: two reports, others: [{value: 231, sources: [hindustantimes-2010-08-06]}]}
+  - date: 2010-08-06
+    ballot:
+      step: prime_minister
+      candidate: dahal
+      in_favour: {used: 213, why: two reports, others: [{value: 231, sources: [hindustantimes-2010-08-06]}]}
+      against: 99
+      outcome: failed
     note: 26 Maoists do not come
     sources: [asianage-424, asianage-433]
-  - 2010-08-06: Nepal's parliament failed to elect Ram Chandra Poudel prime minister (122 in favour, 245 against, 194 abstaining).
+  - date: 2010-08-06
+    ballot: {step: prime_minister, candidate: poudel, in_favour: 122, against: 245, abstaining: 194, outcome: failed}
     sources: [asianage-424, asianage-433]
-  - 2010-08-18: The election of a prime minister is called for 23 August 2010.
+  - date: 2010-08-18
+    calls: {step: prime_minister, sitting: 2010-08-23}
     note: instead of that day, after the death of a Maoist member
     sources: [zeenews-649199]
-  - 2010-08-23: Nepal's parliament failed to elect Pushpa Kamal Dahal prime minister (246 in favour, 111 against, 206 abstaining).
+  - date: 2010-08-23
+    ballot: {step: prime_minister, candidate: dahal, in_favour: 246, against: 111, abstaining: 206, outcome: failed}
     sources: [gaeatimes-2010-09-05, zeenews-653091]
-  - 2010-08-23: Nepal's parliament failed to elect Ram Chandra Poudel prime minister (124 in favour, 243 against, 200 abstaining).
+  - date: 2010-08-23
+    ballot: {step: prime_minister, candidate: poudel, in_favour: 124, against: 243, abstaining: 200, outcome: failed}
     sources: [gaeatimes-2010-09-05]
-  - 2010-08-23: The election of a prime minister is called for 5 September 2010.
+  - date: 2010-08-23
+    calls: {step: prime_minister, sitting: 2010-09-05}
     sources: [gaeatimes-2010-09-05]
-  - 2010-09-05: Nepal's parliament failed to elect Pushpa Kamal Dahal prime minister (240 in favour, 101 against, 163 abstaining).
+  - date: 2010-09-05
+    ballot: {step: prime_minister, candidate: dahal, in_favour: 240, against: 101, abstaining: 163, outcome: failed}
     sources: [zeenews-653091]
-  - 2010-09-05: Nepal's parliament failed to elect Ram Chandra Poudel prime minister (122 in favour).
+  - date: 2010-09-05
+    ballot: {step: prime_minister, candidate: poudel, in_favour: 122, outcome: failed}
     sources: [zeenews-653091]
-  - 2010-09-07: Nepal's parliament failed to elect Pushpa Kamal Dahal prime minister (240 in favour, 110 against, 159 abstaining).
+  - date: 2010-09-07
+    ballot: {step: prime_minister, candidate: dahal, in_favour: 240, against: 110, abstaining: 159, outcome: failed}
     note: the same report has 521 taking part, which the three figures do not reach; the MJF-N had spoken of voting for him and does not, when the front stays out
     sources: [enjoysansar-2010-09-07]
-  - 2010-09-07: Nepal's parliament failed to elect Ram Chandra Poudel prime minister (119 in favour, 245 against, 151 abstaining).
+  - date: 2010-09-07
+    ballot: {step: prime_minister, candidate: poudel, in_favour: 119, against: 245, abstaining: 151, outcome: failed}
     sources: [enjoysansar-2010-09-07]
-  - 2010-09-07: The election of a prime minister is called for 26 September 2010.
+  - date: 2010-09-07
+    calls: {step: prime_minister, sitting: 2010-09-26}
     sources: [enjoysansar-2010-09-07]
   - date: 2010-09-17
     statement: the Maoists agreed with UML to withdraw Pushpa Kamal Dahal and stay out of further ballots
     news: true
     sources: [powradhwani-2010-09-17, deccanherald-99825]
-  - 2010-09-17: The Maoists' support for Pushpa Kamal Dahal as prime minister ends.
+  - date: 2010-09-17
+    lifts: {id: maoist-backs-dahal}
     sources: [powradhwani-2010-09-17]
-  - 2010-09-17: The Maoists will stay away from the election of a prime minister.
-    says: stays out of the voting
+  - date: 2010-09-17
+    commits:
+      id: maoist-stays-away-prime-minister
+      by: [maoist]
+      stays_away: prime_minister
+      says: stays out of the voting
     note: it had voted against Poudel in seven rounds   # in October it asks for a vote every day until he gives up
     sources: [powradhwani-2010-09-17, deccanherald-99825]
-  - 2010-09-17: UML's abstention on Pushpa Kamal Dahal or Ram Chandra Poudel as prime minister ends.
+  - date: 2010-09-17
+    lifts: {id: uml-abstains-dahal}
     note: neutral no more, but absent
     sources: [powradhwani-2010-09-17, deccanherald-99825]
-  - 2010-09-17: UML will stay away from the election of a prime minister.
-    says: stays out of the voting
+  - date: 2010-09-17
+    commits: {id: uml-stays-away-prime-minister, by: [uml], stays_away: prime_minister, says: stays out of the voting}
     sources: [powradhwani-2010-09-17]
   - date: 2010-09-17
     id: sole-candidate
@@ -182,63 +255,83 @@ events:
       says: the Maoists and UML want the voting ended and a fresh start, but Congress will not withdraw Ram Chandra Poudel
       replaces: neutral
     sources: [powradhwani-2010-09-17, hindu-797225, ranabhola-2010-10-31]
-  - 2010-09-26: Pushpa Kamal Dahal no longer stands.
+  - date: 2010-09-26
+    withdraws: {candidate: dahal, step: prime_minister}
     note: announced on the 17th, moved in the house by Bhattarai on the 26th
     sources: [deccanherald-99825, hindu-797225]
-  - 2010-09-26: Nepal's parliament failed to elect Ram Chandra Poudel prime minister (116 in favour, 2 against, 71 abstaining).
+  - date: 2010-09-26
+    ballot: {step: prime_minister, candidate: poudel, in_favour: 116, against: 2, abstaining: 71, outcome: failed}
     sources: [hindu-797225, deccanherald-99825]
   - date: 2010-09-26
     statement: the Speaker says that he cannot end the process unless the Nepali Congress agrees
     sources: [hindu-797225]
-  - 2010-09-26: The election of a prime minister is called for 30 September 2010, with Ram Chandra Poudel as the candidate.
+  - date: 2010-09-26
+    calls: {step: prime_minister, sitting: 2010-09-30, candidate: poudel}
     sources: [hindu-797225]
-  - 2010-09-26: Congress will vote for Ram Chandra Poudel as prime minister.
-    firmness: red line
-    says: no withdrawal without an alternative and a package on arms
+  - date: 2010-09-26
+    commits:
+      id: nc-backs-poudel-2
+      by: [nc]
+      backs: {candidate: [poudel], office: prime_minister}
+      firmness: red line
+      says: no withdrawal without an alternative and a package on arms
+      depth: vote
     note: replaces the plain candidacy of July
     sources: [hindu-797225, ranabhola-2010-09-27]
-  - 2010-09-26: Congress' support for Ram Chandra Poudel as prime minister ends.
-    id: nc-backs-poudel
+  - date: 2010-09-26
+    lifts: {id: nc-backs-poudel}
     sources: [hindu-797225]
-  - 2010-09-30: Nepal's parliament failed to elect Ram Chandra Poudel prime minister (105 in favour, 2 against, 61 abstaining).
+  - date: 2010-09-30
+    ballot: {step: prime_minister, candidate: poudel, in_favour: 105, against: 2, abstaining: 61, outcome: failed}
     sources: [nepalitimes-2010-09, foxnews-9th]
-  - 2010-09-30: The election of a prime minister is called for 6 October 2010, with Ram Chandra Poudel as the candidate.
+  - date: 2010-09-30
+    calls: {step: prime_minister, sitting: 2010-10-06, candidate: poudel}
     sources: [foxnews-9th]
-  - 2010-10-06: Nepal's parliament failed to elect Ram Chandra Poudel prime minister (109 in favour, 1 against, 46 abstaining).
+  - date: 2010-10-06
+    ballot: {step: prime_minister, candidate: poudel, in_favour: 109, against: 1, abstaining: 46, outcome: failed}
     note: Maoists, UML and MJF-N sit in the hall and take no part; the front of three is neutral
     sources: [sanjibsubedi-2010-10-07]
-  - 2010-10-06: MJF-N will stay away from the election of a prime minister.
-    basis: inferred
+  - date: 2010-10-06
+    commits: {id: mjfn-stays-away-prime-minister, by: [mjfn], stays_away: prime_minister, basis: inferred}
     note: it takes no part, though it sits in the hall
     sources: [sanjibsubedi-2010-10-07]
-  - 2010-10-06: MJF-N's abstention on Pushpa Kamal Dahal, Ram Chandra Poudel or Jhala Nath Khanal as prime minister ends.
+  - date: 2010-10-06
+    lifts: {id: mjfn-abstains-dahal}
     sources: [sanjibsubedi-2010-10-07]
-  - 2010-10-06: The election of a prime minister is called for 7 October 2010, with Ram Chandra Poudel as the candidate.
+  - date: 2010-10-06
+    calls: {step: prime_minister, sitting: 2010-10-07, candidate: poudel}
     sources: [sanjibsubedi-2010-10-07]
-  - 2010-10-07: Nepal's parliament failed to elect Ram Chandra Poudel prime minister (104 in favour, 1 against, 40 abstaining).
+  - date: 2010-10-07
+    ballot: {step: prime_minister, candidate: poudel, in_favour: 104, against: 1, abstaining: 40, outcome: failed}
     sources: [apnnews-2010-10-08, dainikdisha-2010-10-07]
-  - 2010-10-07: The election of a prime minister is called for 10 October 2010, with Ram Chandra Poudel as the candidate.
+  - date: 2010-10-07
+    calls: {step: prime_minister, sitting: 2010-10-10, candidate: poudel}
     sources: [dainikdisha-2010-10-07]
-  - 2010-10-10: Nepal's parliament failed to elect Ram Chandra Poudel prime minister (89 in favour, 1 against, 29 abstaining).
+  - date: 2010-10-10
+    ballot: {step: prime_minister, candidate: poudel, in_favour: 89, against: 1, abstaining: 29, outcome: failed}
     sources: [deccanherald-103837, nation-2010-10-11]
-  - 2010-10-10: The election of a prime minister is called for 26 October 2010, with Ram Chandra Poudel as the candidate.
+  - date: 2010-10-10
+    calls: {step: prime_minister, sitting: 2010-10-26, candidate: poudel}
     sources: [deccanherald-103837]
-  - 2010-10-26: Nepal's parliament failed to elect Ram Chandra Poudel prime minister (98 in favour).
+  - date: 2010-10-26
+    ballot: {step: prime_minister, candidate: poudel, in_favour: 98, outcome: failed}
     sources: [afp-2010-10-26]
-  - 2010-10-26: The election of a prime minister is called for 29 October 2010, with Ram Chandra Poudel as the candidate.
+  - date: 2010-10-26
+    calls: {step: prime_minister, sitting: 2010-10-29, candidate: poudel}
     sources: [afp-2010-10-26]
-  - 2010-10-29: Nepal's parliament failed to elect Ram Chandra Poudel prime minister.
-    in_favour: {used: null, why: count not found}
+  - date: 2010-10-29
+    ballot: {step: prime_minister, candidate: poudel, outcome: failed, in_favour: {used: null, why: count not found}}
     confidence: medium
     note: the day is the one announced on the 26th   # that the round failed follows from the fifteenth
     sources: [afp-2010-10-26, ranabhola-2010-10-31]
   - date: 2010-10-31
     statement: "the UML's standing committee confirms the boycott against a wing around Madhav Nepal and Oli that would support Poudel; the Congress leader refuses Prachanda's request to withdraw Poudel"
     sources: [ranabhola-2010-10-31]
-  - 2010-10-31: The election of a prime minister is called for 1 November 2010, with Ram Chandra Poudel as the candidate.
+  - date: 2010-10-31
+    calls: {step: prime_minister, sitting: 2010-11-01, candidate: poudel}
     sources: [ranabhola-2010-10-31]
-  - 2010-11-01: Nepal's parliament failed to elect Ram Chandra Poudel prime minister.
-    in_favour: {used: null, why: count not found}
+  - date: 2010-11-01
+    ballot: {step: prime_minister, candidate: poudel, outcome: failed, in_favour: {used: null, why: count not found}}
     confidence: medium
     # that it failed follows from the sixteenth
     sources: [ranabhola-2010-10-31, zeenews-665909]
@@ -254,7 +347,8 @@ events:
     statement: the Supreme Court criticised the repeated ballots for prime minister and asked the speaker to bring them to a result
     news: true
     sources: [nepalhighlights-2010-11-13]
-  - 2010-11-15: The election of a prime minister on 15 November 2010 is called off.
+  - date: 2010-11-15
+    calls: {step: prime_minister, sitting: 2010-11-15, cancels: true}
     note: put off to the 19th, while the parties let the budget pass
     sources: [hindustantimes-2010-11-15, zeenews-668366]
   - date: 2010-11-20
@@ -289,26 +383,42 @@ events:
     # the reports of the 12th say that the round had been scheduled for that Wednesday
     sources: [hindu-1087699]
   # With the Maoists more than 350 votes against; the trigger for the withdrawal
-  - 2011-01-12: UML will not vote for Ram Chandra Poudel as prime minister on 12 January 2011.
-    firmness: red line
-    says: 'a whip: vote against Poudel'
+  - date: 2011-01-12
+    commits:
+      id: uml-refuses-poudel
+      by: [uml]
+      refuses: {candidate: [poudel], office: prime_minister}
+      sitting: 2011-01-12
+      firmness: red line
+      says: 'a whip: vote against Poudel'
+      depth: vote
     note: with the Maoists more than 350 votes against
     sources: [hindu-1087699, deccanherald-128647]
-  - 2011-01-12: The Maoists will not vote for Ram Chandra Poudel as prime minister on 12 January 2011.
-    basis: reported
-    says: votes against Poudel if he does not step down
+  - date: 2011-01-12
+    commits:
+      id: maoist-refuses-poudel-2
+      by: [maoist]
+      refuses: {candidate: [poudel], office: prime_minister}
+      sitting: 2011-01-12
+      basis: reported
+      says: votes against Poudel if he does not step down
+      depth: vote
     sources: [deccanherald-128647]
-  - 2011-01-12: UML's boycott of the election of a prime minister ends.
+  - date: 2011-01-12
+    lifts: {id: uml-stays-away-prime-minister}
     sources: [hindu-1087699]
-  - 2011-01-12: The Maoists' boycott of the election of a prime minister ends.
+  - date: 2011-01-12
+    lifts: {id: maoist-stays-away-prime-minister}
     note: both would have come and voted against
     sources: [deccanherald-128647]
-  - 2011-01-12: Congress' support for Ram Chandra Poudel as prime minister ends.
+  - date: 2011-01-12
+    lifts: {id: nc-backs-poudel-2}
     sources: [zeenews-680199, hindu-1087699]
-  - 2011-01-12: Ram Chandra Poudel no longer stands.
-    why: UML and the Maoists had decided to vote against him
+  - date: 2011-01-12
+    withdraws: {candidate: poudel, step: prime_minister, why: UML and the Maoists had decided to vote against him}
     sources: [zeenews-680199, hindu-1087699]
-  - 2011-01-12: The election of a prime minister is passed over.
+  - date: 2011-01-12
+    act: {step: prime_minister, outcome: skipped}
     note: nobody is left to be put to the vote, and the process ends
     sources: [zeenews-680199]
   - date: 2011-01-12
@@ -331,7 +441,8 @@ events:
     incident: parliament changed its rules so that no member could stay neutral in the election of a prime minister
     news: true
     sources: [hindustantimes-2011-01-25, kathmandumetro-2011-01-30]
-  - 2011-01-26: The president asked the parties to agree on a prime minister.
+  - date: 2011-01-26
+    act: {step: consensus}
     note: the President's time limits of 21 and 26 January pass
     sources: [zeenews-683451, gaeatimes-2011-01-27]
   - date: 2011-01-26
@@ -343,50 +454,89 @@ events:
       says: the Maoists have formally handed over their fighters, but Congress wants a timetable for discharging them before it accepts a Maoist-led government
       replaces: fighters
     sources: [ians-2011-01-26]
-  - 2011-01-27: The president asked parliament to elect a prime minister.
+  - date: 2011-01-27
+    act: {step: election_called}
     sources: [zeenews-683451, gaeatimes-2011-01-27]
-  - 2011-01-27: The election of a prime minister is called for 3 February 2011.
+  - date: 2011-01-27
+    calls: {step: prime_minister, sitting: 2011-02-03}
     note: second and third rounds, if needed, on the 5th and 6th
     sources: [zeenews-683451, gaeatimes-2011-01-27]
-  - 2011-02-02: Pushpa Kamal Dahal is put forward by the Maoists for the election of a prime minister.
+  - date: 2011-02-02
+    nominates: {candidate: dahal, by: [maoist], step: prime_minister}
     sources: [hindu-2011-02-02, gaeatimes-2011-02-02]
-  - 2011-02-02: Ram Chandra Poudel is put forward by Congress for the election of a prime minister.
+  - date: 2011-02-02
+    nominates: {candidate: poudel, by: [nc], step: prime_minister}
     note: after a contest with Deuba inside the party
     sources: [hindu-2011-02-02, gaeatimes-2011-02-02]
-  - 2011-02-02: Jhala Nath Khanal is put forward by UML for the election of a prime minister.
+  - date: 2011-02-02
+    nominates: {candidate: khanal, by: [uml], step: prime_minister}
     sources: [hindu-2011-02-02, gaeatimes-2011-02-02]
-  - 2011-02-02: Bijay Kumar Gachhadar is put forward by the Madhesi front for the election of a prime minister.
+  - date: 2011-02-02
+    nominates: {candidate: gachhadar, by: [front], step: prime_minister}
     sources: [hindu-2011-02-02, gaeatimes-2011-02-02]
-  - 2011-02-02: The Maoists will vote for Pushpa Kamal Dahal as prime minister.
-    basis: inferred
+  - date: 2011-02-02
+    commits:
+      id: maoist-backs-dahal-2
+      by: [maoist]
+      backs: {candidate: [dahal], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own chairman; he has hinted before that he might withdraw for Khanal after a first round
     sources: [hindu-2011-02-02]
-  - 2011-02-02: Congress will vote for Ram Chandra Poudel as prime minister.
-    basis: inferred
+  - date: 2011-02-02
+    commits:
+      id: nc-backs-poudel-3
+      by: [nc]
+      backs: {candidate: [poudel], office: prime_minister}
+      basis: inferred
+      depth: vote
     sources: [hindu-2011-02-02]
-  - 2011-02-02: UML will vote for Jhala Nath Khanal as prime minister.
-    basis: inferred
+  - date: 2011-02-02
+    commits:
+      id: uml-backs-khanal
+      by: [uml]
+      backs: {candidate: [khanal], office: prime_minister}
+      basis: inferred
+      depth: vote
     sources: [hindu-2011-02-02]
-  - 2011-02-02: The Madhesi front will vote for Bijay Kumar Gachhadar as prime minister.
-    says: one candidate of the Madhesi parties
+  - date: 2011-02-02
+    commits:
+      id: front-backs-gachhadar
+      by: [front]
+      backs: {candidate: [gachhadar], office: prime_minister}
+      says: one candidate of the Madhesi parties
+      depth: vote
     sources: [hindu-2011-02-02, gaeatimes-2011-02-02]
-  - 2011-02-02: The Madhesi front's abstention on Pushpa Kamal Dahal, Ram Chandra Poudel or Jhala Nath Khanal as prime minister ends.
+  - date: 2011-02-02
+    lifts: {id: front-abstains-dahal}
     sources: [hindu-2011-02-02]
-  - 2011-02-02: MJF-N's boycott of the election of a prime minister ends.
+  - date: 2011-02-02
+    lifts: {id: mjfn-stays-away-prime-minister}
     note: the new rules do not let members stay out; whether it votes for Gachhadar is open
     sources: [hindu-2011-02-02]
-  - 2011-02-03: Pushpa Kamal Dahal no longer stands.
-    why: the Maoists had decided to back Jhala Nath Khanal
+  - date: 2011-02-03
+    withdraws: {candidate: dahal, step: prime_minister, why: the Maoists had decided to back Jhala Nath Khanal}
     note: decided minutes before the vote, against a note of dissent by Bhattarai
     sources: [gaeatimes-2011-02-03, rediff-2011-02-03]
-  - 2011-02-03: The Maoists' support for Pushpa Kamal Dahal as prime minister ends.
+  - date: 2011-02-03
+    lifts: {id: maoist-backs-dahal-2}
     sources: [gaeatimes-2011-02-03]
-  - 2011-02-03: The Maoists will vote for Jhala Nath Khanal as prime minister.
-    says: supports Khanal to end the deadlock
+  - date: 2011-02-03
+    commits:
+      id: maoist-backs-khanal
+      by: [maoist]
+      backs: {candidate: [khanal], office: prime_minister}
+      says: supports Khanal to end the deadlock
+      depth: vote
     sources: [gaeatimes-2011-02-03, rediff-2011-02-03]
-  - 2011-02-03: Nepal's parliament elected Jhala Nath Khanal prime minister (Jhala Nath Khanal 368, Ram Chandra Poudel 122, Bijay Kumar Gachhadar 67).
-    ballot: first
-    scattered: 0
+  - date: 2011-02-03
+    ballot:
+      step: prime_minister
+      elected: khanal
+      votes: {khanal: 368, poudel: 122, gachhadar: 67}
+      outcome: passed
+      ballot: first
+      scattered: 0
     note: called the seventeenth round, though by the new rules it is the first of a new election
     sources: [rediff-2011-02-03, cnn-2011-02-03, aljazeera-2011-02-03]
 patrons:

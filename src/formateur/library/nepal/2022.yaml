@@ -35,55 +35,100 @@ events:
     statement: Pushpa Kamal Dahal refused to resign and chose to face a vote of confidence
     news: true
     sources: [indiatv-2024-07-03]
-  - 2024-07-03: UML leaves the cabinet.
+  - date: 2024-07-03
+    cabinet: {parties: [uml], do: leave}
     note: its eight ministers resign
     sources: [zeenews-2024-07-04, setopati-2024-07-07]
-  - 2024-07-03: Congress will not vote for Pushpa Kamal Dahal as prime minister until 12 July 2024.
-    basis: inferred
-    says: endorses the agreement with UML, and asks Dahal to resign
+  - date: 2024-07-03
+    commits:
+      id: nc-refuses-dahal
+      by: [nc]
+      refuses: {candidate: [dahal], office: prime_minister}
+      until: 2024-07-12
+      basis: inferred
+      says: endorses the agreement with UML, and asks Dahal to resign
+      depth: vote
     sources: [setopati-2024-07-03]
-  - 2024-07-07: UML will not vote for Pushpa Kamal Dahal as prime minister until 12 July 2024.
-    says: votes against him if he does not resign
+  - date: 2024-07-07
+    commits:
+      id: uml-refuses-dahal
+      by: [uml]
+      refuses: {candidate: [dahal], office: prime_minister}
+      until: 2024-07-12
+      says: votes against him if he does not resign
+      depth: vote
     sources: [setopati-2024-07-07]
-  - 2024-07-07: The Maoists will vote for Pushpa Kamal Dahal as prime minister until 12 July 2024.
-    basis: inferred
+  - date: 2024-07-07
+    commits:
+      id: maoist-backs-dahal
+      by: [maoist]
+      backs: {candidate: [dahal], office: prime_minister}
+      until: 2024-07-12
+      basis: inferred
+      depth: vote
     note: its own chairman
     sources: [setopati-2024-07-07]
-  - 2024-07-07: The vote of confidence is called for 12 July 2024.
+  - date: 2024-07-07
+    calls: {step: motions.confidence, sitting: 2024-07-12}
     note: the first report of the day; the constitution gives 30 days once a partner has left
     sources: [setopati-2024-07-07]
-  - 2024-07-12: Nepal's parliament failed to back the government (63 in favour, 194 against, 1 abstaining).
+  - date: 2024-07-12
+    ballot: {step: motions.confidence, in_favour: 63, against: 194, abstaining: 1, outcome: failed}
     note: "in favour the Maoists 32, RSP 21 and the Unified Socialists 10"
     sources: [setopati-2024-07-12, spotlight-2024-07-13]
-  - 2024-07-12: K. P. Sharma Oli is put forward by UML and Congress for the appointment of a prime minister.
+  - date: 2024-07-12
+    nominates: {candidate: oli, by: [uml, nc], step: appointment}
     note: "with the names of 166 members, 88 of Congress and 78 of UML"
     sources: [newbusinessage-2024-07-14, humhindustani-2024-07-15]
-  - 2024-07-12: UML will vote for K. P. Sharma Oli as prime minister (1 of its members excepted).
+  - date: 2024-07-12
+    commits: {id: uml-backs-oli, by: [uml], backs: {candidate: [oli], office: prime_minister}, except: 1, depth: vote}
     note: the Speaker has not signed
     sources: [newbusinessage-2024-07-14, humhindustani-2024-07-15]
-  - 2024-07-12: Congress will vote for K. P. Sharma Oli as prime minister.
+  - date: 2024-07-12
+    commits: {id: nc-backs-oli, by: [nc], backs: {candidate: [oli], office: prime_minister}, depth: vote}
     sources: [newbusinessage-2024-07-14, humhindustani-2024-07-15]
-  - 2024-07-14: The president appointed K. P. Sharma Oli prime minister; cabinet of UML and Congress.
-    of: uml
+  - date: 2024-07-14
+    act: {step: appointment, whom: oli, cabinet: [uml, nc], of: uml}
     sources: [setopati-2024-07-22, humhindustani-2024-07-15]
-  - 2024-07-15: The office of Prime Minister goes to K. P. Sharma Oli.
+  - date: 2024-07-15
+    office: {prime_minister: oli}
     note: sworn in, with ministers of Congress and UML
     sources: [humhindustani-2024-07-15]
-  - 2024-07-19: The Maoists will not vote for K. P. Sharma Oli as prime minister until 8 September 2025.
-    says: the three parties of the last government will not vote for him
+  - date: 2024-07-19
+    commits:
+      id: maoist-refuses-oli
+      by: [maoist]
+      refuses: {candidate: [oli], office: prime_minister}
+      until: 2025-09-08
+      says: the three parties of the last government will not vote for him
+      depth: vote
     sources: [setopati-2024-07-22]
-  - 2024-07-19: RSP will not vote for K. P. Sharma Oli as prime minister until 8 September 2025.
-    says: the three parties of the last government will not vote for him
+  - date: 2024-07-19
+    commits:
+      id: rsp-refuses-oli
+      by: [rsp]
+      refuses: {candidate: [oli], office: prime_minister}
+      until: 2025-09-08
+      says: the three parties of the last government will not vote for him
+      depth: vote
     sources: [setopati-2024-07-22]
-  - 2024-07-19: The Unified Socialists will not vote for K. P. Sharma Oli as prime minister until 8 September 2025.
-    says: the three parties of the last government will not vote for him
+  - date: 2024-07-19
+    commits:
+      id: us-refuses-oli
+      by: [us]
+      refuses: {candidate: [oli], office: prime_minister}
+      until: 2025-09-08
+      says: the three parties of the last government will not vote for him
+      depth: vote
     sources: [setopati-2024-07-22]
-  - 2024-07-20: The vote on the government is called for 21 July 2024.
+  - date: 2024-07-20
+    calls: {step: confidence, sitting: 2024-07-21}
     known_why: the order of the day; the reports are of the day itself
     confidence: low
     note: the day of the call was not found
     sources: [spotlight-2024-07-21]
-  - 2024-07-21: Nepal's parliament confirmed the government (188 in favour, 74 against, 1 abstaining).
+  - date: 2024-07-21
+    ballot: {step: confidence, in_favour: 188, against: 74, abstaining: 1, outcome: passed}
     note: "263 were there; against the Maoists, RSP, RPP and the Unified Socialists"
     sources: [spotlight-2024-07-21, khaleejtimes-2024-07-21]
   - date: 2025-09-08
@@ -94,15 +139,19 @@ events:
     incident: protesters set fire to parliament and to the homes of politicians
     news: true
     sources: [lokmat-2025-09-09, neindia-2025-09-09]
-  - 2025-09-09: K. P. Sharma Oli resigns.
+  - date: 2025-09-09
+    resigns: {who: oli, offices: {prime_minister: vacant}}
     sources: [neindia-2025-09-09, lokmat-2025-09-09]
-  - 2025-09-09: K. P. Sharma Oli no longer stands.
+  - date: 2025-09-09
+    withdraws: {candidate: oli, step: appointment}
     note: he has resigned
     sources: [neindia-2025-09-09]
-  - 2025-09-09: Congress' support for K. P. Sharma Oli as prime minister ends.
+  - date: 2025-09-09
+    lifts: {id: nc-backs-oli}
     note: "its general secretaries call the agreement with UML void"
     sources: [neindia-2025-09-09]
-  - 2025-09-09: UML's support for K. P. Sharma Oli as prime minister ends.
+  - date: 2025-09-09
+    lifts: {id: uml-backs-oli}
     note: he has resigned
     sources: [neindia-2025-09-09]
   - date: 2025-09-10
@@ -113,12 +162,15 @@ events:
   - date: 2025-09-12
     statement: "Karki and the protesters want the House dissolved before she takes office; the President wants to stay within the constitution"
     sources: [nepalnews-2025-09-12]
-  - 2025-09-12: The president appointed Sushila Karki prime minister.
+  - date: 2025-09-12
+    act: {step: appointment, whom: karki}
     note: "a former chief justice; after talks of the President and the chief of the army with the protesters"
     sources: [dailyfinland-2025-09-13, tvcnews-2025-09-14]
-  - 2025-09-12: The office of Prime Minister goes to Sushila Karki.
+  - date: 2025-09-12
+    office: {prime_minister: karki}
     sources: [dailyfinland-2025-09-13, tvcnews-2025-09-14]
-  - 2025-09-12: Parliament is dissolved for an election on 5 March 2026.
+  - date: 2025-09-12
+    dissolves: {election: 2026-03-05}
     note: "by the president, at eleven at night, on her advice"
     sources: [dailyfinland-2025-09-13, ejanakpur-2025-09-12]
 sources:

@@ -22,22 +22,24 @@ people:
   shah: {}
   karki: {}
 events:
-  - 2026-03-05: Balendra Shah is put forward by RSP for the appointment of a prime minister.
+  - date: 2026-03-05
+    nominates: {candidate: shah, by: [rsp], step: majority_leader}
     known_why: its candidate for prime minister in the campaign
     sources: [laganinews-2026-03, ap-2026-03-07]
   - date: 2026-03-07
     incident: "Shah beats the former prime minister Oli in Oli's own constituency, Jhapa 5"
     sources: [ap-2026-03-07]
   # 182 seats, two short of two-thirds; the report goes to the President on the 19th
-  - 2026-03-12: The Election Commission announced the final results.
+  - date: 2026-03-12
+    act: {step: results}
     note: 182 seats, two short of two-thirds
     sources: [afp-2026-03-12, news18-2026-03-19]
   - date: 2026-03-20
     known_why: the party had named the day by then
     statement: "Shah is to be sworn in on 27 March, a day after the new members"
     sources: [tarunbharat-2026-03-20, laganinews-2026-03]
-  - 2026-03-27: The president appointed Balendra Shah prime minister.
-    of: rsp
+  - date: 2026-03-27
+    act: {step: majority_leader, whom: shah, of: rsp}
     note: sworn in on the same day; Karki hands over
     sources: [reuters-2026-03-27]
 sources:

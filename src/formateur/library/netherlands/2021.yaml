@@ -43,65 +43,88 @@ people:
   hamer: {name: Mariëtte Hamer, pronoun: she, party: pvda}
   remkes: {name: Johan Remkes, pronoun: he, party: vvd}
 events:
-  - 2021-03-17: The VVD will take no part in a government with the PVV or FvD.
-    firmness: red line
-    basis: reported
-    says: no cooperation with PVV or Forum
+  - date: 2021-03-17
+    commits:
+      id: vvd-never-with-pvv
+      by: [vvd]
+      never_with: [pvv, fvd]
+      firmness: red line
+      basis: reported
+      says: no cooperation with PVV or Forum
     note: said in the campaign
     sources: [nrc-2021-03-18, wikipedia-formation]
-  - 2021-03-17: The CDA will take no part in a government with the PVV or FvD.
-    firmness: red line
-    basis: reported
-    says: will not govern with PVV or Forum
+  - date: 2021-03-17
+    commits:
+      id: cda-never-with-pvv
+      by: [cda]
+      never_with: [pvv, fvd]
+      firmness: red line
+      basis: reported
+      says: will not govern with PVV or Forum
     note: said in the campaign
     sources: [wikipedia-formation, coalitiechecker]
-  - 2021-03-17: D66 will take no part in a government with the PVV or FvD.
-    firmness: red line
-    basis: reported
-    says: PVV and Forum are ruled out
+  - date: 2021-03-17
+    commits:
+      id: d66-never-with-pvv
+      by: [d66]
+      never_with: [pvv, fvd]
+      firmness: red line
+      basis: reported
+      says: PVV and Forum are ruled out
     note: said in the campaign
     sources: [nrc-2021-03-18, coalitiechecker]
-  - 2021-03-17: D66 will not support a government that relies on the PVV.
-    firmness: red line
-    basis: reported
-    says: Wilders can neither govern nor tolerate any more
+  - date: 2021-03-17
+    commits:
+      id: d66-not-relying-on-pvv
+      by: [d66]
+      not_relying_on: [pvv]
+      firmness: red line
+      basis: reported
+      says: Wilders can neither govern nor tolerate any more
     sources: [coalitiechecker]
-  - 2021-03-17: The VVD will not support a government that relies on the PVV or FvD.
-    basis: inferred
+  - date: 2021-03-17
+    commits: {id: vvd-not-relying-on-pvv, by: [vvd], not_relying_on: [pvv, fvd], basis: inferred}
     confidence: low
     note: our reading of the exclusion, that it covers their toleration too
     sources: [nrc-2021-03-18, coalitiechecker]
-  - 2021-03-17: The CDA will not support a government that relies on the PVV or FvD.
-    basis: inferred
+  - date: 2021-03-17
+    commits: {id: cda-not-relying-on-pvv, by: [cda], not_relying_on: [pvv, fvd], basis: inferred}
     confidence: low
     note: our reading of the exclusion, that it covers their toleration too
     sources: [wikipedia-formation, coalitiechecker]
-  - 2021-03-17: SP will take no part in a government with the PVV or FvD.
-    firmness: red line
-    basis: reported
-    says: certainly not with PVV and Forum
+  - date: 2021-03-17
+    commits:
+      id: sp-never-with-pvv
+      by: [sp]
+      never_with: [pvv, fvd]
+      firmness: red line
+      basis: reported
+      says: certainly not with PVV and Forum
     sources: [coalitiechecker]
-  - 2021-03-17: 'GL will act as one: GL and PvdA.'
-    id: gl-with-pvda
-    basis: reported
-    says: only together in a government
+  - date: 2021-03-17
+    commits: {id: gl-with-pvda, by: [gl], together: [gl, pvda], basis: reported, says: only together in a government}
     note: in the campaign the SP would also have done as the other party
     # with hindsight: from May only the PvdA is named, on 3 June both leaders repeat it
     sources: [nu-options-2021-03, wikipedia-formation, rd-2021-06]
-  - 2021-03-17: 'PvdA will act as one: PvdA and GL.'
-    id: pvda-with-gl
-    basis: reported
-    says: only together in a government
+  - date: 2021-03-17
+    commits: {id: pvda-with-gl, by: [pvda], together: [pvda, gl], basis: reported, says: only together in a government}
     note: see the same pledge of GL
     sources: [nu-options-2021-03, wikipedia-formation, rd-2021-06]
-  - 2021-03-17: D66 will sit in no cabinet with CU (preference).
-    basis: reported
-    says: not the same cabinet again
+  - date: 2021-03-17
+    commits:
+      id: d66-never-with-cu
+      by: [d66]
+      never_with: [cu]
+      cabinet_only: true
+      firmness: preference
+      basis: reported
+      says: not the same cabinet again
     confidence: medium
     note: Kaag said before the election that medical ethics could not be parked for another four years
     # with hindsight: on 23 June she says that she rules nobody out, from 31 August it is a refusal
     sources: [nrc-2021-03-18, nieuwsblad-2021-09-30]
-  - 2021-03-18: Mark Rutte is put forward by the VVD for the appointment of the government.
+  - date: 2021-03-18
+    nominates: {candidate: rutte, by: [vvd], step: oath}
     note: leader of the largest party; no other name is in play for the office
     sources: [nrc-2021-03-18, nu-options-2021-03]
   - date: 2021-03-18
@@ -126,75 +149,117 @@ events:
       about: trust in Mark Rutte
       says: other parties doubt whether Mark Rutte can still be trusted, after he wrongly denied discussing the future of a critical lawmaker, Pieter Omtzigt
     sources: [nrc-2021-04-30, parlement-formation, wikipedia-formation, rd-2021-04-01, nieuwsblad-2021-04-02, nu-2021-04-02]
-  - 2021-04-02: The Netherlands' parliament failed to bring down the government (72 in favour, 77 against).
-    in_favour: {used: 72, why: all parties outside the outgoing coalition, others: [{value: 73, sources: [rd-2021-04-02, nieuws-2021-04-03]}]}
-    against: {used: 77, why: 'the coalition''s 78 without the absent Omtzigt; a report says three votes short, which is 77 to 74', others: [{value: 78, sources: [trouw-segers-2021-04]}]}
+  - date: 2021-04-02
+    ballot:
+      step: motions.no_confidence
+      in_favour: {used: 72, why: all parties outside the outgoing coalition, others: [{value: 73, sources: [rd-2021-04-02, nieuws-2021-04-03]}]}
+      against: {used: 77, why: 'the coalition''s 78 without the absent Omtzigt; a report says three votes short, which is 77 to 74', others: [{value: 78, sources: [trouw-segers-2021-04]}]}
+      outcome: failed
     confidence: medium
     note: Wilders's motion against Rutte, in the night of 1 to 2 April; all 13 parties of the opposition for it, VVD, D66, CDA and CU against
     sources: [metro-2021-04-02, nhnieuws-2021-04-02, rd-2021-04-02, nieuws-2021-04-03, trouw-segers-2021-04]
-  - 2021-04-02: The Netherlands' parliament censured the government.
-    in_favour: {at_least: 115, at_most: 116}
-    against: {at_most: 34}
+  - date: 2021-04-02
+    ballot: {step: motions.censure, outcome: passed, in_favour: {at_least: 115, at_most: 116}, against: {at_most: 34}}
     note: moved by Kaag and Hoekstra; every party for it but the VVD; the count was not found, the bounds are the seats of the parties
     sources: [nieuwsblad-2021-04-02, nu-2021-04-02, tijd-2021-04]
-  - 2021-04-03: CU will not vote for Mark Rutte as prime minister.
-    depth: support
-    says: no part in a fourth Rutte government
+  - date: 2021-04-03
+    commits:
+      id: cu-refuses-rutte
+      by: [cu]
+      refuses: {candidate: [rutte], office: prime_minister}
+      depth: support
+      says: no part in a fourth Rutte government
     note: no party is ruled out; another prime minister of the VVD would do
     sources: [nos-segers-2021-04, nrc-2021-04-03, trouw-segers-2021-04]
   - date: 2021-04-06
     ballot: {step: motions.designation, candidate: tjeenk_willink, in_favour: {at_least: 121, at_most: 124}, against: {at_least: 26, at_most: 29}, outcome: passed}
     note: against PVV, FvD and BBB; DENK is called critical, and its three votes are left open
     sources: [itnijs-2021-04, parlement-2021-04-07]
-  - 2021-04-06: Parliament chose Herman Tjeenk Willink to lead coalition talks.
+  - date: 2021-04-06
+    act: {step: informateur, whom: tjeenk_willink}
     sources: [parlement-2021-04-07]
-  - 2021-04-06: The election of a speaker is called for 7 April 2021.
+  - date: 2021-04-06
+    calls: {step: speaker, sitting: 2021-04-07}
     sources: [nu-speaker-2021-04, telegraaf-speaker]
-  - 2021-04-07: The Netherlands' parliament elected Vera Bergkamp speaker (Vera Bergkamp 74, Khadija Arib 38, Martin Bosma 27, 5 invalid).
-    ballot: first
-    scattered: 0
+  - date: 2021-04-07
+    ballot:
+      step: speaker
+      elected: bergkamp
+      votes: {bergkamp: 74, arib: 38, bosma: 27}
+      invalid: 5
+      outcome: passed
+      ballot: first
+      scattered: 0
     note: 144 papers; 70 of the 139 valid ones were needed
     sources: [telegraaf-speaker, joop-speaker, trouw-speaker, nu-speaker-2021-04]
   - date: 2021-04-29
     statement: the motion of no confidence in the whole outgoing cabinet over the child benefits minutes is signed by DENK, PVV, FvD, BBB and BIJ1
     sources: [ridderkerk-2021-04-29]
-  - 2021-04-29: The PVV will not vote for Mark Rutte as prime minister.
-    basis: inferred
+  - date: 2021-04-29
+    commits:
+      id: pvv-refuses-rutte
+      by: [pvv]
+      refuses: {candidate: [rutte], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading of two motions of no confidence in four weeks, the second of which it signs
     sources: [ridderkerk-2021-04-29, nhnieuws-2021-04-02]
-  - 2021-04-29: FvD will not vote for Mark Rutte as prime minister.
-    basis: inferred
+  - date: 2021-04-29
+    commits:
+      id: fvd-refuses-rutte
+      by: [fvd]
+      refuses: {candidate: [rutte], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading of two motions of no confidence in four weeks, the second of which it signs
     sources: [ridderkerk-2021-04-29, nhnieuws-2021-04-02]
-  - 2021-04-29: DENK will not vote for Mark Rutte as prime minister.
-    basis: inferred
+  - date: 2021-04-29
+    commits:
+      id: denk-refuses-rutte
+      by: [denk]
+      refuses: {candidate: [rutte], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading of two motions of no confidence in four weeks, the second of which it signs
     sources: [ridderkerk-2021-04-29, nhnieuws-2021-04-02]
-  - 2021-04-29: BBB will not vote for Mark Rutte as prime minister.
-    basis: inferred
+  - date: 2021-04-29
+    commits:
+      id: bbb-refuses-rutte
+      by: [bbb]
+      refuses: {candidate: [rutte], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading of two motions of no confidence in four weeks, the second of which it signs
     sources: [ridderkerk-2021-04-29, nhnieuws-2021-04-02]
-  - 2021-04-29: BIJ1 will not vote for Mark Rutte as prime minister.
-    basis: inferred
+  - date: 2021-04-29
+    commits:
+      id: bij1-refuses-rutte
+      by: [bij1]
+      refuses: {candidate: [rutte], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading of two motions of no confidence in four weeks, the second of which it signs
     sources: [ridderkerk-2021-04-29, nhnieuws-2021-04-02]
-  - 2021-04-30: The Netherlands' parliament failed to bring down the government (40 in favour, 93 against, 17 absent).
+  - date: 2021-04-30
+    ballot: {step: motions.no_confidence, in_favour: 40, against: 93, absent: 17, outcome: failed}
     note: roll call in the night
     sources: [nos-2021-04-30]
-  - 2021-04-30: The Netherlands' parliament failed to censure the government (61 in favour, 72 against, 17 absent).
+  - date: 2021-04-30
+    ballot: {step: motions.censure, in_favour: 61, against: 72, absent: 17, outcome: failed}
     note: on how the cabinet works; roll call
     sources: [nos-2021-04-30]
-  - 2021-04-30: The Netherlands' parliament failed to censure the government (61 in favour, 72 against, 17 absent).
+  - date: 2021-04-30
+    ballot: {step: motions.censure, in_favour: 61, against: 72, absent: 17, outcome: failed}
     note: on ministers who wanted to calm Omtzigt; roll call
     sources: [nos-2021-04-30]
-  - 2021-04-30: Herman Tjeenk Willink returns the mandate.
+  - date: 2021-04-30
+    act: {step: informateur, whom: tjeenk_willink, outcome: returned, result: completed}
     note: he reports that most parties do not rule Rutte out beforehand
-    result: completed
     sources: [parlement-formation, nieuws-2021-05-12]
   - date: 2021-04-30
     id: terms-dispute
@@ -205,41 +270,69 @@ events:
       says: most parties do not rule out Mark Rutte despite his censure, but want agreement on policy or a new governing style before choosing partners
       replaces: trust-dispute
     sources: [nu-2021-04-30-report, nos-2021-05-12-hamer]
-  - 2021-05-12: 1 seat goes from 50PLUS to Den Haan.
+  - date: 2021-05-12
+    seats: {plus50: -1, den_haan: 1}
     confidence: medium
     note: she left 50PLUS in the days before; the day was not found
     sources: [destentor-2021-05-12]
-  - 2021-05-12: The Netherlands' parliament chose Mariëtte Hamer to lead coalition talks (102 in favour, 48 against).
-    against: {used: 48, why: 'all other parties; Parlement.com names only PVV, FvD and BBB as against', others: [{value: 26, sources: [parlement-2021-05-12]}]}
+  - date: 2021-05-12
+    ballot:
+      step: motions.designation
+      candidate: hamer
+      in_favour: 102
+      against: {used: 48, why: 'all other parties; Parlement.com names only PVV, FvD and BBB as against', others: [{value: 26, sources: [parlement-2021-05-12]}]}
+      outcome: passed
     note: "for it GL 8, Volt 3, PvdA 9, Den Haan 1, D66 24, CU 5, VVD 34, SGP 3, CDA 15"
     sources: [destentor-2021-05-12, parlement-2021-05-12]
-  - 2021-05-12: Parliament chose Mariëtte Hamer to lead coalition talks.
+  - date: 2021-05-12
+    act: {step: informateur, whom: hamer}
     sources: [parlement-2021-05-12]
   - date: 2021-05-12
     statement: parliament gave the mediator Mariëtte Hamer until 6 June to outline a pandemic recovery plan and find parties willing to negotiate
     news: true
     sources: [nos-2021-05-12-hamer, nhnieuws-2021-05-hamer]
-  - 2021-05-13: 3 seats go from FvD to Van Haga.
+  - date: 2021-05-13
+    seats: {fvd: -3, van_haga: 3}
     sources: [nrc-2021-05-13]
-  - 2021-05-14: The VVD will take part in a government only with Mark Rutte as prime minister.
-    says: if we take part we supply the prime minister
+  - date: 2021-05-14
+    commits:
+      id: vvd-demands-prime-minister
+      by: [vvd]
+      demands: {office: prime_minister, in: [rutte]}
+      says: if we take part we supply the prime minister
     note: Rutte adds that it is he, and that otherwise the party goes into opposition
     sources: [nrc-2021-05-14]
-  - 2021-05-18: CU will now not vote for Mark Rutte as prime minister (preference).
+  - date: 2021-05-18
+    changes: {id: cu-refuses-rutte, refuses: {candidate: [rutte], office: prime_minister}, firmness: preference}
     confidence: medium
     note: Segers regrets having made it personal and gives no clear answer any more; he sees no role for his party
     sources: [nos-segers-2021-05, geenstijl-2021-05]
-  - 2021-05-18: PvdD will not vote for Mark Rutte as prime minister.
-    firmness: red line
-    says: under no circumstances a fourth Rutte government
+  - date: 2021-05-18
+    commits:
+      id: pvdd-refuses-rutte
+      by: [pvdd]
+      refuses: {candidate: [rutte], office: prime_minister}
+      firmness: red line
+      says: under no circumstances a fourth Rutte government
+      depth: vote
     sources: [nos-segers-2021-05]
-  - 2021-06-04: The VVD will take no part in a government with PvdA, if GL joins the government.
-    says: one of the two, not both PvdA and GL
+  - date: 2021-06-04
+    commits:
+      id: vvd-never-with-pvda
+      by: [vvd]
+      never_with: [pvda]
+      when: {cabinet: [gl]}
+      says: one of the two, not both PvdA and GL
     note: only one of the two is needed for a majority
     # with hindsight: repeated at every turn, the last time on 31 August
     sources: [nieuws-2021-06-04, telegraaf-2021-08-31]
-  - 2021-06-04: The CDA will take no part in a government with PvdA, if GL joins the government.
-    says: not logical to talk with both
+  - date: 2021-06-04
+    commits:
+      id: cda-never-with-pvda
+      by: [cda]
+      never_with: [pvda]
+      when: {cabinet: [gl]}
+      says: not logical to talk with both
     note: said that week
     # with hindsight: definite on 31 August
     sources: [nieuws-2021-06-04, nu-2021-08-31]
@@ -272,62 +365,92 @@ events:
     note: she is charged again
     news: true
     sources: [destentor-2021-06]
-  - 2021-08-31: D66 will now sit in no cabinet with CU.
-    firmness: pledge
+  - date: 2021-08-31
+    changes: {id: d66-never-with-cu, never_with: [cu], cabinet_only: true, firmness: pledge}
     note: after talks with Segers Kaag says that her position has not changed
     sources: [telegraaf-2021-08-31]
-  - 2021-08-31: D66 will take part in a government only with PvdA and GL.
-    basis: reported
-    says: a government with both parties of the left
+  - date: 2021-08-31
+    commits:
+      id: d66-only-with-pvda
+      by: [d66]
+      only_with: [pvda, gl]
+      basis: reported
+      says: a government with both parties of the left
     confidence: medium
     note: it wants no minority government either
     # with hindsight: D66 held on to it until 26 September, says the report of that day; it wants no minority government either
     sources: [welingelichte-2021-09-26, nu-2021-08-31]
-  - 2021-09-02: Mariëtte Hamer returns the mandate.
+  - date: 2021-09-02
+    act:
+      step: informateur
+      whom: hamer
+      outcome: returned
+      result: failed
+      why: the parties' refusals of each other left no majority coalition
     note: she advises to look for a minority government from VVD, D66 and CDA
-    result: failed
-    why: the parties' refusals of each other left no majority coalition
     sources: [parlement-formation, nltimes-2021-09-08]
-  - 2021-09-07: 1 seat goes from the CDA to Omtzigt.
+  - date: 2021-09-07
+    seats: {cda: -1, omtzigt: 1}
     confidence: medium
     note: the seat is his own from the end of his leave in September
     sources: [nos-2022-05]
-  - 2021-09-07: The Netherlands' parliament chose Johan Remkes to lead coalition talks (90 in favour, 60 against).
+  - date: 2021-09-07
+    ballot: {step: motions.designation, candidate: remkes, in_favour: 90, against: 60, outcome: passed}
     note: "to explore a minority government; for it VVD 34, D66 24, CDA 14, CU 5, SGP 3, Volt 3, JA21 3, Van Haga 3, Den Haan 1"
     sources: [nltimes-2021-09-08]
-  - 2021-09-07: Parliament chose Johan Remkes to lead coalition talks.
+  - date: 2021-09-07
+    act: {step: informateur, whom: remkes}
     sources: [nltimes-2021-09-08]
-  - 2021-09-07: SP will not vote for Mark Rutte as prime minister.
-    basis: inferred
+  - date: 2021-09-07
+    commits:
+      id: sp-refuses-rutte
+      by: [sp]
+      refuses: {candidate: [rutte], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading of its votes for the motions of no confidence of 2 April and against the search for a minority government
     sources: [nhnieuws-2021-04-02, nltimes-2021-09-08]
-  - 2021-09-09: GL will now take part in a government only with PvdA and GL.
-    id: gl-with-pvda
-    says: a majority government with both of us, no toleration of a minority
+  - date: 2021-09-09
+    changes:
+      id: gl-with-pvda
+      only_with: [pvda, gl]
+      says: a majority government with both of us, no toleration of a minority
     note: said after the talk with Remkes that day; from now on it helps no government in which it does not sit together with the PvdA
     sources: [destentor-2021-09]
-  - 2021-09-09: PvdA will now take part in a government only with PvdA and GL.
-    id: pvda-with-gl
-    says: a majority government with both of us, no toleration of a minority
+  - date: 2021-09-09
+    changes:
+      id: pvda-with-gl
+      only_with: [pvda, gl]
+      says: a majority government with both of us, no toleration of a minority
     note: said after the talk with Remkes that day; the same words as GL
     sources: [destentor-2021-09]
-  - 2021-09-16: The Netherlands' parliament censured the government.
-    in_favour: {at_least: 76, at_most: 78}
+  - date: 2021-09-16
+    ballot: {step: motions.censure, outcome: passed, in_favour: {at_least: 76, at_most: 78}}
     note: against the minister of defence, over the evacuation from Kabul; the whole opposition and CU for it
     # with hindsight: she resigns the next day
     sources: [trouw-2021-09-16]
-  - 2021-09-16: The Netherlands' parliament censured the government (78 in favour, 72 against).
+  - date: 2021-09-16
+    ballot: {step: motions.censure, in_favour: 78, against: 72, outcome: passed}
     note: the same, against the foreign minister and the cabinet; VVD, D66 and CDA against
     sources: [trouw-2021-09-16, volkskrant-2021-09-16]
-  - 2021-09-16: Sigrid Kaag resigns as foreign minister.
+  - date: 2021-09-16
+    minister: {who: kaag, title: foreign minister}
     note: after the censure
     sources: [trouw-2021-09-16, volkskrant-2021-09-16]
-  - 2021-09-16: The Netherlands' parliament failed to force out a minister.
-    in_favour: {used: null, why: count not in the reports}
+  - date: 2021-09-16
+    ballot:
+      step: motions.no_confidence_minister
+      outcome: failed
+      in_favour: {used: null, why: count not in the reports}
     note: moved by the SP
     sources: [trouw-2021-09-16]
-  - 2021-09-26: D66 will now sit in no cabinet with CU, unless the six parties of the middle have tried together and failed.
+  - date: 2021-09-26
+    changes:
+      id: d66-never-with-cu
+      never_with: [cu]
+      cabinet_only: true
+      unless: the six parties of the middle have tried together and failed
     note: Kaag tells party members that the block on CU would then end
     sources: [welingelichte-2021-09-26]
   - date: 2021-09-26
@@ -345,13 +468,15 @@ events:
     note: he finds no support for an extra-parliamentary government either; VVD and CDA have decided, D66 has not
     news: true
     sources: [telegraaf-2021-09-30]
-  - 2021-09-30: D66's refusal to govern with CU ends.
+  - date: 2021-09-30
+    lifts: {id: d66-never-with-cu}
     note: rather talks with VVD, CDA and CU than new elections
     sources: [nieuwsblad-2021-09-30, telegraaf-2021-09-30, nd-2021-09-30]
-  - 2021-09-30: D66's condition that PvdA and GL must be in the government ends.
+  - date: 2021-09-30
+    lifts: {id: d66-only-with-pvda}
     sources: [nieuwsblad-2021-09-30, telegraaf-2021-09-30]
-  - 2021-09-30: Johan Remkes returns the mandate.
-    result: completed
+  - date: 2021-09-30
+    act: {step: informateur, whom: remkes, outcome: returned, result: completed}
     sources: [parlement-formation]
   - date: 2021-09-30
     talks: {parties: [vvd, d66, cda, cu], do: begin}
@@ -362,16 +487,20 @@ events:
   - date: 2021-09-30
     settles: six-parties-dispute
     sources: [nieuwsblad-2021-09-30, telegraaf-2021-09-30]
-  - 2021-10-05: The Netherlands' parliament chose Johan Remkes to lead coalition talks (108 in favour, 42 against).
+  - date: 2021-10-05
+    ballot: {step: motions.designation, candidate: remkes, in_favour: 108, against: 42, outcome: passed}
     note: "Remkes and Koolmees together; for it VVD 34, D66 24, CDA 14, CU 5, PvdA 9, GL 8, Volt 3, Den Haan 1, SGP 3, BBB 1, JA21 3, Van Haga 3"
     sources: [knack-2021-10-05, motion-59]
-  - 2021-10-05: Parliament chose Johan Remkes to lead coalition talks.
+  - date: 2021-10-05
+    act: {step: informateur, whom: remkes}
     note: with Wouter Koolmees (D66)
     sources: [knack-2021-10-05, motion-59]
-  - 2021-12-14: CU's refusal of Mark Rutte as prime minister ends.
+  - date: 2021-12-14
+    lifts: {id: cu-refuses-rutte}
     note: CU signs the agreement
     sources: [parlement-formation]
-  - 2021-12-14: The VVD, D66, the CDA and CU sign a deal to govern under Mark Rutte.
+  - date: 2021-12-14
+    agreement: {parties: [vvd, d66, cda, cu], under: rutte}
     note: reached on the night of 13 December, approved by the four parliamentary parties on the 14th
     # with hindsight: presented on the 15th
     sources: [parlement-formation, nos-2021-12-15]
@@ -380,14 +509,14 @@ events:
     confidence: medium
     note: moved by the four parties, who have 77 of the 150 seats; which others voted for it was not found
     sources: [rd-2021-12-16, nieuws-2021-12-16]
-  - 2021-12-16: Parliament chose Mark Rutte to form a government.
-    of: vvd
+  - date: 2021-12-16
+    act: {step: formateur, whom: rutte, of: vvd}
     sources: [rd-2021-12-16, nieuws-2021-12-16]
   - date: 2022-01-08
     incident: the ministers designate hold their constituting meeting
     sources: [parlement-formation]
-  - 2022-01-10: The king appointed Mark Rutte prime minister; cabinet of the VVD, D66, the CDA and CU.
-    of: vvd
+  - date: 2022-01-10
+    act: {step: oath, whom: rutte, cabinet: [vvd, d66, cda, cu], of: vvd}
     sources: [parlement-formation, nieuws-2022-01-10]
 sources:
   nrc-2021-03-18: {title: VVD and D66 plus whom, publisher: NRC, date: 2021-03-18, url: "https://www.nrc.nl/nieuws/2021/03/18/vvd-en-d66-plus-wie-a4036287"}

@@ -41,32 +41,57 @@ people:
   dijkgraaf: {name: Elbert Dijkgraaf, pronoun: he}
   van_zwol: {name: Richard van Zwol, surname: van Zwol, pronoun: he}
 events:
-  - 2023-11-22: NSC will sit in no cabinet with the PVV (preference).
-    basis: reported
-    says: does not stand in the way of talks, but its objections on the rule of law are not gone
+  - date: 2023-11-22
+    commits:
+      id: nsc-never-with-pvv
+      by: [nsc]
+      never_with: [pvv]
+      cabinet_only: true
+      firmness: preference
+      basis: reported
+      says: does not stand in the way of talks, but its objections on the rule of law are not gone
     note: in the campaign Omtzigt had ruled the PVV out; on the evening of the election he is ready to talk
     sources: [nieuws-2023-11-22]
-  - 2023-11-22: GL-PvdA will take no part in a government with the PVV.
-    firmness: red line
-    basis: reported
-    says: under no condition in a government with the PVV
+  - date: 2023-11-22
+    commits:
+      id: gl-pvda-never-with-pvv
+      by: [gl_pvda]
+      never_with: [pvv]
+      firmness: red line
+      basis: reported
+      says: under no condition in a government with the PVV
     # with hindsight: confirmed to the scout a week later
     sources: [nieuws-2023-11-22, krapuul-2023-11]
-  - 2023-11-23: Geert Wilders is put forward by the PVV for the appointment of the government.
+  - date: 2023-11-23
+    nominates: {candidate: wilders, by: [pvv], step: oath}
     note: leader of the largest party
     # with hindsight: he claims the office until March
     sources: [nieuws-2024-03-13]
-  - 2023-11-23: D66 will take no part in a government with the PVV.
-    firmness: red line
-    basis: reported
-    says: will not govern with the party of Wilders
+  - date: 2023-11-23
+    commits:
+      id: d66-never-with-pvv
+      by: [d66]
+      never_with: [pvv]
+      firmness: red line
+      basis: reported
+      says: will not govern with the party of Wilders
     sources: [rd-2023-11-23]
-  - 2023-11-24: The VVD will not vote against Geert Wilders.
-    says: no ministers, but support for a government of the winners from the House
+  - date: 2023-11-24
+    commits:
+      id: vvd-tolerates-wilders
+      by: [vvd]
+      tolerates: {candidate: [wilders]}
+      says: no ministers, but support for a government of the winners from the House
     note: "Yeşilgöz: the voter has said, sit this one out. Days before the election she had ruled out a cabinet under Wilders"
     sources: [welingelichte-2023-11-24, nhnieuws-2023-11-24]
-  - 2023-11-24: The VVD will sit in no cabinet with the PVV until 13 March 2024.
-    says: no ministers, but support for a government of the winners from the House
+  - date: 2023-11-24
+    commits:
+      id: vvd-never-with-pvv
+      by: [vvd]
+      never_with: [pvv]
+      cabinet_only: true
+      until: 2024-03-13
+      says: no ministers, but support for a government of the winners from the House
     note: it holds for any cabinet, because of its own loss of ten seats
     # with hindsight: and is given up in March
     sources: [welingelichte-2023-11-24, welingelichte-2023-11-29]
@@ -78,18 +103,27 @@ events:
     news: true
     confidence: medium
     sources: [parlement-formation-2023]
-  - 2023-11-28: DENK will not vote for any candidate of the PVV as prime minister.
-    firmness: red line
-    says: does not talk to the messenger of the far right
+  - date: 2023-11-28
+    commits:
+      id: denk-refuses-pvv
+      by: [denk]
+      refuses: {of: [pvv], office: prime_minister}
+      firmness: red line
+      says: does not talk to the messenger of the far right
+      depth: vote
     note: it boycotts the scout
     sources: [geenstijl-2023-11-28]
   - date: 2023-11-28
     incident: Ronald Plasterk is named as scout
     confidence: medium
     sources: [parlement-formation-2023]
-  - 2023-11-29: The CDA will take no part in a government with the PVV.
-    firmness: red line
-    says: not in a cabinet with the PVV, and no toleration either
+  - date: 2023-11-29
+    commits:
+      id: cda-never-with-pvv
+      by: [cda]
+      never_with: [pvv]
+      firmness: red line
+      says: not in a cabinet with the PVV, and no toleration either
     confidence: medium
     note: the day of the report
     sources: [rd-2023-11-29]
@@ -101,15 +135,24 @@ events:
       about: the PVV's stance on the constitution
       says: Pieter Omtzigt's NSC balks at joining a cabinet with Geert Wilders's PVV, parts of whose programme it considers unconstitutional
     sources: [knack-2023-11-29, joop-2024-02-12]
-  - 2023-12-01: CU will take no part in a government with the PVV or FvD.
-    firmness: red line
-    says: into opposition, and no toleration of the PVV
+  - date: 2023-12-01
+    commits:
+      id: cu-never-with-pvv
+      by: [cu]
+      never_with: [pvv, fvd]
+      firmness: red line
+      says: into opposition, and no toleration of the PVV
     sources: [nieuws-2023-12-01]
   - date: 2023-12-06
     incident: the new House meets
     sources: [upday-2023-12]
-  - 2023-12-13: The VVD will sit in no cabinet with GL-PvdA.
-    says: no coalition with them would do justice to the result
+  - date: 2023-12-13
+    commits:
+      id: vvd-never-with-gl-pvda
+      by: [vvd]
+      never_with: [gl_pvda]
+      cabinet_only: true
+      says: no coalition with them would do justice to the result
     note: without the PVV a majority would need them
     sources: [nieuws-2023-12-13]
   - date: 2023-12-13
@@ -117,22 +160,35 @@ events:
     confidence: medium
     note: moved by Wilders, also for VVD, NSC and BBB, who have 88 seats; not unanimous; the count was not found
     sources: [nhnieuws-2023-12-13, rd-2023-12-13]
-  - 2023-12-13: Parliament chose Ronald Plasterk to lead coalition talks.
+  - date: 2023-12-13
+    act: {step: informateur, whom: plasterk}
     note: first to find out whether the four agree on the constitution and the rule of law
     sources: [parlement-formation-2023, nhnieuws-2023-12-13]
   - date: 2023-12-13
     talks: {parties: [pvv, vvd, nsc, bbb], do: begin}
     sources: [parlement-formation-2023, nhnieuws-2023-12-13, rd-2023-12-13]
-  - 2023-12-13: The election of a speaker is called for 14 December 2023.
+  - date: 2023-12-13
+    calls: {step: speaker, sitting: 2023-12-14}
     sources: [upday-2023-12]
-  - 2023-12-14: The Netherlands' parliament failed to elect a speaker (Martin Bosma 71, Tom van der Lee 61, 3 invalid, 2 absent).
-    ballot: first
-    scattered: 13
+  - date: 2023-12-14
+    ballot:
+      step: speaker
+      votes: {bosma: 71, van_der_lee: 61}
+      invalid: 3
+      absent: 2
+      outcome: failed
+      ballot: first
+      scattered: 13
     note: 12 votes go to Roelien Kamminga (VVD), who does not stand; 73 of the 145 valid ones were needed
     sources: [house-speaker, nhnieuws-speaker, nieuws-speaker]
-  - 2023-12-14: The Netherlands' parliament elected Martin Bosma speaker (Martin Bosma 75, Tom van der Lee 66).
-    ballot: second
-    scattered: 5
+  - date: 2023-12-14
+    ballot:
+      step: speaker
+      elected: bosma
+      votes: {bosma: 75, van_der_lee: 66}
+      outcome: passed
+      ballot: second
+      scattered: 5
     note: 74 of the 146 valid votes were needed
     sources: [house-speaker, nhnieuws-speaker]
   - date: 2024-02-06
@@ -142,16 +198,20 @@ events:
   - date: 2024-02-06
     talks: {parties: [nsc], do: end, why: "its leader, Pieter Omtzigt, was concerned about the state of the public finances"}
     sources: [revu-2024-02, parlement-formation-2023]
-  - 2024-02-07: NSC will not vote for Geert Wilders as prime minister.
-    firmness: red line
-    basis: reported
-    says: no majority cabinet with the PVV and no support for one under Wilders
+  - date: 2024-02-07
+    commits:
+      id: nsc-refuses-wilders
+      by: [nsc]
+      refuses: {candidate: [wilders], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: no majority cabinet with the PVV and no support for one under Wilders
+      depth: vote
     note: people round the party's leaders, to NOS; a government outside the parties or under somebody else is not ruled out
     sources: [nhnieuws-2024-02-07]
-  - 2024-02-12: Ronald Plasterk returns the mandate.
+  - date: 2024-02-12
+    act: {step: informateur, whom: plasterk, outcome: returned, result: failed, why: NSC had left the talks}
     note: he thinks that agreement among the four is not excluded
-    result: failed
-    why: NSC had left the talks
     sources: [nieuws-2024-02-12, parlement-formation-2023, joop-2024-02-12]
   - date: 2024-02-12
     talks: {parties: [pvv, vvd, bbb], do: end}
@@ -163,7 +223,8 @@ events:
     confidence: medium
     note: moved by Wilders; the count was not found
     sources: [motion-22, nhnieuws-2024-02-14]
-  - 2024-02-14: Parliament chose Kim Putters to lead coalition talks.
+  - date: 2024-02-14
+    act: {step: informateur, whom: putters}
     note: to find the form, such as a government outside the parties, a tolerated or a minority one
     sources: [motion-22]
   - date: 2024-02-14
@@ -175,17 +236,20 @@ events:
       says: NSC refuses a majority coalition with Geert Wilders's PVV on rule-of-law grounds, and the VVD will join a looser cabinet only if NSC does
       replaces: rule-of-law-dispute
     sources: [joop-2024-02-12, nieuws-2024-03-01, nhnieuws-2024-03-13]
-  - 2024-03-13: Geert Wilders no longer stands.
-    why: not all of the would-be coalition parties supported him as prime minister
+  - date: 2024-03-13
+    withdraws:
+      candidate: wilders
+      step: oath
+      why: not all of the would-be coalition parties supported him as prime minister
     sources: [nieuws-2024-03-13, knack-2024-03-13]
   - date: 2024-03-13
     statement: the leaders of the PVV, the VVD, NSC and BBB agreed to stay out of the cabinet themselves
     note: the ministers are to come half from the parties and half from outside
     news: true
     sources: [knack-2024-03-13, nieuws-2024-03-14, nieuws-2024-05-16]
-  - 2024-03-14: Kim Putters returns the mandate.
+  - date: 2024-03-14
+    act: {step: informateur, whom: putters, outcome: returned, result: completed}
     note: he proposes a cabinet on a short programme
-    result: completed
     sources: [parlement-formation-2023]
   - date: 2024-03-14
     settles: form-dispute
@@ -196,7 +260,8 @@ events:
     confidence: medium
     note: with Richard van Zwol; the count was not found
     sources: [nhnieuws-2024-03-20, blikopnieuws-2024-03-20]
-  - 2024-03-20: Parliament chose Elbert Dijkgraaf to lead coalition talks.
+  - date: 2024-03-20
+    act: {step: informateur, whom: dijkgraaf}
     note: with Richard van Zwol
     sources: [blikopnieuws-2024-03-20, parlement-formation-2023]
   - date: 2024-03-20
@@ -213,102 +278,161 @@ events:
   - date: 2024-05-15
     settles: asylum-dispute
     sources: [nieuws-2024-05-15, parlement-2024-05-16, nieuws-2024-05-16]
-  - 2024-05-16: The PVV, the VVD, NSC and BBB sign a deal to govern.
+  - date: 2024-05-16
+    agreement: {parties: [pvv, vvd, nsc, bbb]}
     note: approved in the night, two hours after the deadline; who is to be prime minister is open
     sources: [parlement-2024-05-16, nieuws-2024-05-16]
-  - 2024-05-16: The PVV will vote for any candidate of the PVV, the VVD, NSC or BBB as prime minister until 27 May 2024.
-    says: approves the agreement of the four parties
+  - date: 2024-05-16
+    commits:
+      id: pvv-backs-pvv
+      by: [pvv]
+      backs: {of: [pvv, vvd, nsc, bbb], office: prime_minister}
+      until: 2024-05-27
+      says: approves the agreement of the four parties
+      depth: vote
     note: they are still to agree on a person
     sources: [parlement-2024-05-16, nieuws-2024-05-16]
-  - 2024-05-16: The VVD will vote for any candidate of the PVV, the VVD, NSC or BBB as prime minister until 27 May 2024.
-    says: approves the agreement of the four parties
+  - date: 2024-05-16
+    commits:
+      id: vvd-backs-pvv
+      by: [vvd]
+      backs: {of: [pvv, vvd, nsc, bbb], office: prime_minister}
+      until: 2024-05-27
+      says: approves the agreement of the four parties
+      depth: vote
     note: they are still to agree on a person
     sources: [parlement-2024-05-16, nieuws-2024-05-16]
-  - 2024-05-16: NSC will vote for any candidate of the PVV, the VVD, NSC or BBB as prime minister until 27 May 2024.
-    says: approves the agreement of the four parties
+  - date: 2024-05-16
+    commits:
+      id: nsc-backs-pvv
+      by: [nsc]
+      backs: {of: [pvv, vvd, nsc, bbb], office: prime_minister}
+      until: 2024-05-27
+      says: approves the agreement of the four parties
+      depth: vote
     note: they are still to agree on a person
     sources: [parlement-2024-05-16, nieuws-2024-05-16]
-  - 2024-05-16: BBB will vote for any candidate of the PVV, the VVD, NSC or BBB as prime minister until 27 May 2024.
-    says: approves the agreement of the four parties
+  - date: 2024-05-16
+    commits:
+      id: bbb-backs-pvv
+      by: [bbb]
+      backs: {of: [pvv, vvd, nsc, bbb], office: prime_minister}
+      until: 2024-05-27
+      says: approves the agreement of the four parties
+      depth: vote
     note: they are still to agree on a person
     sources: [parlement-2024-05-16, nieuws-2024-05-16]
-  - 2024-05-16: Elbert Dijkgraaf returns the mandate.
-    result: completed
+  - date: 2024-05-16
+    act: {step: informateur, whom: dijkgraaf, outcome: returned, result: completed}
     note: the informateurs report once the agreement is approved
     sources: [parlement-2024-05-16, nieuws-2024-05-16, nieuws-2024-05-15]
   - date: 2024-05-20
     statement: Ronald Plasterk, Geert Wilders's choice for prime minister, withdrew because of a dispute over patents
     news: true
     sources: [nieuws-2024-05-22]
-  - 2024-05-22: Richard van Zwol is put forward by the PVV, the VVD, NSC and BBB for the choice of somebody to form a government.
+  - date: 2024-05-22
+    nominates: {candidate: van_zwol, by: [pvv, vvd, nsc, bbb], step: formateur}
     sources: [nieuws-2024-05-22, upday-2024-05-16]
   - date: 2024-05-22
     ballot: {step: motions.designation, candidate: van_zwol, in_favour: {at_least: 88}, against: {at_most: 62}, outcome: passed}
     confidence: medium
     note: moved by Wilders; the count was not found
     sources: [nieuws-2024-05-22]
-  - 2024-05-22: Parliament chose Richard van Zwol to form a government.
+  - date: 2024-05-22
+    act: {step: informateur, whom: van_zwol}
     note: he forms the government and does not lead it, as none had since 1973
     sources: [nieuws-2024-05-22, parlement-formation-2023]
-  - 2024-05-22: Richard van Zwol no longer stands.
-    step: oath
+  - date: 2024-05-22
+    withdraws: {candidate: van_zwol, step: oath}
     note: "asked whether he would lead it himself, he had said a categorical no"
     sources: [upday-2024-05-16]
-  - 2024-05-28: Dick Schoof is put forward by the PVV, the VVD, NSC and BBB for the appointment of the government.
+  - date: 2024-05-28
+    nominates: {candidate: schoof, by: [pvv, vvd, nsc, bbb], step: oath}
     note: the highest civil servant of the ministry of justice, a member of no party; several others had declined
     sources: [nos-2024-05-28, nhnieuws-2024-05-28]
-  - 2024-05-28: The PVV will vote for Dick Schoof as prime minister.
-    says: asks him to lead the government
+  - date: 2024-05-28
+    commits:
+      id: pvv-backs-schoof
+      by: [pvv]
+      backs: {candidate: [schoof], office: prime_minister}
+      says: asks him to lead the government
+      depth: vote
     sources: [nos-2024-05-28, nhnieuws-2024-05-28]
-  - 2024-05-28: The VVD will vote for Dick Schoof as prime minister.
-    says: asks him to lead the government
+  - date: 2024-05-28
+    commits:
+      id: vvd-backs-schoof
+      by: [vvd]
+      backs: {candidate: [schoof], office: prime_minister}
+      says: asks him to lead the government
+      depth: vote
     sources: [nos-2024-05-28, nhnieuws-2024-05-28]
-  - 2024-05-28: NSC will vote for Dick Schoof as prime minister.
-    says: asks him to lead the government
+  - date: 2024-05-28
+    commits:
+      id: nsc-backs-schoof
+      by: [nsc]
+      backs: {candidate: [schoof], office: prime_minister}
+      says: asks him to lead the government
+      depth: vote
     sources: [nos-2024-05-28, nhnieuws-2024-05-28]
-  - 2024-05-28: BBB will vote for Dick Schoof as prime minister.
-    says: asks him to lead the government
+  - date: 2024-05-28
+    commits:
+      id: bbb-backs-schoof
+      by: [bbb]
+      backs: {candidate: [schoof], office: prime_minister}
+      says: asks him to lead the government
+      depth: vote
     sources: [nos-2024-05-28, nhnieuws-2024-05-28]
-  - 2024-07-02: The king appointed Dick Schoof prime minister; cabinet of the PVV, the VVD, NSC and BBB.
+  - date: 2024-07-02
+    act: {step: formateur, whom: schoof, cabinet: [pvv, vvd, nsc, bbb]}
     sources: [parlement-formation-2023]
-  - 2024-07-04: The Netherlands' parliament failed to force out a minister (46 in favour, 103 against, 1 absent).
+  - date: 2024-07-04
+    ballot: {step: motions.no_confidence_minister, in_favour: 46, against: 103, absent: 1, outcome: failed}
     note: against two ministers of the PVV for what they had said of migrants; roll call
     sources: [hart-2024-07, nieuwrechts-2024-07-05]
-  - 2024-07-04: The Netherlands' parliament failed to bring down the government (6 in favour, 144 against).
+  - date: 2024-07-04
+    ballot: {step: motions.no_confidence, in_favour: 6, against: 144, outcome: failed}
     note: against the whole cabinet, by DENK and the Party for the Animals; nobody else supports it. The figures are the seats of the parties
     sources: [hart-2024-07, nieuwrechts-2024-07-05]
-  - 2025-04-02: The Netherlands' parliament failed to force out a minister.
-    in_favour: {used: null, why: no count found}
+  - date: 2025-04-02
+    ballot: {step: motions.no_confidence_minister, outcome: failed, in_favour: {used: null, why: no count found}}
     note: over medals for volunteers who help refugees, which the minister would not sign; all of the opposition is for it but SGP, JA21 and Forum
     sources: [rd-2025-04-02, hart-2025-04-02]
-  - 2025-06-03: The PVV leaves the cabinet.
+  - date: 2025-06-03
+    cabinet: {parties: [pvv], do: leave}
     note: the others would not sign Wilders's ten points on asylum
     sources: [hart-2025-06-03, publicmatters-2025-06]
-  - 2025-06-03: Dick Schoof resigns.
+  - date: 2025-06-03
+    resigns: {who: schoof, offices: {prime_minister: vacant}}
     note: Schoof offers the King the cabinet's resignation; he stays as caretaker with VVD, NSC and BBB
     sources: [vorsten-2025-06-03, blikopnieuws-2025-06-03]
   - date: 2025-06-04
     statement: the House asks for an early election without a vote against
     sources: [welingelichte-2025-06-04]
-  - 2025-06-04: The VVD's support for Dick Schoof as prime minister ends.
+  - date: 2025-06-04
+    lifts: {id: vvd-backs-schoof}
     note: votes for an early election
     sources: [welingelichte-2025-06-04]
-  - 2025-06-04: NSC's support for Dick Schoof as prime minister ends.
+  - date: 2025-06-04
+    lifts: {id: nsc-backs-schoof}
     note: votes for an early election
     sources: [welingelichte-2025-06-04]
-  - 2025-06-04: BBB's support for Dick Schoof as prime minister ends.
+  - date: 2025-06-04
+    lifts: {id: bbb-backs-schoof}
     note: votes for an early election
     sources: [welingelichte-2025-06-04]
-  - 2025-06-06: The cabinet called an election.
+  - date: 2025-06-06
+    act: {step: after_fall, choice: calls an election}
     note: for 29 October, the first day that the electoral council thinks feasible
     sources: [rijksoverheid-2025-06-06]
   - date: 2025-06-06
     scheduled: {what: election, due: 2025-10-29}
     sources: [rijksoverheid-2025-06-06]
-  - 2025-07-30: 1 seat goes from NSC to BBB.
+  - date: 2025-07-30
+    seats: {nsc: -1, bbb: 1}
     note: Agnes Joseph changes sides
     sources: [hart-2025-07-30, nieuweoogst-2025-07-31]
-  - 2025-08-22: NSC leaves the cabinet.
+  - date: 2025-08-22
+    cabinet: {parties: [nsc], do: leave}
     note: over Gaza; VVD and BBB stay as caretakers, with 32 of the 150 seats
     sources: [hart-2025-08-23, upday-2025-08-23]
   - date: 2025-10-28

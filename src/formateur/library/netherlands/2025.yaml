@@ -38,13 +38,18 @@ people:
   buma: {name: Sybrand Buma, pronoun: he, party: cda}
   letschert: {name: Rianne Letschert, pronoun: she, party: d66}
 events:
-  - 2025-10-29: The VVD will take no part in a government with the PVV.
-    firmness: red line
-    says: not with the PVV, whatever its size
+  - date: 2025-10-29
+    commits:
+      id: vvd-never-with-pvv
+      by: [vvd]
+      never_with: [pvv]
+      firmness: red line
+      says: not with the PVV, whatever its size
     note: of June, when the last government had fallen
     known_why: "said in June 2025"
     sources: [hart-2025-06]
-  - 2025-11-04: Rob Jetten is put forward by D66 for the appointment of the government.
+  - date: 2025-11-04
+    nominates: {candidate: jetten, by: [d66], step: oath}
     note: leader of the largest party
     sources: [upday-2025-11-10, bnnvara-2025-11-04]
   - date: 2025-11-04
@@ -58,24 +63,40 @@ events:
       about: a fourth coalition partner
       says: the VVD refuses to govern with the left-wing GL-PvdA, D66's preferred partner, and wants the right-wing JA21, which D66 resists
     sources: [metro-2025-11-10, anp-2025-11-05, anp-2025-11-06]
-  - 2025-11-05: The VVD will take no part in a government with GL-PvdA.
-    firmness: red line
-    says: no government with them, and no toleration of one
+  - date: 2025-11-05
+    commits:
+      id: vvd-never-with-gl-pvda
+      by: [vvd]
+      never_with: [gl_pvda]
+      firmness: red line
+      says: no government with them, and no toleration of one
     note: "not one subject on which we see the problem or its solution alike; the change from Timmermans to Klaver makes no difference"
     sources: [hart-2025-11-05, revu-2025-11-05]
-  - 2025-11-06: CU will stay in opposition.
-    says: with three seats not into a government, but constructive
+  - date: 2025-11-06
+    commits:
+      id: cu-opposition-free
+      by: [cu]
+      opposition: free
+      says: with three seats not into a government, but constructive
     sources: [welingelichte-2025-11-06]
-  - 2025-11-11: D66 will take no part in a government with the PVV or FvD.
-    firmness: red line
-    basis: reported
-    says: rules out nobody but PVV and Forum
+  - date: 2025-11-11
+    commits:
+      id: d66-never-with-pvv
+      by: [d66]
+      never_with: [pvv, fvd]
+      firmness: red line
+      basis: reported
+      says: rules out nobody but PVV and Forum
     note: as the scout reports; more than 100 seats do not want the PVV
     sources: [bnnvara-2025-11-11, welingelichte-2025-11-07]
-  - 2025-11-11: The CDA will take no part in a government with the PVV or FvD.
-    firmness: red line
-    basis: reported
-    says: rules out nobody but PVV and Forum
+  - date: 2025-11-11
+    commits:
+      id: cda-never-with-pvv
+      by: [cda]
+      never_with: [pvv, fvd]
+      firmness: red line
+      basis: reported
+      says: rules out nobody but PVV and Forum
     sources: [bnnvara-2025-11-11, welingelichte-2025-11-07]
   - date: 2025-11-11
     statement: the scout advises that D66 and CDA write an agenda first, which others may then join
@@ -88,7 +109,8 @@ events:
     note: with Hans Wijers (D66)
     # with hindsight: who gives up the next day, because he had called the leader of the VVD a liar
     sources: [hart-2025-11-13, speaker-2025-11-14]
-  - 2025-11-13: Parliament chose Sybrand Buma to lead coalition talks.
+  - date: 2025-11-13
+    act: {step: informateur, whom: buma}
     sources: [speaker-2025-11-14, hart-2025-11-13]
   - date: 2025-11-13
     talks: {parties: [d66, cda], do: begin}
@@ -98,38 +120,58 @@ events:
     incident: Hans Wijers resigned as joint leader of the coalition talks after reports that he had insulted the leader of the VVD
     news: true
     sources: [hart-2025-11-13, speaker-2025-11-14]
-  - 2025-11-17: The election of a speaker is called for 18 November 2025.
+  - date: 2025-11-17
+    calls: {step: speaker, sitting: 2025-11-18}
     sources: [upday-2025-11-17]
-  - 2025-11-18: The Netherlands' parliament failed to elect a speaker (Martin Bosma 66, Tom van der Lee 43, Thom van Campen 39).
-    ballot: first
-    scattered: 0
+  - date: 2025-11-18
+    ballot:
+      step: speaker
+      votes: {bosma: 66, van_der_lee: 43, van_campen: 39}
+      outcome: failed
+      ballot: first
+      scattered: 0
     note: 75 of 148 were needed
     sources: [upday-2025-11-18]
-  - 2025-11-18: The Netherlands' parliament failed to elect a speaker (Martin Bosma 67, Thom van Campen 49, Tom van der Lee 32).
-    ballot: second
-    scattered: 0
+  - date: 2025-11-18
+    ballot:
+      step: speaker
+      votes: {bosma: 67, van_campen: 49, van_der_lee: 32}
+      outcome: failed
+      ballot: second
+      scattered: 0
     sources: [upday-2025-11-18]
-  - 2025-11-18: The Netherlands' parliament elected Thom van Campen speaker (Thom van Campen 79, Martin Bosma 69).
-    ballot: third
-    scattered: 0
+  - date: 2025-11-18
+    ballot:
+      step: speaker
+      elected: van_campen
+      votes: {van_campen: 79, bosma: 69}
+      outcome: passed
+      ballot: third
+      scattered: 0
     note: at 35 the youngest ever
     sources: [upday-2025-11-18, blikopnieuws-2025-11-18]
   - date: 2025-12-02
     incident: D66 and CDA present their agenda
     sources: [buma-2025-12-02]
-  - 2025-12-06: D66 will take no part in a government with JA21, if the VVD joins the government.
-    says: a centre-right government is no passable way, for it has no majority in either house
+  - date: 2025-12-06
+    commits:
+      id: d66-never-with-ja21
+      by: [d66]
+      never_with: [ja21]
+      when: {cabinet: [vvd]}
+      says: a centre-right government is no passable way, for it has no majority in either house
     note: "Jetten: D66 and JA21 could work together in other combinations"
     sources: [welingelichte-2025-12-06]
-  - 2025-12-08: Sybrand Buma returns the mandate.
+  - date: 2025-12-08
+    act: {step: informateur, whom: buma, outcome: returned, result: completed}
     note: he finds no majority government; D66, VVD and CDA should prepare an agreement, and look for support
-    result: completed
     sources: [metro-2025-12-08, letschert-report]
   - date: 2025-12-10
     ballot: {step: motions.designation, candidate: letschert, in_favour: {at_least: 88}, against: {at_least: 46, at_most: 62}, outcome: passed}
     note: "for it D66 26, VVD 22, CDA 18, JA21 9, BBB 4, SGP 3, CU 3, 50PLUS 2, Volt 1; against PVV 26 and GL-PvdA 20; the others are not in the report"
     sources: [upday-2025-12-10, letschert-report]
-  - 2025-12-10: Parliament chose Rianne Letschert to lead coalition talks.
+  - date: 2025-12-10
+    act: {step: informateur, whom: letschert}
     note: until 30 January
     sources: [letschert-report]
   - date: 2025-12-10
@@ -149,29 +191,31 @@ events:
   - date: 2026-01-20
     party: {forms: markuszower, name: Markuszower's group}
     sources: [hart-2026-01-20]
-  - 2026-01-20: 7 seats go from the PVV to Markuszower's group.
+  - date: 2026-01-20
+    seats: {pvv: -7, markuszower: 7}
     note: seven members leave Wilders and want to work with others
     sources: [hart-2026-01-20, metro-2026-01-20]
-  - 2026-01-28: D66, the VVD and the CDA sign a deal to govern under Rob Jetten.
+  - date: 2026-01-28
+    agreement: {parties: [d66, vvd, cda], under: jetten}
     note: the three approve the coalition agreement
     sources: [hart-2026-01-29, welingelichte-2026-01-29]
   - date: 2026-01-30
     incident: D66, the VVD and the CDA presented their coalition agreement
     news: true
     sources: [letschert-report, welingelichte-2026-01-29]
-  - 2026-01-30: Rianne Letschert returns the mandate.
-    result: completed
+  - date: 2026-01-30
+    act: {step: informateur, whom: letschert, outcome: returned, result: completed}
     sources: [letschert-report, welingelichte-2026-01-29]
   - date: 2026-02-03
     ballot: {step: motions.designation, candidate: jetten, in_favour: {at_least: 76}, against: {at_least: 6}, outcome: passed}
     confidence: medium
     note: a large majority, and with it leave for a minority government; DENK and the Party for the Animals are among those against; the count was not found
     sources: [omroepbrabant-2026-02-04, metro-2026-02-04]
-  - 2026-02-03: Parliament chose Rob Jetten to form a government.
-    of: d66
+  - date: 2026-02-03
+    act: {step: informateur, whom: jetten, of: d66}
     sources: [omroepbrabant-2026-02-04]
-  - 2026-02-23: The king appointed Rob Jetten prime minister; cabinet of D66, the VVD and the CDA.
-    of: d66
+  - date: 2026-02-23
+    act: {step: formateur, whom: jetten, cabinet: [d66, vvd, cda], of: d66}
     sources: [rijksoverheid-2026-02-23, politico-2026-02-23]
   - date: 2026-02-23
     party: {forms: keijzer, name: Mona Keijzer}
@@ -179,8 +223,8 @@ events:
   - date: {used: 2026-02-23, why: "two newspapers of that week", others: [{value: 2026-02-22, sources: [parlement-keijzer]}]}
     seats: {bbb: -1, keijzer: 1}
     sources: [parlement-keijzer, bnnvara-2026-02-23]
-  - 2026-02-26: The Netherlands' parliament failed to bring down the government.
-    in_favour: {used: null, why: no count found}
+  - date: 2026-02-26
+    ballot: {step: motions.no_confidence, outcome: failed, in_favour: {used: null, why: no count found}}
     confidence: medium
     note: moved by Wilders in the debate on the government's programme; the government stayed
     sources: [telegraaf-2026-02-26, showblad-2026-02-26]

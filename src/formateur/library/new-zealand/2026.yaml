@@ -27,53 +27,93 @@ people:
   peters: {name: Winston Peters, pronoun: he, party: nzf}
 events:
   # Said in the campaign, and still held after it
-  - 2026-11-07: National will not support a government that relies on Opportunity.
-    firmness: red line
-    says: no deal with Opportunity, not even on confidence and supply
+  - date: 2026-11-07
+    commits:
+      id: nat-not-relying-on-opportunity
+      by: [nat]
+      not_relying_on: [opportunity]
+      firmness: red line
+      says: no deal with Opportunity, not even on confidence and supply
     known_why: said on 27 July, and repeated until October
     sources: [rnz-2026-07-27, news1-2026-10-22]
-  - 2026-11-07: National will take no part in a government with Labour.
-    firmness: red line
-    says: no grand coalition with Labour
+  - date: 2026-11-07
+    commits:
+      id: nat-never-with-lab
+      by: [nat]
+      never_with: [lab]
+      firmness: red line
+      says: no grand coalition with Labour
     known_why: said in May
     sources: [bloomberg-2026-05-11]
-  - 2026-11-07: ACT will take no part in a government with Labour.
-    firmness: red line
-    basis: reported
-    says: wants to keep Labour out
+  - date: 2026-11-07
+    commits:
+      id: act-never-with-lab
+      by: [act]
+      never_with: [lab]
+      firmness: red line
+      basis: reported
+      says: wants to keep Labour out
     known_why: reported in October
     sources: [rnz-2026-10-16]
-  - 2026-11-07: NZ First will take no part in a government with Labour.
-    firmness: red line
-    basis: reported
-    says: rules Labour out
+  - date: 2026-11-07
+    commits:
+      id: nzf-never-with-lab
+      by: [nzf]
+      never_with: [lab]
+      firmness: red line
+      basis: reported
+      says: rules Labour out
     known_why: said again and again in the campaign
     sources: [news1-2026-06-28, news1-2026-10-22]
-  - 2026-11-07: NZ First will sit in no cabinet with Opportunity.
-    firmness: red line
-    says: 'asked whether he could sit at a cabinet table with Wong: "No, I can''t"'
+  - date: 2026-11-07
+    commits:
+      id: nzf-never-with-opportunity
+      by: [nzf]
+      never_with: [opportunity]
+      cabinet_only: true
+      firmness: red line
+      says: 'asked whether he could sit at a cabinet table with Wong: "No, I can''t"'
     known_why: said by Peters after a debate on 21 October
     sources: [news1-2026-10-22]
-  - 2026-11-07: Labour will take no part in a government with NZ First or ACT.
-    firmness: red line
-    says: '"it''s clearly not going to happen"'
+  - date: 2026-11-07
+    commits:
+      id: lab-never-with-nzf
+      by: [lab]
+      never_with: [nzf, act]
+      firmness: red line
+      says: '"it''s clearly not going to happen"'
     known_why: said of ACT in June and of NZ First on 10 August
     sources: [news1-2026-06-28, nzherald-2026-08-10]
-  - 2026-11-07: Labour will not vote for Christopher Luxon as prime minister.
-    basis: inferred
+  - date: 2026-11-07
+    commits:
+      id: lab-refuses-luxon
+      by: [lab]
+      refuses: {candidate: [luxon], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: our reading; its leader is the rival candidate
     known_why: plain from the campaign
     sources: [nzherald-2026-08-10]
-  - 2026-11-07: The Greens will not vote for Christopher Luxon as prime minister.
-    basis: inferred
+  - date: 2026-11-07
+    commits:
+      id: grn-refuses-luxon
+      by: [grn]
+      refuses: {candidate: [luxon], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: our reading; it stood for a change of government together with Labour
     known_why: plain from the campaign
     sources: [rnz-greens]
-  - 2026-11-07: Te Pāti Māori will not vote for Christopher Luxon as prime minister.
-    basis: reported
-    says: the only way to get this government out
+  - date: 2026-11-07
+    commits:
+      id: tpm-refuses-luxon
+      by: [tpm]
+      refuses: {candidate: [luxon], office: prime_minister}
+      basis: reported
+      says: the only way to get this government out
+      depth: vote
     known_why: said when it opened its campaign on 16 August
     sources: [rnz-2026-08-16]
   - date: 2026-11-07
@@ -84,38 +124,65 @@ events:
     statement: Seymour calls a government of four with Opportunity a good outcome, if it keeps the Greens and Te Pāti Māori out
     known_why: said on 16 October
     sources: [rnz-2026-10-16]
-  - 2026-11-07: Christopher Luxon is put forward by National, ACT and NZ First for the agreement on a government.
+  - date: 2026-11-07
+    nominates: {candidate: luxon, by: [nat, act, nzf], step: support}
     confidence: medium
     note: our reading; the three mean to go on under him
     known_why: plain from the campaign
     sources: [ap-2026-11-08]
-  - 2026-11-07: Chris Hipkins is put forward by Labour and the Greens for the agreement on a government.
+  - date: 2026-11-07
+    nominates: {candidate: hipkins, by: [lab, grn], step: support}
     confidence: medium
     note: our reading; both want a government led by Labour
     known_why: plain from the campaign
     sources: [ap-2026-11-08]
-  - 2026-11-07: National will vote for Christopher Luxon as prime minister.
-    basis: inferred
+  - date: 2026-11-07
+    commits:
+      id: nat-backs-luxon
+      by: [nat]
+      backs: {candidate: [luxon], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader
     known_why: plain from the campaign
     sources: [ap-2026-11-08]
-  - 2026-11-07: ACT will vote for Christopher Luxon as prime minister.
-    basis: inferred
+  - date: 2026-11-07
+    commits:
+      id: act-backs-luxon
+      by: [act]
+      backs: {candidate: [luxon], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: it sits in his government and means to go on
     known_why: plain from the campaign
     sources: [ap-2026-11-08]
-  - 2026-11-07: NZ First will vote for Christopher Luxon as prime minister.
-    basis: inferred
+  - date: 2026-11-07
+    commits:
+      id: nzf-backs-luxon
+      by: [nzf]
+      backs: {candidate: [luxon], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: it sits in his government and means to go on
     known_why: plain from the campaign
     sources: [ap-2026-11-08]
-  - 2026-11-07: Labour will vote for Chris Hipkins as prime minister.
-    basis: inferred
+  - date: 2026-11-07
+    commits:
+      id: lab-backs-hipkins
+      by: [lab]
+      backs: {candidate: [hipkins], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader
     known_why: plain from the campaign
     sources: [ap-2026-11-08]
-  - 2026-11-07: The Greens will vote for Chris Hipkins as prime minister.
-    basis: inferred
+  - date: 2026-11-07
+    commits:
+      id: grn-backs-hipkins
+      by: [grn]
+      backs: {candidate: [hipkins], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: our reading; it stood for a change of government together with Labour
     known_why: plain from the campaign
@@ -128,8 +195,8 @@ events:
   - date: 2026-11-09
     incident: Luxon meets Wong for an hour and calls the talk very positive and very constructive
     sources: [nzherald-2026-11-10]
-  - 2026-11-09: National will now not support a government that relies on Opportunity (preference).
-    basis: inferred
+  - date: 2026-11-09
+    changes: {id: nat-not-relying-on-opportunity, not_relying_on: [opportunity], firmness: preference, basis: inferred}
     note: "he had ruled Opportunity out 19 times by one count; he says that he does not need it, and that talks begin after the official result"
     sources: [nzherald-2026-11-10, stuff-2026-11-14]
   - date: 2026-11-10

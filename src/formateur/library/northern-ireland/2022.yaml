@@ -42,40 +42,54 @@ events:
       about: the post-Brexit trade rules
       says: the DUP, whose consent power-sharing requires, refuses to govern until the Northern Ireland Protocol's post-Brexit checks on goods from Britain are changed
     sources: [irishtimes-2022-05-11, thejournal-2022-05-12, herald-2023-03-22]
-  - 2022-05-13: The DUP will not vote for anybody as speaker, unless the Protocol is replaced or changed.
-    id: dup-no-speaker
-    firmness: red line
-    says: today the DUP will not support the election of a speaker
+  - date: 2022-05-13
+    commits:
+      id: dup-no-speaker
+      by: [dup]
+      refuses: {office: speaker}
+      unless: the Protocol is replaced or changed
+      firmness: red line
+      says: today the DUP will not support the election of a speaker
+      depth: vote
     # repeated at each recall until January 2024
     sources: [redfm-2022-05-13, usnews18-2022-05-13]
-  - 2022-05-13: The Assembly held its first sitting.
+  - date: 2022-05-13
+    act: {step: first_meeting}
     note: the members designate themselves 37 unionists, 35 nationalists and 18 others
     sources: [official-report-2022-05-13, slugger-2022-05-13]
-  - 2022-05-13: Mike Nesbitt is put forward by the UUP for the election of a speaker.
+  - date: 2022-05-13
+    nominates: {candidate: nesbitt, by: [uup], step: speaker}
     sources: [official-report-2022-05-13, echo-2022-05-13]
-  - 2022-05-13: Patsy McGlone is put forward by the SDLP for the election of a speaker.
+  - date: 2022-05-13
+    nominates: {candidate: mcglone, by: [sdlp], step: speaker}
     sources: [official-report-2022-05-13, echo-2022-05-13]
-  - 2022-05-13: Sinn Féin, Alliance, the UUP and the SDLP will not vote against any candidate of the UUP or the SDLP.
-    basis: reported
-    says: ready to elect a Speaker and to get back to work
+  - date: 2022-05-13
+    commits:
+      id: sf-tolerates-uup
+      by: [sf, apni, uup, sdlp]
+      tolerates: {of: [uup, sdlp]}
+      basis: reported
+      says: ready to elect a Speaker and to get back to work
     # Sinn Féin did not vote against the unionist nominee, but in the divisions that are known it did not vote for him either
     sources: [globaltalkcastle-2022-05-13, slugger-2022-05-13]
-  - 2022-05-13: Northern Ireland's assembly failed to elect Mike Nesbitt speaker.
-    in_favour: {used: null, why: not in the reports found}
+  - date: 2022-05-13
+    ballot: {step: speaker, candidate: nesbitt, outcome: failed, in_favour: {used: null, why: not in the reports found}}
     sources: [echo-2022-05-13, bbc-2022-05-13]
-  - 2022-05-13: Northern Ireland's assembly failed to elect Patsy McGlone speaker.
-    in_favour: {used: null, why: not in the reports found}
+  - date: 2022-05-13
+    ballot: {step: speaker, candidate: mcglone, outcome: failed, in_favour: {used: null, why: not in the reports found}}
     sources: [echo-2022-05-13, bbc-2022-05-13]
-  - 2022-05-26: The election of a speaker is called for 30 May 2022.
+  - date: 2022-05-26
+    calls: {step: speaker, sitting: 2022-05-30}
     note: first recall, by a petition of Sinn Féin
     sources: [itv-2022-05-26]
-  - 2022-05-30: Northern Ireland's assembly failed to elect Mike Nesbitt speaker.
-    in_favour: {used: null, why: not in the reports found}
+  - date: 2022-05-30
+    ballot: {step: speaker, candidate: nesbitt, outcome: failed, in_favour: {used: null, why: not in the reports found}}
     sources: [irishnews-2022-05-30, independent-2022-05-30]
-  - 2022-05-30: Northern Ireland's assembly failed to elect Patsy McGlone speaker.
-    in_favour: {used: null, why: not in the reports found}
+  - date: 2022-05-30
+    ballot: {step: speaker, candidate: mcglone, outcome: failed, in_favour: {used: null, why: not in the reports found}}
     sources: [irishnews-2022-05-30, independent-2022-05-30]
-  - 2022-07-21: The election of a speaker is called for 26 July 2022.
+  - date: 2022-07-21
+    calls: {step: speaker, sitting: 2022-07-26}
     note: by a petition of the SDLP
     sources: [bbc-2022-07-21]
   - date: {used: 2022-07-26, why: the day on which it was to be held; that of the new call was not found}
@@ -83,21 +97,32 @@ events:
     confidence: medium
     note: put off after the death of Lord Trimble
     sources: [bbc-2022-08-03]
-  - 2022-08-03: Northern Ireland's assembly failed to elect Mike Nesbitt speaker (18 in favour, 21 against).
-    groups: {unionist: {in_favour: 4}}
+  - date: 2022-08-03
+    ballot:
+      step: speaker
+      candidate: nesbitt
+      in_favour: 18
+      against: 21
+      outcome: failed
+      groups: {unionist: {in_favour: 4}}
     note: the four unionists in favour are Aiken, Beattie, Butler and Nesbitt
     sources: [niassembly-2022-08-03]
-  - 2022-08-03: Northern Ireland's assembly failed to elect Patsy McGlone speaker.
-    in_favour: {used: null, why: the copy of the minutes that was read breaks off before it}
+  - date: 2022-08-03
+    ballot:
+      step: speaker
+      candidate: mcglone
+      outcome: failed
+      in_favour: {used: null, why: the copy of the minutes that was read breaks off before it}
     sources: [niassembly-2022-08-03]
-  - 2022-10-25: The election of a speaker is called for 27 October 2022.
+  - date: 2022-10-25
+    calls: {step: speaker, sitting: 2022-10-27}
     sources: [itv-2022-10-25]
-  - 2022-10-27: Northern Ireland's assembly failed to elect Mike Nesbitt speaker.
-    in_favour: {used: null, why: not in the reports found}
+  - date: 2022-10-27
+    ballot: {step: speaker, candidate: nesbitt, outcome: failed, in_favour: {used: null, why: not in the reports found}}
     note: the last day of the twenty-four weeks
     sources: [belfasttelegraph-2022-10-27, bbc-2022-10-27]
-  - 2022-10-27: Northern Ireland's assembly failed to elect Patsy McGlone speaker.
-    in_favour: {used: null, why: not in the reports found}
+  - date: 2022-10-27
+    ballot: {step: speaker, candidate: mcglone, outcome: failed, in_favour: {used: null, why: not in the reports found}}
     sources: [belfasttelegraph-2022-10-27, bbc-2022-10-27]
   - date: 2022-10-28
     incident: the caretaker ministers left office as the legal deadline passed, leaving civil servants to run the departments
@@ -107,14 +132,25 @@ events:
     deadline: {id: executive, due: 2022-12-08, by: "Act c. 48 of 2022"}
     note: with retroactive effect, and a power to add six weeks
     sources: [wikipedia-formation]
-  - 2022-12-05: The election of a speaker is called for 7 December 2022.
+  - date: 2022-12-05
+    calls: {step: speaker, sitting: 2022-12-07}
     sources: [itv-2022-12-05]
-  - 2022-12-07: Northern Ireland's assembly failed to elect Mike Nesbitt speaker (24 in favour, 24 against).
-    groups: {unionist: {in_favour: 7}}
+  - date: 2022-12-07
+    ballot:
+      step: speaker
+      candidate: nesbitt
+      in_favour: 24
+      against: 24
+      outcome: failed
+      groups: {unionist: {in_favour: 7}}
     note: "unionists in favour: six of the UUP and Sugden"
     sources: [niassembly-2022-12-07]
-  - 2022-12-07: Northern Ireland's assembly failed to elect Patsy McGlone speaker.
-    in_favour: {used: null, why: the copy of the minutes that was read breaks off before it}
+  - date: 2022-12-07
+    ballot:
+      step: speaker
+      candidate: mcglone
+      outcome: failed
+      in_favour: {used: null, why: the copy of the minutes that was read breaks off before it}
     sources: [niassembly-2022-12-07]
   # The six weeks of the Act; that they were added by the 8th follows from the date that they ran to
   - date: 2022-12-08
@@ -122,15 +158,28 @@ events:
     confidence: medium
     note: the six weeks of the Act
     sources: [commons-cbp-9725, wikipedia-formation]
-  - 2023-02-10: The election of a speaker is called for 14 February 2023.
+  - date: 2023-02-10
+    calls: {step: speaker, sitting: 2023-02-14}
     note: for a law on organ donation; the DUP says that day that it will not return before the Protocol is dealt with
     sources: [itv-2023-02-10]
-  - 2023-02-14: Northern Ireland's assembly failed to elect Mike Nesbitt speaker (25 in favour, 26 against).
-    groups: {unionist: {in_favour: 7}}
+  - date: 2023-02-14
+    ballot:
+      step: speaker
+      candidate: nesbitt
+      in_favour: 25
+      against: 26
+      outcome: failed
+      groups: {unionist: {in_favour: 7}}
     note: "unionists in favour: seven of the UUP; the other eighteen are the Alliance and PBP"
     sources: [niassembly-2023-02-14]
-  - 2023-02-14: Northern Ireland's assembly failed to elect Patsy McGlone speaker (49 in favour, 28 against).
-    groups: {unionist: {in_favour: 0, against: 28}, nationalist: {in_favour: 31, against: 0}, other: {in_favour: 18, against: 0}}
+  - date: 2023-02-14
+    ballot:
+      step: speaker
+      candidate: mcglone
+      in_favour: 49
+      against: 28
+      outcome: failed
+      groups: {unionist: {in_favour: 0, against: 28}, nationalist: {in_favour: 31, against: 0}, other: {in_favour: 18, against: 0}}
     confidence: low
     note: "63.6 per cent in favour, but no unionist; four more walked through both lobbies"
     # the page gives neither day nor name, and is placed here by its number between the reports of 7 December 2022 and 3 February 2024 and by the first division of this day
@@ -162,10 +211,11 @@ events:
       says: the DUP still blocks power-sharing over post-Brexit trade rules, although London calls their negotiations concluded and offers a restored government £3.3 billion
       replaces: windsor
     sources: [itv-2023-12-19]
-  - 2024-01-15: The election of a speaker is called for 17 January 2024.
+  - date: 2024-01-15
+    calls: {step: speaker, sitting: 2024-01-17}
     sources: [itv-2024-01-15]
-  - 2024-01-17: Northern Ireland's assembly failed to elect a speaker.
-    in_favour: {used: null, why: not in the reports found}
+  - date: 2024-01-17
+    ballot: {step: speaker, outcome: failed, in_favour: {used: null, why: not in the reports found}}
     note: the seventh attempt; who was put up is not in what could be read
     sources: [bbc-2024-01-17]
   - date: 2024-01-25
@@ -175,9 +225,14 @@ events:
     lifts: {id: dup-no-speaker}
     note: "its executive backs the government's offer in the night of the 29th, subject to legislation"
     sources: [irishtimes-2024-01-30, yahoo-2024-01-30]
-  - 2024-01-30: The DUP will not vote against any candidate of Sinn Féin, Alliance, the UUP or the SDLP, unless the government does not deliver.
-    basis: reported
-    says: a basis for our party to nominate members to the Northern Ireland Executive
+  - date: 2024-01-30
+    commits:
+      id: dup-tolerates-sf
+      by: [dup]
+      tolerates: {of: [sf, apni, uup, sdlp]}
+      unless: the government does not deliver
+      basis: reported
+      says: a basis for our party to nominate members to the Northern Ireland Executive
     note: that it also lets the others fill their offices is our reading
     confidence: medium
     sources: [irishtimes-2024-01-30, epochtimes-2024-01-30]
@@ -188,41 +243,73 @@ events:
     statement: the DUP accepted the British government's offer on trade rules and agreed to end its boycott once it became law
     news: true
     sources: [irishtimes-2024-01-30, yahoo-2024-01-30]
-  - 2024-02-01: The DUP will vote for anybody as speaker.
-    says: a basis exists to elect a Speaker and to fill the offices
+  - date: 2024-02-01
+    commits:
+      id: dup-backs-speaker
+      by: [dup]
+      backs: {office: speaker}
+      says: a basis exists to elect a Speaker and to fill the offices
+      depth: vote
     note: Donaldson's letter to the outgoing Speaker, after the Commons had passed the two laws
     sources: [rte-2024-02-01, irishcentral-2024-02]
-  - 2024-02-01: Sinn Féin will vote for anybody as speaker.
-    basis: reported
-    says: the necessary business can be completed successfully
+  - date: 2024-02-01
+    commits:
+      id: sf-backs-speaker
+      by: [sf]
+      backs: {office: speaker}
+      basis: reported
+      says: the necessary business can be completed successfully
+      depth: vote
     note: the Speaker, after he had spoken with the party whips
     sources: [rte-2024-02-01]
-  - 2024-02-01: The DUP will vote for anybody as justice minister.
-    says: the offices of First and Deputy First Ministers, and Ministers would be filled
+  - date: 2024-02-01
+    commits:
+      id: dup-backs-justice
+      by: [dup]
+      backs: {office: justice}
+      says: the offices of First and Deputy First Ministers, and Ministers would be filled
+      depth: vote
     note: the Minister of Justice is the one whom the Assembly votes on
     sources: [irishcentral-2024-02]
-  - 2024-02-01: Sinn Féin will vote for anybody as justice minister.
-    basis: reported
-    says: the necessary business can be completed successfully
+  - date: 2024-02-01
+    commits:
+      id: sf-backs-justice
+      by: [sf]
+      backs: {office: justice}
+      basis: reported
+      says: the necessary business can be completed successfully
+      depth: vote
     sources: [rte-2024-02-01]
-  - 2024-02-01: The election of a speaker is called for 3 February 2024.
+  - date: 2024-02-01
+    calls: {step: speaker, sitting: 2024-02-03}
     sources: [rte-2024-02-01, irishcentral-2024-02]
-  - 2024-02-03: Edwin Poots is put forward by the DUP for the election of a speaker.
+  - date: 2024-02-03
+    nominates: {candidate: poots, by: [dup], step: speaker}
     sources: [niassembly-2024-02-03]
-  - 2024-02-03: Steve Aiken is put forward by the UUP for the election of a speaker.
+  - date: 2024-02-03
+    nominates: {candidate: aiken, by: [uup], step: speaker}
     sources: [niassembly-2024-02-03]
-  - 2024-02-03: Northern Ireland's assembly elected Edwin Poots speaker.
-    in_favour: {used: null, why: the copy of the minutes that was read breaks off before the division}
+  - date: 2024-02-03
+    ballot:
+      step: speaker
+      candidate: poots
+      elected: poots
+      outcome: passed
+      in_favour: {used: null, why: the copy of the minutes that was read breaks off before the division}
     sources: [niassembly-2024-02-03]
   - date: 2024-02-03
     act: {step: first_ministers, names: {first_minister: oneill, deputy_first_minister: little_pengelly}}
     sources: [newsletter-2024-02, official-report-2024-02-03]
-  - 2024-02-03: Northern Ireland's assembly approved Naomi Long as justice minister.
-    in_favour: {used: null, why: no count in the reports read}
+  - date: 2024-02-03
+    ballot:
+      step: justice
+      candidate: long
+      elected: long
+      outcome: passed
+      in_favour: {used: null, why: no count in the reports read}
     sources: [newsletter-2024-02]
-  - 2024-02-03: Northern Ireland's assembly shared out the other ministries.
-    takes: {sf: 3, dup: 2, uup: 1, apni: 1}
-    declines: [sdlp]
+  - date: 2024-02-03
+    act: {step: allocation, takes: {sf: 3, dup: 2, uup: 1, apni: 1}, declines: [sdlp]}
     note: "in this order: SF Economy, DUP Education, SF Finance, DUP Communities, UUP Health, SF Infrastructure, Alliance Agriculture; the SDLP becomes the opposition"
     sources: [newsletter-2024-02]
 sources:

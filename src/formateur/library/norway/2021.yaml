@@ -34,30 +34,62 @@ people:
 holders: {king: harald, speaker: troen}
 events:
   # Standpoints of the campaign
-  - 2021-09-13: Jonas Gahr Støre is put forward by Labour for the appointment of the government.
+  - date: 2021-09-13
+    nominates: {candidate: store, by: [ap], step: council}
     known_why: the candidate for prime minister of the campaign
     sources: [nrk-2021-09-14, sn-2021-10-12]
-  - 2021-09-13: Labour will vote for Jonas Gahr Støre as prime minister.
-    says: Støre stands to become prime minister
+  - date: 2021-09-13
+    commits:
+      id: ap-backs-store
+      by: [ap]
+      backs: {candidate: [store], office: prime_minister}
+      says: Støre stands to become prime minister
+      depth: vote
     sources: [nrk-2021-07, nrk-2021-09-14]
-  - 2021-09-13: Labour will take part in a government only with the Centre Party and the Socialist Left (preference).
-    says: 'one plan: a majority government of Labour, the Centre Party and the Socialist Left'
+  - date: 2021-09-13
+    commits:
+      id: ap-only-with-sp
+      by: [ap]
+      only_with: [sp, sv]
+      firmness: preference
+      says: 'one plan: a majority government of Labour, the Centre Party and the Socialist Left'
     note: in August the door was left ajar for a government without the Socialist Left
     sources: [nrk-2021-07, tv2-2021-08]
-  - 2021-09-13: Labour will sit in no cabinet with Red.
-    says: will not sit in a government with Red
+  - date: 2021-09-13
+    commits:
+      id: ap-never-with-r
+      by: [ap]
+      never_with: [r]
+      cabinet_only: true
+      says: will not sit in a government with Red
     sources: [fvn-debate]
-  - 2021-09-13: The Centre Party will sit in no cabinet with the Socialist Left (preference).
-    says: a government of the Centre Party and Labour
+  - date: 2021-09-13
+    commits:
+      id: sp-never-with-sv
+      by: [sp]
+      never_with: [sv]
+      cabinet_only: true
+      firmness: preference
+      says: a government of the Centre Party and Labour
     note: the deputy leader is categorical; the leader says only what he wants and never shut the door
     sources: [nrk-2021-07, tv2-2021-08, vg-2021-06]
-  - 2021-09-13: The Centre Party will sit in no cabinet with the Conservatives, the Liberals or the Christian Democrats.
-    basis: reported
-    says: not with the parties of the sitting government
+  - date: 2021-09-13
+    commits:
+      id: sp-never-with-h
+      by: [sp]
+      never_with: [h, v, krf]
+      cabinet_only: true
+      basis: reported
+      says: not with the parties of the sitting government
     sources: [nationen-sv, tv2-2021-08]
-  - 2021-09-13: The Centre Party will sit in no cabinet with Red or the Greens.
-    basis: reported
-    says: not with Red and not with the Greens
+  - date: 2021-09-13
+    commits:
+      id: sp-never-with-r
+      by: [sp]
+      never_with: [r, mdg]
+      cabinet_only: true
+      basis: reported
+      says: not with Red and not with the Greens
     sources: [nationen-sv]
   - date: 2021-09-13
     statement: the Socialist Left would govern with Labour, the Centre Party, the Greens and Red alike
@@ -83,8 +115,12 @@ events:
     note: soundings, at Hurdal
     known_why: the parties meet at Hurdal before the press
     sources: [nyss-2021-09-20, nationen-soundings]
-  - 2021-09-29: The Socialist Left will stay in opposition.
-    says: not a support party but an opposition party, ready to negotiate budgets
+  - date: 2021-09-29
+    commits:
+      id: sv-opposition-free
+      by: [sv]
+      opposition: free
+      says: not a support party but an opposition party, ready to negotiate budgets
     known_why: announced to the press at Hurdal that afternoon
     note: "it is the whole that decides: oil, cuts of emissions, nature, taxes, and welfare without profit"
     sources: [nyss-sv-out, nyss-sv-budget]
@@ -92,42 +128,53 @@ events:
     talks: {parties: [sv], do: end, why: "it was not satisfied on oil, emissions, taxes and welfare"}
     known_why: announced to the press at Hurdal that afternoon
     sources: [nyss-sv-out, nyss-sv-budget]
-  - 2021-09-29: Labour will now take part in a government only with the Centre Party.
-    firmness: pledge
-    says: Labour and the Centre Party go on to formal negotiations
+  - date: 2021-09-29
+    changes:
+      id: ap-only-with-sp
+      only_with: [sp]
+      firmness: pledge
+      says: Labour and the Centre Party go on to formal negotiations
     known_why: said to the press at Hurdal that evening
     sources: [fjordabladet-2021-09-29, nyss-sv-out]
-  - 2021-09-29: The Centre Party will take part in a government only with Labour (preference).
-    says: negotiations as soon as possible between Labour and the Centre Party
+  - date: 2021-09-29
+    commits:
+      id: sp-only-with-ap
+      by: [sp]
+      only_with: [ap]
+      firmness: preference
+      says: negotiations as soon as possible between Labour and the Centre Party
     known_why: said to the press at Hurdal that evening
     note: to negotiate is not yet to agree
     sources: [fjordabladet-2021-09-29, nyss-sv-out]
-  - 2021-10-01: The election of a speaker is called for 9 October 2021.
+  - date: 2021-10-01
+    calls: {step: speaker, sitting: 2021-10-09}
     sources: [fjordabladet-2021-10-01]
-  - 2021-10-05: Eva Kristin Hansen is put forward by Labour for the election of a speaker.
+  - date: 2021-10-05
+    nominates: {candidate: hansen, by: [ap], step: speaker}
     note: nobody else is put forward
     sources: [dagsavisen-2021-10-05]
-  - 2021-10-08: Labour and the Centre Party sign a deal to govern under Jonas Gahr Støre.
+  - date: 2021-10-08
+    agreement: {parties: [ap, sp], under: store}
     known_why: announced to the press at Hurdal that afternoon
     note: they have agreed to form a government; 76 of 169 seats
     sources: [vg-2021-10-08, tv2-2021-10-08]
   # Storting, resignation and appointment
-  - 2021-10-09: Norway's parliament elected Eva Kristin Hansen speaker (Eva Kristin Hansen 160, 1 absent).
-    ballot: first
-    blank: 8
+  - date: 2021-10-09
+    ballot: {step: speaker, elected: hansen, votes: {hansen: 160}, absent: 1, outcome: passed, ballot: first, blank: 8}
     known_why: a vote of the Storting in open sitting
     note: 168 papers were handed in
     sources: [storting-2021-10-09]
-  - 2021-10-12: The prime minister resigned.
+  - date: 2021-10-12
+    act: {step: outcome, choice: resigns}
     known_why: announced in the Storting that morning and handed in at one o'clock
     note: after the budget had been laid before the Storting; she advises the King to turn to Støre
     sources: [regjeringen-2021-10-12, nrk-2021-10-12]
-  - 2021-10-12: The king asked Jonas Gahr Støre to form a government.
-    of: ap
+  - date: 2021-10-12
+    act: {step: request, whom: store, of: ap}
     known_why: Støre leaves the palace with the task at twenty past two
     sources: [nrk-2021-10-12, sn-2021-10-12]
-  - 2021-10-14: The king appointed Jonas Gahr Støre prime minister; cabinet of Labour and the Centre Party.
-    of: ap
+  - date: 2021-10-14
+    act: {step: council, whom: store, cabinet: [ap, sp], of: ap}
     known_why: the new Council of State meets the press outside the palace at noon
     sources: [nrk-2021-10-14, aftenposten-2021-10-14]
 sources:

@@ -50,55 +50,109 @@ events:
     cabinet: {parties: [pmlq_against, jwp], do: withdraw}
     observed: true
     sources: [geo-2022-03-30]
-  - 2022-03-30: MQM-P leaves the cabinet.
+  - date: 2022-03-30
+    cabinet: {parties: [mqm], do: leave}
     note: its two ministers resign; the government is left with 164 of 341
     sources: [thenews-2022-03-30, propakistani-2022-03-30]
   - date: 2022-03-30
     commits: {id: mqm-against, by: mqm, refuses: {office: prime_minister, candidate: khan}, depth: vote, firmness: pledge, says: sides with the opposition under a signed agreement}
     sources: [thenews-2022-03-30, pakistantoday-2022-03-30]
-  - 2022-03-30: PML-N will not vote for Imran Khan as prime minister.
-    basis: reported
-    says: counted with the opposition for the vote
+  - date: 2022-03-30
+    commits:
+      id: pmln-refuses-khan
+      by: [pmln]
+      refuses: {candidate: [khan], office: prime_minister}
+      basis: reported
+      says: counted with the opposition for the vote
+      depth: vote
     sources: [thenews-2022-03-30, geo-2022-03-30]
-  - 2022-03-30: PPP will not vote for Imran Khan as prime minister.
-    basis: reported
-    says: counted with the opposition for the vote
+  - date: 2022-03-30
+    commits:
+      id: ppp-refuses-khan
+      by: [ppp]
+      refuses: {candidate: [khan], office: prime_minister}
+      basis: reported
+      says: counted with the opposition for the vote
+      depth: vote
     sources: [thenews-2022-03-30, geo-2022-03-30]
-  - 2022-03-30: MMA will not vote for Imran Khan as prime minister.
-    basis: reported
-    says: counted with the opposition for the vote
+  - date: 2022-03-30
+    commits:
+      id: mma-refuses-khan
+      by: [mma]
+      refuses: {candidate: [khan], office: prime_minister}
+      basis: reported
+      says: counted with the opposition for the vote
+      depth: vote
     note: the member of Jamaat-e-Islami apart
     sources: [thenews-2022-03-30, geo-2022-03-30]
-  - 2022-03-30: BNP-M will not vote for Imran Khan as prime minister.
-    basis: reported
-    says: counted with the opposition for the vote
+  - date: 2022-03-30
+    commits:
+      id: bnpm-refuses-khan
+      by: [bnpm]
+      refuses: {candidate: [khan], office: prime_minister}
+      basis: reported
+      says: counted with the opposition for the vote
+      depth: vote
     sources: [thenews-2022-03-30, geo-2022-03-30]
-  - 2022-03-30: ANP will not vote for Imran Khan as prime minister.
-    basis: reported
-    says: counted with the opposition for the vote
+  - date: 2022-03-30
+    commits:
+      id: anp-refuses-khan
+      by: [anp]
+      refuses: {candidate: [khan], office: prime_minister}
+      basis: reported
+      says: counted with the opposition for the vote
+      depth: vote
     sources: [thenews-2022-03-30, geo-2022-03-30]
-  - 2022-03-30: JWP will not vote for Imran Khan as prime minister.
-    basis: reported
-    says: counted with the opposition for the vote
+  - date: 2022-03-30
+    commits:
+      id: jwp-refuses-khan
+      by: [jwp]
+      refuses: {candidate: [khan], office: prime_minister}
+      basis: reported
+      says: counted with the opposition for the vote
+      depth: vote
     sources: [thenews-2022-03-30, geo-2022-03-30]
-  - 2022-03-30: BAP will not vote for Imran Khan as prime minister.
-    basis: reported
-    says: counted with the opposition for the vote
+  - date: 2022-03-30
+    commits:
+      id: bap-refuses-khan
+      by: [bap]
+      refuses: {candidate: [khan], office: prime_minister}
+      basis: reported
+      says: counted with the opposition for the vote
+      depth: vote
     sources: [indiatoday-2022-03-30, geo-2022-03-30]
-  - 2022-03-30: Cheema of PML-Q will not vote for Imran Khan as prime minister.
-    basis: reported
-    says: counted with the opposition for the vote
+  - date: 2022-03-30
+    commits:
+      id: pmlq-against-refuses-khan
+      by: [pmlq_against]
+      refuses: {candidate: [khan], office: prime_minister}
+      basis: reported
+      says: counted with the opposition for the vote
+      depth: vote
     sources: [indiatoday-2022-03-30, geo-2022-03-30]
-  - 2022-03-30: Independents will not vote for Imran Khan as prime minister (1 of its members excepted).
-    basis: reported
-    says: counted with the opposition for the vote
+  - date: 2022-03-30
+    commits:
+      id: independents-refuses-khan
+      by: [independents]
+      refuses: {candidate: [khan], office: prime_minister}
+      except: 1
+      basis: reported
+      says: counted with the opposition for the vote
+      depth: vote
     note: one of the four, Ali Wazir, is not counted by the second source
     sources: [indiatoday-2022-03-30, geo-2022-03-30]
-  - 2022-03-30: PTI will vote for Imran Khan as prime minister (13 of its members excepted).
-    basis: reported
+  - date: 2022-03-30
+    commits:
+      id: pti-backs-khan
+      by: [pti]
+      backs: {candidate: [khan], office: prime_minister}
+      except: 13
+      basis: reported
+      depth: vote
     note: thirteen of its members have declared against him; the opposition does without them
     sources: [geo-2022-03-30]
-  - 2022-03-30: The motion of no confidence is called for 3 April 2022.
+  - date: 2022-03-30
+    calls: {step: motions.no_confidence, sitting: 2022-04-03}
     sources: [pakistantoday-2022-03-30]
   - date: 2022-04-03
     incident: the deputy speaker threw out the motion of no confidence without a vote, calling it part of a foreign conspiracy
@@ -110,80 +164,148 @@ events:
     incident: the president dissolved the National Assembly on Imran Khan's advice, and the Supreme Court took up the matter
     news: true
     sources: [republicworld-2022-04-03, republicworld-2022-04-11]
-  - 2022-04-03: The motion of no confidence on 3 April 2022 is called off.
+  - date: 2022-04-03
+    calls: {step: motions.no_confidence, sitting: 2022-04-03, cancels: true}
     sources: [republicworld-2022-04-03]
   - date: 2022-04-07
     ruling: {by: Supreme Court, cite: short order of 7 April 2022, annuls: dissolution, says: "the deputy speaker's ruling and the dissolution are void; the house votes on 9 April"}
     note: five judges, unanimous; if the vote succeeds the house elects a prime minister without an adjournment
     sources: [hindustantimes-2022-04-07, wionews-2022-04-07, republicworld-2022-04-11]
-  - 2022-04-07: The motion of no confidence is called for 9 April 2022.
+  - date: 2022-04-07
+    calls: {step: motions.no_confidence, sitting: 2022-04-09}
     sources: [hindustantimes-2022-04-07, wionews-2022-04-07]
-  - 2022-04-10: Pakistan's parliament brought down the government (174 in favour, 0 against).
+  - date: 2022-04-10
+    ballot: {step: motions.no_confidence, in_favour: 174, against: 0, outcome: passed}
     id: no-confidence
     note: the sitting of the 9th, shortly after midnight; the Speaker resigns and Ayaz Sadiq takes the chair; PTI is not in the hall. Of the 177 the chair, the member of Jamaat-e-Islami and Ali Wazir do not vote
     sources: [orissapost-2022-04-11, grokipedia-2022, dailypakistan-2022-04-11]
-  - 2022-04-10: The office of Speaker of the National Assembly falls vacant.
+  - date: 2022-04-10
+    office: {speaker: vacant}
     sources: [orissapost-2022-04-11]
-  - 2022-04-10: Shehbaz Sharif is put forward by PML-N and PPP for the election of a prime minister.
+  - date: 2022-04-10
+    nominates: {candidate: shehbaz, by: [pmln, ppp], step: prime_minister}
     note: announced already on 30 March; papers accepted on the 10th
     sources: [orissapost-2022-04-11, pratidin-2022-04-11]
-  - 2022-04-10: PML-N will vote for Shehbaz Sharif as prime minister.
-    basis: inferred
+  - date: 2022-04-10
+    commits:
+      id: pmln-backs-shehbaz
+      by: [pmln]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: he is the joint candidate of the parties that have just voted; its own president
     sources: [pratidin-2022-04-11]
-  - 2022-04-10: PPP will vote for Shehbaz Sharif as prime minister.
-    says: the candidate of the joint opposition
+  - date: 2022-04-10
+    commits:
+      id: ppp-backs-shehbaz
+      by: [ppp]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      says: the candidate of the joint opposition
+      depth: vote
     note: said at the joint press conference of 30 March
     sources: [pratidin-2022-04-11, orissapost-2022-04-11]
-  - 2022-04-10: MMA will vote for Shehbaz Sharif as prime minister.
-    basis: reported
-    says: the candidate of the joint opposition
+  - date: 2022-04-10
+    commits:
+      id: mma-backs-shehbaz
+      by: [mma]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      basis: reported
+      says: the candidate of the joint opposition
+      depth: vote
     note: the parties of the opposition nominate him together and hand in eleven papers, among them those of PPP and MQM-P
     sources: [republicworld-2022-04-10, tbsnews-2022-04-11]
-  - 2022-04-10: MQM-P will vote for Shehbaz Sharif as prime minister.
-    basis: reported
-    says: the candidate of the joint opposition
+  - date: 2022-04-10
+    commits:
+      id: mqm-backs-shehbaz
+      by: [mqm]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      basis: reported
+      says: the candidate of the joint opposition
+      depth: vote
     sources: [republicworld-2022-04-10, tbsnews-2022-04-11]
-  - 2022-04-10: BNP-M will vote for Shehbaz Sharif as prime minister.
-    basis: reported
-    says: the candidate of the joint opposition
+  - date: 2022-04-10
+    commits:
+      id: bnpm-backs-shehbaz
+      by: [bnpm]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      basis: reported
+      says: the candidate of the joint opposition
+      depth: vote
     sources: [republicworld-2022-04-10, tbsnews-2022-04-11]
-  - 2022-04-10: ANP will vote for Shehbaz Sharif as prime minister.
-    basis: reported
-    says: the candidate of the joint opposition
+  - date: 2022-04-10
+    commits:
+      id: anp-backs-shehbaz
+      by: [anp]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      basis: reported
+      says: the candidate of the joint opposition
+      depth: vote
     sources: [republicworld-2022-04-10, tbsnews-2022-04-11]
-  - 2022-04-10: JWP will vote for Shehbaz Sharif as prime minister.
-    basis: reported
-    says: the candidate of the joint opposition
+  - date: 2022-04-10
+    commits:
+      id: jwp-backs-shehbaz
+      by: [jwp]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      basis: reported
+      says: the candidate of the joint opposition
+      depth: vote
     sources: [republicworld-2022-04-10, tbsnews-2022-04-11]
-  - 2022-04-10: BAP will vote for Shehbaz Sharif as prime minister.
-    basis: reported
-    says: the candidate of the joint opposition
+  - date: 2022-04-10
+    commits:
+      id: bap-backs-shehbaz
+      by: [bap]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      basis: reported
+      says: the candidate of the joint opposition
+      depth: vote
     sources: [republicworld-2022-04-10, tbsnews-2022-04-11]
-  - 2022-04-10: Cheema of PML-Q will vote for Shehbaz Sharif as prime minister.
-    basis: reported
-    says: the candidate of the joint opposition
+  - date: 2022-04-10
+    commits:
+      id: pmlq-against-backs-shehbaz
+      by: [pmlq_against]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      basis: reported
+      says: the candidate of the joint opposition
+      depth: vote
     sources: [republicworld-2022-04-10, tbsnews-2022-04-11]
-  - 2022-04-10: Independents will vote for Shehbaz Sharif as prime minister (1 of its members excepted).
-    basis: reported
-    says: the candidate of the joint opposition
+  - date: 2022-04-10
+    commits:
+      id: independents-backs-shehbaz
+      by: [independents]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      except: 1
+      basis: reported
+      says: the candidate of the joint opposition
+      depth: vote
     note: without Ali Wazir, as in the vote of that night
     sources: [republicworld-2022-04-10, tbsnews-2022-04-11]
-  - 2022-04-10: PTI's support for Imran Khan as prime minister ends.
+  - date: 2022-04-10
+    lifts: {id: pti-backs-khan}
     note: he has lost the office; the party puts up another
     sources: [orissapost-2022-04-11]
-  - 2022-04-10: Shah Mahmood Qureshi is put forward by PTI for the election of a prime minister.
+  - date: 2022-04-10
+    nominates: {candidate: qureshi, by: [pti], step: prime_minister}
     sources: [orissapost-2022-04-11]
-  - 2022-04-10: The election of a prime minister is called for 11 April 2022.
+  - date: 2022-04-10
+    calls: {step: prime_minister, sitting: 2022-04-11}
     sources: [brecorder-2022-04-11]
-  - 2022-04-11: PTI will stay away from the election of a prime minister.
-    firmness: red line
-    says: will not legitimise a government brought by foreign intervention; boycott and resignation
+  - date: 2022-04-11
+    commits:
+      id: pti-stays-away-prime-minister
+      by: [pti]
+      stays_away: prime_minister
+      firmness: red line
+      says: will not legitimise a government brought by foreign intervention; boycott and resignation
     note: Qureshi in the house, before the vote
     sources: [brecorder-2022-04-11]
-  - 2022-04-11: Pakistan's parliament elected Shehbaz Sharif prime minister (Shehbaz Sharif 174, Shah Mahmood Qureshi 0).
-    ballot: first
-    scattered: 0
+  - date: 2022-04-11
+    ballot:
+      step: prime_minister
+      elected: shehbaz
+      votes: {shehbaz: 174, qureshi: 0}
+      outcome: passed
+      ballot: first
+      scattered: 0
     sources: [brecorder-2022-04-11, meramirpur-2022-04-11, dailypakistan-2022-04-11]
 sources:
   briardforce-2022: {title: The mathematics of the National Assembly, publisher: Briard Force, url: "https://briardforce.com/it-is-now-difficult-to-escape-the-chair-of-pm-imran-khan-this-is-the-complete-mathematics-of-pak-national-assembly/"}

@@ -40,33 +40,63 @@ events:
     note: MQM-P, PML-Q, IPP and BAP; they ask PTI into a reconciliation
     news: true
     sources: [brecorder-2024-02-14, menafn-2024-02-14]
-  - 2024-02-13: PPP will stay in opposition.
-    basis: reported
-    says: votes for a PML-N prime minister and joins no cabinet
+  - date: 2024-02-13
+    commits:
+      id: ppp-opposition-free
+      by: [ppp]
+      opposition: free
+      basis: reported
+      says: votes for a PML-N prime minister and joins no cabinet
     note: decision of its executive committee
     sources: [brecorder-2024-02-14]
-  - 2024-02-13: Shehbaz Sharif is put forward by PML-N for the election of a prime minister.
+  - date: 2024-02-13
+    nominates: {candidate: shehbaz, by: [pmln], step: prime_minister}
     note: named by Nawaz Sharif that night
     # with hindsight: the joint candidate with the PPP from 20 February
     sources: [wionews-2024-02-14, thehindu-2024-02-21]
-  - 2024-02-13: PML-N will vote for Shehbaz Sharif as prime minister.
-    basis: inferred
+  - date: 2024-02-13
+    commits:
+      id: pmln-backs-shehbaz
+      by: [pmln]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own president
     sources: [wionews-2024-02-14]
-  - 2024-02-13: PPP will vote for Shehbaz Sharif as prime minister.
-    says: votes for the candidate of the PML-N
+  - date: 2024-02-13
+    commits:
+      id: ppp-backs-shehbaz
+      by: [ppp]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      says: votes for the candidate of the PML-N
+      depth: vote
     sources: [wionews-2024-02-14, nation-2024-02-14]
-  - 2024-02-13: MQM-P will vote for Shehbaz Sharif as prime minister.
-    basis: reported
-    says: supports the candidate of the PML-N
+  - date: 2024-02-13
+    commits:
+      id: mqm-backs-shehbaz
+      by: [mqm]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      basis: reported
+      says: supports the candidate of the PML-N
+      depth: vote
     sources: [nation-2024-02-14, nationalherald-2024-02-21]
-  - 2024-02-13: PML-Q will vote for Shehbaz Sharif as prime minister.
-    basis: reported
-    says: supports the candidate of the PML-N
+  - date: 2024-02-13
+    commits:
+      id: pmlq-backs-shehbaz
+      by: [pmlq]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      basis: reported
+      says: supports the candidate of the PML-N
+      depth: vote
     sources: [nation-2024-02-14]
-  - 2024-02-13: IPP will vote for Shehbaz Sharif as prime minister.
-    basis: reported
-    says: supports the candidate of the PML-N
+  - date: 2024-02-13
+    commits:
+      id: ipp-backs-shehbaz
+      by: [ipp]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      basis: reported
+      says: supports the candidate of the PML-N
+      depth: vote
     sources: [nation-2024-02-14]
   - date: 2024-02-19
     statement: "PTI says that the independents it backed will join the Sunni Ittehad Council, to claim reserved seats"
@@ -78,57 +108,105 @@ events:
   - date: 2024-02-25
     statement: "the Election Commission publishes the seats; whether the Sunni Ittehad Council gets reserved seats is still before it"
     sources: [dailytimes-2024-02-25, humenglish-2024]
-  - 2024-02-28: PPP will vote for Ayaz Sadiq as speaker.
-    basis: reported
-    says: we will vote together for the important positions
+  - date: 2024-02-28
+    commits:
+      id: ppp-backs-sadiq
+      by: [ppp]
+      backs: {candidate: [sadiq], office: speaker}
+      basis: reported
+      says: we will vote together for the important positions
+      depth: vote
     note: the words are of 20 February; at a dinner of the coalition the PML-N names the Speaker and the PPP the deputy, as they had agreed
     sources: [brecorder-2024-02-21, arynews-2024-02-28]
-  - 2024-02-28: PML-N will vote for Ghulam Mustafa Shah as deputy speaker.
-    basis: reported
-    says: we will vote together for the important positions
+  - date: 2024-02-28
+    commits:
+      id: pmln-backs-mustafa-shah
+      by: [pmln]
+      backs: {candidate: [mustafa_shah], office: deputy_speaker}
+      basis: reported
+      says: we will vote together for the important positions
+      depth: vote
     sources: [brecorder-2024-02-21, arynews-2024-02-28]
-  - 2024-02-29: Parliament held its first sitting.
+  - date: 2024-02-29
+    act: {step: first_sitting}
     note: 302 members take the oath, on the twenty-first day
     sources: [aaj-2024-03-01, menafn-2024-03-01]
-  - 2024-02-29: JUI-F will stay away from the election of a prime minister.
-    says: boycotts the election process
+  - date: 2024-02-29
+    commits:
+      id: jui-stays-away-prime-minister
+      by: [jui]
+      stays_away: prime_minister
+      says: boycotts the election process
     sources: [brecorder-2024-03-01]
-  - 2024-02-29: The election of a prime minister is called for 3 March 2024.
+  - date: 2024-02-29
+    calls: {step: prime_minister, sitting: 2024-03-03}
     sources: [brecorder-deputy-2024-03-01]
-  - 2024-02-29: The election of a speaker is called for 1 March 2024.
+  - date: 2024-02-29
+    calls: {step: speaker, sitting: 2024-03-01}
     sources: [urdupoint-2024-02-29]
-  - 2024-02-29: Ayaz Sadiq is put forward by PML-N for the election of a speaker.
+  - date: 2024-02-29
+    nominates: {candidate: sadiq, by: [pmln], step: speaker}
     sources: [nation-2024-03-01]
-  - 2024-02-29: Aamir Dogar is put forward by the SIC for the election of a speaker.
+  - date: 2024-02-29
+    nominates: {candidate: dogar, by: [sic], step: speaker}
     sources: [nation-2024-03-01]
-  - 2024-02-29: Ghulam Mustafa Shah is put forward by PPP for the election of a deputy speaker.
+  - date: 2024-02-29
+    nominates: {candidate: mustafa_shah, by: [ppp], step: deputy_speaker}
     sources: [urdupoint-2024-02-29]
-  - 2024-02-29: Junaid Akbar is put forward by the SIC for the election of a deputy speaker.
+  - date: 2024-02-29
+    nominates: {candidate: junaid_akbar, by: [sic], step: deputy_speaker}
     sources: [urdupoint-2024-02-29]
-  - 2024-03-01: Pakistan's parliament elected Ayaz Sadiq speaker (Ayaz Sadiq 199, Aamir Dogar 91, 1 invalid).
-    ballot: first
-    scattered: 0
+  - date: 2024-03-01
+    ballot:
+      step: speaker
+      elected: sadiq
+      votes: {sadiq: 199, dogar: 91}
+      invalid: 1
+      outcome: passed
+      ballot: first
+      scattered: 0
     note: 291 papers
     sources: [arynews-2024-03-01, aaj-2024-03-01]
-  - 2024-03-01: Pakistan's parliament elected Ghulam Mustafa Shah deputy speaker (Ghulam Mustafa Shah 197, Junaid Akbar 92).
-    ballot: first
-    scattered: 0
+  - date: 2024-03-01
+    ballot:
+      step: deputy_speaker
+      elected: mustafa_shah
+      votes: {mustafa_shah: 197, junaid_akbar: 92}
+      outcome: passed
+      ballot: first
+      scattered: 0
     note: reports speak of 291 papers; the two counts make 289
     sources: [arynews-2024-03-01, brecorder-deputy-2024-03-01]
-  - 2024-03-02: Omar Ayub Khan is put forward by the SIC for the election of a prime minister.
+  - date: 2024-03-02
+    nominates: {candidate: ayub, by: [sic], step: prime_minister}
     sources: [dailypakistan-2024-03-03, nation-2024-03-03]
-  - 2024-03-02: The SIC will vote for Omar Ayub Khan as prime minister.
-    basis: inferred
+  - date: 2024-03-02
+    commits:
+      id: sic-backs-ayub
+      by: [sic]
+      backs: {candidate: [ayub], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own candidate; his objection to his rival's seat is turned down by the Speaker
     sources: [dailypakistan-2024-03-03]
-  - 2024-03-02: PML-Z and allies will vote for Shehbaz Sharif as prime minister.
-    basis: reported
-    says: three of the eight parties behind him
+  - date: 2024-03-02
+    commits:
+      id: small-for-backs-shehbaz
+      by: [small_for]
+      backs: {candidate: [shehbaz], office: prime_minister}
+      basis: reported
+      says: three of the eight parties behind him
+      depth: vote
     note: BAP since 13 February; the alliance of eight parties stood before the vote
     sources: [dailypakistan-2024-03-03]
-  - 2024-03-03: Pakistan's parliament elected Shehbaz Sharif prime minister (Shehbaz Sharif 201, Omar Ayub Khan 92).
-    ballot: first
-    scattered: 0
+  - date: 2024-03-03
+    ballot:
+      step: prime_minister
+      elected: shehbaz
+      votes: {shehbaz: 201, ayub: 92}
+      outcome: passed
+      ballot: first
+      scattered: 0
     note: JUI-F walks out; Mengal of BNP-M keeps his seat and does not vote
     sources: [etvbharat-2024-03-03, ddindia-2024-03, urdupoint-2024-03-03]
 sources:

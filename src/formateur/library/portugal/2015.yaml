@@ -27,30 +27,54 @@ people:
   ferro_rodrigues: {name: Eduardo Ferro Rodrigues, surname: Ferro Rodrigues, pronoun: he, party: ps}
   negrao: {name: Fernando Negrão, pronoun: he, party: psd}
 events:
-  - 2015-10-04: Pedro Passos Coelho is put forward by the PSD and the CDS for the appointment of the government.
+  - date: 2015-10-04
+    nominates: {candidate: passos, by: [psd, cds], step: appointment}
     note: "on the night of the election: we will tell the President that we are ready to govern"
     sources: [sol-2015-10-04]
-  - 2015-10-04: The Left Bloc will take no part in a government with the PSD or the CDS.
-    firmness: red line
-    says: a minority coalition of the right will not be a government, not through the Left Bloc
+  - date: 2015-10-04
+    commits:
+      id: be-never-with-psd
+      by: [be]
+      never_with: [psd, cds]
+      firmness: red line
+      says: a minority coalition of the right will not be a government, not through the Left Bloc
     sources: [expresso-2015-10-04, tvi24-be-2015-10-04]
-  - 2015-10-04: The PCP will take no part in a government with the PSD or the CDS.
-    firmness: red line
-    says: the PCP and the Greens will reject any such attempt in the Assembly
+  - date: 2015-10-04
+    commits:
+      id: pcp-never-with-psd
+      by: [pcp]
+      never_with: [psd, cds]
+      firmness: red line
+      says: the PCP and the Greens will reject any such attempt in the Assembly
     # with hindsight: on 6 October the central committee adds that it will move rejection itself
     sources: [tsf-2015-10-04, negocios-2015-10-04, minuto-2015-10-06]
     known_why: said on the night of the election; the later source repeats it
-  - 2015-10-04: The PEV will take no part in a government with the PSD or the CDS.
-    firmness: red line
-    says: the PCP and the Greens will reject any such attempt in the Assembly
+  - date: 2015-10-04
+    commits:
+      id: pev-never-with-psd
+      by: [pev]
+      never_with: [psd, cds]
+      firmness: red line
+      says: the PCP and the Greens will reject any such attempt in the Assembly
     sources: [tsf-2015-10-04, negocios-2015-10-04]
-  - 2015-10-04: The Socialists will not vote against Pedro Passos Coelho, if there is no credible alternative (preference).
-    says: no negative majority only to obstruct without being able to offer a government
+  - date: 2015-10-04
+    commits:
+      id: ps-tolerates-passos
+      by: [ps]
+      tolerates: {candidate: [passos]}
+      when: there is no credible alternative
+      firmness: preference
+      says: no negative majority only to obstruct without being able to offer a government
     note: said on the night of the election
     sources: [publico-crisis, ultraperiferias-2015-11-24]
-  - 2015-10-04: The Socialists will vote for António Costa as prime minister (presumed).
-    depth: support
-    basis: inferred
+  - date: 2015-10-04
+    commits:
+      id: ps-backs-costa
+      by: [ps]
+      backs: {candidate: [costa], office: prime_minister}
+      firmness: presumed
+      depth: support
+      basis: inferred
     confidence: low
     note: our reading, no more than that a party would name its own leader
     sources: [portocanal-chronology]
@@ -58,29 +82,51 @@ events:
     statement: the president asked Pedro Passos Coelho to explore what stable government could be formed
     news: true
     sources: [portocanal-chronology, publico-crisis]
-  - 2015-10-07: 'The PSD will act as one: the PSD and the CDS.'
+  - date: 2015-10-07
+    commits: {id: psd-together-psd, by: [psd], together: [psd, cds]}
     note: the agreement to govern together, signed by the two leaders
     sources: [portocanal-chronology, publico-crisis]
-  - 2015-10-07: The PSD will vote for Pedro Passos Coelho as prime minister.
-    depth: support
-    basis: inferred
+  - date: 2015-10-07
+    commits:
+      id: psd-backs-passos
+      by: [psd]
+      backs: {candidate: [passos], office: prime_minister}
+      depth: support
+      basis: inferred
     note: the agreement is for a government under Passos Coelho; that PSD names nobody else is our reading
     sources: [portocanal-chronology, publico-crisis]
-  - 2015-10-07: 'The CDS will act as one: the PSD and the CDS.'
+  - date: 2015-10-07
+    commits: {id: cds-together-psd, by: [cds], together: [psd, cds]}
     sources: [portocanal-chronology, publico-crisis]
-  - 2015-10-07: The CDS will vote for Pedro Passos Coelho as prime minister.
-    depth: support
-    basis: inferred
+  - date: 2015-10-07
+    commits:
+      id: cds-backs-passos
+      by: [cds]
+      backs: {candidate: [passos], office: prime_minister}
+      depth: support
+      basis: inferred
     note: as for PSD
     sources: [portocanal-chronology, publico-crisis]
-  - 2015-10-07: The PSD will not vote for any candidate of the Socialists, the Left Bloc, the PCP or the PEV as prime minister, unless the PSD joins the government.
-    basis: inferred
+  - date: 2015-10-07
+    commits:
+      id: psd-refuses-ps
+      by: [psd]
+      refuses: {of: [ps, be, pcp, pev], office: prime_minister}
+      unless: {cabinet: [psd]}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading, that the winner lets no government pass that it is not in
     # with hindsight: said outright of one under the PS on 20 November
     sources: [portocanal-chronology, tvi24-psd]
-  - 2015-10-07: The CDS will not vote for any candidate of the Socialists, the Left Bloc, the PCP or the PEV as prime minister, unless the PSD joins the government.
-    basis: inferred
+  - date: 2015-10-07
+    commits:
+      id: cds-refuses-ps
+      by: [cds]
+      refuses: {of: [ps, be, pcp, pev], office: prime_minister}
+      unless: {cabinet: [psd]}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading, as for PSD
     sources: [portocanal-chronology]
@@ -96,107 +142,146 @@ events:
   - date: 2015-10-13
     statement: the second meeting of PSD and CDS with the PS ends without agreement, as the first did on 9 October
     sources: [portocanal-chronology, publico-crisis]
-  - 2015-10-20: António Costa is put forward by the Socialists for the appointment of the government.
+  - date: 2015-10-20
+    nominates: {candidate: costa, by: [ps], step: appointment}
     note: Costa tells the President that the PS can form a government with the support of a majority
     sources: [portocanal-chronology, publico-crisis]
-  - 2015-10-20: The Left Bloc will not vote against António Costa (preference).
-    id: be-lets-ps
-    says: charging Passos Coelho would be a loss of time
+  - date: 2015-10-20
+    commits:
+      id: be-lets-ps
+      by: [be]
+      tolerates: {candidate: [costa]}
+      firmness: preference
+      says: charging Passos Coelho would be a loss of time
     sources: [tvi24-2015-10-21]
-  - 2015-10-20: The Left Bloc will not vote for Pedro Passos Coelho as prime minister.
-    firmness: red line
-    says: will move rejection of the programme
+  - date: 2015-10-20
+    commits:
+      id: be-refuses-passos
+      by: [be]
+      refuses: {candidate: [passos], office: prime_minister}
+      firmness: red line
+      says: will move rejection of the programme
+      depth: vote
     # with hindsight: repeated when Passos Coelho is charged on the 22nd
     sources: [tvi24-2015-10-21, ionline-2015-10-22]
-  - 2015-10-21: The election of a speaker is called for 23 October 2015.
+  - date: 2015-10-21
+    calls: {step: speaker, sitting: 2015-10-23}
     note: the first sitting of the new Assembly
     sources: [publico-2015-10-21]
-  - 2015-10-21: The PCP will not vote for Pedro Passos Coelho as prime minister.
-    firmness: red line
-    says: will move rejection of the programme
+  - date: 2015-10-21
+    commits:
+      id: pcp-refuses-passos
+      by: [pcp]
+      refuses: {candidate: [passos], office: prime_minister}
+      firmness: red line
+      says: will move rejection of the programme
+      depth: vote
     note: said since 6 October
     # with hindsight: repeated when Passos Coelho is charged
     sources: [minuto-2015-10-06, minuto-2015-10-21]
-  - 2015-10-21: The PEV will not vote for Pedro Passos Coelho as prime minister.
-    firmness: red line
-    says: will move rejection of the programme
+  - date: 2015-10-21
+    commits:
+      id: pev-refuses-passos
+      by: [pev]
+      refuses: {candidate: [passos], office: prime_minister}
+      firmness: red line
+      says: will move rejection of the programme
+      depth: vote
     sources: [tvi24-2015-10-21]
-  - 2015-10-21: The PCP will not vote against António Costa (preference).
-    id: pcp-lets-ps
-    says: a majority of deputies is enough for a government led by the PS to take office
+  - date: 2015-10-21
+    commits:
+      id: pcp-lets-ps
+      by: [pcp]
+      tolerates: {candidate: [costa]}
+      firmness: preference
+      says: a majority of deputies is enough for a government led by the PS to take office
     note: told to the President; nothing is signed yet
     sources: [tvi24-2015-10-21, minuto-2015-10-21]
-  - 2015-10-21: The PEV will not vote against António Costa (preference).
-    id: pev-lets-ps
+  - date: 2015-10-21
+    commits: {id: pev-lets-ps, by: [pev], tolerates: {candidate: [costa]}, firmness: preference}
     sources: [tvi24-2015-10-21]
-  - 2015-10-22: The president asked Pedro Passos Coelho to form a government.
-    of: psd
+  - date: 2015-10-22
+    act: {step: charge, whom: passos, choice: charges somebody, of: psd}
     note: the President warns against a government that leans on parties opposed to the European treaties and NATO
     sources: [negocios-2015-10-22, ionline-2015-10-22]
-  - 2015-10-22: Eduardo Ferro Rodrigues is put forward by the Socialists for the election of a speaker.
+  - date: 2015-10-22
+    nominates: {candidate: ferro_rodrigues, by: [ps], step: speaker}
     sources: [tsf-2015-10-22, publico-2015-10-21]
     known_why: proposed to the group that afternoon
-  - 2015-10-22: Fernando Negrão is put forward by the PSD and the CDS for the election of a speaker.
+  - date: 2015-10-22
+    nominates: {candidate: negrao, by: [psd, cds], step: speaker}
     sources: [tsf-2015-10-22]
     known_why: proposed that day, for an election the next
-  - 2015-10-22: The Socialists' tolerance of Pedro Passos Coelho ends.
+  - date: 2015-10-22
+    lifts: {id: ps-tolerates-passos}
     note: the national commission, in session until dawn on the 23rd, resolves without a vote against to move rejection
     known: 2015-10-23
     sources: [minuto-2015-10-23]
-  - 2015-10-23: The Socialists will not vote for Pedro Passos Coelho as prime minister, unless no agreement with the left is concluded.
-    id: ps-rejects
-    says: to move rejection of any programme that keeps the old policies
+  - date: 2015-10-23
+    commits:
+      id: ps-rejects
+      by: [ps]
+      refuses: {candidate: [passos], office: prime_minister}
+      unless: no agreement with the left is concluded
+      says: to move rejection of any programme that keeps the old policies
+      depth: vote
     # with hindsight: reaffirmed on 8 November, only if there were an alternative
     sources: [minuto-2015-10-23, ps-2015-11-08]
-  - 2015-10-23: Portugal's parliament elected Eduardo Ferro Rodrigues speaker (Eduardo Ferro Rodrigues 120, Fernando Negrão 108).
-    ballot: first
-    blank: 2
-    absent: 0
+  - date: 2015-10-23
+    ballot:
+      step: speaker
+      elected: ferro_rodrigues
+      votes: {ferro_rodrigues: 120, negrao: 108}
+      outcome: passed
+      ballot: first
+      blank: 2
+      absent: 0
     note: for the first time since 1976 a candidate of the largest party is not elected; PS, BE, PCP and PEV have 122 seats
     sources: [sic-2015-10-23, negocios-2015-10-23, expresso-2015-10-23]
   - date: 2015-10-28
     statement: the parties' leaders in the Assembly set the debate on the programme for 9 and 10 November
     sources: [exame-2015-10-28]
-  - 2015-10-30: The president appointed Pedro Passos Coelho prime minister; cabinet of the PSD and the CDS.
-    of: psd
+  - date: 2015-10-30
+    act: {step: appointment, whom: passos, cabinet: [psd, cds], of: psd}
     sources: [elvas-2015-10-30, negocios-2015-10-30]
   - date: 2015-10-30
     statement: PAN has not decided how to vote on the programme
     sources: [negocios-2015-10-30, rtp-2015-10-30]
-  - 2015-11-06: The prime minister presented the government's programme.
+  - date: 2015-11-06
+    act: {step: programme}
     sources: [publico-crisis]
   - date: 2015-11-07
     statement: "the PS's national commission adopts the programme of a government of its own, agreed with BE, PCP and PEV, by 163 to 7"
     sources: [negocios-2015-11-07]
-  - 2015-11-08: The Left Bloc will now vote for António Costa as prime minister.
-    id: be-lets-ps
-    firmness: pledge
-    says: votes down any motion of rejection
+  - date: 2015-11-08
+    changes:
+      id: be-lets-ps
+      backs: {candidate: [costa], office: prime_minister}
+      firmness: pledge
+      says: votes down any motion of rejection
     note: the positions agreed; motions of censure by PSD and CDS too
     sources: [ps-2015-11-08]
-  - 2015-11-08: The PCP will now vote for António Costa as prime minister.
-    id: pcp-lets-ps
-    firmness: pledge
+  - date: 2015-11-08
+    changes: {id: pcp-lets-ps, backs: {candidate: [costa], office: prime_minister}, firmness: pledge}
     note: the central committee is unanimous; it is the last of the parties to approve
     sources: [ps-2015-11-08, sic-2015-11-08]
-  - 2015-11-08: The PEV will now vote for António Costa as prime minister.
-    id: pev-lets-ps
-    firmness: pledge
+  - date: 2015-11-08
+    changes: {id: pev-lets-ps, backs: {candidate: [costa], office: prime_minister}, firmness: pledge}
     sources: [ps-2015-11-08]
   - date: 2015-11-08
     changes: {id: ps-rejects, firmness: red line, unless: null}
     note: the political commission, by 69 to 5, has the group move rejection now that the agreements stand
     sources: [ps-2015-11-08, acoriano-2015-11-09]
-  - 2015-11-09: The vote on the government is called for 10 November 2015.
+  - date: 2015-11-09
+    calls: {step: rejection, sitting: 2015-11-10}
     note: first day of the debate; the vote follows at its end
     sources: [rtp-debate-2015-11, exame-2015-10-28]
   - date: 2015-11-10
     statement: the Socialists signed agreements with the Left Bloc, the PCP and PEV on support for a government
     news: true
     sources: [rr-2015-11-10-costa, sinal-2015-11-10]
-  - 2015-11-10: Portugal's parliament rejected the government (123 in favour, 107 against).
-    abstaining: 0
-    absent: 0
+  - date: 2015-11-10
+    ballot: {step: rejection, in_favour: 123, against: 107, outcome: passed, abstaining: 0, absent: 0}
     note: "the motion of the PS; in favour PS 86, BE 19, PCP 15, PEV 2, PAN 1; those of BE, PCP and PEV were then not put"
     sources: [rr-2015-11-10, sic-2015-11-10, rtp-debate-2015-11]
   - date: 2015-11-16
@@ -204,8 +289,13 @@ events:
     news: true
     confidence: medium
     sources: [expresso-2015-11-17]
-  - 2015-11-20: The PSD will not vote for António Costa as prime minister.
-    says: the PS cannot turn for support to the parties that it brought down
+  - date: 2015-11-20
+    commits:
+      id: psd-refuses-costa
+      by: [psd]
+      refuses: {candidate: [costa], office: prime_minister}
+      says: the PS cannot turn for support to the parties that it brought down
+      depth: vote
     note: said by Passos Coelho after the President heard the parties
     confidence: medium
     sources: [tvi24-psd]
@@ -213,27 +303,34 @@ events:
     statement: the president asked António Costa for six assurances, including on budgets, the European treaties and NATO
     news: true
     sources: [ointerior-2015-11-24, visao-2015-11-24]
-  - 2015-11-24: The president asked António Costa to form a government.
-    of: ps
+  - date: 2015-11-24
+    act: {step: charge, whom: costa, choice: charges somebody, of: ps}
     sources: [ointerior-2015-11-24, visao-2015-11-24]
-  - 2015-11-26: The president appointed António Costa prime minister; cabinet of the Socialists, supported by the Left Bloc, the PCP and the PEV.
-    of: ps
+  - date: 2015-11-26
+    act: {step: appointment, whom: costa, cabinet: [ps], support: [be, pcp, pev], of: ps}
     note: the President may not dissolve the Assembly at this time, and says so
     sources: [beira-2015-11-26, cm-2015-11-26, tsf-2015-11-26]
-  - 2015-11-27: The prime minister presented the government's programme.
+  - date: 2015-11-27
+    act: {step: programme}
     sources: [tsf-2015-11-27]
-  - 2015-12-01: The CDS will not vote for António Costa as prime minister.
-    firmness: red line
-    says: a joint motion to reject the programme
+  - date: 2015-12-01
+    commits:
+      id: cds-refuses-costa
+      by: [cds]
+      refuses: {candidate: [costa], office: prime_minister}
+      firmness: red line
+      says: a joint motion to reject the programme
+      depth: vote
     sources: [rr-2015-12-01, visao-2015-12-01]
-  - 2015-12-01: The PSD will now not vote for António Costa as prime minister.
-    firmness: red line
+  - date: 2015-12-01
+    changes: {id: psd-refuses-costa, refuses: {candidate: [costa], office: prime_minister}, firmness: red line}
     sources: [rr-2015-12-01, visao-2015-12-01]
-  - 2015-12-02: The vote on the government is called for 3 December 2015.
+  - date: 2015-12-02
+    calls: {step: rejection, sitting: 2015-12-03}
     note: first day of the debate
     sources: [rtp-2015-12-02, visao-2015-12-01]
-  - 2015-12-03: Portugal's parliament failed to reject the government (107 in favour, 122 against, 1 abstaining).
-    absent: 0
+  - date: 2015-12-03
+    ballot: {step: rejection, in_favour: 107, against: 122, abstaining: 1, outcome: failed, absent: 0}
     note: "in favour PSD 89 and CDS 18, abstaining PAN"
     sources: [cm-2015-12-03, rtp-2015-12-03, move-2015-12-03]
 sources:

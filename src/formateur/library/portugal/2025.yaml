@@ -27,80 +27,137 @@ people:
   ventura: {name: André Ventura, pronoun: he, party: chega}
 holders: {speaker: aguiar_branco}
 events:
-  - 2025-05-18: Luís Montenegro is put forward by the PSD and the CDS for the appointment of the government.
+  - date: 2025-05-18
+    nominates: {candidate: montenegro, by: [psd, cds], step: appointment}
     note: the outgoing prime minister, whose lists won most seats
     sources: [rr-2025-05-29a]
-  - 2025-05-18: The PSD will vote for Luís Montenegro as prime minister.
-    basis: inferred
+  - date: 2025-05-18
+    commits:
+      id: psd-backs-montenegro
+      by: [psd]
+      backs: {candidate: [montenegro], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader
     sources: [rr-2025-05-29a]
-  - 2025-05-18: The CDS will vote for Luís Montenegro as prime minister.
-    basis: inferred
+  - date: 2025-05-18
+    commits:
+      id: cds-backs-montenegro
+      by: [cds]
+      backs: {candidate: [montenegro], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: ran on the same lists
     sources: [rr-2025-05-29a]
-  - 2025-05-18: The PSD will take no part in a government with Chega until 18 July 2025.
-    basis: reported
-    says: rules out any alliance with Chega
+  - date: 2025-05-18
+    commits:
+      id: psd-never-with-chega-2
+      by: [psd]
+      never_with: [chega]
+      until: 2025-07-18
+      basis: reported
+      says: rules out any alliance with Chega
     note: "\"no means no\", as in the campaign"
     # with hindsight: from July on the two pass laws on foreigners together
     sources: [rfi-2025-05-19, rtp-2025-07]
-  - 2025-05-18: The Socialists will take no part in a government with Chega.
-    firmness: red line
-    says: no alliance with parties that are against democratic values
+  - date: 2025-05-18
+    commits:
+      id: ps-never-with-chega
+      by: [ps]
+      never_with: [chega]
+      firmness: red line
+      says: no alliance with parties that are against democratic values
     known_why: plain from the campaign; Montenegro calls the two together no believable scenario that night
     # with hindsight: the words are of August
     sources: [rr-2025-08-29]
-  - 2025-05-20: The PCP will not vote for Luís Montenegro as prime minister.
-    firmness: red line
-    says: will move the rejection of the programme
+  - date: 2025-05-20
+    commits:
+      id: pcp-refuses-montenegro
+      by: [pcp]
+      refuses: {candidate: [montenegro], office: prime_minister}
+      firmness: red line
+      says: will move the rejection of the programme
+      depth: vote
     sources: [rr-2025-05-20]
   - date: 2025-05-28
     incident: the votes from abroad made Chega the second party in parliament
     note: they give two seats to AD and two to Chega
     news: true
     sources: [rr-2025-05-29a]
-  - 2025-05-29: Chega will not vote against Luís Montenegro.
-    says: no new crisis, at a time when the Portuguese want stability
+  - date: 2025-05-29
+    commits:
+      id: chega-tolerates-montenegro
+      by: [chega]
+      tolerates: {candidate: [montenegro]}
+      says: no new crisis, at a time when the Portuguese want stability
     sources: [negocios-2025-05-29, rr-2025-05-29b]
-  - 2025-05-29: The Socialists will not vote against Luís Montenegro.
-    says: will make the programme of the government possible
+  - date: 2025-05-29
+    commits:
+      id: ps-tolerates-montenegro
+      by: [ps]
+      tolerates: {candidate: [montenegro]}
+      says: will make the programme of the government possible
     sources: [rr-2025-05-29b, negocios-2025-05-29]
-  - 2025-05-29: The president asked Luís Montenegro to form a government.
-    of: psd
+  - date: 2025-05-29
+    act: {step: charge, whom: montenegro, choice: charges somebody, of: psd}
     sources: [rr-2025-05-29b, sabado-2025-05-29]
-  - 2025-06-02: José Pedro Aguiar-Branco is put forward by the PSD for the election of a speaker.
+  - date: 2025-06-02
+    nominates: {candidate: aguiar_branco, by: [psd], step: speaker}
     sources: [sapo-2025-06-02, beiras-2025-06-03]
-  - 2025-06-02: The PSD will vote for José Pedro Aguiar-Branco as speaker.
+  - date: 2025-06-02
+    commits: {id: psd-backs-aguiar-branco, by: [psd], backs: {candidate: [aguiar_branco], office: speaker}, depth: vote}
     sources: [sapo-2025-06-02]
-  - 2025-06-02: Chega will vote for José Pedro Aguiar-Branco as speaker.
-    basis: reported
-    says: will not stand in the way of his election
+  - date: 2025-06-02
+    commits:
+      id: chega-backs-aguiar-branco
+      by: [chega]
+      backs: {candidate: [aguiar_branco], office: speaker}
+      basis: reported
+      says: will not stand in the way of his election
+      depth: vote
     note: "116 votes are needed, so whoever lets him through votes for him"
     sources: [sapo-2025-06-02, beiras-2025-06-03]
-  - 2025-06-02: The Socialists will vote for José Pedro Aguiar-Branco as speaker.
-    basis: reported
-    says: will not stand in the way of his election
+  - date: 2025-06-02
+    commits:
+      id: ps-backs-aguiar-branco
+      by: [ps]
+      backs: {candidate: [aguiar_branco], office: speaker}
+      basis: reported
+      says: will not stand in the way of his election
+      depth: vote
     sources: [sapo-2025-06-02, beiras-2025-06-03]
-  - 2025-06-02: The election of a speaker is called for 3 June 2025.
+  - date: 2025-06-02
+    calls: {step: speaker, sitting: 2025-06-03}
     sources: [sapo-2025-06-02]
-  - 2025-06-03: Portugal's parliament elected José Pedro Aguiar-Branco speaker (José Pedro Aguiar-Branco 202, 3 invalid).
-    ballot: first
-    blank: 25
-    absent: 0
+  - date: 2025-06-03
+    ballot:
+      step: speaker
+      elected: aguiar_branco
+      votes: {aguiar_branco: 202}
+      invalid: 3
+      outcome: passed
+      ballot: first
+      blank: 25
+      absent: 0
     note: a year before it had taken four ballots
     sources: [beiras-2025-06-03, negocios-2025-06-03]
-  - 2025-06-05: The president appointed Luís Montenegro prime minister; cabinet of the PSD and the CDS.
-    of: psd
+  - date: 2025-06-05
+    act: {step: appointment, whom: montenegro, cabinet: [psd, cds], of: psd}
     sources: [portugalnews-2025-06-06]
-  - 2025-06-14: The prime minister presented the government's programme.
+  - date: 2025-06-14
+    act: {step: programme}
     sources: [acoriano-2025-06]
-  - 2025-06-16: The vote on the government is called for 18 June 2025.
+  - date: 2025-06-16
+    calls: {step: rejection, sitting: 2025-06-18}
     confidence: medium
     note: the debate is on the 17th and 18th; the day on which it was set was not found
     sources: [acoriano-2025-06]
-  - 2025-06-18: Portugal's parliament failed to reject the government (10 in favour, 1 abstaining).
-    in_favour: {used: 10, why: 'the seats of PCP, Livre and BE, which voted for it'}
-    abstaining: {used: 1, why: the seat of PAN}
+  - date: 2025-06-18
+    ballot:
+      step: rejection
+      in_favour: {used: 10, why: 'the seats of PCP, Livre and BE, which voted for it'}
+      abstaining: {used: 1, why: the seat of PAN}
+      outcome: failed
     note: "the motion of the PCP; against it PSD, Chega, PS, IL, CDS and JPP"
     sources: [minuto-2025-06-18, sic-2025-06-18]
   - date: 2026-03-09

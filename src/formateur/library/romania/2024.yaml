@@ -37,64 +37,99 @@ events:
   - date: 2024-12-10
     talks: {parties: [psd, pnl, usr, udmr, min], do: begin}
     sources: [insider-2024-12-11]
-  - 2024-12-10: The PSD will take no part in a government with AUR, SOS or the POT.
-    basis: inferred
-    says: a firm commitment to form a pro-European government
+  - date: 2024-12-10
+    commits:
+      id: psd-never-with-aur
+      by: [psd]
+      never_with: [aur, sos, pot]
+      basis: inferred
+      says: a firm commitment to form a pro-European government
     confidence: medium
     note: our reading of the joint statement; AUR, SOS and POT are the three parties it leaves out
     sources: [insider-2024-12-11, iasi-2024-12]
-  - 2024-12-10: The PNL will take no part in a government with AUR, SOS or the POT.
-    basis: inferred
-    says: a firm commitment to form a pro-European government
+  - date: 2024-12-10
+    commits:
+      id: pnl-never-with-aur
+      by: [pnl]
+      never_with: [aur, sos, pot]
+      basis: inferred
+      says: a firm commitment to form a pro-European government
     confidence: medium
     note: our reading of the joint statement; AUR, SOS and POT are the three parties it leaves out
     sources: [insider-2024-12-11, iasi-2024-12]
-  - 2024-12-10: The USR will take no part in a government with AUR, SOS or the POT.
-    basis: inferred
-    says: a firm commitment to form a pro-European government
+  - date: 2024-12-10
+    commits:
+      id: usr-never-with-aur
+      by: [usr]
+      never_with: [aur, sos, pot]
+      basis: inferred
+      says: a firm commitment to form a pro-European government
     confidence: medium
     note: our reading of the joint statement; AUR, SOS and POT are the three parties it leaves out
     sources: [insider-2024-12-11, iasi-2024-12]
-  - 2024-12-10: The UDMR will take no part in a government with AUR, SOS or the POT.
-    basis: inferred
-    says: a firm commitment to form a pro-European government
+  - date: 2024-12-10
+    commits:
+      id: udmr-never-with-aur
+      by: [udmr]
+      never_with: [aur, sos, pot]
+      basis: inferred
+      says: a firm commitment to form a pro-European government
     confidence: medium
     note: our reading of the joint statement; AUR, SOS and POT are the three parties it leaves out
     sources: [insider-2024-12-11, iasi-2024-12]
-  - 2024-12-19: The PSD will stay in opposition until 31 December 2024.
-    says: withdraws from the talks, and will vote for a government of the right
+  - date: 2024-12-19
+    commits:
+      id: psd-opposition-free
+      by: [psd]
+      opposition: free
+      until: 2024-12-31
+      says: withdraws from the talks, and will vote for a government of the right
     note: a day after the USR's leader had given the others an ultimatum
     sources: [iasi-2024-12, digi-2024-12-19]
   - date: 2024-12-19
     talks: {parties: [psd], do: end, why: "its leader, Marcel Ciolacu, found the other parties unwilling to compromise"}
     sources: [iasi-2024-12, digi-2024-12-19, ap-psd-leaves]
-  - 2024-12-20: The president convened the new parliament.
+  - date: 2024-12-20
+    act: {step: first_sitting}
     sources: [romaniatv-2024-12-11]
-  - 2024-12-20: The PSD's stand in opposition ends.
+  - date: 2024-12-20
+    lifts: {id: psd-opposition-free}
     note: Ciolacu calls PNL, UDMR and minorities to new talks; nobody of the USR is asked
     sources: [monitorul-2024-12-20]
   - date: 2024-12-20
     talks: {parties: [psd, pnl, udmr, min], do: begin}
     sources: [monitorul-2024-12-20]
-  - 2024-12-23: The PSD, the PNL and the UDMR sign a deal to govern under Marcel Ciolacu, supported by the minorities' group, until 4 May 2025.
+  - date: 2024-12-23
+    agreement: {parties: [psd, pnl, udmr], under: ciolacu, support: [min], until: 2025-05-04}
     note: an agreement on a majority in Parliament
     sources: [devdiscourse-2024-12-23, trt-2024-12-23]
-  - 2024-12-23: The president asked Marcel Ciolacu to form a government.
-    of: psd
+  - date: 2024-12-23
+    act: {step: designation, whom: ciolacu, of: psd}
     sources: [trt-2024-12-23]
-  - 2024-12-23: The nominee asked for a vote of confidence.
+  - date: 2024-12-23
+    act: {step: request}
     sources: [volksblatt-2024-12-23]
-  - 2024-12-23: Romania's parliament confirmed the government of Marcel Ciolacu (240 in favour, 143 against, 450 present).
+  - date: 2024-12-23
+    ballot:
+      step: investiture
+      candidate: ciolacu
+      elected: ciolacu
+      in_favour: 240
+      against: 143
+      present: 450
+      outcome: passed
     note: the four partners have 244 members
     sources: [monitorulexpres-2024-12-23, volksblatt-2024-12-23]
-  - 2024-12-23: The president appointed the government of Marcel Ciolacu; cabinet of the PSD, the PNL and the UDMR, supported by the minorities' group.
-    of: psd
+  - date: 2024-12-23
+    act: {step: oath, whom: ciolacu, cabinet: [psd, pnl, udmr], support: [min], of: psd}
     sources: [monitorulexpres-2024-12-23]
   # Bolojan's government
-  - 2025-05-05: Marcel Ciolacu resigns.
+  - date: 2025-05-05
+    resigns: {who: ciolacu, offices: {prime_minister: vacant}}
     note: Ciolacu resigns and PSD leaves the coalition, after its candidate had missed the run-off for president
     sources: [reuters-2025-05-06]
-  - 2025-05-06: The office of Prime Minister goes to Cătălin Predoiu.
+  - date: 2025-05-06
+    office: {prime_minister: predoiu}
     note: acting, until there is a new government; the ministers stay
     sources: [reuters-2025-05-06]
   - date: 2025-05-06
@@ -131,12 +166,18 @@ events:
     settles: rotation-dispute
     confidence: medium
     sources: [insider-2025-06-18]
-  - 2025-06-20: The president asked Ilie Bolojan to form a government.
-    of: pnl
+  - date: 2025-06-20
+    act: {step: designation, whom: bolojan, of: pnl}
     note: decree 734
     sources: [bursa-2025-06-23]
-  - 2025-06-20: The PNL will vote for Ilie Bolojan as prime minister until 5 May 2026.
-    basis: inferred
+  - date: 2025-06-20
+    commits:
+      id: pnl-backs-bolojan
+      by: [pnl]
+      backs: {candidate: [bolojan], office: prime_minister}
+      until: 2026-05-05
+      basis: inferred
+      depth: vote
     note: its own leader
     # with hindsight: it signs the coalition agreement on the 23rd
     sources: [bursa-2025-06-23, insider-2025-06-23]
@@ -145,36 +186,64 @@ events:
     note: our reading; Bolojan is asked to form the government
     confidence: low
     sources: [bursa-2025-06-23]
-  - 2025-06-21: The PSD will vote for Ilie Bolojan as prime minister.
-    says: enters the government, by 3,339 votes to 1,247 in the party
+  - date: 2025-06-21
+    commits:
+      id: psd-backs-bolojan
+      by: [psd]
+      backs: {candidate: [bolojan], office: prime_minister}
+      says: enters the government, by 3,339 votes to 1,247 in the party
+      depth: vote
     # with hindsight: the agreement of the 23rd gives it a prime minister of its own from April 2027
     sources: [gandul-2025-06-21, insider-2025-06-23]
-  - 2025-06-23: The PSD, the PNL, the USR and the UDMR sign a deal to govern under Ilie Bolojan, supported by the minorities' group, until 5 May 2026.
+  - date: 2025-06-23
+    agreement: {parties: [psd, pnl, usr, udmr], under: bolojan, support: [min], until: 2026-05-05}
     sources: [insider-2025-06-23]
-  - 2025-06-23: The nominee asked for a vote of confidence.
+  - date: 2025-06-23
+    act: {step: request}
     sources: [mediafax-2025-06-23]
-  - 2025-06-23: Romania's parliament confirmed the government of Ilie Bolojan (301 in favour, 9 against, 314 present).
+  - date: 2025-06-23
+    ballot:
+      step: investiture
+      candidate: bolojan
+      elected: bolojan
+      in_favour: 301
+      against: 9
+      present: 314
+      outcome: passed
     note: the members of AUR leave the hall before the vote
     sources: [spotmedia-2025-06-23, bursa-2025-06-23, dcnews-2025-06-23]
-  - 2025-06-23: The president appointed the government of Ilie Bolojan; cabinet of the PSD, the PNL, the USR and the UDMR, supported by the minorities' group.
-    of: pnl
+  - date: 2025-06-23
+    act: {step: oath, whom: bolojan, cabinet: [psd, pnl, usr, udmr], support: [min], of: pnl}
     sources: [spotmedia-2025-06-23]
   - date: 2025-09-07
     incident: the government survived four motions of censure over its austerity laws in one day
     note: on the second of them 121 for and one against; AUR, SOS and POT have 133 members, and those of the coalition do not vote
     news: true
     sources: [gandul-2025-09-07a, gandul-2025-09-07b]
-  - 2025-12-05: AUR will not vote for Ilie Bolojan as prime minister until 5 May 2026.
-    basis: reported
-    says: supports the motion of censure
+  - date: 2025-12-05
+    commits:
+      id: aur-refuses-bolojan
+      by: [aur]
+      refuses: {candidate: [bolojan], office: prime_minister}
+      until: 2026-05-05
+      basis: reported
+      says: supports the motion of censure
+      depth: vote
     sources: [hotnews-2025-12-05]
-  - 2025-12-14: The motion of censure is called for 15 December 2025.
+  - date: 2025-12-14
+    calls: {step: motions.censure, sitting: 2025-12-15}
     note: the first report of the day
     sources: [radioiasi-2025-12-14]
-  - 2025-12-14: The PSD will not vote against Ilie Bolojan until 15 December 2025.
-    says: its members will not vote for the motion
+  - date: 2025-12-14
+    commits:
+      id: psd-tolerates-bolojan
+      by: [psd]
+      tolerates: {candidate: [bolojan]}
+      until: 2025-12-15
+      says: its members will not vote for the motion
     sources: [radioiasi-2025-12-14]
-  - 2025-12-15: Romania's parliament failed to bring down the government (139 in favour, 2 against, 420 present).
+  - date: 2025-12-15
+    ballot: {step: motions.censure, in_favour: 139, against: 2, present: 420, outcome: failed}
     note: "the members of the coalition sit in the hall and do not vote"
     sources: [jurnalul-2025-12-15, observator-2025-12-15]
 sources:

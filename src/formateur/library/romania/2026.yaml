@@ -29,36 +29,54 @@ people:
   muresan: {name: Siegfried Mureșan, pronoun: he, aliases: [Siegfried Muresan], party: pnl}
   niculescu: {}
 events:
-  - 2026-04-19: The PSD will take no part in a government with AUR.
-    says: the PSD will make no alliance with AUR
+  - date: 2026-04-19
+    commits: {id: psd-never-with-aur, by: [psd], never_with: [aur], says: the PSD will make no alliance with AUR}
     confidence: medium
     note: the report has no day and is of the spring
     # with hindsight: said again on 5 June, after the two had voted together
     sources: [mediafax-psd-aur]
-  - 2026-04-19: The PNL will take no part in a government with AUR, SOS or the POT.
-    basis: inferred
-    says: a firm commitment to form a pro-European government
+  - date: 2026-04-19
+    commits:
+      id: pnl-never-with-aur
+      by: [pnl]
+      never_with: [aur, sos, pot]
+      basis: inferred
+      says: a firm commitment to form a pro-European government
     confidence: medium
     note: "our reading of the joint statement of December 2024 for a pro-European government; the report does not name the parties that it shuts out"
     unchecked: true
     sources: [insider-2024-12-11]
-  - 2026-04-19: The USR will take no part in a government with AUR, SOS or the POT.
-    basis: inferred
-    says: a firm commitment to form a pro-European government
+  - date: 2026-04-19
+    commits:
+      id: usr-never-with-aur
+      by: [usr]
+      never_with: [aur, sos, pot]
+      basis: inferred
+      says: a firm commitment to form a pro-European government
     confidence: medium
     note: "Fritz said in October 2025 that one cannot govern with AUR; SOS and the POT are our reading of the joint statement of December 2024, and no report names them"
     unchecked: true
     sources: [insider-2024-12-11, antena3-2025-10-29]
-  - 2026-04-19: The UDMR will take no part in a government with AUR, SOS or the POT.
-    basis: inferred
-    says: a firm commitment to form a pro-European government
+  - date: 2026-04-19
+    commits:
+      id: udmr-never-with-aur
+      by: [udmr]
+      never_with: [aur, sos, pot]
+      basis: inferred
+      says: a firm commitment to form a pro-European government
     confidence: medium
     note: "our reading of the joint statement of December 2024 for a pro-European government; the report does not name the parties that it shuts out"
     unchecked: true
     sources: [insider-2024-12-11]
-  - 2026-04-20: The PSD will not vote for Ilie Bolojan as prime minister until 5 May 2026.
-    firmness: red line
-    says: withdraws its support, by 97.7 per cent in a vote of the party
+  - date: 2026-04-20
+    commits:
+      id: psd-refuses-bolojan
+      by: [psd]
+      refuses: {candidate: [bolojan], office: prime_minister}
+      until: 2026-05-05
+      firmness: red line
+      says: withdraws its support, by 97.7 per cent in a vote of the party
+      depth: vote
     sources: [recorder-2026-04-20]
   - date: 2026-04-20
     id: bolojan-dispute
@@ -68,28 +86,41 @@ events:
       about: Ilie Bolojan as prime minister
       says: the PSD has turned against Ilie Bolojan as prime minister, and his party, the PNL, stands by him
     sources: [recorder-2026-04-20, cotidianul-2026-02-26]
-  - 2026-04-23: The PSD leaves the cabinet.
+  - date: 2026-04-23
+    cabinet: {parties: [psd], do: leave}
     note: its ministers resign
     sources: [balkaninsight-2026-04-23]
-  - 2026-05-04: AUR will not vote for Ilie Bolojan as prime minister until 5 May 2026.
-    firmness: red line
-    basis: inferred
+  - date: 2026-05-04
+    commits:
+      id: aur-refuses-bolojan
+      by: [aur]
+      refuses: {candidate: [bolojan], office: prime_minister}
+      until: 2026-05-05
+      firmness: red line
+      basis: inferred
+      depth: vote
     note: the motion is its own too
     sources: [hotnews-2026-05-04]
-  - 2026-05-04: The motion of censure is called for 5 May 2026.
+  - date: 2026-05-04
+    calls: {step: motions.censure, sitting: 2026-05-05}
     confidence: medium
     note: the motion is of PSD and AUR; the day on which the sitting was called was not found
     sources: [hotnews-2026-05-04]
-  - 2026-05-05: Romania's parliament brought down the government (281 in favour).
+  - date: 2026-05-05
+    ballot: {step: motions.censure, in_favour: 281, outcome: passed}
     note: "PSD with AUR, SOS and POT; the votes against are not in the reports read"
     sources: [aljazeera-2026-05-05, digi-2026-05-05]
   - date: 2026-05-05
     statement: President Nicușor Dan ruled out an early election and said that pro-Western parties would form the next government
     news: true
     sources: [offstream-2026-05-05]
-  - 2026-05-20: The USR will take no part in a government with the PSD.
-    firmness: red line
-    says: no chance any more of a coalition with the PSD
+  - date: 2026-05-20
+    commits:
+      id: usr-never-with-psd
+      by: [usr]
+      never_with: [psd]
+      firmness: red line
+      says: no chance any more of a coalition with the PSD
     sources: [digi-fritz-2026-05]
   - date: 2026-05-20
     id: coalition-dispute
@@ -102,93 +133,172 @@ events:
     note: the day is that of the USR's words; that the PNL had said so by then is from general knowledge
     unchecked: true
     sources: [digi-fritz-2026-05, tvrinfo-2026-06-21, aljazeera-2026-05-05, digi-2026-05-05]
-  - 2026-06-04: The president asked Eugen Tomac to form a government.
+  - date: 2026-06-04
+    act: {step: designation, whom: tomac}
     note: leader of a party without seats, for a cabinet of experts
     # with hindsight: leader of a party without seats, for a cabinet of experts; announced on the 4th, decree 316 is of the 5th
     sources: [recorder-2026-06-04, decree-316]
-  - 2026-06-04: The PNL will not vote for Eugen Tomac as prime minister.
-    says: will not vote for the cabinet of experts
+  - date: 2026-06-04
+    commits:
+      id: pnl-refuses-tomac
+      by: [pnl]
+      refuses: {candidate: [tomac], office: prime_minister}
+      says: will not vote for the cabinet of experts
+      depth: vote
     # with hindsight: decided without a dissenting voice on 11 June
     sources: [recorder-2026-06-04, hotnews-2026-06-11]
-  - 2026-06-05: AUR will not vote for Eugen Tomac as prime minister.
-    says: asks for an early election
+  - date: 2026-06-05
+    commits:
+      id: aur-refuses-tomac
+      by: [aur]
+      refuses: {candidate: [tomac], office: prime_minister}
+      says: asks for an early election
+      depth: vote
     sources: [recorder-2026-06-04]
     confidence: medium
-  - 2026-06-10: The nominee asked for a vote of confidence.
+  - date: 2026-06-10
+    act: {step: request}
     sources: [hotnews-tomac]
-  - 2026-06-11: The PSD will not vote for Eugen Tomac as prime minister, unless PNL and USR vote for him too.
-    says: will not vote for him if PNL and USR do not
+  - date: 2026-06-11
+    commits:
+      id: psd-refuses-tomac
+      by: [psd]
+      refuses: {candidate: [tomac], office: prime_minister}
+      unless: PNL and USR vote for him too
+      says: will not vote for him if PNL and USR do not
+      depth: vote
     sources: [mediafax-2026-06-11]
-  - 2026-06-12: The USR will not vote for Eugen Tomac as prime minister.
-    says: will not support the vote
+  - date: 2026-06-12
+    commits:
+      id: usr-refuses-tomac
+      by: [usr]
+      refuses: {candidate: [tomac], office: prime_minister}
+      says: will not support the vote
+      depth: vote
     sources: [digi-2026-06-12]
-  - 2026-06-14: The mandate is returned.
+  - date: 2026-06-14
+    act:
+      step: designation
+      outcome: returned
+      result: failed
+      why: the PNL and the USR refused to vote for his cabinet of experts
     note: Tomac gives up before the vote; his designation is revoked by decree 327
-    result: failed
-    why: the PNL and the USR refused to vote for his cabinet of experts
     sources: [digi-2026-06-14, decree-327, hotnews-2026-06-11, digi-2026-06-12]
-  - 2026-06-14: The president asked Adrian Veștea to form a government.
-    of: pnl
+  - date: 2026-06-14
+    act: {step: designation, whom: vestea, of: pnl}
     note: "without asking the leaders of his party; Bolojan calls it a hostile act, meant to split the PNL"
     sources: [decree-328]
-  - 2026-06-15: The PNL will not vote for Adrian Veștea as prime minister (16 of its members excepted).
-    firmness: red line
-    basis: reported
-    says: its members are bound not to vote for Veștea's government
+  - date: 2026-06-15
+    commits:
+      id: pnl-refuses-vestea
+      by: [pnl]
+      refuses: {candidate: [vestea], office: prime_minister}
+      except: 16
+      firmness: red line
+      basis: reported
+      says: its members are bound not to vote for Veștea's government
+      depth: vote
     note: the 16 are those who contest the decision
     # with hindsight: 16 members go to court, which suspends the decision on the 18th
     sources: [digi-2026-06-18, hotnews-2026-06-19]
-  - 2026-06-17: The USR will not vote for Adrian Veștea as prime minister.
-    says: a cheap copy of a government
+  - date: 2026-06-17
+    commits:
+      id: usr-refuses-vestea
+      by: [usr]
+      refuses: {candidate: [vestea], office: prime_minister}
+      says: a cheap copy of a government
+      depth: vote
     sources: [agerpres-2026-06-17]
-  - 2026-06-17: The UDMR will not vote for Adrian Veștea as prime minister.
-    depth: support
-    says: we have decided to leave the hall when the vote is taken
+  - date: 2026-06-17
+    commits:
+      id: udmr-refuses-vestea
+      by: [udmr]
+      refuses: {candidate: [vestea], office: prime_minister}
+      depth: support
+      says: we have decided to leave the hall when the vote is taken
     sources: [capital-2026-06-17]
-  - 2026-06-17: AUR will not vote for Adrian Veștea as prime minister.
-    depth: support
-    firmness: red line
-    says: not in this life
+  - date: 2026-06-17
+    commits:
+      id: aur-refuses-vestea
+      by: [aur]
+      refuses: {candidate: [vestea], office: prime_minister}
+      depth: support
+      firmness: red line
+      says: not in this life
     sources: [hotnews-2026-06-17]
-  - 2026-06-18: The nominee asked for a vote of confidence.
+  - date: 2026-06-18
+    act: {step: request}
     confidence: medium
     note: the programme was handed in that day
     sources: [adevarul-2026-06-17, digi-2026-06-22]
-  - 2026-06-21: The PSD will vote for Adrian Veștea as prime minister until 22 June 2026.
-    says: will vote for the government and enter it
+  - date: 2026-06-21
+    commits:
+      id: psd-backs-vestea
+      by: [psd]
+      backs: {candidate: [vestea], office: prime_minister}
+      until: 2026-06-22
+      says: will vote for the government and enter it
+      depth: vote
     sources: [g4media-2026-06-21]
-  - 2026-06-21: The vote on the government is called for 22 June 2026, with Adrian Veștea as the candidate.
+  - date: 2026-06-21
+    calls: {step: investiture, sitting: 2026-06-22, candidate: vestea}
     confidence: medium
     note: the day of the call was not found; it was known by then
     sources: [g4media-2026-06-21, tvrinfo-2026-06-21]
-  - 2026-06-21: The PNL will sit in no cabinet with the PSD.
-    firmness: red line
-    says: 'a party congress confirms: no coalition with the PSD; whoever votes for one is out'
+  - date: 2026-06-21
+    commits:
+      id: pnl-never-with-psd
+      by: [pnl]
+      never_with: [psd]
+      cabinet_only: true
+      firmness: red line
+      says: 'a party congress confirms: no coalition with the PSD; whoever votes for one is out'
     sources: [tvrinfo-2026-06-21]
-  - 2026-06-22: Romania's parliament failed to confirm the government of Adrian Veștea (189 in favour, 23 against, 358 present).
+  - date: 2026-06-22
+    ballot: {step: investiture, candidate: vestea, in_favour: 189, against: 23, present: 358, outcome: failed}
     note: AUR and UDMR leave the hall
     sources: [tvrinfo-2026-06-22, ap-2026-06-22]
-  - 2026-06-24: Sorin Grindeanu is put forward by the PSD for the vote on the government.
+  - date: 2026-06-24
+    nominates: {candidate: grindeanu, by: [psd], step: investiture}
     sources: [bursa-2026-06-24]
   - date: 2026-06-25
     statement: talks among the PSD, the PNL, the USR and the UDMR on a minority government failed
     note: PNL and UDMR offer to let Grindeanu govern for six months, the USR refuses
     news: true
     sources: [ziare-2026-06-25, dcnews-2026-06-25]
-  - 2026-06-26: Siegfried Mureșan is put forward by the PNL, the USR and the UDMR for the vote on the government.
+  - date: 2026-06-26
+    nominates: {candidate: muresan, by: [pnl, usr, udmr], step: investiture}
     sources: [gandul-2026-06-27]
-  - 2026-06-26: The PNL will vote for Siegfried Mureșan as prime minister until 30 September 2026.
-    basis: inferred
+  - date: 2026-06-26
+    commits:
+      id: pnl-backs-muresan
+      by: [pnl]
+      backs: {candidate: [muresan], office: prime_minister}
+      until: 2026-09-30
+      basis: inferred
+      depth: vote
     note: our reading of their joint proposal
     confidence: medium
     sources: [gandul-2026-06-27]
-  - 2026-06-26: The USR will vote for Siegfried Mureșan as prime minister until 30 September 2026.
-    basis: inferred
+  - date: 2026-06-26
+    commits:
+      id: usr-backs-muresan
+      by: [usr]
+      backs: {candidate: [muresan], office: prime_minister}
+      until: 2026-09-30
+      basis: inferred
+      depth: vote
     note: our reading of their joint proposal
     confidence: medium
     sources: [gandul-2026-06-27]
-  - 2026-06-26: The UDMR will vote for Siegfried Mureșan as prime minister until 30 September 2026.
-    basis: inferred
+  - date: 2026-06-26
+    commits:
+      id: udmr-backs-muresan
+      by: [udmr]
+      backs: {candidate: [muresan], office: prime_minister}
+      until: 2026-09-30
+      basis: inferred
+      depth: vote
     note: our reading of their joint proposal
     confidence: medium
     sources: [gandul-2026-06-27]
@@ -201,36 +311,45 @@ events:
       says: the PSD and its former partners, the PNL, the USR and the UDMR, each want to lead the government, and neither has a majority
       replaces: coalition-dispute
     sources: [bursa-2026-06-24, ziare-2026-06-25, dcnews-2026-06-25, gandul-2026-06-27, mediafax-2026-09-30, agerpres-2026-09-30]
-  - 2026-06-28: The PSD will not vote for Siegfried Mureșan as prime minister.
-    depth: support
-    firmness: red line
-    says: under no circumstances
+  - date: 2026-06-28
+    commits:
+      id: psd-refuses-muresan
+      by: [psd]
+      refuses: {candidate: [muresan], office: prime_minister}
+      depth: support
+      firmness: red line
+      says: under no circumstances
     confidence: medium
     note: the report read gives the words and the day, not who said them
     sources: [digi-2026-06-27]
   - date: 2026-06-29
     statement: "Kelemen of the UDMR: no government before the end of July, unless somebody has a magic wand"
     sources: [g4media-2026-06-29]
-  - 2026-09-21: The president asked Siegfried Mureșan to form a government.
-    of: pnl
+  - date: 2026-09-21
+    act: {step: designation, whom: muresan, of: pnl}
     note: decree 770
     sources: [decree-770]
-  - 2026-09-29: The nominee asked for a vote of confidence.
+  - date: 2026-09-29
+    act: {step: request}
     confidence: low
     note: handed in before the sitting of the 30th; the day was not found
     sources: [agerpres-2026-09-30]
-  - 2026-09-29: The vote on the government is called for 30 September 2026, with Siegfried Mureșan as the candidate.
+  - date: 2026-09-29
+    calls: {step: investiture, sitting: 2026-09-30, candidate: muresan}
     known_why: the ministers were heard before the vote, and Kelemen of the UDMR counted the votes for it the day before
     confidence: low
     note: the day on which the sitting was called was not found
     sources: [agerpres-2026-09-30]
-  - 2026-09-30: Romania's parliament failed to confirm the government of Siegfried Mureșan (182 in favour, 15 against).
+  - date: 2026-09-30
+    ballot: {step: investiture, candidate: muresan, in_favour: 182, against: 15, outcome: failed}
     note: AUR is not in the hall; the members of the PSD are, and do not vote
     sources: [mediafax-2026-09-30, agerpres-2026-09-30]
-  - 2026-10-05: The president went on looking for a government.
+  - date: 2026-10-05
+    act: {step: dissolution_open, choice: goes on looking for a government}
     note: "two governments have been rejected; after new talks with the parties Dan names a fourth candidate"
     sources: [recorder-2026-10-06]
-  - 2026-10-05: The president asked Luca Niculescu to form a government.
+  - date: 2026-10-05
+    act: {step: designation, whom: niculescu}
     note: a diplomat of no party, who leads the talks on joining the OECD
     sources: [recorder-2026-10-06]
   - date: 2026-10-05
@@ -238,28 +357,46 @@ events:
     note: our reading; the President names a candidate of no party
     confidence: low
     sources: [recorder-2026-10-06]
-  - 2026-10-15: The PSD will vote for Luca Niculescu as prime minister.
-    says: enters the government with eleven ministries
+  - date: 2026-10-15
+    commits:
+      id: psd-backs-niculescu
+      by: [psd]
+      backs: {candidate: [niculescu], office: prime_minister}
+      says: enters the government with eleven ministries
+      depth: vote
     note: "its conditions: the budget by 1 December and no new taxes in 2027"
     confidence: medium
     sources: [g4media-2026-10-15]
-  - 2026-10-15: The nominee asked for a vote of confidence.
+  - date: 2026-10-15
+    act: {step: request}
     confidence: medium
     note: the programme became public on the 15th or 16th
     sources: [g4media-2026-10-15]
-  - 2026-10-17: The PNL will vote for Luca Niculescu as prime minister.
-    says: votes for the government and goes into opposition
+  - date: 2026-10-17
+    commits:
+      id: pnl-backs-niculescu
+      by: [pnl]
+      backs: {candidate: [niculescu], office: prime_minister}
+      says: votes for the government and goes into opposition
+      depth: vote
     sources: [puterea-2026-10-17, agerpres-2026-10-17]
-  - 2026-10-17: The PNL will stay in opposition.
-    says: votes for the government and goes into opposition
+  - date: 2026-10-17
+    commits:
+      id: pnl-opposition-free
+      by: [pnl]
+      opposition: free
+      says: votes for the government and goes into opposition
     sources: [puterea-2026-10-17, agerpres-2026-10-17]
-  - 2026-10-17: The vote on the government is called for 20 October 2026, with Luca Niculescu as the candidate.
+  - date: 2026-10-17
+    calls: {step: investiture, sitting: 2026-10-20, candidate: niculescu}
     confidence: medium
     note: known by that day
     sources: [puterea-2026-10-17]
-  - 2026-10-20: Romania's parliament confirmed the government of Luca Niculescu (280 in favour, 58 against).
+  - date: 2026-10-20
+    ballot: {step: investiture, candidate: niculescu, elected: niculescu, in_favour: 280, against: 58, outcome: passed}
     sources: [balkaninsight-2026-10-20]
-  - 2026-10-20: The president appointed the government of Luca Niculescu; cabinet of the PSD, supported by the UDMR.
+  - date: 2026-10-20
+    act: {step: oath, whom: niculescu, cabinet: [psd], support: [udmr]}
     note: a minority government of the PSD (eleven ministers) and people of no party (seven); PNL and UDMR have voted for it without joining it, and the PNL calls itself opposition
     unchecked: true
     sources: [balkaninsight-2026-10-20, euronews-2026-10-21]

@@ -49,11 +49,13 @@ events:
     unchecked: true
     confidence: low
     sources: [mz-2026-01-18]
-  - 2026-10-06: The AfD nominates Tobias Rausch as speaker.
+  - date: 2026-10-06
+    nominates: {by: [afd], candidate: rausch, step: speaker}
     note: the largest group has the right to propose one
     confidence: medium
     sources: [zdf-2026-10]
-  - 2026-10-06: Parliament elects Tobias Rausch speaker (48 in favour, 19 against).
+  - date: 2026-10-06
+    ballot: {step: speaker, candidate: rausch, elected: rausch, in_favour: 48, against: 19, outcome: passed}
     note: 82 papers; the AfD and the BSW have 44 seats, so at least four votes came from other groups
     confidence: medium
     sources: [t-online-2026-10-06, zdf-2026-10]
@@ -61,7 +63,8 @@ events:
     incident: the AfD's Hans-Thomas Tillschneider was elected a deputy speaker with 44 votes
     confidence: medium
     sources: [zdf-2026-10, tagesspiegel-2026-10]
-  - 2026-10-19: The AfD nominates Ulrich Siegmund as premier.
+  - date: 2026-10-19
+    nominates: {by: [afd], candidate: siegmund, step: election}
     observed: true
     note: he means to stand in December; no formal nomination is on record
     unchecked: true

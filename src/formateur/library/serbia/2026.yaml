@@ -32,8 +32,13 @@ events:
     note: he had resigned as President on 27 September to stand for prime minister; Speaker Brnabić acts in his place
     news: true
     sources: [euronews-2026-10-25, aljazeera-2026-10-26]
-  - 2026-10-25: The Student List will vote for any candidate of the Student List as prime minister.
-    basis: inferred
+  - date: 2026-10-25
+    commits:
+      id: students-backs-students
+      by: [students]
+      backs: {of: [students], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: "it stood to govern; its members mean to choose the prime minister together"
     sources: [aljazeera-2026-10-26, bbc-danas-2026-10-29]
   - date: 2026-10-26
@@ -48,36 +53,58 @@ events:
   - date: 2026-11-01
     incident: the vote is repeated at 53 polling stations
     sources: [n1-2026-10-30, novosti-2026-10-29]
-  - 2026-11-05: The Republic Electoral Commission published the final results.
+  - date: 2026-11-05
+    act: {step: results}
     note: "140 seats for the Student List, 103 for the list of Vučić, seven for five lists of the minorities"
     sources: [rik-2026-11-05]
   - date: 2026-11-13
     incident: the lists consult on the first sitting; Čupić and Mario Reljanović speak for the Student List
     sources: [novosti-consultations]
-  - 2026-11-17: The outgoing speaker opened the first sitting.
+  - date: 2026-11-17
+    act: {step: first_sitting}
     note: "the mandates of all 250 are confirmed; from this day the Assembly has 90 days to elect a government"
     sources: [assembly-2026-11-17, n1-2026-11-18]
-  - 2026-11-17: Aleksandar Čupić is put forward by the Student List for the election of a speaker.
+  - date: 2026-11-17
+    nominates: {candidate: cupic, by: [students], step: speaker}
     note: all 140 of its members sign
     sources: [r021-2026-11-17, n1-2026-11-18]
-  - 2026-11-17: Stojan Radenović is put forward by SNS for the election of a speaker.
+  - date: 2026-11-17
+    nominates: {candidate: radenovic, by: [sns], step: speaker}
     note: the oldest member, who has the chair
     sources: [r021-2026-11-17, assembly-2026-11-17]
-  - 2026-11-17: The Student List will vote for Aleksandar Čupić as speaker.
+  - date: 2026-11-17
+    commits: {id: students-backs-cupic, by: [students], backs: {candidate: [cupic], office: speaker}, depth: vote}
     sources: [r021-2026-11-17]
-  - 2026-11-17: SNS will vote for Stojan Radenović as speaker.
-    basis: inferred
+  - date: 2026-11-17
+    commits:
+      id: sns-backs-radenovic
+      by: [sns]
+      backs: {candidate: [radenovic], office: speaker}
+      basis: inferred
+      depth: vote
     sources: [r021-2026-11-17]
-  - 2026-11-18: SVM will vote for Aleksandar Čupić as speaker.
-    basis: reported
+  - date: 2026-11-18
+    commits:
+      id: svm-backs-cupic
+      by: [svm]
+      backs: {candidate: [cupic], office: speaker}
+      basis: reported
+      depth: vote
     sources: [danas-2026-11-18]
-  - 2026-11-18: SPP will vote for Aleksandar Čupić as speaker.
-    basis: reported
+  - date: 2026-11-18
+    commits:
+      id: spp-backs-cupic
+      by: [spp]
+      backs: {candidate: [cupic], office: speaker}
+      basis: reported
+      depth: vote
     sources: [danas-2026-11-18]
-  - 2026-11-18: The election of a speaker is called for 19 November 2026.
+  - date: 2026-11-18
+    calls: {step: speaker, sitting: 2026-11-19}
     note: the debate goes on the next day
     sources: [danas-2026-11-18]
-  - 2026-11-19: Serbia's parliament elected Aleksandar Čupić speaker (Aleksandar Čupić 140, Stojan Radenović 97).
+  - date: 2026-11-19
+    ballot: {step: speaker, elected: cupic, votes: {cupic: 140, radenovic: 97}, outcome: passed}
     note: "by name; 237 of 250 vote for one of the two. As Speaker he also acts as President"
     sources: [assembly-2026-11-19, b92-2026-11-20]
   - date: 2026-11-20

@@ -41,13 +41,19 @@ people:
   dzurinda: {}
 holders: {president: kovac, speaker: gasparovic}
 events:
-  - 1998-01-08: The office of President of the Republic comes to the end of its term.
+  - date: 1998-01-08
+    office: {president: expires}
     note: the term ends on 2 March; the Speaker calls the election for 23 January
     sources: [rferl-1998-01-09]
-  - 1998-01-08: HZDS will not vote for anybody as president.
-    firmness: red line
-    basis: reported
-    says: no one will be elected in the first round; both are unacceptable
+  - date: 1998-01-08
+    commits:
+      id: hzds-refuses-president
+      by: [hzds]
+      refuses: {office: president}
+      firmness: red line
+      basis: reported
+      says: no one will be elected in the first round; both are unacceptable
+      depth: vote
     note: words of the prime minister; unacceptable are Hraško and Markuš
     sources: [rferl-1998-01-09, rfe-ukraine-1998-01-13]
   - date: 1998-01-08
@@ -59,194 +65,288 @@ events:
       says: Vladimír Mečiar's coalition and the opposition cannot agree on a president, and neither has the three-fifths majority to elect one alone
       office: president
     sources: [rferl-1998-01-09, spectator-1998-05]
-  - 1998-01-12: Štefan Markuš is put forward by the SDK for the election of a president.
+  - date: 1998-01-12
+    nominates: {candidate: markus, by: [sdk], step: president}
     sources: [rfe-ukraine-1998-01-13]
-  - 1998-01-12: Juraj Hraško is put forward by SDĽ for the election of a president.
+  - date: 1998-01-12
+    nominates: {candidate: hrasko, by: [sdl], step: president}
     sources: [rfe-ukraine-1998-01-13]
-  - 1998-01-12: Augustín Kurek is put forward by deputies of no group for the election of a president.
+  - date: 1998-01-12
+    nominates: {candidate: kurek, by: [independents], step: president}
     note: put up by one deputy who had left a junior partner of the coalition
     sources: [rfe-ukraine-1998-01-13]
-  - 1998-01-19: The election of a president is called for 29 January 1998.
+  - date: 1998-01-19
+    calls: {step: president, sitting: 1998-01-29}
     sources: [gugsp-1998-04]
-  - 1998-01-29: Slovakia's parliament failed to elect a president (Štefan Markuš 34, Juraj Hraško 22, Augustín Kurek 14).
-    ballot: first
-    votes: {markus: {used: 34, why: the report of the day closes with the 139 present, others: [{value: 33, sources: [wikipedia-1998]}]}, hrasko: 22, kurek: 14}
-    scattered: 0
+  - date: 1998-01-29
+    ballot:
+      step: president
+      votes: {markus: {used: 34, why: the report of the day closes with the 139 present, others: [{value: 33, sources: [wikipedia-1998]}]}, hrasko: 22, kurek: 14}
+      outcome: failed
+      ballot: first
+      scattered: 0
     note: 139 vote; 69 of them are against all three. HZDS puts up nobody
     sources: [taz-1998-01-30, nrsr-1998-01-29]
-  - 1998-01-29: The election of a president is called for 6 February 1998.
+  - date: 1998-01-29
+    calls: {step: president, sitting: 1998-02-06}
     note: between Markuš and Hraško
     sources: [tasr-chronology]
-  - 1998-02-06: Slovakia's parliament failed to elect a president (Štefan Markuš 37, Juraj Hraško 27).
-    ballot: second
-    scattered: 0
+  - date: 1998-02-06
+    ballot: {step: president, votes: {markus: 37, hrasko: 27}, outcome: failed, ballot: second, scattered: 0}
     confidence: medium
     sources: [tasr-chronology, wikipedia-1998]
-  - 1998-02-06: HZDS's refusal of anybody as president ends.
+  - date: 1998-02-06
+    lifts: {id: hzds-refuses-president}
     sources: [tasr-chronology]
-  - 1998-02-06: The speaker called a new presidential vote.
+  - date: 1998-02-06
+    act: {step: new_election}
     note: the Speaker sets 5 March; candidates may be named anew
     sources: [respekt-1998-03-02]
   - date: 1998-02-24
     statement: President and prime minister agree how the government is to take over his powers on 2 March at 16:00
     sources: [tasr-chronology]
-  - 1998-03-02: Ladislav Ballek is put forward by SDĽ for the election of a president.
+  - date: 1998-03-02
+    nominates: {candidate: ballek, by: [sdl], step: president}
     sources: [respekt-1998-03-02]
-  - 1998-03-02: Milan Fogaš is put forward by deputies of no group for the election of a president.
+  - date: 1998-03-02
+    nominates: {candidate: fogas, by: [independents], step: president}
     note: a railwayman, put up by Miroslav Kočnár alone
     sources: [respekt-1998-03-02]
   - date: 1998-03-02
     statement: "HZDS does not put up Mečiar; its group leader had spoken of 92 votes for him, others of too little support from the leaders of the other parties"
     sources: [respekt-1998-03-02]
-  - 1998-03-02: HZDS will not vote for Ladislav Ballek or Milan Fogaš as president.
-    basis: inferred
+  - date: 1998-03-02
+    commits:
+      id: hzds-refuses-ballek
+      by: [hzds]
+      refuses: {candidate: [ballek, fogas], office: president}
+      basis: inferred
+      depth: vote
     note: it said nothing of Ballek; that the hope of 90 votes is vain and the vote a gesture is the judgement of the week's press
     sources: [respekt-1998-03-02]
-  - 1998-03-02: SDĽ will vote for Ladislav Ballek as president.
-    basis: inferred
+  - date: 1998-03-02
+    commits:
+      id: sdl-backs-ballek
+      by: [sdl]
+      backs: {candidate: [ballek], office: president}
+      basis: inferred
+      depth: vote
     note: its own candidate
     sources: [respekt-1998-03-02]
-  - 1998-03-02: The SDK will vote for Ladislav Ballek as president (preference).
-    basis: reported
-    says: many of its deputies have promised him their support
+  - date: 1998-03-02
+    commits:
+      id: sdk-backs-ballek
+      by: [sdk]
+      backs: {candidate: [ballek], office: president}
+      firmness: preference
+      basis: reported
+      says: many of its deputies have promised him their support
+      depth: vote
     sources: [respekt-1998-03-02]
-  - 1998-03-02: The SMK will vote for Ladislav Ballek as president (preference).
-    basis: reported
-    says: many of its deputies have promised him their support
+  - date: 1998-03-02
+    commits:
+      id: smk-backs-ballek
+      by: [smk]
+      backs: {candidate: [ballek], office: president}
+      firmness: preference
+      basis: reported
+      says: many of its deputies have promised him their support
+      depth: vote
     sources: [respekt-1998-03-02]
-  - 1998-03-02: The election of a president is called for 5 March 1998.
+  - date: 1998-03-02
+    calls: {step: president, sitting: 1998-03-05}
     sources: [respekt-1998-03-02]
-  - 1998-03-02: The office of President of the Republic falls vacant.
+  - date: 1998-03-02
+    office: {president: vacant}
     note: Kováč hands his powers to the government; those to name a government, to sign laws and to dissolve the house go to nobody
     sources: [tasr-chronology, gugsp-1998-10, spectator-1998-03-05]
   - date: 1998-03-03
     incident: Vladimír Mečiar used presidential powers that had passed to him to cancel a referendum and grant amnesties
     news: true
     sources: [sita-2020-03-03]
-  - 1998-03-05: Slovakia's parliament failed to elect a president (Ladislav Ballek 49, Milan Fogaš 5).
-    ballot: first
-    scattered: 0
+  - date: 1998-03-05
+    ballot: {step: president, votes: {ballek: 49, fogas: 5}, outcome: failed, ballot: first, scattered: 0}
     note: 96 deputies had registered at the opening
     sources: [spectator-1998-03-05, nrsr-1998-03-05]
   # The second ballot is due within fourteen days; the day is that of the vote
-  - 1998-03-05: The election of a president is called for 19 March 1998.
+  - date: 1998-03-05
+    calls: {step: president, sitting: 1998-03-19}
     confidence: medium
     note: the second ballot is due within fourteen days
     sources: [spectator-1998-03-05, wikipedia-1998]
   - date: 1998-03-16
     statement: "Mečiar: a President within 24 hours if the opposition lets 76 votes suffice in the second ballot; that change would need 90 votes itself"
     sources: [gugsp-1998-12]
-  - 1998-03-19: Milan Fogaš no longer stands.
+  - date: 1998-03-19
+    withdraws: {candidate: fogas, step: president}
     confidence: medium
     sources: [wikipedia-1998]
-  - 1998-03-19: Slovakia's parliament failed to elect a president (Ladislav Ballek 50).
-    ballot: second
-    scattered: 0
+  - date: 1998-03-19
+    ballot: {step: president, votes: {ballek: 50}, outcome: failed, ballot: second, scattered: 0}
     confidence: medium
     sources: [wikipedia-1998]
-  - 1998-03-19: The speaker called a new presidential vote.
+  - date: 1998-03-19
+    act: {step: new_election}
     sources: [gugsp-1998-13]
-  - 1998-03-19: The SDK's support for Ladislav Ballek as president ends.
+  - date: 1998-03-19
+    lifts: {id: sdk-backs-ballek}
     sources: [gugsp-1998-13]
-  - 1998-03-19: The SMK's support for Ladislav Ballek as president ends.
+  - date: 1998-03-19
+    lifts: {id: smk-backs-ballek}
     sources: [gugsp-1998-13]
-  - 1998-03-19: SDĽ's support for Ladislav Ballek as president ends.
+  - date: 1998-03-19
+    lifts: {id: sdl-backs-ballek}
     sources: [gugsp-1998-13]
-  - 1998-03-19: HZDS's refusal of Ladislav Ballek or Milan Fogaš as president ends.
+  - date: 1998-03-19
+    lifts: {id: hzds-refuses-ballek}
     sources: [gugsp-1998-13]
-  - 1998-03-23: Brigita Schmögnerová is put forward by SDĽ for the election of a president.
+  - date: 1998-03-23
+    nominates: {candidate: schmognerova, by: [sdl], step: president}
     sources: [gugsp-1998-13]
-  - 1998-03-23: HZDS will not vote for Brigita Schmögnerová as president.
-    firmness: red line
-    says: HZDS would never support her
+  - date: 1998-03-23
+    commits:
+      id: hzds-refuses-schmognerova
+      by: [hzds]
+      refuses: {candidate: [schmognerova], office: president}
+      firmness: red line
+      says: HZDS would never support her
+      depth: vote
     note: the vice-chair of the house, Húska
     sources: [gugsp-1998-13]
-  - 1998-03-23: SNS will not vote for Brigita Schmögnerová as president.
-    firmness: red line
-    says: absolutely unacceptable for the governmental coalition
+  - date: 1998-03-23
+    commits:
+      id: sns-refuses-schmognerova
+      by: [sns]
+      refuses: {candidate: [schmognerova], office: president}
+      firmness: red line
+      says: absolutely unacceptable for the governmental coalition
+      depth: vote
     note: its leader Slota after a meeting of the three
     sources: [gugsp-1998-13]
-  - 1998-03-23: ZRS will not vote for Brigita Schmögnerová as president.
-    basis: reported
-    says: unacceptable for the governmental coalition
+  - date: 1998-03-23
+    commits:
+      id: zrs-refuses-schmognerova
+      by: [zrs]
+      refuses: {candidate: [schmognerova], office: president}
+      basis: reported
+      says: unacceptable for the governmental coalition
+      depth: vote
     confidence: medium
     note: said by Slota for the three
     sources: [gugsp-1998-13]
-  - 1998-03-23: The election of a president is called for 16 April 1998.
+  - date: 1998-03-23
+    calls: {step: president, sitting: 1998-04-16}
     sources: [gugsp-1998-13]
-  - 1998-04-16: Milan Sečánsky is put forward by HZDS for the election of a president.
+  - date: 1998-04-16
+    nominates: {candidate: secansky, by: [hzds], step: president}
     note: the first candidate of the governing coalition; three weeks before it had wanted none
     sources: [spectator-1998-04-16]
-  - 1998-04-16: Zdeno Šuška is put forward by deputies of no group for the election of a president.
+  - date: 1998-04-16
+    nominates: {candidate: suska, by: [independents], step: president}
     sources: [spectator-1998-04-16]
-  - 1998-04-16: Slovakia's parliament failed to elect a president (Milan Sečánsky 59, Brigita Schmögnerová 43, Zdeno Šuška 5, 25 absent).
-    ballot: first
-    scattered: 0
+  - date: 1998-04-16
+    ballot:
+      step: president
+      votes: {secansky: 59, schmognerova: 43, suska: 5}
+      absent: 25
+      outcome: failed
+      ballot: first
+      scattered: 0
     note: "against and abstaining: Sečánsky 25 and 41, Schmögnerová 71 and 11, Šuška 63 and 57"
     sources: [spectator-1998-04-16]
-  - 1998-04-16: The SDK will not vote for any candidate of HZDS as president.
-    firmness: red line
-    says: no support for a man who upheld the government throughout its term
+  - date: 1998-04-16
+    commits:
+      id: sdk-refuses-hzds
+      by: [sdk]
+      refuses: {of: [hzds], office: president}
+      firmness: red line
+      says: no support for a man who upheld the government throughout its term
+      depth: vote
     note: Palko and Dzurinda, on Sečánsky
     sources: [spectator-1998-04-16]
-  - 1998-04-16: HZDS will vote for Milan Sečánsky as president.
-    basis: inferred
+  - date: 1998-04-16
+    commits:
+      id: hzds-backs-secansky
+      by: [hzds]
+      backs: {candidate: [secansky], office: president}
+      basis: inferred
+      depth: vote
     note: its own candidate
     sources: [spectator-1998-04-16]
-  - 1998-04-16: SDĽ will vote for Brigita Schmögnerová as president.
-    basis: inferred
+  - date: 1998-04-16
+    commits:
+      id: sdl-backs-schmognerova
+      by: [sdl]
+      backs: {candidate: [schmognerova], office: president}
+      basis: inferred
+      depth: vote
     note: its own candidate
     sources: [spectator-1998-04-16]
-  - 1998-04-16: The election of a president is called for 30 April 1998.
+  - date: 1998-04-16
+    calls: {step: president, sitting: 1998-04-30}
     sources: [spectator-1998-04-16]
-  - 1998-04-27: SDĽ will take no part in a government with HZDS.
-    says: no form of cooperation with HZDS, before or after the elections
+  - date: 1998-04-27
+    commits:
+      id: sdl-never-with-hzds
+      by: [sdl]
+      never_with: [hzds]
+      says: no form of cooperation with HZDS, before or after the elections
     note: its congress in Zvolen
     sources: [gugsp-1998-18]
-  - 1998-04-30: Slovakia's parliament failed to elect a president (Milan Sečánsky 72, Brigita Schmögnerová 47).
-    ballot: second
-    scattered: 0
+  - date: 1998-04-30
+    ballot: {step: president, votes: {secansky: 72, schmognerova: 47}, outcome: failed, ballot: second, scattered: 0}
     note: "134 valid papers; against and abstaining: Sečánsky 45 and 11, Schmögnerová 77 and 4, which makes 128 for each"
     sources: [gugsp-1998-04-30, wikipedia-1998]
-  - 1998-04-30: The speaker called a new presidential vote.
+  - date: 1998-04-30
+    act: {step: new_election}
     sources: [gugsp-1998-04-30]
-  - 1998-04-30: HZDS's support for Milan Sečánsky as president ends.
+  - date: 1998-04-30
+    lifts: {id: hzds-backs-secansky}
     sources: [gugsp-1998-04-30]
-  - 1998-04-30: SDĽ's support for Brigita Schmögnerová as president ends.
+  - date: 1998-04-30
+    lifts: {id: sdl-backs-schmognerova}
     sources: [gugsp-1998-04-30]
-  - 1998-04-30: The SDK's refusal of any candidate of HZDS as president ends.
+  - date: 1998-04-30
+    lifts: {id: sdk-refuses-hzds}
     note: said of Sečánsky, whose candidature ends with the round
     sources: [gugsp-1998-04-30]
-  - 1998-04-30: HZDS's refusal of Brigita Schmögnerová as president ends.
+  - date: 1998-04-30
+    lifts: {id: hzds-refuses-schmognerova}
     note: her candidature ends with the round
     sources: [gugsp-1998-04-30]
-  - 1998-04-30: SNS's refusal of Brigita Schmögnerová as president ends.
+  - date: 1998-04-30
+    lifts: {id: sns-refuses-schmognerova}
     note: her candidature ends with the round
     sources: [gugsp-1998-04-30]
-  - 1998-04-30: ZRS's refusal of Brigita Schmögnerová as president ends.
+  - date: 1998-04-30
+    lifts: {id: zrs-refuses-schmognerova}
     note: her candidature ends with the round
     sources: [gugsp-1998-04-30]
-  - 1998-04-30: The election of a president is called for 29 May 1998.
+  - date: 1998-04-30
+    calls: {step: president, sitting: 1998-05-29}
     sources: [gugsp-1998-04-30]
-  - 1998-05-29: Vladimír Abrahám is put forward by deputies of no group for the election of a president.
+  - date: 1998-05-29
+    nominates: {candidate: abraham, by: [independents], step: president}
     confidence: low
     note: who put him up was not found
     sources: [wikipedia-1998]
-  - 1998-05-29: Slovakia's parliament failed to elect a president (Vladimír Abrahám 13).
-    ballot: first
-    scattered: 0
+  - date: 1998-05-29
+    ballot: {step: president, votes: {abraham: 13}, outcome: failed, ballot: first, scattered: 0}
     confidence: medium
     note: "the sitting opens with 85 deputies, fewer than are needed; the source of the count gives 9 May, the record 29 May"
     sources: [wikipedia-1998, nrsr-1998-05-29]
-  - 1998-05-29: The election of a president is passed over.
+  - date: 1998-05-29
+    act: {step: president, outcome: skipped}
     confidence: medium
     note: the second ballot is not held
     sources: [wikipedia-1998]
-  - 1998-05-29: Vladimír Abrahám no longer stands.
+  - date: 1998-05-29
+    withdraws: {candidate: abraham, step: president}
     confidence: medium
     note: his candidature ends with the round, which is broken off
     sources: [wikipedia-1998]
-  - 1998-05-29: The speaker called a new presidential vote.
+  - date: 1998-05-29
+    act: {step: new_election}
     confidence: medium
     # from here to December rounds are called for which nobody is put up
     sources: [wikipedia-1998, alchetron-1998]
@@ -259,9 +359,12 @@ events:
     settles: presidency
     note: overtaken by the general election
     sources: [rferl-1998-09-28]
-  - 1998-09-28: SDĽ will now take no part in a government with HZDS.
-    basis: reported
-    says: a coalition of the four to ensure the defeat of Mečiar
+  - date: 1998-09-28
+    changes:
+      id: sdl-never-with-hzds
+      never_with: [hzds]
+      basis: reported
+      says: a coalition of the four to ensure the defeat of Mečiar
     note: its word of April was meant for after the election too; within hours it negotiates with the three others
     sources: [rferl-1998-09-28, spectator-1998-10-05]
   - date: 1998-09-28
@@ -293,44 +396,57 @@ events:
     confidence: low
     note: dated by the promise of all four to sign an agreement (our reading)
     sources: [spectator-1998-10-sdl, rferl-1998-10-22]
-  - 1998-10-28: The SDK, SDĽ, the SMK and SOP sign a deal to govern under Mikuláš Dzurinda.
+  - date: 1998-10-28
+    agreement: {parties: [sdk, sdl, smk, sop], under: dzurinda}
     sources: [spectator-1998-11-02]
-  - 1998-10-28: Mikuláš Dzurinda is put forward by the SDK, SDĽ, the SMK and SOP for the appointment of the government.
+  - date: 1998-10-28
+    nominates: {candidate: dzurinda, by: [sdk, sdl, smk, sop], step: appointment}
     note: the agreement is signed that evening
     sources: [spectator-1998-11-02]
-  - 1998-10-28: The election of a speaker is called for 29 October 1998.
+  - date: 1998-10-28
+    calls: {step: speaker, sitting: 1998-10-29}
     confidence: medium
     note: the first sitting of the new house; when it was set was not found
     sources: [spectator-1998-11-02, nrsr-1998-10-29]
   - date: 1998-10-28
     settles: cabinet-seats
     sources: [spectator-1998-11-02]
-  - 1998-10-29: Slovakia's parliament elected Jozef Migaš speaker.
-    in_favour: {used: null, why: count not found}
+  - date: 1998-10-29
+    ballot:
+      step: speaker
+      candidate: migas
+      elected: migas
+      outcome: passed
+      in_favour: {used: null, why: count not found}
     sources: [nrsr-1998-10-29, slovlex-1999]
     # he signs as Speaker in March 1999
-  - 1998-10-29: The office of President of the Republic falls vacant.
+  - date: 1998-10-29
+    office: {president: vacant}
     note: the vacancy goes on in the new house, and with it the duty to hold a round every month
     sources: [rounds-law, ap-1998-11-04]
-  - 1998-10-30: The speaker appointed Mikuláš Dzurinda prime minister; cabinet of the SDK, SDĽ, the SMK and SOP.
-    of: sdk
+  - date: 1998-10-30
+    act: {step: appointment, whom: dzurinda, cabinet: [sdk, sdl, smk, sop], of: sdk}
     sources: [ap-1998-11-04]
   # Sworn in; the vote of confidence follows
-  - 1998-10-30: The office of Prime Minister goes to Mikuláš Dzurinda.
+  - date: 1998-10-30
+    office: {prime_minister: dzurinda}
     note: sworn in
     sources: [bbc-1998-10-30]
   - date: 1998-11-04
     statement: the four governing parties agreed to have the president elected by the people, with Rudolf Schuster as their candidate
     news: true
     sources: [ap-1998-11-04]
-  - 1998-12-01: The vote on the government is called for 2 December 1998.
+  - date: 1998-12-01
+    calls: {step: confidence, sitting: 1998-12-02}
     confidence: medium
     note: the debate had begun in November; the day is that of the vote
     sources: [spectator-1998-12]
-  - 1998-12-02: Slovakia's parliament confirmed the government (88 in favour).
+  - date: 1998-12-02
+    ballot: {step: confidence, in_favour: 88, outcome: passed}
     note: 33 days after the appointment; the debate had begun in November
     sources: [spectator-1998-12]
-  - 1998-12-17: The election of a president is passed over.
+  - date: 1998-12-17
+    act: {step: president, outcome: skipped}
     confidence: medium
     note: again nobody stands   # the last round; in January the constitution is changed and the people elect a President in May 1999
     sources: [alchetron-1998, wikipedia-1998]

@@ -39,106 +39,182 @@ people:
   lotriet: {name: Annelie Lotriet, pronoun: she, party: da}
   zungula: {name: Vuyolwethu Zungula, pronoun: he, party: atm}
 events:
-  - 2024-05-31: MK will not vote for Cyril Ramaphosa as president.
-    firmness: red line
-    says: will talk to the ANC, but not to "the ANC of Ramaphosa"
+  - date: 2024-05-31
+    commits:
+      id: mk-refuses-ramaphosa
+      by: [mk]
+      refuses: {candidate: [ramaphosa], office: president}
+      firmness: red line
+      says: will talk to the ANC, but not to "the ANC of Ramaphosa"
+      depth: vote
     sources: [iol-2024-05-31, dailymaverick-2024-05-31]
-  - 2024-06-02: The Electoral Commission declared the results.
+  - date: 2024-06-02
+    act: {step: results}
     sources: [news24-2024-06-02, eyeradio-2024-06-02]
-  - 2024-06-02: Cyril Ramaphosa is put forward by the ANC for the election of a president.
+  - date: 2024-06-02
+    nominates: {candidate: ramaphosa, by: [anc], step: president}
     note: its president
     # with hindsight: formally proposed on 14 June
     sources: [thesouthafrican-2024-06-02]
-  - 2024-06-02: The ANC will vote for Cyril Ramaphosa as president.
-    firmness: red line
-    says: that he stays president is not up for negotiation
+  - date: 2024-06-02
+    commits:
+      id: anc-backs-ramaphosa
+      by: [anc]
+      backs: {candidate: [ramaphosa], office: president}
+      firmness: red line
+      says: that he stays president is not up for negotiation
+      depth: vote
     sources: [thesouthafrican-2024-06-02]
-  - 2024-06-02: The DA will take no part in a government with the EFF or MK.
-    firmness: red line
-    basis: reported
-    says: wants to save the country from a "doomsday coalition" of the ANC, the EFF and MK
+  - date: 2024-06-02
+    commits:
+      id: da-never-with-eff
+      by: [da]
+      never_with: [eff, mk]
+      firmness: red line
+      basis: reported
+      says: wants to save the country from a "doomsday coalition" of the ANC, the EFF and MK
     sources: [iol-2024-06-03, pindula-2024-06-07]
   - date: 2024-06-06
     incident: Cyril Ramaphosa invited all parties in parliament to join a government of national unity
     news: true
     sources: [ewn-2024-06-07]
-  - 2024-06-06: The EFF will take no part in a government with the DA.
-    firmness: red line
-    says: '"We can''t share power with the enemy"'
+  - date: 2024-06-06
+    commits:
+      id: eff-never-with-da
+      by: [eff]
+      never_with: [da]
+      firmness: red line
+      says: '"We can''t share power with the enemy"'
     sources: [ewn-2024-06-07]
-  - 2024-06-07: ActionSA will stay in opposition.
-    says: will be a constructive opposition
+  - date: 2024-06-07
+    commits: {id: actionsa-opposition-free, by: [actionsa], opposition: free, says: will be a constructive opposition}
     sources: [dailynews-2024-06-07]
-  - 2024-06-10: The first sitting is called for 14 June 2024.
+  - date: 2024-06-10
+    calls: {step: first_sitting, sitting: 2024-06-14}
     note: by the Chief Justice; Speaker and President are elected on the same day
     sources: [businesslive-2024-06-10]
-  - 2024-06-10: MK will stay away from the election of a speaker.
-    says: its 58 members stay away until its complaint about the count has been decided
+  - date: 2024-06-10
+    commits:
+      id: mk-stays-away-speaker
+      by: [mk]
+      stays_away: speaker
+      says: its 58 members stay away until its complaint about the count has been decided
     sources: [ewn-2024-06-10, ewn-2024-06-11]
-  - 2024-06-10: MK will stay away from the election of a president.
-    says: its 58 members stay away until its complaint about the count has been decided
+  - date: 2024-06-10
+    commits:
+      id: mk-stays-away-president
+      by: [mk]
+      stays_away: president
+      says: its 58 members stay away until its complaint about the count has been decided
     sources: [ewn-2024-06-10, ewn-2024-06-11]
   - date: 2024-06-12
     incident: the Constitutional Court refused MK's request to stop the first sitting of parliament
     news: true
     sources: [sabc-2024-06-12, citizen-2024-06-12]
-  - 2024-06-12: The IFP will vote for Cyril Ramaphosa as president.
-    basis: inferred
-    says: will join a government of national unity that includes the ANC and the DA
+  - date: 2024-06-12
+    commits:
+      id: ifp-backs-ramaphosa
+      by: [ifp]
+      backs: {candidate: [ramaphosa], office: president}
+      basis: inferred
+      says: will join a government of national unity that includes the ANC and the DA
+      depth: vote
     sources: [timeslive-2024-06-12]
   - date: 2024-06-12
     talks: {parties: [anc, da, ifp], do: begin}
     note: the day on which the IFP names the three; the ANC had been talking to all parties
     sources: [timeslive-2024-06-12]
-  - 2024-06-13: The PA will vote for Cyril Ramaphosa as president.
-    basis: reported
-    says: supports the unity government
+  - date: 2024-06-13
+    commits:
+      id: pa-backs-ramaphosa
+      by: [pa]
+      backs: {candidate: [ramaphosa], office: president}
+      basis: reported
+      says: supports the unity government
+      depth: vote
     sources: [mg-2024-06-13]
-  - 2024-06-13: The DA will vote for Cyril Ramaphosa as president (preference).
-    basis: reported
-    says: endorses cooperation with the ANC; the agreement is still being written
+  - date: 2024-06-13
+    commits:
+      id: da-backs-ramaphosa
+      by: [da]
+      backs: {candidate: [ramaphosa], office: president}
+      firmness: preference
+      basis: reported
+      says: endorses cooperation with the ANC; the agreement is still being written
+      depth: vote
     sources: [mg-2024-06-13]
   - date: 2024-06-13
     statement: "Mbalula for the ANC: a breakthrough, with most of the parties"
     sources: [mg-2024-06-13]
-  - 2024-06-13: The EFF will take no part in a government with the FF Plus.
-    firmness: red line
-    says: will not be in a cabinet with the DA and the FF Plus
+  - date: 2024-06-13
+    commits:
+      id: eff-never-with-ffplus
+      by: [eff]
+      never_with: [ffplus]
+      firmness: red line
+      says: will not be in a cabinet with the DA and the FF Plus
     sources: [briefly-2024-06-14]
   - date: 2024-06-13
     statement: "the EFF will propose Veronica Mente as Speaker or Deputy Speaker"
     sources: [briefly-2024-06-13]
-  - 2024-06-14: Parliament held its first sitting.
+  - date: 2024-06-14
+    act: {step: first_sitting}
     sources: [dailymaverick-2024-06-15]
-  - 2024-06-14: The DA will now vote for Cyril Ramaphosa as president.
-    firmness: pledge
-    basis: stated
-    says: 'signs with the ANC: Ramaphosa as President, Didiza as Speaker, a member of the DA as her deputy'
+  - date: 2024-06-14
+    changes:
+      id: da-backs-ramaphosa
+      backs: {candidate: [ramaphosa], office: president}
+      firmness: pledge
+      basis: stated
+      says: 'signs with the ANC: Ramaphosa as President, Didiza as Speaker, a member of the DA as her deputy'
     sources: [businesstech-2024-06-14, iafrica-2024-06-14]
-  - 2024-06-14: The ANC and the DA sign a deal to govern under Cyril Ramaphosa.
+  - date: 2024-06-14
+    agreement: {parties: [anc, da], under: ramaphosa}
     note: for a government of national unity, which others may join
     sources: [businesstech-2024-06-14, iafrica-2024-06-14]
-  - 2024-06-14: Thoko Didiza is put forward by the ANC for the election of a speaker.
+  - date: 2024-06-14
+    nominates: {candidate: didiza, by: [anc], step: speaker}
     sources: [businesstech-2024-06-14]
-  - 2024-06-14: Veronica Mente is put forward by the EFF for the election of a speaker.
+  - date: 2024-06-14
+    nominates: {candidate: mente, by: [eff], step: speaker}
     sources: [smilefm-2024-06-14]
-  - 2024-06-14: South Africa's parliament elected Thoko Didiza speaker (Thoko Didiza 284, Veronica Mente 49).
-    ballot: first
-    scattered: 0
+  - date: 2024-06-14
+    ballot:
+      step: speaker
+      elected: didiza
+      votes: {didiza: 284, mente: 49}
+      outcome: passed
+      ballot: first
+      scattered: 0
     sources: [smilefm-2024-06-14, hconline-2024-06-15]
-  - 2024-06-14: Annelie Lotriet is put forward by the DA for the election of a deputy speaker.
+  - date: 2024-06-14
+    nominates: {candidate: lotriet, by: [da], step: deputy_speaker}
     sources: [smilefm-2024-06-14]
-  - 2024-06-14: Vuyolwethu Zungula is put forward by the ATM for the election of a deputy speaker.
+  - date: 2024-06-14
+    nominates: {candidate: zungula, by: [atm], step: deputy_speaker}
     sources: [smilefm-2024-06-14]
-  - 2024-06-14: South Africa's parliament elected Annelie Lotriet deputy speaker (Annelie Lotriet 273, Vuyolwethu Zungula 54).
-    ballot: first
-    scattered: 0
+  - date: 2024-06-14
+    ballot:
+      step: deputy_speaker
+      elected: lotriet
+      votes: {lotriet: 273, zungula: 54}
+      outcome: passed
+      ballot: first
+      scattered: 0
     sources: [smilefm-2024-06-14, hconline-2024-06-15]
-  - 2024-06-14: Julius Malema is put forward by the ATM and the UDM for the election of a president.
+  - date: 2024-06-14
+    nominates: {candidate: malema, by: [atm, udm], step: president}
     sources: [timeslive-2024-06-14]
-  - 2024-06-14: South Africa's parliament elected Cyril Ramaphosa president (Cyril Ramaphosa 283, Julius Malema 44, 12 invalid, 61 absent).
-    ballot: first
-    scattered: 0
+  - date: 2024-06-14
+    ballot:
+      step: president
+      elected: ramaphosa
+      votes: {ramaphosa: 283, malema: 44}
+      invalid: 12
+      absent: 61
+      outcome: passed
+      ballot: first
+      scattered: 0
     note: "339 papers; announced shortly after eleven at night"
     sources: [politicsweb-2024-06-14, dailymaverick-2024-06-15]
   - date: 2024-06-17
@@ -159,7 +235,8 @@ events:
       about: the sharing of ministries
       says: the ANC and its largest partner, the DA, disagree over how many ministries the DA should get, and which
     sources: [iol-2024-06-26, businesstech-cabinet]
-  - 2024-06-30: The president appointed the ministers; cabinet of the ANC, the DA, the IFP, the PA, the FF Plus, GOOD and the PAC, supported by the UDM, Rise Mzansi, Al Jama-ah and UAT.
+  - date: 2024-06-30
+    act: {step: cabinet, cabinet: [anc, da, ifp, pa, ffplus, good, pac], support: [udm, rise, aljamaah, uat]}
     note: "32 ministers, six of them from the DA; the four parties in support have signed too"
     sources: [biznews-2024-06-30, iol-2024-06-30, sabc-2024-06-30]
 sources:

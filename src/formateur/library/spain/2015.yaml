@@ -31,12 +31,18 @@ people:
   lopez: {name: Patxi López, pronoun: he, party: psoe}
   bescansa: {name: Carolina Bescansa, pronoun: she, party: podemos}
 events:
-  - 2015-12-20: Mariano Rajoy is put forward by the PP for the election of a prime minister.
+  - date: 2015-12-20
+    nominates: {candidate: rajoy, by: [pp], step: investiture}
     note: "on the night of the election: I will try to form a government"
     sources: [lasexta-2015-12-21]
-  - 2015-12-23: The PSOE will not vote for any candidate of the PP as prime minister.
-    firmness: red line
-    says: will not support that Rajoy or the PP go on
+  - date: 2015-12-23
+    commits:
+      id: psoe-refuses-pp
+      by: [psoe]
+      refuses: {of: [pp], office: prime_minister}
+      firmness: red line
+      says: will not support that Rajoy or the PP go on
+      depth: vote
     note: told Rajoy, as the view of the party's executive
     sources: [cronicaglobal-2015-12-23, dirigentes-2015-12]
   - date: 2015-12-23
@@ -47,26 +53,45 @@ events:
       about: another government under Mariano Rajoy
       says: Mariano Rajoy's PP came first but cannot govern unless the PSOE lets it, which Pedro Sánchez refuses to do
     sources: [cronicaglobal-2015-12-23, dirigentes-2015-12]
-  - 2015-12-28: The PSOE will not support a government that relies on ERC, DL or Bildu, if Pedro Sánchez becomes prime minister.
-    id: psoe-not-on-indep
-    firmness: red line
-    basis: inferred
-    says: giving up referendum and separation is a condition of any talks
+  - date: 2015-12-28
+    commits:
+      id: psoe-not-on-indep
+      by: [psoe]
+      not_relying_on: [erc, dl, bildu]
+      when: {in: [sanchez], office: prime_minister}
+      firmness: red line
+      basis: inferred
+      says: giving up referendum and separation is a condition of any talks
     confidence: low
     note: resolution of the federal committee; which parties are meant is our reading, and Podemos too is asked to give up its referendum in Catalonia
     sources: [heraldo-2015-12-28]
-  - 2015-12-28: Podemos will not vote for any candidate of the PP as prime minister.
-    firmness: red line
-    says: no coalition led by the PP, and no abstention for it
+  - date: 2015-12-28
+    commits:
+      id: podemos-refuses-pp
+      by: [podemos]
+      refuses: {of: [pp], office: prime_minister}
+      firmness: red line
+      says: no coalition led by the PP, and no abstention for it
+      depth: vote
     sources: [robertocavada-2015-12-28]
-  - 2015-12-28: Compromís will not vote for any candidate of the PP as prime minister.
-    basis: inferred
+  - date: 2015-12-28
+    commits:
+      id: compromis-refuses-pp
+      by: [compromis]
+      refuses: {of: [pp], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading; elected on one list with Podemos, which said so that day
     sources: [robertocavada-2015-12-28]
-  - 2015-12-28: Ciudadanos will abstain on Mariano Rajoy, unless the PSOE joins the government.
-    basis: reported
-    says: will abstain
+  - date: 2015-12-28
+    commits:
+      id: cs-abstains-rajoy
+      by: [cs]
+      abstains: {candidate: [rajoy]}
+      unless: {cabinet: [psoe]}
+      basis: reported
+      says: will abstain
     note: it would join a coalition of PP and PSOE; Rivera tells Rajoy that he will not support him and goes into opposition
     sources: [robertocavada-2015-12-28, telemadrid-2015-12-28]
   - date: 2015-12-28
@@ -77,56 +102,98 @@ events:
       about: a referendum on Catalan independence
       says: Podemos wants a referendum on Catalan independence as part of any deal on the left, and the PSOE rejects one
     sources: [elespanol-four-months, elpais-referendum, heraldo-2015-12-28]
-  - 2015-12-30: The PP will not support a government that relies on ERC or DL.
-    says: will not ask for the support of those who want to break Spain up
+  - date: 2015-12-30
+    commits:
+      id: pp-not-relying-on-erc
+      by: [pp]
+      not_relying_on: [erc, dl]
+      says: will not ask for the support of those who want to break Spain up
     note: Rajoy, on the Catalan parties
     sources: [horapunta-2015-12]
     known_why: said after the last council of ministers of the year; the report is undated
-  - 2016-01-12: Patxi López is put forward by the PSOE for the election of a speaker.
+  - date: 2016-01-12
+    nominates: {candidate: lopez, by: [psoe], step: speaker}
     sources: [libertaddigital-2016-01-13]
-  - 2016-01-12: Ciudadanos will vote for Patxi López as speaker on 13 January 2016.
-    basis: reported
-    says: votes for the candidate of the PSOE
+  - date: 2016-01-12
+    commits:
+      id: cs-backs-lopez
+      by: [cs]
+      backs: {candidate: [lopez], office: speaker}
+      sitting: 2016-01-13
+      basis: reported
+      says: votes for the candidate of the PSOE
+      depth: vote
     note: an agreement of PP, PSOE and Cs on the bureau; the PP names no candidate and votes blank
     sources: [libertaddigital-2016-01-13, abc-2016-01-13]
-  - 2016-01-12: The PSOE will vote for Patxi López as speaker on 13 January 2016.
-    basis: inferred
+  - date: 2016-01-12
+    commits:
+      id: psoe-backs-lopez
+      by: [psoe]
+      backs: {candidate: [lopez], office: speaker}
+      sitting: 2016-01-13
+      basis: inferred
+      depth: vote
     note: its own candidate
     sources: [libertaddigital-2016-01-13]
-  - 2016-01-12: The election of a speaker is called for 13 January 2016.
+  - date: 2016-01-12
+    calls: {step: speaker, sitting: 2016-01-13}
     known_why: fixed by the decree that called the election; the reports read are of the day itself
     sources: [valenciaplaza-2016-01-13]
-  - 2016-01-13: Spain's parliament failed to elect a speaker (Patxi López 130, Carolina Bescansa 71).
-    ballot: first
-    blank: 149
-    invalid: 0
-    absent: 0
+  - date: 2016-01-13
+    ballot:
+      step: speaker
+      votes: {lopez: 130, bescansa: 71}
+      outcome: failed
+      ballot: first
+      blank: 149
+      invalid: 0
+      absent: 0
     note: "secret; López is taken to have PSOE 89, NC 1 and Cs 40, Bescansa the 69 elected with Podemos and IU 2"
     sources: [okdiario-2016-01-13, elperiodicoextremadura-2016-01-13]
-  - 2016-01-13: Spain's parliament elected Patxi López speaker (Patxi López 130, Carolina Bescansa 71, 1 invalid).
-    ballot: second
-    blank: 148
-    invalid: {used: 1, why: 'one paper named the baby of a candidate, and the sum closes'}
-    absent: 0
+  - date: 2016-01-13
+    ballot:
+      step: speaker
+      elected: lopez
+      votes: {lopez: 130, bescansa: 71}
+      invalid: {used: 1, why: 'one paper named the baby of a candidate, and the sum closes'}
+      outcome: passed
+      ballot: second
+      blank: 148
+      absent: 0
     sources: [abc-2016-01-13, valenciaplaza-2016-01-13]
-  - 2016-01-18: ERC will not vote for any candidate of the PP as prime minister.
-    basis: inferred
+  - date: 2016-01-18
+    commits: {id: erc-refuses-pp, by: [erc], refuses: {of: [pp], office: prime_minister}, basis: inferred, depth: vote}
     confidence: low
     note: our reading; it stays away from the King's consultations in protest
     sources: [eitb-2016-01-18]
-  - 2016-01-18: Bildu will not vote for any candidate of the PP as prime minister.
-    basis: inferred
+  - date: 2016-01-18
+    commits:
+      id: bildu-refuses-pp
+      by: [bildu]
+      refuses: {of: [pp], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading; it stays away from the King's consultations in protest
     sources: [eitb-2016-01-18]
-  - 2016-01-20: DL will not vote for any candidate of the PP as prime minister.
-    firmness: red line
-    says: in no way Rajoy or anybody of the PP
+  - date: 2016-01-20
+    commits:
+      id: dl-refuses-pp
+      by: [dl]
+      refuses: {of: [pp], office: prime_minister}
+      firmness: red line
+      says: in no way Rajoy or anybody of the PP
+      depth: vote
     note: told the King; whether it would support Sánchez is left open
     sources: [diariocordoba-2016-01-21]
-  - 2016-01-20: IU will not vote for Mariano Rajoy as prime minister.
-    firmness: red line
-    says: will not support Rajoy
+  - date: 2016-01-20
+    commits:
+      id: iu-refuses-rajoy
+      by: [iu]
+      refuses: {candidate: [rajoy], office: prime_minister}
+      firmness: red line
+      says: will not support Rajoy
+      depth: vote
     note: told the King
     sources: [diariocordoba-2016-01-21]
   - date: 2016-01-22
@@ -134,65 +201,118 @@ events:
     note: he says that a majority is against him now, but gives up nothing
     news: true
     sources: [diariocritico-2016-01-22, eldia-2016-01-22, eldiario-2016-01-22]
-  - 2016-01-22: Pedro Sánchez is put forward by the PSOE for the election of a prime minister.
+  - date: 2016-01-22
+    nominates: {candidate: sanchez, by: [psoe], step: investiture}
     note: he will propose a government if Rajoy fails
     sources: [diarioinformacion-2016-01-22]
-  - 2016-02-02: The PP will vote for Mariano Rajoy as prime minister.
-    firmness: red line
-    basis: reported
-    says: no government but one led by Rajoy
+  - date: 2016-02-02
+    commits:
+      id: pp-backs-rajoy
+      by: [pp]
+      backs: {candidate: [rajoy], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: no government but one led by Rajoy
+      depth: vote
     note: he still means to stand when he has the votes
     sources: [galicia24horas-2016-02-02]
-  - 2016-02-02: Ciudadanos will not support a government that relies on Podemos.
-    firmness: red line
-    basis: reported
-    says: no part in a government with Podemos
+  - date: 2016-02-02
+    commits:
+      id: cs-not-relying-on-podemos
+      by: [cs]
+      not_relying_on: [podemos]
+      firmness: red line
+      basis: reported
+      says: no part in a government with Podemos
     note: Podemos and Cs rule each other out at the King's consultations
     sources: [galicia24horas-2016-02-02]
-  - 2016-02-02: Podemos will not support a government that relies on Ciudadanos.
-    firmness: red line
-    basis: reported
-    says: the PSOE must choose
+  - date: 2016-02-02
+    commits:
+      id: podemos-not-relying-on-cs
+      by: [podemos]
+      not_relying_on: [cs]
+      firmness: red line
+      basis: reported
+      says: the PSOE must choose
     sources: [galicia24horas-2016-02-02]
-  - 2016-02-02: The king nominated Pedro Sánchez as prime minister.
-    of: psoe
+  - date: 2016-02-02
+    act: {step: proposal, whom: sanchez, of: psoe}
     sources: [telemadrid-2016-02-03, hispantv-2016-02-15]
   - date: 2016-02-15
     statement: the President of Congress sets the debate for 2 March, and the first ballot for the 3rd
     sources: [veinteminutos-2016-02-15, hispantv-2016-02-15]
-  - 2016-02-23: The election of a prime minister is called for 2 March 2016, with Pedro Sánchez as the candidate.
+  - date: 2016-02-23
+    calls: {step: investiture, sitting: 2016-03-02, candidate: sanchez}
     note: moved a day forward, so that a new election would fall on a Sunday
     sources: [estrelladigital-2016-02-23, farodevigo-2016-02-24]
-  - 2016-02-24: Ciudadanos will vote for Pedro Sánchez as prime minister on 2 March 2016.
-    says: supports the investiture on the agreement signed with the PSOE
+  - date: 2016-02-24
+    commits:
+      id: cs-backs-sanchez
+      by: [cs]
+      backs: {candidate: [sanchez], office: prime_minister}
+      sitting: 2016-03-02
+      says: supports the investiture on the agreement signed with the PSOE
+      depth: vote
     sources: [abc-2016-02-25, esquerda-2016-02-24]
-  - 2016-02-24: The PSOE will vote for Pedro Sánchez as prime minister.
-    basis: inferred
+  - date: 2016-02-24
+    commits:
+      id: psoe-backs-sanchez
+      by: [psoe]
+      backs: {candidate: [sanchez], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader
     # with hindsight: 79 per cent of its members who voted approve the pact with Cs on the 27th
     sources: [abc-2016-02-25, elespanol-2016-02-27]
-  - 2016-02-24: NC will vote for Pedro Sánchez as prime minister.
-    basis: reported
+  - date: 2016-02-24
+    commits:
+      id: nc-backs-sanchez
+      by: [nc]
+      backs: {candidate: [sanchez], office: prime_minister}
+      basis: reported
+      depth: vote
     known_why: a condition of the joint list with the PSOE since the election; counted among its 90 in the press of these days
     sources: [estrelladigital-2016-03-02]
-  - 2016-02-24: Podemos will not vote for Pedro Sánchez as prime minister, unless the PSOE gives up its agreement with Cs.
-    firmness: red line
-    says: Sánchez has chosen
+  - date: 2016-02-24
+    commits:
+      id: podemos-refuses-sanchez
+      by: [podemos]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      unless: the PSOE gives up its agreement with Cs
+      firmness: red line
+      says: Sánchez has chosen
+      depth: vote
     note: it breaks off the talks of the four parties of the left
     sources: [abc-2016-02-25, servimedia-2016-02-24]
-  - 2016-02-24: The PP will not vote for Pedro Sánchez as prime minister.
-    id: pp-no-sanchez
-    firmness: red line
-    basis: reported
+  - date: 2016-02-24
+    commits:
+      id: pp-no-sanchez
+      by: [pp]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      firmness: red line
+      basis: reported
+      depth: vote
     note: announced before; taken for granted when Podemos breaks off
     sources: [telecinco-2016-02-24, abc-2016-02-25]
-  - 2016-02-24: IU will not vote for Pedro Sánchez as prime minister, unless the PSOE gives up its agreement with Cs.
-    basis: inferred
+  - date: 2016-02-24
+    commits:
+      id: iu-refuses-sanchez
+      by: [iu]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      unless: the PSOE gives up its agreement with Cs
+      basis: inferred
+      depth: vote
     confidence: medium
     note: it leaves the talks that evening after Podemos; that it votes no is our reading
     sources: [abc-2016-02-25]
-  - 2016-02-24: Compromís will not vote for Pedro Sánchez as prime minister, unless the PSOE gives up its agreement with Cs.
-    basis: inferred
+  - date: 2016-02-24
+    commits:
+      id: compromis-refuses-sanchez
+      by: [compromis]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      unless: the PSOE gives up its agreement with Cs
+      basis: inferred
+      depth: vote
     confidence: medium
     note: it leaves the talks that evening after Podemos; that it votes no is our reading
     sources: [abc-2016-02-25]
@@ -205,24 +325,39 @@ events:
       says: Podemos wants a left-wing coalition and rejects Pedro Sánchez's pact with the liberal Ciudadanos, which in turn refuses any government with Podemos
       replaces: referendum-dispute
     sources: [elespanol-four-months, abc-2016-02-25, servimedia-2016-02-24, galicia24horas-2016-02-02, lasexta-2016-04-26]
-  - 2016-03-02: Spain's parliament failed to elect Pedro Sánchez prime minister (130 in favour, 219 against, 1 abstaining).
-    ballot: first
-    absent: 0
+  - date: 2016-03-02
+    ballot:
+      step: investiture
+      candidate: sanchez
+      in_favour: 130
+      against: 219
+      abstaining: 1
+      outcome: failed
+      ballot: first
+      absent: 0
     note: "in favour PSOE 89, NC 1, Cs 40; against PP 123, Podemos 65, Compromís 4, ERC 9, DL 8, PNV 6, IU 2, Bildu 2; abstaining CC 1"
     sources: [estrelladigital-2016-03-02, eladelantado-2016-03-02]
-  - 2016-03-02: The election of a prime minister is called for 4 March 2016.
+  - date: 2016-03-02
+    calls: {step: investiture, sitting: 2016-03-04}
     note: "for the second ballot; it had first been set for the 5th"
     sources: [eladelantado-2016-03-02, telemadrid-2016-03-04]
-  - 2016-03-02: Ciudadanos will now vote for Pedro Sánchez as prime minister on 4 March 2016.
+  - date: 2016-03-02
+    changes: {id: cs-backs-sanchez, backs: {candidate: [sanchez], office: prime_minister}, sitting: 2016-03-04}
     note: the pact covers both ballots
     sources: [eladelantado-2016-03-02]
   - date: 2016-03-02
     statement: the deputy of CC may vote yes on Friday if the PSOE finds more support
     sources: [estrelladigital-2016-03-02, telemadrid-2016-03-04]
-  - 2016-03-04: Spain's parliament failed to elect Pedro Sánchez prime minister (131 in favour, 219 against).
-    ballot: second
-    abstaining: 0
-    absent: 0
+  - date: 2016-03-04
+    ballot:
+      step: investiture
+      candidate: sanchez
+      in_favour: 131
+      against: 219
+      outcome: failed
+      ballot: second
+      abstaining: 0
+      absent: 0
     note: every party as on the 2nd, but for CC, which votes yes
     sources: [cronicasdelanzarote-2016-03-04, diariocritico-2016-03-04]
   - date: 2016-03-09
@@ -241,9 +376,14 @@ events:
   - date: 2016-04-26
     statement: Compromís proposes thirty points for a government of the left; the PSOE takes most of them, but wants no coalition and keeps its pact with Cs
     sources: [lasexta-2016-04-26]
-  - 2016-04-26: The PSOE will sit in no cabinet with Podemos.
-    basis: reported
-    says: no coalition, but a government of Sánchez with independents
+  - date: 2016-04-26
+    commits:
+      id: psoe-never-with-podemos
+      by: [psoe]
+      never_with: [podemos]
+      cabinet_only: true
+      basis: reported
+      says: no coalition, but a government of Sánchez with independents
     sources: [lasexta-2016-04-26]
   - date: 2016-04-26
     statement: Rivera turns the proposal down, since it has Podemos and En Comú in it
@@ -252,12 +392,15 @@ events:
     statement: the king ended a third round of consultations without proposing a candidate, after Pedro Sánchez said that he could not stand again
     news: true
     sources: [lasexta-sanchez-2016-04-26, esdiario-2016-04-26]
-  - 2016-04-26: Pedro Sánchez no longer stands.
+  - date: 2016-04-26
+    withdraws: {candidate: sanchez, step: investiture}
     sources: [lasexta-sanchez-2016-04-26]
-  - 2016-04-26: The PSOE's support for Pedro Sánchez as prime minister ends.
+  - date: 2016-04-26
+    lifts: {id: psoe-backs-sanchez}
     note: he does not stand again in this house
     sources: [lasexta-sanchez-2016-04-26]
-  - 2016-04-26: NC's support for Pedro Sánchez as prime minister ends.
+  - date: 2016-04-26
+    lifts: {id: nc-backs-sanchez}
     note: he does not stand again in this house
     sources: [lasexta-sanchez-2016-04-26]
   - date: 2016-05-03

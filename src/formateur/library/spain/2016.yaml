@@ -31,38 +31,61 @@ people:
   domenech: {name: Xavier Domènech, pronoun: he, party: up}
   homs: {name: Francesc Homs, pronoun: he, party: pdc}
 events:
-  - 2016-06-26: The election of a speaker is called for 19 July 2016.
+  - date: 2016-06-26
+    calls: {step: speaker, sitting: 2016-07-19}
     note: fixed by the decree that called the election
     sources: [expansion-2016-06-26]
-  - 2016-06-26: Mariano Rajoy is put forward by the PP for the election of a prime minister.
+  - date: 2016-06-26
+    nominates: {candidate: rajoy, by: [pp], step: investiture}
     note: on the night of the election he claims the right to govern
     sources: [noticiaslatam-2016-06-27]
-  - 2016-06-26: Unidos Podemos will not vote for Mariano Rajoy as prime minister.
-    id: up-no-rajoy
-    firmness: red line
+  - date: 2016-06-26
+    commits:
+      id: up-no-rajoy
+      by: [up]
+      refuses: {candidate: [rajoy], office: prime_minister}
+      firmness: red line
+      depth: vote
     note: the line of Podemos since December 2015, and throughout the campaign
     unchecked: true
-  - 2016-06-27: Ciudadanos will not support a government that relies on Unidos Podemos.
-    basis: reported
-    says: no talks with Podemos about a government
+  - date: 2016-06-27
+    commits:
+      id: cs-not-relying-on-up
+      by: [cs]
+      not_relying_on: [up]
+      basis: reported
+      says: no talks with Podemos about a government
     confidence: medium
     note: the day after the election Cs wants talks among three parties, and leaves Podemos out of them; both sides had ruled each other out since February
     sources: [periodico-ibiza-2016-06-27, galicia24horas-2016-02-02]
-  - 2016-06-27: Ciudadanos will not support a government that relies on ERC, PDC or Bildu.
-    firmness: red line
-    basis: reported
-    says: no talks with separatist parties
+  - date: 2016-06-27
+    commits:
+      id: cs-not-relying-on-erc
+      by: [cs]
+      not_relying_on: [erc, pdc, bildu]
+      firmness: red line
+      basis: reported
+      says: no talks with separatist parties
     confidence: medium
     note: which parties are meant is our reading
     sources: [periodico-ibiza-2016-06-27]
-  - 2016-06-28: NC will not vote for Mariano Rajoy as prime minister.
-    says: neither in favour nor abstaining
+  - date: 2016-06-28
+    commits:
+      id: nc-refuses-rajoy
+      by: [nc]
+      refuses: {candidate: [rajoy], office: prime_minister}
+      says: neither in favour nor abstaining
+      depth: vote
     note: its deputy says that even a change of mind in the PSOE would hardly change his vote
     sources: [infolibre-2016-06-28]
-  - 2016-07-09: The PSOE will not vote for Mariano Rajoy as prime minister.
-    id: psoe-no-rajoy
-    firmness: red line
-    says: the PSOE votes against Rajoy
+  - date: 2016-07-09
+    commits:
+      id: psoe-no-rajoy
+      by: [psoe]
+      refuses: {candidate: [rajoy], office: prime_minister}
+      firmness: red line
+      says: the PSOE votes against Rajoy
+      depth: vote
     note: federal committee
     # with hindsight: on 13 and 28 July, 17 August and in the debate Sánchez repeats it
     sources: [telemadrid-2016-07-09, elespanol-2016-08-17]
@@ -74,142 +97,258 @@ events:
       about: letting Mariano Rajoy govern
       says: Mariano Rajoy needs the PSOE to abstain so that he can govern, and its leader, Pedro Sánchez, insists on voting no
     sources: [telemadrid-2016-07-09, elespanol-2016-08-17]
-  - 2016-07-13: Ciudadanos will abstain on Mariano Rajoy, at the second ballot.
-    says: no in the first ballot and abstention in the second
+  - date: 2016-07-13
+    commits:
+      id: cs-abstains-rajoy
+      by: [cs]
+      abstains: {candidate: [rajoy]}
+      ballots: [second]
+      says: no in the first ballot and abstention in the second
     # with hindsight: on 28 July Rivera adds that there is no possibility of a yes
     sources: [elpais-2016-07-13, elpais-2016-07-28]
-  - 2016-07-13: Ciudadanos will not vote for Mariano Rajoy as prime minister, at the first ballot.
+  - date: 2016-07-13
+    commits:
+      id: cs-refuses-rajoy
+      by: [cs]
+      refuses: {candidate: [rajoy], office: prime_minister}
+      ballots: [first]
+      depth: vote
     note: the same words, for the first ballot
     sources: [elpais-2016-07-13]
-  - 2016-07-18: Ana Pastor is put forward by the PP for the election of a speaker.
+  - date: 2016-07-18
+    nominates: {candidate: pastor, by: [pp], step: speaker}
     sources: [elespanol-2016-07-18, publico-2016-07-18]
-  - 2016-07-18: Patxi López is put forward by the PSOE for the election of a speaker.
+  - date: 2016-07-18
+    nominates: {candidate: lopez, by: [psoe], step: speaker}
     sources: [elespanol-2016-07-18]
-  - 2016-07-18: Ciudadanos will vote for Ana Pastor as speaker on 19 July 2016.
-    basis: reported
+  - date: 2016-07-18
+    commits:
+      id: cs-backs-pastor
+      by: [cs]
+      backs: {candidate: [pastor], office: speaker}
+      sitting: 2016-07-19
+      basis: reported
+      depth: vote
     note: for two seats in the bureau
     sources: [elespanol-2016-07-18, publico-2016-07-18]
-  - 2016-07-19: Spain's parliament failed to elect a speaker (Ana Pastor 169, Patxi López 85, Xavier Domènech 71, Francesc Homs 8).
-    ballot: first
-    blank: 17
+  - date: 2016-07-19
+    ballot:
+      step: speaker
+      votes: {pastor: 169, lopez: 85, domenech: 71, homs: 8}
+      outcome: failed
+      ballot: first
+      blank: 17
     sources: [ideal-2016-07-19, veinteminutos-2016-07-19]
-  - 2016-07-19: Spain's parliament elected Ana Pastor speaker (Ana Pastor 169, Patxi López 155, 1 invalid).
-    ballot: second
-    blank: 25
-    invalid: {used: 1, why: one report has 349 votes and a void one, others: [{value: 0, sources: [veinteminutos-2016-07-19]}]}
+  - date: 2016-07-19
+    ballot:
+      step: speaker
+      elected: pastor
+      votes: {pastor: 169, lopez: 155}
+      invalid: {used: 1, why: one report has 349 votes and a void one, others: [{value: 0, sources: [veinteminutos-2016-07-19]}]}
+      outcome: passed
+      ballot: second
+      blank: 25
     note: one member of the left is missing from the count, through a void paper or by not voting
     sources: [telemadrid-2016-07-19, veinteminutos-2016-07-19]
-  - 2016-07-21: Unidos Podemos will now not vote for Mariano Rajoy as prime minister.
-    firmness: red line
-    says: votes against a new government of Rajoy
+  - date: 2016-07-21
+    changes:
+      id: up-no-rajoy
+      refuses: {candidate: [rajoy], office: prime_minister}
+      firmness: red line
+      says: votes against a new government of Rajoy
     sources: [lasexta-2016-07-21]
-  - 2016-07-27: The PNV will not vote for Mariano Rajoy as prime minister.
-    firmness: red line
-    says: no in the first ballot and no in the second
+  - date: 2016-07-27
+    commits:
+      id: pnv-refuses-rajoy
+      by: [pnv]
+      refuses: {candidate: [rajoy], office: prime_minister}
+      firmness: red line
+      says: no in the first ballot and no in the second
+      depth: vote
     sources: [publico-2016-07-27, bolsamania-2016-07-27]
-  - 2016-07-27: PDC will not vote for Mariano Rajoy as prime minister.
-    firmness: red line
-    says: no twice
+  - date: 2016-07-27
+    commits:
+      id: pdc-refuses-rajoy
+      by: [pdc]
+      refuses: {candidate: [rajoy], office: prime_minister}
+      firmness: red line
+      says: no twice
+      depth: vote
     sources: [publico-2016-07-27]
-  - 2016-07-27: ERC will not vote for Mariano Rajoy as prime minister.
-    firmness: red line
-    basis: reported
-    says: votes against Rajoy
+  - date: 2016-07-27
+    commits:
+      id: erc-refuses-rajoy
+      by: [erc]
+      refuses: {candidate: [rajoy], office: prime_minister}
+      firmness: red line
+      basis: reported
+      says: votes against Rajoy
+      depth: vote
     sources: [lavanguardia-2016-07-27]
-  - 2016-07-27: Compromís will not vote for Mariano Rajoy as prime minister.
-    basis: inferred
+  - date: 2016-07-27
+    commits:
+      id: compromis-refuses-rajoy
+      by: [compromis]
+      refuses: {candidate: [rajoy], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: its spokesman saw the King that day, and after that Rajoy is reported to have one deputy beyond his own
     # with hindsight: said in so many words in the debate of 31 August
     sources: [lavanguardia-2016-07-27, periodico-ibiza-2016-08-31]
-  - 2016-07-27: Bildu will not vote for Mariano Rajoy as prime minister.
-    basis: inferred
+  - date: 2016-07-27
+    commits:
+      id: bildu-refuses-rajoy
+      by: [bildu]
+      refuses: {candidate: [rajoy], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: no earlier statement found; Rajoy is reported to have one deputy beyond his own
     # with hindsight: and Bildu votes no on 31 August
     sources: [lavanguardia-2016-07-27, eitb-2016-08-31]
-  - 2016-07-28: The king nominated Mariano Rajoy as prime minister.
-    of: pp
+  - date: 2016-07-28
+    act: {step: proposal, whom: rajoy, of: pp}
     note: he accepts, but does not say when, or whether in any case, he will ask for the vote
     sources: [elespanol-2016-07-28, politicahora-2016-07-28]
-  - 2016-07-28: Pedro Sánchez is put forward by the PSOE for the election of a prime minister.
+  - date: 2016-07-28
+    nominates: {candidate: sanchez, by: [psoe], step: investiture}
     confidence: low
     note: our reading; he leaves open whether he would stand if Rajoy fails, and no other name than these two is in play
     sources: [elplural-2016-07-28]
-  - 2016-07-28: Unidos Podemos will not support a government that relies on Ciudadanos.
-    basis: reported
-    says: no agreement that includes Cs
+  - date: 2016-07-28
+    commits:
+      id: up-not-relying-on-cs
+      by: [up]
+      not_relying_on: [cs]
+      basis: reported
+      says: no agreement that includes Cs
     confidence: medium
     note: reported by Sánchez as a veto on both sides; said by Podemos itself in February
     # with hindsight: and again in September
     sources: [elplural-2016-07-28, galicia24horas-2016-02-02]
-  - 2016-07-28: The PSOE will not support a government that relies on ERC, PDC or Bildu, if Pedro Sánchez becomes prime minister.
-    id: psoe-not-on-indep
-    firmness: red line
-    basis: inferred
-    says: giving up referendum and separation is a condition of any talks
+  - date: 2016-07-28
+    commits:
+      id: psoe-not-on-indep
+      by: [psoe]
+      not_relying_on: [erc, pdc, bildu]
+      when: {in: [sanchez], office: prime_minister}
+      firmness: red line
+      basis: inferred
+      says: giving up referendum and separation is a condition of any talks
     confidence: low
     note: resolution of the federal committee after the election before, read as still in force
     # with hindsight: the PSOE's spokesman says it plainly on 8 September
     sources: [heraldo-2015-12-28]
-  - 2016-07-28: The PP will not vote for Pedro Sánchez as prime minister.
-    id: pp-no-sanchez
-    basis: inferred
+  - date: 2016-07-28
+    commits:
+      id: pp-no-sanchez
+      by: [pp]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: said in February of any government not led by Rajoy, read as still in force
     sources: [galicia24horas-2016-02-02]
-  - 2016-08-09: Ciudadanos' abstention on Mariano Rajoy ends.
+  - date: 2016-08-09
+    lifts: {id: cs-abstains-rajoy}
     note: Rivera names six conditions for talks on a yes, and says that everything is open; without them it stays with abstention
     sources: [elespanol-2016-08-09, economiadigital-2016-08-10]
-  - 2016-08-09: Ciudadanos' refusal of Mariano Rajoy as prime minister ends.
+  - date: 2016-08-09
+    lifts: {id: cs-refuses-rajoy}
     sources: [elespanol-2016-08-09, economiadigital-2016-08-10]
-  - 2016-08-09: Ciudadanos will not vote against Mariano Rajoy, at the second ballot.
-    says: abstention at least
+  - date: 2016-08-09
+    commits:
+      id: cs-tolerates-rajoy
+      by: [cs]
+      tolerates: {candidate: [rajoy]}
+      ballots: [second]
+      says: abstention at least
     sources: [elespanol-2016-08-09]
-  - 2016-08-18: The election of a prime minister is called for 31 August 2016.
+  - date: 2016-08-18
+    calls: {step: investiture, sitting: 2016-08-31}
     sources: [lasprovincias-2016-08-18]
-  - 2016-08-18: The election of a prime minister is called for 2 September 2016.
+  - date: 2016-08-18
+    calls: {step: investiture, sitting: 2016-09-02}
     note: for the second ballot, if the first fails
     sources: [lasprovincias-2016-08-18]
-  - 2016-08-28: Ciudadanos' tolerance of Mariano Rajoy ends.
+  - date: 2016-08-28
+    lifts: {id: cs-tolerates-rajoy}
     note: abstention becomes a vote in favour
     sources: [veinteminutos-2016-08-28]
-  - 2016-08-28: The PP will vote for Mariano Rajoy as prime minister on 31 August 2016.
+  - date: 2016-08-28
+    commits:
+      id: pp-backs-rajoy
+      by: [pp]
+      backs: {candidate: [rajoy], office: prime_minister}
+      sitting: 2016-08-31
+      depth: vote
     sources: [veinteminutos-2016-08-28]
-  - 2016-08-28: Ciudadanos will vote for Mariano Rajoy as prime minister on 31 August 2016.
-    says: votes in favour at this investiture
+  - date: 2016-08-28
+    commits:
+      id: cs-backs-rajoy
+      by: [cs]
+      backs: {candidate: [rajoy], office: prime_minister}
+      sitting: 2016-08-31
+      says: votes in favour at this investiture
+      depth: vote
     note: pact with the PP on 150 measures
     # with hindsight: Cs says on 2 September that it was for these votes only, so it is tied to the sittings
     sources: [veinteminutos-2016-08-28, confilegal-2016-09-03]
-  - 2016-08-28: The CC will vote for Mariano Rajoy as prime minister on 31 August 2016.
-    says: its deputy votes in favour at this investiture
+  - date: 2016-08-28
+    commits:
+      id: cc-backs-rajoy
+      by: [cc]
+      backs: {candidate: [rajoy], office: prime_minister}
+      sitting: 2016-08-31
+      says: its deputy votes in favour at this investiture
+      depth: vote
     note: pact with the PP closed that weekend, for the investiture only
     sources: [naiz-2016-08-28, eldiario-cc]
-  - 2016-08-31: Spain's parliament failed to elect Mariano Rajoy prime minister (170 in favour, 180 against).
-    ballot: first
-    abstaining: 0
-    absent: 0
+  - date: 2016-08-31
+    ballot:
+      step: investiture
+      candidate: rajoy
+      in_favour: 170
+      against: 180
+      outcome: failed
+      ballot: first
+      abstaining: 0
+      absent: 0
     note: "in favour PP 137, Cs 32, CC 1; against PSOE 84, NC 1, Unidos Podemos 67, Compromís 4, ERC 9, PDC 8, PNV 5, Bildu 2"
     sources: [ideal-gallego-2016-08-31]
-  - 2016-08-31: The PP will now vote for Mariano Rajoy as prime minister on 2 September 2016.
+  - date: 2016-08-31
+    changes: {id: pp-backs-rajoy, backs: {candidate: [rajoy], office: prime_minister}, sitting: 2016-09-02}
     sources: [veinteminutos-2016-08-28]
-  - 2016-08-31: Ciudadanos will now vote for Mariano Rajoy as prime minister on 2 September 2016.
+  - date: 2016-08-31
+    changes: {id: cs-backs-rajoy, backs: {candidate: [rajoy], office: prime_minister}, sitting: 2016-09-02}
     note: the pact covers both ballots
     sources: [veinteminutos-2016-08-28]
-  - 2016-08-31: The CC will now vote for Mariano Rajoy as prime minister on 2 September 2016.
+  - date: 2016-08-31
+    changes: {id: cc-backs-rajoy, backs: {candidate: [rajoy], office: prime_minister}, sitting: 2016-09-02}
     note: the pact covers both ballots
     sources: [naiz-2016-08-28]
-  - 2016-09-02: Spain's parliament failed to elect Mariano Rajoy prime minister (170 in favour, 180 against).
-    ballot: second
-    abstaining: 0
-    absent: 0
+  - date: 2016-09-02
+    ballot:
+      step: investiture
+      candidate: rajoy
+      in_favour: 170
+      against: 180
+      outcome: failed
+      ballot: second
+      abstaining: 0
+      absent: 0
     note: every party as on 31 August
     sources: [elmundo-2016-09-02]
   - date: 2016-09-02
     statement: Rivera says in the debate that the promise of Cs was for these two votes; for another attempt it would have to have a chance
     sources: [confilegal-2016-09-03]
-  - 2016-09-08: The PSOE will now not support a government that relies on ERC, PDC or Bildu, if Pedro Sánchez becomes prime minister.
-    basis: stated
+  - date: 2016-09-08
+    changes:
+      id: psoe-not-on-indep
+      not_relying_on: [erc, pdc, bildu]
+      when: {in: [sanchez], office: prime_minister}
+      basis: stated
     note: the PSOE's spokesman in Congress rules out any pact with the independence parties for another government
     sources: [ideal-gallego-2016-09-08, vilaweb-2016-09-08]
   - date: 2016-09-23
@@ -220,7 +359,8 @@ events:
     note: the vote was on his plan for a party congress; a caretaker board takes over
     news: true
     sources: [eitb-2016-10-01]
-  - 2016-10-01: Pedro Sánchez no longer stands.
+  - date: 2016-10-01
+    withdraws: {candidate: sanchez, step: investiture}
     confidence: low
     note: our reading; with his resignation nobody speaks of another candidate any more
     sources: [eitb-2016-10-01]
@@ -236,75 +376,127 @@ events:
   - date: 2016-10-05
     statement: Rivera says that Cs will vote in favour again if the 150 measures stand and the votes are enough
     sources: [atlantico-2016-10-05]
-  - 2016-10-23: The PSOE's refusal of Mariano Rajoy as prime minister ends.
+  - date: 2016-10-23
+    lifts: {id: psoe-no-rajoy}
     note: "federal committee, 139 votes to 96"
     sources: [elespanol-2016-10-23, periodistadigital-2016-10-23]
-  - 2016-10-23: The PSOE will abstain on Mariano Rajoy, at the second ballot.
-    says: no in the first ballot and abstention in the second
+  - date: 2016-10-23
+    commits:
+      id: psoe-abstains-rajoy
+      by: [psoe]
+      abstains: {candidate: [rajoy]}
+      ballots: [second]
+      says: no in the first ballot and abstention in the second
     note: the whole group is bound
     # with hindsight: a dozen deputies say in the days after that they will not follow
     sources: [elespanol-2016-10-23, periodistadigital-2016-10-23]
-  - 2016-10-23: The PSOE will not vote for Mariano Rajoy as prime minister, at the first ballot.
-    says: votes against
+  - date: 2016-10-23
+    commits:
+      id: psoe-refuses-rajoy
+      by: [psoe]
+      refuses: {candidate: [rajoy], office: prime_minister}
+      ballots: [first]
+      says: votes against
+      depth: vote
     note: the same resolution, for the first ballot
     sources: [periodistadigital-2016-10-23, tribuna-2016-10]
     known_why: decided in public that day
   - date: 2016-10-23
     settles: psoe-split-dispute
     sources: [elespanol-2016-10-23, periodistadigital-2016-10-23]
-  - 2016-10-25: The king nominated Mariano Rajoy as prime minister.
-    of: pp
+  - date: 2016-10-25
+    act: {step: proposal, whom: rajoy, of: pp}
     known_why: Rajoy and the President of Congress announced it that day
     sources: [elnuevosiglo-2016-10, farodevigo-2016-10-26]
-  - 2016-10-25: The election of a prime minister is called for 27 October 2016.
+  - date: 2016-10-25
+    calls: {step: investiture, sitting: 2016-10-27}
     known_why: the President of Congress announced the dates that day
     sources: [elnuevosiglo-2016-10, farodevigo-2016-10-26]
-  - 2016-10-25: The election of a prime minister is called for 29 October 2016.
+  - date: 2016-10-25
+    calls: {step: investiture, sitting: 2016-10-29}
     known_why: the President of Congress announced the dates that day
     note: for the second ballot, if the first fails
     sources: [elnuevosiglo-2016-10]
-  - 2016-10-25: The PP will vote for Mariano Rajoy as prime minister on 27 October 2016.
-    basis: inferred
+  - date: 2016-10-25
+    commits:
+      id: pp-backs-rajoy-2
+      by: [pp]
+      backs: {candidate: [rajoy], office: prime_minister}
+      sitting: 2016-10-27
+      basis: inferred
+      depth: vote
     note: its own leader
     sources: [elespanol-2016-10-23]
-  - 2016-10-25: Ciudadanos will vote for Mariano Rajoy as prime minister on 27 October 2016.
-    says: votes in favour again if the measures stand and the votes are enough
+  - date: 2016-10-25
+    commits:
+      id: cs-backs-rajoy-2
+      by: [cs]
+      backs: {candidate: [rajoy], office: prime_minister}
+      sitting: 2016-10-27
+      says: votes in favour again if the measures stand and the votes are enough
+      depth: vote
     note: said on 5 October; the condition is met by the PSOE's decision
     sources: [atlantico-2016-10-05]
-  - 2016-10-25: The CC will vote for Mariano Rajoy as prime minister on 27 October 2016.
-    says: the pact of August stands
+  - date: 2016-10-25
+    commits:
+      id: cc-backs-rajoy-2
+      by: [cc]
+      backs: {candidate: [rajoy], office: prime_minister}
+      sitting: 2016-10-27
+      says: the pact of August stands
+      depth: vote
     note: said on 24 October
     sources: [antena3-2016-10-24]
-  - 2016-10-25: The PSOE will now abstain on Mariano Rajoy, at the second ballot (7 of its members excepted).
+  - date: 2016-10-25
+    changes: {id: psoe-abstains-rajoy, abstains: {candidate: [rajoy]}, ballots: [second], except: 7}
     note: the council of the Catalan party PSC tells its seven deputies to vote no
     sources: [farodevigo-2016-10-26]
-  - 2016-10-26: The PSOE will now abstain on Mariano Rajoy, at the second ballot (12 of its members excepted).
+  - date: 2016-10-26
+    changes: {id: psoe-abstains-rajoy, abstains: {candidate: [rajoy]}, ballots: [second], except: 12}
     note: seven of the PSC, three of the PSOE and two independents say that they will vote no
     sources: [europapress-2016-10-26]
-  - 2016-10-27: Spain's parliament failed to elect Mariano Rajoy prime minister (170 in favour, 180 against).
-    ballot: first
-    abstaining: 0
-    absent: 0
+  - date: 2016-10-27
+    ballot:
+      step: investiture
+      candidate: rajoy
+      in_favour: 170
+      against: 180
+      outcome: failed
+      ballot: first
+      abstaining: 0
+      absent: 0
     note: every party as on 31 August
     sources: [europapress-2016-10-27, eldia-2016-10-27]
-  - 2016-10-27: The PP will now vote for Mariano Rajoy as prime minister on 29 October 2016.
+  - date: 2016-10-27
+    changes: {id: pp-backs-rajoy-2, backs: {candidate: [rajoy], office: prime_minister}, sitting: 2016-10-29}
     sources: [europapress-2016-10-27]
-  - 2016-10-27: Ciudadanos will now vote for Mariano Rajoy as prime minister on 29 October 2016.
+  - date: 2016-10-27
+    changes: {id: cs-backs-rajoy-2, backs: {candidate: [rajoy], office: prime_minister}, sitting: 2016-10-29}
     sources: [europapress-2016-10-27]
-  - 2016-10-27: The CC will now vote for Mariano Rajoy as prime minister on 29 October 2016.
+  - date: 2016-10-27
+    changes: {id: cc-backs-rajoy-2, backs: {candidate: [rajoy], office: prime_minister}, sitting: 2016-10-29}
     sources: [europapress-2016-10-27]
-  - 2016-10-28: The PSOE will now abstain on Mariano Rajoy, at the second ballot (18 of its members excepted).
-    basis: reported
+  - date: 2016-10-28
+    changes: {id: psoe-abstains-rajoy, abstains: {candidate: [rajoy]}, ballots: [second], except: 18, basis: reported}
     confidence: low
     note: up to 18 deputies had been named in the press as likely to vote no, Sánchez among them; all are counted here, and up to 73 would change nothing
     sources: [elmundo-2016-10-25]
-  - 2016-10-29: 1 seat of the PSOE falls vacant.
+  - date: 2016-10-29
+    seats: {psoe: -1, vacant: 1}
     note: Sánchez gives up his seat before the sitting, so as neither to abstain nor to break the party's decision
     # with hindsight: it is filled later
     sources: [cronicaglobal-2016-10-29]
-  - 2016-10-29: Spain's parliament elected Mariano Rajoy prime minister (170 in favour, 111 against, 68 abstaining).
-    ballot: second
-    absent: 0
+  - date: 2016-10-29
+    ballot:
+      step: investiture
+      candidate: rajoy
+      elected: rajoy
+      in_favour: 170
+      against: 111
+      abstaining: 68
+      outcome: passed
+      ballot: second
+      absent: 0
     note: "in favour as before; abstaining PSOE 68; against PSOE 15 (PSC 7), Unidos Podemos 67, ERC 9, PDC 8, PNV 5, Compromís 4, Bildu 2, NC 1; a video caption has 16 of the PSOE, which does not add up"
     sources: [ondacero-2016-10-29, cronicaglobal-investido-2016-10-29]
   - date: 2016-10-30

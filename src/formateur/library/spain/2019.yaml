@@ -42,12 +42,18 @@ people:
   olona: {name: Macarena Olona, pronoun: she, party: vox}
 events:
   # The house of 28 April
-  - 2019-04-28: The election of a speaker is called for 21 May 2019.
+  - date: 2019-04-28
+    calls: {step: speaker, sitting: 2019-05-21}
     note: fixed by the decree that called the election
     sources: [fac-2019-03-05]
-  - 2019-04-28: Ciudadanos will not vote for Pedro Sánchez as prime minister.
-    firmness: red line
-    says: no pact with Sánchez or with the PSOE
+  - date: 2019-04-28
+    commits:
+      id: cs-refuses-sanchez
+      by: [cs]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      firmness: red line
+      says: no pact with Sánchez or with the PSOE
+      depth: vote
     note: decided unanimously by its executive on 18 February
     sources: [elpais-2019-02-18]
   - date: 2019-05-07
@@ -58,31 +64,54 @@ events:
       about: cabinet seats for UP
       says: Pablo Iglesias's left-wing UP demands a full coalition in return for its votes, while Pedro Sánchez resists having its leaders in his cabinet
     sources: [lavoz-2019-09-17, antena3-chronology, elcorreo-2019-07-02, eldiario-2019-07-02]
-  - 2019-05-17: Meritxell Batet is put forward by the PSOE for the election of a speaker.
+  - date: 2019-05-17
+    nominates: {candidate: batet, by: [psoe], step: speaker}
     sources: [elmundo-2019-05-17, diariovasco-2019-05-17]
-  - 2019-05-17: UP will vote for Meritxell Batet as speaker on 21 May 2019.
-    basis: reported
+  - date: 2019-05-17
+    commits:
+      id: up-backs-batet
+      by: [up]
+      backs: {candidate: [batet], office: speaker}
+      sitting: 2019-05-21
+      basis: reported
+      depth: vote
     note: an agreement with the PSOE on the bureau
     sources: [elmundo-2019-05-17]
-  - 2019-05-17: Pedro Sánchez is put forward by the PSOE for the election of a prime minister.
+  - date: 2019-05-17
+    nominates: {candidate: sanchez, by: [psoe], step: investiture}
     note: the PSOE asks PP and Cs to let him pass; nobody else is spoken of
     sources: [diaridegirona-2019-05-18, elmundo-2019-06-05]
     known_why: asked in public; the report read is of the next day
-  - 2019-05-17: The PP will not vote for Pedro Sánchez as prime minister.
-    id: pp-no-sanchez
-    says: will neither abstain nor ease his government
+  - date: 2019-05-17
+    commits:
+      id: pp-no-sanchez
+      by: [pp]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      says: will neither abstain nor ease his government
+      depth: vote
     sources: [diaridegirona-2019-05-18]
     known_why: said in public; the report read is of the next day
-  - 2019-05-21: Spain's parliament failed to elect a speaker (Meritxell Batet 175, Ana Pastor 67, Sara Giménez 58, Ignacio Gil Lázaro 24, 19 invalid).
-    ballot: first
-    blank: 7
-    absent: 0
+  - date: 2019-05-21
+    ballot:
+      step: speaker
+      votes: {batet: 175, pastor: 67, gimenez: 58, gil_lazaro: 24}
+      invalid: 19
+      outcome: failed
+      ballot: first
+      blank: 7
+      absent: 0
     note: the four deputies in prison are brought to the house and vote
     sources: [que-2019-05-21]
-  - 2019-05-21: Spain's parliament elected Meritxell Batet speaker (Meritxell Batet 175, Ana Pastor 125, 15 invalid).
-    ballot: second
-    blank: 35
-    absent: 0
+  - date: 2019-05-21
+    ballot:
+      step: speaker
+      elected: batet
+      votes: {batet: 175, pastor: 125}
+      invalid: 15
+      outcome: passed
+      ballot: second
+      blank: 35
+      absent: 0
     note: secret; Batet is taken to have PSOE, UP, PNV, CC, Compromís and PRC, Pastor PP, Cs and Navarra Suma
     sources: [que-2019-05-21, ultimahora-2019-05-21]
   - date: 2019-05-24
@@ -93,50 +122,91 @@ events:
   - date: 2019-06-04
     statement: the lawyers of Congress find that the suspension does not change the number of its members, so the absolute majority stays at 176
     sources: [eldiario-2019-06-04]
-  - 2019-06-06: Ciudadanos will now not vote for Pedro Sánchez as prime minister.
-    firmness: red line
-    says: will be in opposition and not support the investiture, not even by abstaining
+  - date: 2019-06-06
+    changes:
+      id: cs-refuses-sanchez
+      refuses: {candidate: [sanchez], office: prime_minister}
+      firmness: red line
+      says: will be in opposition and not support the investiture, not even by abstaining
     sources: [eldiario-2019-06-06, libertaddigital-2019-06-06]
-  - 2019-06-06: The PP will now not vote for Pedro Sánchez as prime minister.
-    firmness: red line
-    says: neither supports the investiture nor eases it by abstaining
+  - date: 2019-06-06
+    changes:
+      id: pp-no-sanchez
+      refuses: {candidate: [sanchez], office: prime_minister}
+      firmness: red line
+      says: neither supports the investiture nor eases it by abstaining
     note: told the King
     sources: [telemadrid-2019-06-06]
-  - 2019-06-06: Vox will not vote for Pedro Sánchez as prime minister.
-    firmness: red line
-    basis: reported
+  - date: 2019-06-06
+    commits:
+      id: vox-refuses-sanchez
+      by: [vox]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      firmness: red line
+      basis: reported
+      depth: vote
     confidence: medium
     note: counted with PP and Cs among the flat refusals
     sources: [cadenaser-2019-06-06]
-  - 2019-06-06: The king nominated Pedro Sánchez as prime minister.
-    of: psoe
+  - date: 2019-06-06
+    act: {step: proposal, whom: sanchez, of: psoe}
     sources: [lasvocesdelpueblo-2019-06-06, diariojaen-2019-06-07]
-  - 2019-06-06: The PSOE will vote for Pedro Sánchez as prime minister.
-    basis: inferred
+  - date: 2019-06-06
+    commits:
+      id: psoe-backs-sanchez
+      by: [psoe]
+      backs: {candidate: [sanchez], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader
     sources: [lasvocesdelpueblo-2019-06-06]
-  - 2019-06-13: JxCat will not vote for Pedro Sánchez as prime minister, unless the PSOE changes its line on Catalonia and the prisoners.
-    says: conditions for easing the investiture are not there
+  - date: 2019-06-13
+    commits:
+      id: jxcat-refuses-sanchez
+      by: [jxcat]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      unless: the PSOE changes its line on Catalonia and the prisoners
+      says: conditions for easing the investiture are not there
+      depth: vote
     sources: [elpais-2019-06-13]
-  - 2019-07-02: The election of a prime minister is called for 23 July 2019, with Pedro Sánchez as the candidate.
+  - date: 2019-07-02
+    calls: {step: investiture, sitting: 2019-07-23, candidate: sanchez}
     sources: [antena3-2019-07-02, publico-2019-07-02]
-  - 2019-07-02: The election of a prime minister is called for 25 July 2019.
+  - date: 2019-07-02
+    calls: {step: investiture, sitting: 2019-07-25}
     note: for the second ballot, if the first fails
     sources: [antena3-2019-07-02]
-  - 2019-07-02: PRC will vote for Pedro Sánchez as prime minister.
-    basis: reported
+  - date: 2019-07-02
+    commits:
+      id: prc-backs-sanchez
+      by: [prc]
+      backs: {candidate: [sanchez], office: prime_minister}
+      basis: reported
+      depth: vote
     note: for railway works in Cantabria; it will support nobody who gives way to the independence parties
     sources: [eldiario-2019-07-02, elmundo-2019-06-05]
-  - 2019-07-02: UP will not vote for Pedro Sánchez as prime minister, unless UP joins the government.
-    firmness: red line
-    basis: reported
-    says: no support from outside the cabinet
+  - date: 2019-07-02
+    commits:
+      id: up-refuses-sanchez
+      by: [up]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      unless: {cabinet: [up]}
+      firmness: red line
+      basis: reported
+      says: no support from outside the cabinet
+      depth: vote
     sources: [elcorreo-2019-07-02, eldiario-2019-07-02]
-  - 2019-07-02: The PSOE will sit in no cabinet with UP.
-    basis: reported
-    says: a government of cooperation, not a coalition
+  - date: 2019-07-02
+    commits:
+      id: psoe-never-with-up
+      by: [psoe]
+      never_with: [up]
+      cabinet_only: true
+      basis: reported
+      says: a government of cooperation, not a coalition
     sources: [eldiario-2019-07-02]
-  - 2019-07-19: The PSOE's refusal to govern with UP ends.
+  - date: 2019-07-19
+    lifts: {id: psoe-never-with-up}
     note: "the PSOE would take anybody of UP into the cabinet but Iglesias, and a few hours later Iglesias gives up a seat in it"
     sources: [elmundo-2019-07-19, lavozdegalicia-2019-07-20]
   - date: 2019-07-19
@@ -148,24 +218,50 @@ events:
       says: the PSOE accepts a coalition without Pablo Iglesias, but his party, UP, wants more powerful ministries than the PSOE will give
       replaces: coalition-dispute
     sources: [elmundo-2019-07-19, lavozdegalicia-2019-07-20, levante-2019-07-25]
-  - 2019-07-23: Spain's parliament failed to elect Pedro Sánchez prime minister (124 in favour, 170 against, 52 abstaining, 4 absent).
-    ballot: first
+  - date: 2019-07-23
+    ballot:
+      step: investiture
+      candidate: sanchez
+      in_favour: 124
+      against: 170
+      abstaining: 52
+      absent: 4
+      outcome: failed
+      ballot: first
     note: "in favour PSOE 123, PRC 1; against PP 66, Cs 57, Vox 24, ERC 14, JxCat 4, CC 2, NA+ 2 and one of UP who had voted from afar; abstaining UP 41, PNV 6, Bildu 4, Compromís 1; the four absent are the suspended"
     sources: [lasexta-2019-07-23, elperiodicodearagon-2019-07-23]
-  - 2019-07-23: ERC will not vote against Pedro Sánchez, at the second ballot (1 of its members excepted).
-    says: if PSOE and UP agree it will not fail because of us
+  - date: 2019-07-23
+    commits:
+      id: erc-tolerates-sanchez
+      by: [erc]
+      tolerates: {candidate: [sanchez]}
+      ballots: [second]
+      except: 1
+      says: if PSOE and UP agree it will not fail because of us
     note: the suspended deputy is left out
     # with hindsight: repeated on 4 September, when it leaves the vote itself open; the suspended deputy is left out
     sources: [eldiario-2019-07-23, eldiario-2019-09-04]
-  - 2019-07-25: Bildu will not vote against Pedro Sánchez.
-    says: will not block a government of the left
+  - date: 2019-07-25
+    commits:
+      id: bildu-tolerates-sanchez
+      by: [bildu]
+      tolerates: {candidate: [sanchez]}
+      says: will not block a government of the left
     sources: [elpais-2019-07-25]
   - date: 2019-07-25
     statement: coalition talks collapsed after UP turned down a deputy premiership and three ministries, and the PSOE rejected its counter-offer
     news: true
     sources: [lasexta-2019-07-25, elespanol-2019-07-25]
-  - 2019-07-25: Spain's parliament failed to elect Pedro Sánchez prime minister (124 in favour, 155 against, 67 abstaining, 4 absent).
-    ballot: second
+  - date: 2019-07-25
+    ballot:
+      step: investiture
+      candidate: sanchez
+      in_favour: 124
+      against: 155
+      abstaining: 67
+      absent: 4
+      outcome: failed
+      ballot: second
     note: "in favour PSOE 123, PRC 1; against PP 66, Cs 57, Vox 24, JxCat 4, CC 2, NA+ 2; abstaining UP 42, ERC 14, PNV 6, Bildu 4, Compromís 1"
     sources: [lasexta-2019-07-25, elespanol-2019-07-25]
   - date: 2019-07-26
@@ -177,19 +273,32 @@ events:
       says: Pablo Iglesias's left-wing UP still demands a coalition, while Pedro Sánchez has withdrawn his offer of one and wants to govern alone
       replaces: ministries-dispute
     sources: [europapress-2019-07-26, veinteminutos-2019-09-13, cincodias-2019-09-19, elperiodicoextremadura-2019-09-13]
-  - 2019-09-13: The PSOE will sit in no cabinet with UP.
-    firmness: red line
-    basis: reported
-    says: a feeble government without cohesion is of no interest to Spain
+  - date: 2019-09-13
+    commits:
+      id: psoe-never-with-up-2
+      by: [psoe]
+      never_with: [up]
+      cabinet_only: true
+      firmness: red line
+      basis: reported
+      says: a feeble government without cohesion is of no interest to Spain
     note: turns down a coalition on trial that Iglesias offers on the 12th
     # with hindsight: on the 19th Sánchez says that a coalition is not viable and that he would not sleep
     sources: [veinteminutos-2019-09-13, cincodias-2019-09-19]
-  - 2019-09-13: UP will now not vote for Pedro Sánchez as prime minister, unless UP joins the government.
-    basis: stated
-    says: no investiture for free
+  - date: 2019-09-13
+    changes:
+      id: up-refuses-sanchez
+      refuses: {candidate: [sanchez], office: prime_minister}
+      unless: {cabinet: [up]}
+      basis: stated
+      says: no investiture for free
     note: Iglesias will tell the King that UP abstains if there is no coalition
     sources: [elperiodicoextremadura-2019-09-13, veinteminutos-2019-09-13]
-  - 2019-09-16: Ciudadanos will now not vote for Pedro Sánchez as prime minister, unless Sánchez gives up the pact in Navarre, plans for art. 155 in Catalonia and raises no taxes.
+  - date: 2019-09-16
+    changes:
+      id: cs-refuses-sanchez
+      refuses: {candidate: [sanchez], office: prime_minister}
+      unless: Sánchez gives up the pact in Navarre, plans for art. 155 in Catalonia and raises no taxes
     note: Rivera proposes that PP and Cs abstain together; Sánchez answers that nothing stands in their way, and the PP does not join in
     sources: [lasexta-2019-09-16, eldiario-2019-09-16, republica-2019-09-16]
   - date: 2019-09-17
@@ -203,46 +312,56 @@ events:
     incident: the king dissolved parliament because it had elected no prime minister in time
     news: true
     sources: [canariosenelmundo-2019-09-24, publico-2019-09-24]
-  - 2019-09-24: Ciudadanos' refusal of Pedro Sánchez as prime minister ends.
+  - date: 2019-09-24
+    lifts: {id: cs-refuses-sanchez}
     confidence: medium
     note: our reading; its no and its offer were for this house
     sources: [canariosenelmundo-2019-09-24]
-  - 2019-09-24: ERC's tolerance of Pedro Sánchez ends.
+  - date: 2019-09-24
+    lifts: {id: erc-tolerates-sanchez}
     confidence: medium
     note: our reading; it was said of this house
     sources: [canariosenelmundo-2019-09-24]
-  - 2019-09-24: Bildu's tolerance of Pedro Sánchez ends.
+  - date: 2019-09-24
+    lifts: {id: bildu-tolerates-sanchez}
     confidence: medium
     note: our reading; it was said of this house
     sources: [canariosenelmundo-2019-09-24]
-  - 2019-09-24: PRC's support for Pedro Sánchez as prime minister ends.
+  - date: 2019-09-24
+    lifts: {id: prc-backs-sanchez}
     confidence: medium
     note: our reading; it was said of this house
     sources: [canariosenelmundo-2019-09-24]
-  - 2019-09-24: The PP's refusal of Pedro Sánchez as prime minister ends.
+  - date: 2019-09-24
+    lifts: {id: pp-no-sanchez}
     confidence: medium
     note: it ends with this house
     # with hindsight: and is said again for the next
     sources: [canariosenelmundo-2019-09-24]
-  - 2019-09-24: Vox's refusal of Pedro Sánchez as prime minister ends.
+  - date: 2019-09-24
+    lifts: {id: vox-refuses-sanchez}
     confidence: medium
     note: it ends with this house
     # with hindsight: and is said again for the next
     sources: [canariosenelmundo-2019-09-24]
-  - 2019-09-24: JxCat's refusal of Pedro Sánchez as prime minister ends.
+  - date: 2019-09-24
+    lifts: {id: jxcat-refuses-sanchez}
     confidence: medium
     note: it ends with this house
     # with hindsight: and is said again for the next
     sources: [canariosenelmundo-2019-09-24]
-  - 2019-09-24: The PSOE's refusal to govern with UP ends.
+  - date: 2019-09-24
+    lifts: {id: psoe-never-with-up-2}
     confidence: medium
     note: it ends with this house; Sánchez has said the same of the next
     sources: [canariosenelmundo-2019-09-24]
-  - 2019-09-24: UP's refusal of Pedro Sánchez as prime minister ends.
+  - date: 2019-09-24
+    lifts: {id: up-refuses-sanchez}
     confidence: medium
     note: our reading; it was said of this house
     sources: [canariosenelmundo-2019-09-24]
-  - 2019-09-24: The PSOE's support for Pedro Sánchez as prime minister ends.
+  - date: 2019-09-24
+    lifts: {id: psoe-backs-sanchez}
     confidence: medium
     note: it ends with this house; he leads the party into the election
     sources: [canariosenelmundo-2019-09-24]
@@ -252,47 +371,73 @@ events:
     note: overtaken by the dissolution
     sources: [canariosenelmundo-2019-09-24]
   # The house of 10 November
-  - 2019-11-10: The election of a speaker is called for 3 December 2019.
+  - date: 2019-11-10
+    calls: {step: speaker, sitting: 2019-12-03}
     note: fixed by the decree that called the election
     sources: [canariosenelmundo-2019-09-24, publico-2019-09-24]
-  - 2019-11-10: Pedro Sánchez is put forward by the PSOE for the election of a prime minister.
+  - date: 2019-11-10
+    nominates: {candidate: sanchez, by: [psoe], step: investiture}
     sources: [eldiario-2019-11-11]
     known_why: the party's candidate of the campaign
-  - 2019-11-10: The PSOE will sit in no cabinet with UP.
-    basis: reported
+  - date: 2019-11-10
+    commits: {id: psoe-never-with-up-3, by: [psoe], never_with: [up], cabinet_only: true, basis: reported}
     note: said on 19 September for the case that the election changes nothing
     sources: [lasexta-2019-09-19]
-  - 2019-11-10: The PP will not vote for Pedro Sánchez as prime minister.
-    basis: reported
+  - date: 2019-11-10
+    commits:
+      id: pp-refuses-sanchez
+      by: [pp]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      basis: reported
+      depth: vote
     note: Casado has no plans to ease an investiture of Sánchez, he says two days before the election
     sources: [lavanguardia-2019-11-08]
-  - 2019-11-10: Vox will not vote for Pedro Sánchez as prime minister.
-    firmness: red line
-    basis: reported
+  - date: 2019-11-10
+    commits:
+      id: vox-refuses-sanchez-2
+      by: [vox]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      firmness: red line
+      basis: reported
+      depth: vote
     sources: [libertaddigital-2019-12-11]
     known_why: promised in the campaign; the report that says so is later
-  - 2019-11-11: The PSOE's refusal to govern with UP ends.
+  - date: 2019-11-11
+    lifts: {id: psoe-never-with-up-3}
     note: the PSOE's secretary leaves open whether it accepts a coalition, for which UP still asks
     sources: [eldiario-2019-11-11]
-  - 2019-11-12: UP will vote for Pedro Sánchez as prime minister.
-    says: a coalition of both
+  - date: 2019-11-12
+    commits:
+      id: up-backs-sanchez
+      by: [up]
+      backs: {candidate: [sanchez], office: prime_minister}
+      says: a coalition of both
+      depth: vote
     note: Sánchez and Iglesias sign a first agreement two days after the election
     sources: [publico-2019-12-30, elespanol-2019-12-11]
     known_why: signed in public; the reports read are later
-  - 2019-11-12: Pedro Sánchez is put forward by the PSOE and UP for the election of a prime minister.
+  - date: 2019-11-12
+    nominates: {candidate: sanchez, by: [psoe, up], step: investiture}
     known_why: signed in public; the reports read are later
     sources: [publico-2019-12-30, elespanol-2019-12-11]
-  - 2019-11-12: The PP will now not vote for Pedro Sánchez as prime minister.
-    firmness: red line
-    basis: stated
-    says: he may forget any cooperation
+  - date: 2019-11-12
+    changes:
+      id: pp-refuses-sanchez
+      refuses: {candidate: [sanchez], office: prime_minister}
+      firmness: red line
+      basis: stated
+      says: he may forget any cooperation
     note: Casado, on the agreement of PSOE and UP
     # with hindsight: told the King on 11 December: we will vote against
     sources: [elperiodicoextremadura-2019-11-12, publico-2019-12-11]
     known_why: said to the press that day
-  - 2019-11-12: Ciudadanos will not vote for Pedro Sánchez as prime minister.
-    depth: support
-    says: cannot support Sánchez and Podemos
+  - date: 2019-11-12
+    commits:
+      id: cs-refuses-sanchez-2
+      by: [cs]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      depth: support
+      says: cannot support Sánchez and Podemos
     note: whether it would abstain is left open
     sources: [elperiodicoextremadura-2019-11-12]
   - date: 2019-11-14
@@ -303,34 +448,61 @@ events:
       about: negotiations on Catalonia's future
       says: the Catalan separatist ERC, whose abstention Pedro Sánchez needs, demands negotiations on Catalonia's political future in return
     sources: [cincodias-2019-11-14, diaridegirona-2019-11-25, publico-2019-11-20, elmundo-2019-12-12]
-  - 2019-11-20: JxCat will not vote for Pedro Sánchez as prime minister.
-    basis: reported
-    says: starts from a no
+  - date: 2019-11-20
+    commits:
+      id: jxcat-refuses-sanchez-2
+      by: [jxcat]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      basis: reported
+      says: starts from a no
+      depth: vote
     note: as in the house before, last on 17 September
     sources: [cope-2019-11-20, elmundo-2019-09-17]
     known_why: reported that day
   - date: 2019-11-23
     statement: the members of the PSOE approve the coalition by 92 per cent
     sources: [publico-2019-11-23]
-  - 2019-11-25: ERC will not vote for Pedro Sánchez as prime minister, unless a table of negotiation is agreed.
+  - date: 2019-11-25
+    commits:
+      id: erc-refuses-sanchez
+      by: [erc]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      unless: a table of negotiation is agreed
+      depth: vote
     note: "94.6 per cent of its members who vote; its line since the election"
     sources: [diaridegirona-2019-11-25, publico-2019-11-20]
-  - 2019-12-03: Spain's parliament failed to elect a speaker (Meritxell Batet 167, Ana Pastor 91, Macarena Olona 52, 28 invalid, 1 absent).
-    ballot: first
-    blank: 11
+  - date: 2019-12-03
+    ballot:
+      step: speaker
+      votes: {batet: 167, pastor: 91, olona: 52}
+      invalid: 28
+      absent: 1
+      outcome: failed
+      ballot: first
+      blank: 11
     sources: [publico-2019-12-03, elperiodicoextremadura-2019-12-03]
-  - 2019-12-03: Spain's parliament elected Meritxell Batet speaker (Meritxell Batet 166, Ana Pastor 140, 29 invalid, 4 absent).
-    ballot: second
-    blank: 11
+  - date: 2019-12-03
+    ballot:
+      step: speaker
+      elected: batet
+      votes: {batet: 166, pastor: 140}
+      invalid: 29
+      absent: 4
+      outcome: passed
+      ballot: second
+      blank: 11
     note: secret; three who took part in the first ballot are missing
     sources: [ultimahora-2019-12-03, publico-2019-12-03]
-  - 2019-12-11: The king nominated Pedro Sánchez as prime minister.
-    of: psoe
+  - date: 2019-12-11
+    act: {step: proposal, whom: sanchez, of: psoe}
     note: ERC, Bildu, BNG and CUP did not come to the consultations; no date is set while the talks with ERC go on
     sources: [elespanol-2019-12-11]
-  - 2019-12-11: Vox will now not vote for Pedro Sánchez as prime minister.
-    basis: stated
-    says: votes against any government of Sánchez
+  - date: 2019-12-11
+    changes:
+      id: vox-refuses-sanchez-2
+      refuses: {candidate: [sanchez], office: prime_minister}
+      basis: stated
+      says: votes against any government of Sánchez
     note: told the King; promised since the campaign
     sources: [libertaddigital-2019-12-11]
   - date: 2019-12-12
@@ -345,14 +517,25 @@ events:
       says: the Catalan separatist ERC, whose abstention Pedro Sánchez needs, first wants state lawyers to heed an EU ruling on its jailed leader's immunity
       replaces: catalonia-dispute
     sources: [antena3-2019-12-24, abc-2019-12-23]
-  - 2019-12-30: The PSOE and UP sign a deal to govern under Pedro Sánchez.
+  - date: 2019-12-30
+    agreement: {parties: [psoe, up], under: sanchez}
     note: the programme of the coalition, signed by Sánchez and Iglesias in Congress
     sources: [publico-2019-12-30, publico-signed-2019-12-30]
-  - 2019-12-30: The PNV will vote for Pedro Sánchez as prime minister.
-    says: signed with Sánchez in Congress
+  - date: 2019-12-30
+    commits:
+      id: pnv-backs-sanchez
+      by: [pnv]
+      backs: {candidate: [sanchez], office: prime_minister}
+      says: signed with Sánchez in Congress
+      depth: vote
     sources: [naciodigital-2019-12-30, publico-2019-12-30]
-  - 2019-12-30: Bildu will abstain on Pedro Sánchez (preference).
-    says: to abstain
+  - date: 2019-12-30
+    commits:
+      id: bildu-abstains-sanchez
+      by: [bildu]
+      abstains: {candidate: [sanchez]}
+      firmness: preference
+      says: to abstain
     note: the leadership's proposal to a binding vote of the members
     sources: [regio7-2019-12-30]
   - date: 2019-12-30
@@ -365,77 +548,144 @@ events:
       replaces: junqueras-dispute
     confidence: medium
     sources: [veinteminutos-2019-12-30]
-  - 2019-12-31: The election of a prime minister is called for 5 January 2020, with Pedro Sánchez as the candidate.
+  - date: 2019-12-31
+    calls: {step: investiture, sitting: 2020-01-05, candidate: sanchez}
     note: told to the groups that day
     # with hindsight: called on 2 January
     sources: [emporda-2019-12-31, eldiario-2019-12-31]
-  - 2019-12-31: The election of a prime minister is called for 7 January 2020.
+  - date: 2019-12-31
+    calls: {step: investiture, sitting: 2020-01-07}
     note: for the second ballot, if the first fails
     sources: [emporda-2019-12-31]
-  - 2020-01-02: ERC's refusal of Pedro Sánchez as prime minister ends.
+  - date: 2020-01-02
+    lifts: {id: erc-refuses-sanchez}
     note: the table is agreed
     sources: [veinteminutos-2020-01-02, columnacero-2020-01-02]
-  - 2020-01-02: ERC will abstain on Pedro Sánchez.
-    says: abstains, for a table of negotiation between the governments
+  - date: 2020-01-02
+    commits:
+      id: erc-abstains-sanchez
+      by: [erc]
+      abstains: {candidate: [sanchez]}
+      says: abstains, for a table of negotiation between the governments
     note: "its council, 96.5 per cent in favour"
     sources: [veinteminutos-2020-01-02, columnacero-2020-01-02]
-  - 2020-01-02: PRC will not vote for Pedro Sánchez as prime minister.
-    basis: reported
-    says: no because of the pact with ERC
+  - date: 2020-01-02
+    commits:
+      id: prc-refuses-sanchez
+      by: [prc]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      basis: reported
+      says: no because of the pact with ERC
+      depth: vote
     sources: [que-2020-01-03]
-  - 2020-01-02: Teruel Existe will vote for Pedro Sánchez as prime minister.
-    basis: reported
-    says: supports the investiture
+  - date: 2020-01-02
+    commits:
+      id: teruel-backs-sanchez
+      by: [teruel]
+      backs: {candidate: [sanchez], office: prime_minister}
+      basis: reported
+      says: supports the investiture
+      depth: vote
     # with hindsight: signed on the 3rd
     sources: [heraldo-2020-01-02, cope-2020-01-03]
   - date: 2020-01-02
     settles: council-dispute
     sources: [veinteminutos-2020-01-02, columnacero-2020-01-02]
-  - 2020-01-03: NC will vote for Pedro Sánchez as prime minister.
-    basis: reported
+  - date: 2020-01-03
+    commits:
+      id: nc-backs-sanchez
+      by: [nc]
+      backs: {candidate: [sanchez], office: prime_minister}
+      basis: reported
+      depth: vote
     sources: [naciodigital-2020-01-03, heraldo-2020-01-02]
-  - 2020-01-03: Compromís will vote for Pedro Sánchez as prime minister.
-    basis: reported
+  - date: 2020-01-03
+    commits:
+      id: compromis-backs-sanchez
+      by: [compromis]
+      backs: {candidate: [sanchez], office: prime_minister}
+      basis: reported
+      depth: vote
     sources: [naciodigital-2020-01-03, heraldo-2020-01-02]
-  - 2020-01-03: Más País will vote for Pedro Sánchez as prime minister.
-    basis: reported
+  - date: 2020-01-03
+    commits:
+      id: mas-pais-backs-sanchez
+      by: [mas_pais]
+      backs: {candidate: [sanchez], office: prime_minister}
+      basis: reported
+      depth: vote
     sources: [naciodigital-2020-01-03]
-  - 2020-01-03: Ciudadanos will now not vote for Pedro Sánchez as prime minister.
-    depth: vote
-    basis: reported
-    says: votes no
+  - date: 2020-01-03
+    changes:
+      id: cs-refuses-sanchez-2
+      refuses: {candidate: [sanchez], office: prime_minister}
+      depth: vote
+      basis: reported
+      says: votes no
     note: Arrimadas telephones leaders of the PSOE in the regions to raise them against the pact with ERC
     sources: [naciodigital-2020-01-03]
-  - 2020-01-03: NA+ will not vote for Pedro Sánchez as prime minister.
-    basis: reported
+  - date: 2020-01-03
+    commits:
+      id: na-refuses-sanchez
+      by: [na]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      basis: reported
+      depth: vote
     sources: [naciodigital-2020-01-03]
-  - 2020-01-03: CUP will not vote for Pedro Sánchez as prime minister.
-    basis: reported
+  - date: 2020-01-03
+    commits:
+      id: cup-refuses-sanchez
+      by: [cup]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      basis: reported
+      depth: vote
     sources: [naciodigital-2020-01-03]
-  - 2020-01-03: JxCat will now not vote for Pedro Sánchez as prime minister.
-    says: not bound by an agreement it took no part in
+  - date: 2020-01-03
+    changes:
+      id: jxcat-refuses-sanchez-2
+      refuses: {candidate: [sanchez], office: prime_minister}
+      says: not bound by an agreement it took no part in
     sources: [naciodigital-2020-01-03, telecinco-2020-01-02]
-  - 2020-01-03: Bildu will now abstain on Pedro Sánchez.
-    firmness: pledge
+  - date: 2020-01-03
+    changes: {id: bildu-abstains-sanchez, abstains: {candidate: [sanchez]}, firmness: pledge}
     note: "approved by 81.4 per cent of the members who voted"
     sources: [emporda-2020-01-03]
-  - 2020-01-03: BNG will vote for Pedro Sánchez as prime minister.
-    says: votes yes for an agenda for Galicia
+  - date: 2020-01-03
+    commits:
+      id: bng-backs-sanchez
+      by: [bng]
+      backs: {candidate: [sanchez], office: prime_minister}
+      says: votes yes for an agenda for Galicia
+      depth: vote
     sources: [que-2020-01-03, noticiasdealava-2020-01-04]
-  - 2020-01-03: The CC will abstain on Pedro Sánchez.
-    says: abstains
+  - date: 2020-01-03
+    commits: {id: cc-abstains-sanchez, by: [cc], abstains: {candidate: [sanchez]}, says: abstains}
     note: its council, without a vote against
     sources: [cadenaser-2020-01-04, huffingtonpost-2020-01-04]
-  - 2020-01-04: The CC's abstention on Pedro Sánchez ends.
+  - date: 2020-01-04
+    lifts: {id: cc-abstains-sanchez}
     note: its only deputy, Ana Oramas, says in the debate that she will vote no, against her party's decision
     sources: [cadenaser-2020-01-04, lavozdegalicia-2020-01-04]
-  - 2020-01-04: The CC will not vote for Pedro Sánchez as prime minister.
-    firmness: red line
-    says: no, no, no and a thousand times no
+  - date: 2020-01-04
+    commits:
+      id: cc-refuses-sanchez
+      by: [cc]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      firmness: red line
+      says: no, no, no and a thousand times no
+      depth: vote
     note: the deputy's own word; the party stays with abstention and announces measures against her
     sources: [huffingtonpost-2020-01-04, lavozdegalicia-2020-01-04]
-  - 2020-01-05: Spain's parliament failed to elect Pedro Sánchez prime minister (166 in favour, 165 against, 18 abstaining, 1 absent).
-    ballot: first
+  - date: 2020-01-05
+    ballot:
+      step: investiture
+      candidate: sanchez
+      in_favour: 166
+      against: 165
+      abstaining: 18
+      absent: 1
+      outcome: failed
+      ballot: first
     note: "in favour PSOE 120, UP 34, PNV 6, Más País 2, Compromís, NC, BNG and Teruel Existe 1 each; against PP 89, Vox 52, Cs 10, JxCat 8, CUP 2, NA+ 2, PRC 1, CC 1; abstaining ERC 13, Bildu 5; absent one of UP who is ill"
     sources: [regio7-2020-01-05, aimdigital-2020-01-05]
   - date: 2020-01-05
@@ -444,9 +694,17 @@ events:
   - date: 2020-01-06
     incident: PP, Vox and Cs press the deputy of Teruel Existe to change his vote; a single change from yes to no would make a tie, and the investiture would fail
     sources: [heraldo-2020-01-06, lavozdegalicia-2020-01-04]
-  - 2020-01-07: Spain's parliament elected Pedro Sánchez prime minister (167 in favour, 165 against, 18 abstaining).
-    ballot: second
-    absent: 0
+  - date: 2020-01-07
+    ballot:
+      step: investiture
+      candidate: sanchez
+      elected: sanchez
+      in_favour: 167
+      against: 165
+      abstaining: 18
+      outcome: passed
+      ballot: second
+      absent: 0
     note: every party as on the 5th, with all 35 of UP
     sources: [lainformacion-2020-01-07, lasexta-2023-11-15]
   - date: 2020-01-13

@@ -30,27 +30,46 @@ people:
   gamarra: {name: Cuca Gamarra, pronoun: she, party: pp}
   gil_lazaro: {name: Ignacio Gil Lázaro, surname: Gil Lázaro, pronoun: he, party: vox}
 events:
-  - 2023-07-23: Alberto Núñez Feijóo is put forward by the PP for the election of a prime minister.
+  - date: 2023-07-23
+    nominates: {candidate: feijoo, by: [pp], step: investiture}
     note: on the night of the election, as the candidate with most votes
     sources: [ultimahora-2023-07-24]
-  - 2023-07-23: Sumar will not vote for Alberto Núñez Feijóo as prime minister.
+  - date: 2023-07-23
+    commits:
+      id: sumar-refuses-feijoo
+      by: [sumar]
+      refuses: {candidate: [feijoo], office: prime_minister}
+      depth: vote
     note: it campaigned on keeping the PP and Vox out of government
     unchecked: true
-  - 2023-07-23: ERC will not vote for Alberto Núñez Feijóo as prime minister.
+  - date: 2023-07-23
+    commits: {id: erc-refuses-feijoo, by: [erc], refuses: {candidate: [feijoo], office: prime_minister}, depth: vote}
     note: it campaigned on keeping the PP and Vox out of government
     unchecked: true
-  - 2023-07-23: Bildu will not vote for Alberto Núñez Feijóo as prime minister.
+  - date: 2023-07-23
+    commits:
+      id: bildu-refuses-feijoo
+      by: [bildu]
+      refuses: {candidate: [feijoo], office: prime_minister}
+      depth: vote
     note: it campaigned on keeping the PP and Vox out of government
     unchecked: true
-  - 2023-07-23: BNG will not vote for Alberto Núñez Feijóo as prime minister.
+  - date: 2023-07-23
+    commits: {id: bng-refuses-feijoo, by: [bng], refuses: {candidate: [feijoo], office: prime_minister}, depth: vote}
     note: it campaigned on keeping the PP and Vox out of government
     unchecked: true
-  - 2023-07-24: Pedro Sánchez is put forward by the PSOE for the election of a prime minister.
+  - date: 2023-07-24
+    nominates: {candidate: sanchez, by: [psoe], step: investiture}
     note: one of the two is expected to stand
     # with hindsight: on 22 August he tells the King that his is the only candidacy that can find a majority
     sources: [epe-2023-07-24, antena3-feijoo-2023-08-22]
-  - 2023-07-24: The PSOE will not vote for Alberto Núñez Feijóo as prime minister.
-    basis: reported
+  - date: 2023-07-24
+    commits:
+      id: psoe-refuses-feijoo
+      by: [psoe]
+      refuses: {candidate: [feijoo], office: prime_minister}
+      basis: reported
+      depth: vote
     note: Sánchez had said in the campaign that the PSOE would not abstain for the party with most votes
     sources: [levante-2023-07-24]
   - date: 2023-07-24
@@ -74,44 +93,75 @@ events:
     note: from now on an abstention of Junts would not be enough for Sánchez if CC is against him
     news: true
     sources: [elindependiente-2023-07-28, europasur-2023-07]
-  - 2023-07-29: The CC will take no part in a government with Vox.
-    basis: reported
-    says: not if Vox is part of the equation
+  - date: 2023-07-29
+    commits:
+      id: cc-never-with-vox
+      by: [cc]
+      never_with: [vox]
+      basis: reported
+      says: not if Vox is part of the equation
     confidence: medium
     # with hindsight: in August CC settles for a promise that Vox will not be in the cabinet
     sources: [larazon-2023-07-29]
-  - 2023-08-07: The PNV will not support a government that relies on Vox.
-    firmness: red line
-    says: we will take no part in an investiture hand in hand with Vox
+  - date: 2023-08-07
+    commits:
+      id: pnv-not-relying-on-vox
+      by: [pnv]
+      not_relying_on: [vox]
+      firmness: red line
+      says: we will take no part in an investiture hand in hand with Vox
     note: first said to the PP on 24 July
     # with hindsight: and again on 21 and 23 August and 18 September
     sources: [lasexta-2023-08-07, eldiario-pnv-2023-08-23, lasexta-2023-09-18]
-  - 2023-08-07: Vox will not vote for Pedro Sánchez as prime minister.
-    firmness: red line
-    basis: inferred
+  - date: 2023-08-07
+    commits:
+      id: vox-refuses-sanchez
+      by: [vox]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      firmness: red line
+      basis: inferred
+      depth: vote
     confidence: low
     note: it offers not to hinder Feijóo so as to prevent a government of Sánchez; that it would vote against him was never in doubt
     sources: [lasexta-2023-08-07]
-  - 2023-08-16: The election of a speaker is called for 17 August 2023.
+  - date: 2023-08-16
+    calls: {step: speaker, sitting: 2023-08-17}
     sources: [diariodesevilla-2023-08-16]
-  - 2023-08-16: Francina Armengol is put forward by the PSOE for the election of a speaker.
+  - date: 2023-08-16
+    nominates: {candidate: armengol, by: [psoe], step: speaker}
     sources: [diariodesevilla-2023-08-16]
-  - 2023-08-16: The PSOE will vote for Francina Armengol as speaker on 17 August 2023.
-    basis: inferred
+  - date: 2023-08-16
+    commits:
+      id: psoe-backs-armengol
+      by: [psoe]
+      backs: {candidate: [armengol], office: speaker}
+      sitting: 2023-08-17
+      basis: inferred
+      depth: vote
     note: its own candidate
     sources: [diariodesevilla-2023-08-16]
-  - 2023-08-16: BNG will vote for Francina Armengol as speaker on 17 August 2023.
-    says: votes for the candidate of the PSOE
+  - date: 2023-08-16
+    commits:
+      id: bng-backs-armengol
+      by: [bng]
+      backs: {candidate: [armengol], office: speaker}
+      sitting: 2023-08-17
+      says: votes for the candidate of the PSOE
+      depth: vote
     sources: [infobae-2023-08-16]
   - date: 2023-08-16
     statement: Puigdemont wants facts that can be checked before Junts promises a vote, for the bureau or for an investiture; its executive decides on the morning of the sitting
     sources: [diariodesevilla-2023-08-16, elespanol-2023-08-16]
-  - 2023-08-17: Spain's parliament elected Francina Armengol speaker (Francina Armengol 178, Cuca Gamarra 139, Ignacio Gil Lázaro 33).
-    ballot: first
-    votes: {armengol: 178, gamarra: {used: 139, why: the chair read out 129 by mistake and 139 makes up the 350, others: [{value: 129, sources: [aldia-2023-08-17]}]}, gil_lazaro: 33}
-    blank: 0
-    invalid: 0
-    absent: 0
+  - date: 2023-08-17
+    ballot:
+      step: speaker
+      elected: armengol
+      votes: {armengol: 178, gamarra: {used: 139, why: the chair read out 129 by mistake and 139 makes up the 350, others: [{value: 129, sources: [aldia-2023-08-17]}]}, gil_lazaro: 33}
+      outcome: passed
+      ballot: first
+      blank: 0
+      invalid: 0
+      absent: 0
     note: "secret; as announced by the parties, Armengol has PSOE 121, Sumar 31, ERC 7, Junts 7, Bildu 6, PNV 5 and BNG 1, Gamarra PP 137, UPN 1 and CC 1; Vox votes for its own man after being left out of the bureau"
     sources: [aldia-2023-08-17, malagahoy-2023-08-17, lasexta-2023-08-17]
   - date: 2023-08-17
@@ -120,80 +170,131 @@ events:
   - date: 2023-08-21
     statement: on the eve of seeing the King both Feijóo and Sánchez want to be proposed
     sources: [andaluciainformacion-2023-08-21, antena3-feijoo-2023-08-22]
-  - 2023-08-21: The CC will vote for Alberto Núñez Feijóo as prime minister.
-    says: Feijóo already has its vote
+  - date: 2023-08-21
+    commits:
+      id: cc-backs-feijoo
+      by: [cc]
+      backs: {candidate: [feijoo], office: prime_minister}
+      says: Feijóo already has its vote
+      depth: vote
     note: told the King; its deputy does not rule out talks with Sánchez
     # with hindsight: told the King on 21 August and signed on the 22nd, for fifty-five points on the Canaries; its deputy does not rule out talks with Sánchez
     sources: [heraldo-2023-08-21, elmon-2023-08-22]
-  - 2023-08-21: The PNV will not vote for Alberto Núñez Feijóo as prime minister, unless his majority does not need Vox.
-    firmness: red line
-    says: no way with us to a majority that needs Vox
+  - date: 2023-08-21
+    commits:
+      id: pnv-refuses-feijoo
+      by: [pnv]
+      refuses: {candidate: [feijoo], office: prime_minister}
+      unless: his majority does not need Vox
+      firmness: red line
+      says: no way with us to a majority that needs Vox
+      depth: vote
     note: told the King
     # with hindsight: on 18 September its spokesman says that there is no room for this investiture
     sources: [larazon-2023-08-21, lasexta-2023-09-18]
-  - 2023-08-22: Vox will vote for Alberto Núñez Feijóo as prime minister.
-    says: will support an investiture, if the PP joins no cordon against Vox
+  - date: 2023-08-22
+    commits:
+      id: vox-backs-feijoo
+      by: [vox]
+      backs: {candidate: [feijoo], office: prime_minister}
+      says: will support an investiture, if the PP joins no cordon against Vox
+      depth: vote
     sources: [infobae-2023-08-22, antena3-2023-08-22]
-  - 2023-08-22: UPN will vote for Alberto Núñez Feijóo as prime minister.
-    basis: reported
+  - date: 2023-08-22
+    commits:
+      id: upn-backs-feijoo
+      by: [upn]
+      backs: {candidate: [feijoo], office: prime_minister}
+      basis: reported
+      depth: vote
     sources: [aldia-2023-08-22]
-  - 2023-08-22: The PP will vote for Alberto Núñez Feijóo as prime minister.
-    basis: inferred
+  - date: 2023-08-22
+    commits:
+      id: pp-backs-feijoo
+      by: [pp]
+      backs: {candidate: [feijoo], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader
     sources: [aldia-2023-08-22]
-  - 2023-08-22: The king nominated Alberto Núñez Feijóo as prime minister.
-    of: pp
+  - date: 2023-08-22
+    act: {step: proposal, whom: feijoo, of: pp}
     note: "the King's house says that no sufficient majority was found, and that custom speaks for the party with most seats; ERC, Junts, Bildu and BNG did not come"
     sources: [aldia-2023-08-22, elmon-costum-2023-08-23]
-  - 2023-08-23: The election of a prime minister is called for 27 September 2023, with Alberto Núñez Feijóo as the candidate.
+  - date: 2023-08-23
+    calls: {step: investiture, sitting: 2023-09-27, candidate: feijoo}
     note: debate on the 26th and 27th, first ballot on the 27th
     sources: [elmon-2023-08-23, veinteminutos-2023-08-23]
-  - 2023-08-23: The election of a prime minister is called for 29 September 2023.
+  - date: 2023-08-23
+    calls: {step: investiture, sitting: 2023-09-29}
     note: for the second ballot, if the first fails
     sources: [elmon-2023-08-23]
-  - 2023-08-23: Vox will now vote for Alberto Núñez Feijóo as prime minister on 27 September 2023.
+  - date: 2023-08-23
+    changes: {id: vox-backs-feijoo, backs: {candidate: [feijoo], office: prime_minister}, sitting: 2023-09-27}
     sources: [elmon-2023-08-23]
-  - 2023-08-23: UPN will now vote for Alberto Núñez Feijóo as prime minister on 27 September 2023.
+  - date: 2023-08-23
+    changes: {id: upn-backs-feijoo, backs: {candidate: [feijoo], office: prime_minister}, sitting: 2023-09-27}
     sources: [elmon-2023-08-23]
-  - 2023-08-23: The CC will now vote for Alberto Núñez Feijóo as prime minister on 27 September 2023.
+  - date: 2023-08-23
+    changes: {id: cc-backs-feijoo, backs: {candidate: [feijoo], office: prime_minister}, sitting: 2023-09-27}
     sources: [elmon-2023-08-23]
-  - 2023-08-23: ERC will now not vote for Alberto Núñez Feijóo as prime minister.
-    basis: reported
+  - date: 2023-08-23
+    changes: {id: erc-refuses-feijoo, refuses: {candidate: [feijoo], office: prime_minister}, basis: reported}
     confidence: medium
     note: among the 178 that every paper counts against Feijóo after the King's proposal
     sources: [eldiario-pnv-2023-08-23, cronica-2023-08-23]
-  - 2023-08-23: Sumar will now not vote for Alberto Núñez Feijóo as prime minister.
-    firmness: red line
-    basis: reported
+  - date: 2023-08-23
+    changes:
+      id: sumar-refuses-feijoo
+      refuses: {candidate: [feijoo], office: prime_minister}
+      firmness: red line
+      basis: reported
     confidence: medium
     note: among the 178
     sources: [eldiario-pnv-2023-08-23, cronica-2023-08-23]
-  - 2023-08-23: Bildu will now not vote for Alberto Núñez Feijóo as prime minister.
-    firmness: red line
-    basis: reported
+  - date: 2023-08-23
+    changes:
+      id: bildu-refuses-feijoo
+      refuses: {candidate: [feijoo], office: prime_minister}
+      firmness: red line
+      basis: reported
     confidence: medium
     note: among the 178
     # with hindsight: in October it calls the election a mandate against a government of PP and Vox
     sources: [eldiario-pnv-2023-08-23, cronica-2023-08-23]
-  - 2023-08-23: BNG will now not vote for Alberto Núñez Feijóo as prime minister.
-    basis: reported
+  - date: 2023-08-23
+    changes: {id: bng-refuses-feijoo, refuses: {candidate: [feijoo], office: prime_minister}, basis: reported}
     confidence: medium
     note: among the 178
     sources: [eldiario-pnv-2023-08-23, cronica-2023-08-23]
-  - 2023-08-23: Junts will not vote for Alberto Núñez Feijóo as prime minister.
-    basis: reported
+  - date: 2023-08-23
+    commits:
+      id: junts-refuses-feijoo
+      by: [junts]
+      refuses: {candidate: [feijoo], office: prime_minister}
+      basis: reported
+      depth: vote
     confidence: medium
     note: among the 178
     sources: [eldiario-pnv-2023-08-23, cronica-2023-08-23]
-  - 2023-08-30: The PSOE will now not vote for Alberto Núñez Feijóo as prime minister.
-    firmness: red line
-    basis: stated
-    says: the PSOE will not support the investiture of Feijóo
+  - date: 2023-08-30
+    changes:
+      id: psoe-refuses-feijoo
+      refuses: {candidate: [feijoo], office: prime_minister}
+      firmness: red line
+      basis: stated
+      says: the PSOE will not support the investiture of Feijóo
     note: "Feijóo had offered six pacts of state and an election after two years"
     sources: [laopinioncoruna-2023-08-30, hoy-2023-08-30]
-  - 2023-09-05: Junts will not vote for Pedro Sánchez as prime minister, unless an amnesty and a mediator are agreed first.
-    firmness: red line
-    says: the courts must first be left out of it for good
+  - date: 2023-09-05
+    commits:
+      id: junts-refuses-sanchez
+      by: [junts]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      unless: an amnesty and a mediator are agreed first
+      firmness: red line
+      says: the courts must first be left out of it for good
+      depth: vote
     note: Puigdemont in Brussels; he names four conditions for talks and none for a vote, so the price of the vote may be higher
     sources: [lasexta-2023-09-05, diaridegirona-2023-09-05]
   - date: 2023-09-05
@@ -205,106 +306,181 @@ events:
       says: Carles Puigdemont's Junts, whose votes Pedro Sánchez needs, first wants agreement on an amnesty for Catalan separatists and on a mediator
       replaces: amnesty-dispute
     sources: [telemadrid-2023-11-10, lasexta-2023-09-05, diaridegirona-2023-09-05]
-  - 2023-09-26: Junts will now not vote for Alberto Núñez Feijóo as prime minister.
-    firmness: red line
-    says: he will get no vote of ours
+  - date: 2023-09-26
+    changes:
+      id: junts-refuses-feijoo
+      refuses: {candidate: [feijoo], office: prime_minister}
+      firmness: red line
+      says: he will get no vote of ours
     note: Nogueras, in the debate
     sources: [larazon-2023-09-26]
-  - 2023-09-27: Spain's parliament failed to elect Alberto Núñez Feijóo prime minister (172 in favour, 178 against).
-    ballot: first
-    abstaining: 0
-    absent: 0
+  - date: 2023-09-27
+    ballot:
+      step: investiture
+      candidate: feijoo
+      in_favour: 172
+      against: 178
+      outcome: failed
+      ballot: first
+      abstaining: 0
+      absent: 0
     note: "in favour PP 137, Vox 33, CC 1, UPN 1; against PSOE 121, Sumar 31, ERC 7, Junts 7, Bildu 6, PNV 5, BNG 1; a deputy of the PSOE said yes when called by a wrong name and was heard again"
     sources: [valenciaplaza-2023-09-27, europapress-2023-09-27]
-  - 2023-09-27: Vox will now vote for Alberto Núñez Feijóo as prime minister on 29 September 2023.
+  - date: 2023-09-27
+    changes: {id: vox-backs-feijoo, backs: {candidate: [feijoo], office: prime_minister}, sitting: 2023-09-29}
     sources: [valenciaplaza-2023-09-27]
-  - 2023-09-27: UPN will now vote for Alberto Núñez Feijóo as prime minister on 29 September 2023.
+  - date: 2023-09-27
+    changes: {id: upn-backs-feijoo, backs: {candidate: [feijoo], office: prime_minister}, sitting: 2023-09-29}
     sources: [valenciaplaza-2023-09-27]
-  - 2023-09-27: The CC will now vote for Alberto Núñez Feijóo as prime minister on 29 September 2023.
+  - date: 2023-09-27
+    changes: {id: cc-backs-feijoo, backs: {candidate: [feijoo], office: prime_minister}, sitting: 2023-09-29}
     sources: [valenciaplaza-2023-09-27]
-  - 2023-09-29: Spain's parliament failed to elect Alberto Núñez Feijóo prime minister (172 in favour, 177 against, 1 invalid).
-    ballot: second
-    abstaining: 0
-    absent: 0
+  - date: 2023-09-29
+    ballot:
+      step: investiture
+      candidate: feijoo
+      in_favour: 172
+      against: 177
+      invalid: 1
+      outcome: failed
+      ballot: second
+      abstaining: 0
+      absent: 0
     note: every party as on the 27th, but for a deputy of Junts who said yes, then no; the bureau held his vote void
     sources: [cope-2023-09-29, laciutat-2023-09-29]
-  - 2023-09-29: The PP will not vote for Pedro Sánchez as prime minister.
-    id: pp-no-sanchez
-    firmness: red line
-    says: the PP will not abstain so that Sánchez governs
+  - date: 2023-09-29
+    commits:
+      id: pp-no-sanchez
+      by: [pp]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      firmness: red line
+      says: the PP will not abstain so that Sánchez governs
+      depth: vote
     sources: [ondacero-2023-09-29]
-  - 2023-09-29: Alberto Núñez Feijóo no longer stands.
+  - date: 2023-09-29
+    withdraws: {candidate: feijoo, step: investiture}
     confidence: medium
     note: our reading; he speaks only of a government of Sánchez or of a new election from now on
     sources: [ondacero-2023-09-29]
-  - 2023-09-29: The PP's support for Alberto Núñez Feijóo as prime minister ends.
+  - date: 2023-09-29
+    lifts: {id: pp-backs-feijoo}
     note: as above
     sources: [ondacero-2023-09-29]
   - date: 2023-09-29
     settles: vox-dispute
     note: Feijóo has lost the vote
     sources: [cope-2023-09-29, laciutat-2023-09-29]
-  - 2023-10-02: UPN will not vote for Pedro Sánchez as prime minister.
-    firmness: red line
-    says: votes no because of Bildu and Junts
+  - date: 2023-10-02
+    commits:
+      id: upn-refuses-sanchez
+      by: [upn]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      firmness: red line
+      says: votes no because of Bildu and Junts
+      depth: vote
     sources: [veinteminutos-2023-10-02]
-  - 2023-10-03: The king nominated Pedro Sánchez as prime minister.
-    of: psoe
+  - date: 2023-10-03
+    act: {step: proposal, whom: sanchez, of: psoe}
     note: no date is set for the debate; the speaker names 27 November as the last day
     sources: [economiadigital-2023-10-03, cope-2023-10-03]
-  - 2023-10-03: The PSOE will vote for Pedro Sánchez as prime minister.
-    basis: inferred
+  - date: 2023-10-03
+    commits:
+      id: psoe-backs-sanchez
+      by: [psoe]
+      backs: {candidate: [sanchez], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader
     sources: [cope-2023-10-03]
   - date: 2023-10-10
     statement: Esteban says that the PNV has not given its votes, and that an agreement is complicated
     sources: [elmundo-2023-10-10]
-  - 2023-10-13: Bildu will vote for Pedro Sánchez as prime minister.
-    basis: reported
-    says: fully ready to work with a legislature of continuity
+  - date: 2023-10-13
+    commits:
+      id: bildu-backs-sanchez
+      by: [bildu]
+      backs: {candidate: [sanchez], office: prime_minister}
+      basis: reported
+      says: fully ready to work with a legislature of continuity
+      depth: vote
     note: the first party to say so; nothing is signed
     sources: [veinteminutos-2023-10-13, sport-2023-10-13]
-  - 2023-10-24: The PSOE and Sumar sign a deal to govern under Pedro Sánchez.
+  - date: 2023-10-24
+    agreement: {parties: [psoe, sumar], under: sanchez}
     note: a programme for a coalition, signed by Sánchez and Díaz; that Sumar wants him again was never in doubt
     sources: [cnn-2023-10-24]
-  - 2023-11-02: ERC will vote for Pedro Sánchez as prime minister.
-    says: yes, for an amnesty, the local railways and part of the debt
+  - date: 2023-11-02
+    commits:
+      id: erc-backs-sanchez
+      by: [erc]
+      backs: {candidate: [sanchez], office: prime_minister}
+      says: yes, for an amnesty, the local railways and part of the debt
+      depth: vote
     note: signed by Bolaños and Junqueras; a vote of its members follows
     sources: [lasexta-2023-11-02, diarimes-2023-11-02]
   - date: 2023-11-04
     statement: the members of the PSOE approve a government with Sumar and support from others by 87 per cent; the question does not name the amnesty
     sources: [informacion-2023-11-04]
-  - 2023-11-06: BNG will vote for Pedro Sánchez as prime minister.
-    basis: reported
+  - date: 2023-11-06
+    commits:
+      id: bng-backs-sanchez
+      by: [bng]
+      backs: {candidate: [sanchez], office: prime_minister}
+      basis: reported
+      depth: vote
     confidence: medium
     note: counted as certain from this day; the day of its agreement was not found
     sources: [ondacero-2023-11-06]
-  - 2023-11-09: Junts' refusal of Pedro Sánchez as prime minister ends.
+  - date: 2023-11-09
+    lifts: {id: junts-refuses-sanchez}
     note: "the law of amnesty and an international verifier are in the agreement signed in Brussels"
     sources: [lasexta-2023-11-09, catalunyapress-2023-11-08]
-  - 2023-11-09: Junts will vote for Pedro Sánchez as prime minister.
-    says: votes for the investiture
+  - date: 2023-11-09
+    commits:
+      id: junts-backs-sanchez
+      by: [junts]
+      backs: {candidate: [sanchez], office: prime_minister}
+      says: votes for the investiture
+      depth: vote
     sources: [lasexta-2023-11-09, catalunyapress-2023-11-08]
   - date: 2023-11-09
     settles: amnesty-terms-dispute
     sources: [lasexta-2023-11-09, catalunyapress-2023-11-08]
-  - 2023-11-10: The PNV will vote for Pedro Sánchez as prime minister.
-    says: an agreement for the investiture only
+  - date: 2023-11-10
+    commits:
+      id: pnv-backs-sanchez
+      by: [pnv]
+      backs: {candidate: [sanchez], office: prime_minister}
+      says: an agreement for the investiture only
+      depth: vote
     sources: [larazon-2023-11-10, kissfm-2023-11-10]
-  - 2023-11-10: The CC will vote for Pedro Sánchez as prime minister.
-    says: signed with the head and without the heart
+  - date: 2023-11-10
+    commits:
+      id: cc-backs-sanchez
+      by: [cc]
+      backs: {candidate: [sanchez], office: prime_minister}
+      says: signed with the head and without the heart
+      depth: vote
     note: it remains against the amnesty; with its vote an abstention of Junts would do at a second ballot
     sources: [diarimes-2023-11-10, kissfm-2023-11-10]
-  - 2023-11-13: The election of a prime minister is called for 16 November 2023, with Pedro Sánchez as the candidate.
+  - date: 2023-11-13
+    calls: {step: investiture, sitting: 2023-11-16, candidate: sanchez}
     note: "debate on the 15th, ballot on the 16th; a second ballot would be on the 18th"
     sources: [cadenaser-2023-11-13, aldia-2023-11-13]
   - date: 2023-11-15
     statement: in the debate Junts is angry that Sánchez calls the amnesty a pardon; its spokeswoman tells him not to try his luck, and her party's yes stands
     sources: [lasexta-2023-11-15, efe-2023-11-15]
-  - 2023-11-16: Spain's parliament elected Pedro Sánchez prime minister (179 in favour, 171 against).
-    ballot: first
-    abstaining: 0
-    absent: 0
+  - date: 2023-11-16
+    ballot:
+      step: investiture
+      candidate: sanchez
+      elected: sanchez
+      in_favour: 179
+      against: 171
+      outcome: passed
+      ballot: first
+      abstaining: 0
+      absent: 0
     note: "in favour PSOE 121, Sumar 31, ERC 7, Junts 7, Bildu 6, PNV 5, BNG 1, CC 1; against PP 137, Vox 33, UPN 1"
     sources: [radiouno-2023-11-16, antena3-2023-11-16]
   - date: 2023-11-17

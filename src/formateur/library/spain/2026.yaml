@@ -32,9 +32,13 @@ people:
   abascal: {name: Santiago Abascal, pronoun: he, party: vox}
 events:
   # Unanimous in the executive; its members agreed three days later, with 87 per cent
-  - 2026-10-05: Junts will stay in opposition.
-    firmness: red line
-    says: the agreement on the investiture is at an end
+  - date: 2026-10-05
+    commits:
+      id: junts-opposition-free
+      by: [junts]
+      opposition: free
+      firmness: red line
+      says: the agreement on the investiture is at an end
     known_why: said on 27 October 2025
     note: unanimous in the executive
     sources: [europapress-2025-10-28, telecinco-2025-10-30]
@@ -42,13 +46,22 @@ events:
     incident: Pedro Sánchez had parliament dissolved and called an election for 29 November
     note: "royal decree 806/2026; the first sitting of the new house is on 23 December. Congress had rejected two of his decrees on housing three days before, and in June had asked him to put the question of confidence"
     sources: [boe-2026-10-06, france24-2026-10-05, bbc-2026-10-05, reuters-2026-06-25]
-  - 2026-10-07: Junts will not vote for Pedro Sánchez as prime minister.
-    firmness: red line
-    says: we will not invest Pedro Sánchez
+  - date: 2026-10-07
+    commits:
+      id: junts-refuses-sanchez
+      by: [junts]
+      refuses: {candidate: [sanchez], office: prime_minister}
+      firmness: red line
+      says: we will not invest Pedro Sánchez
+      depth: vote
     sources: [que-2026-10-07]
-  - 2026-10-07: Junts will take no part in a government with the PP or Vox.
-    firmness: red line
-    says: absolutely no agreement with a government of PP and Vox
+  - date: 2026-10-07
+    commits:
+      id: junts-never-with-pp
+      by: [junts]
+      never_with: [pp, vox]
+      firmness: red line
+      says: absolutely no agreement with a government of PP and Vox
     sources: [que-2026-10-07]
   - date: 2026-10-18
     statement: "Feijóo does not rule out governing with Vox: neither umbilical cord nor cordon sanitaire"
@@ -56,8 +69,12 @@ events:
   - date: 2026-10-18
     statement: "Abascal stands to lead the government himself, and names three conditions for any agreement with the PP: national priority, remigration, and less regulation with lower taxes"
     sources: [democrata-vox-2026-10-18]
-  - 2026-10-18: The PNV will not support a government that relies on Vox.
-    says: does not want a government of PP and Vox
+  - date: 2026-10-18
+    commits:
+      id: pnv-not-relying-on-vox
+      by: [pnv]
+      not_relying_on: [vox]
+      says: does not want a government of PP and Vox
     note: "nor more of the same with the PSOE: it would have to be on other conditions"
     sources: [democrata-pnv-2026-10-18]
 sources:

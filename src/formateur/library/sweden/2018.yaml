@@ -27,48 +27,89 @@ people:
   norlen: {name: Andreas Norlén, pronoun: he, party: m}
   lindestam: {name: Åsa Lindestam, pronoun: she, party: s}
 events:
-  - 2018-09-10: The Centre Party will not support a government that relies on the Sweden Democrats.
-    firmness: red line
-    says: no government that relies on the Sweden Democrats
+  - date: 2018-09-10
+    commits:
+      id: c-not-relying-on-sd
+      by: [c]
+      not_relying_on: [sd]
+      firmness: red line
+      says: no government that relies on the Sweden Democrats
     note: pledged in the campaign and repeated on election night
     sources: [aftenbladet-2018-09-10, vadvivet]
-  - 2018-09-10: The Liberals will not support a government that relies on the Sweden Democrats.
-    firmness: red line
-    says: no government that relies on the Sweden Democrats
+  - date: 2018-09-10
+    commits:
+      id: l-not-relying-on-sd
+      by: [l]
+      not_relying_on: [sd]
+      firmness: red line
+      says: no government that relies on the Sweden Democrats
     note: pledged in the campaign and repeated on election night
     sources: [aftenbladet-2018-09-10, vadvivet]
-  - 2018-09-10: Stefan Löfven is put forward by the Social Democrats for the election of a prime minister.
+  - date: 2018-09-10
+    nominates: {candidate: lofven, by: [s], step: investiture}
     note: on election night he says that he goes on, and that there is no ground to resign
     # with hindsight: on the 25th, that he wants to lead a government
     sources: [aftenbladet-2018-09-10, sverigesradio-2018-09-25]
   # The Alliance and the Sweden Democrats had said long before the election that they would vote Löfven out.
-  - 2018-09-10: The Moderates will not vote for Stefan Löfven as prime minister.
-    firmness: red line
-    says: this government shall go
+  - date: 2018-09-10
+    commits:
+      id: m-refuses-lofven
+      by: [m]
+      refuses: {candidate: [lofven], office: prime_minister}
+      firmness: red line
+      says: this government shall go
+      depth: vote
     sources: [aftenbladet-2018-09-10, friatider-2018-09-24]
-  - 2018-09-10: The Christian Democrats will not vote for Stefan Löfven as prime minister.
-    firmness: red line
-    basis: reported
+  - date: 2018-09-10
+    commits:
+      id: kd-refuses-lofven
+      by: [kd]
+      refuses: {candidate: [lofven], office: prime_minister}
+      firmness: red line
+      basis: reported
+      depth: vote
     sources: [aftenbladet-2018-09-10, friatider-2018-09-24]
-  - 2018-09-10: The Centre Party will not vote for Stefan Löfven as prime minister until 25 September 2018.
-    basis: reported
+  - date: 2018-09-10
+    commits:
+      id: c-refuses-lofven
+      by: [c]
+      refuses: {candidate: [lofven], office: prime_minister}
+      until: 2018-09-25
+      basis: reported
+      depth: vote
     sources: [aftenbladet-2018-09-10, friatider-2018-09-24]
-  - 2018-09-10: The Liberals will not vote for Stefan Löfven as prime minister until 25 September 2018.
-    says: Löfven resigns
+  - date: 2018-09-10
+    commits:
+      id: l-refuses-lofven
+      by: [l]
+      refuses: {candidate: [lofven], office: prime_minister}
+      until: 2018-09-25
+      says: Löfven resigns
+      depth: vote
     sources: [aftenbladet-2018-09-10, friatider-2018-09-24]
-  - 2018-09-10: The Sweden Democrats will not vote for Stefan Löfven as prime minister.
-    firmness: red line
-    basis: reported
+  - date: 2018-09-10
+    commits:
+      id: sd-refuses-lofven
+      by: [sd]
+      refuses: {candidate: [lofven], office: prime_minister}
+      firmness: red line
+      basis: reported
+      depth: vote
     known_why: said long before the election; the report read is of the 24th
     sources: [friatider-2018-09-24]
-  - 2018-09-12: Ulf Kristersson is put forward by the Moderates, the Christian Democrats, the Centre Party and the Liberals for the election of a prime minister.
+  - date: 2018-09-12
+    nominates: {candidate: kristersson, by: [m, kd, c, l], step: investiture}
     note: the Alliance, for a government of its four parties
     sources: [nationen-2018-09-12]
-  - 2018-09-12: The Social Democrats will not vote for Ulf Kristersson or Annie Lööf as prime minister.
-    id: s-not-alliance
-    firmness: red line
-    basis: inferred
-    says: never a support party of the Alliance
+  - date: 2018-09-12
+    commits:
+      id: s-not-alliance
+      by: [s]
+      refuses: {candidate: [kristersson, loof], office: prime_minister}
+      firmness: red line
+      basis: inferred
+      says: never a support party of the Alliance
+      depth: vote
     confidence: low
     note: the refusal is stated; that it covers every leader of the Alliance is our reading
     # with hindsight: the refusal is stated, and again on 25 September; that it covers every leader of the Alliance is our reading
@@ -81,39 +122,59 @@ events:
       about: which bloc should lead the government
       says: Stefan Löfven's centre-left and Ulf Kristersson's centre-right each claim the premiership; neither has a majority or will let the other govern
     sources: [aftenbladet-2018-09-10, sverigesradio-2018-09-25, nationen-2018-09-12, fjordabladet-2018-09-12]
-  - 2018-09-24: Sweden's parliament elected Andreas Norlén speaker (Andreas Norlén 203, Åsa Lindestam 145, 1 absent).
-    ballot: first
-    absent: {used: 1, why: 348 of 349 papers are in the result}
+  - date: 2018-09-24
+    ballot:
+      step: speaker
+      elected: norlen
+      votes: {norlen: 203, lindestam: 145}
+      absent: {used: 1, why: 348 of 349 papers are in the result}
+      outcome: passed
+      ballot: first
     note: the Sweden Democrats had promised the Alliance's candidate their votes
     sources: [riksdagen-2018-09-24, sverigesradio-2018-09-24]
-  - 2018-09-24: The vote on the prime minister's future is called for 25 September 2018.
+  - date: 2018-09-24
+    calls: {step: support_vote, sitting: 2018-09-25}
     sources: [fjordabladet-2018-09-24]
-  - 2018-09-25: Sweden's parliament failed to confirm the prime minister (142 in favour, 204 against, 3 absent).
-    abstaining: 0
+  - date: 2018-09-25
+    ballot: {step: support_vote, in_favour: 142, against: 204, absent: 3, outcome: failed, abstaining: 0}
     note: "against M, SD, C, KD and L, one of them absent; in favour S, MP and V"
     sources: [riksdag-2018-19-2, sverigesradio-2018-09-25]
-  - 2018-09-25: The Moderates will now not vote for any candidate of the Social Democrats as prime minister.
-    basis: inferred
-    says: a vote for the Alliance was a vote against Löfven
+  - date: 2018-09-25
+    changes:
+      id: m-refuses-lofven
+      refuses: {of: [s], office: prime_minister}
+      basis: inferred
+      says: a vote for the Alliance was a vote against Löfven
     confidence: low
     note: stated of Löfven; read as a standing refusal of any prime minister from S
     sources: [riksdag-2018-19-2]
-  - 2018-09-25: The Christian Democrats will now not vote for any candidate of the Social Democrats as prime minister.
-    basis: inferred
-    says: a vote for the Alliance was a vote against Löfven
+  - date: 2018-09-25
+    changes:
+      id: kd-refuses-lofven
+      refuses: {of: [s], office: prime_minister}
+      basis: inferred
+      says: a vote for the Alliance was a vote against Löfven
     confidence: low
     note: stated by M's leader for the four parties of the Alliance; read as a standing refusal of any prime minister from S
     sources: [riksdag-2018-19-2]
-  - 2018-09-25: The Sweden Democrats will now not vote for any candidate of the Social Democrats as prime minister.
-    basis: inferred
-    says: wants to vote Löfven out
+  - date: 2018-09-25
+    changes:
+      id: sd-refuses-lofven
+      refuses: {of: [s], office: prime_minister}
+      basis: inferred
+      says: wants to vote Löfven out
     confidence: low
     known_why: said in the Riksdag that day and reported at once
     note: stated of Löfven; read as a standing refusal of any prime minister from S
     sources: [tv2-2018-09]
-  - 2018-09-25: The Moderates will sit in no cabinet with the Sweden Democrats.
-    basis: reported
-    says: no cooperation with the Sweden Democrats
+  - date: 2018-09-25
+    commits:
+      id: m-never-with-sd
+      by: [m]
+      never_with: [sd]
+      cabinet_only: true
+      basis: reported
+      says: no cooperation with the Sweden Democrats
     confidence: low
     known_why: reported on the day of the vote
     note: M took SD's votes but would not negotiate with it; that this means no joint cabinet is our reading
@@ -143,50 +204,104 @@ events:
     incident: Stefan Löfven gave up his attempt to form a government
     news: true
     sources: [politiken-2018-11-22, universalis-2018-10]
-  - 2018-11-05: The election of a prime minister is called for 14 November 2018, with Ulf Kristersson as the candidate.
+  - date: 2018-11-05
+    calls: {step: investiture, sitting: 2018-11-14, candidate: kristersson}
     note: the Speaker means to propose Kristersson on 12 November
     sources: [riksdagen-2018-11-05]
-  - 2018-11-07: The Centre Party will not vote for Ulf Kristersson as prime minister on 14 November 2018.
-    basis: reported
-    says: votes no, and a change is unlikely
+  - date: 2018-11-07
+    commits:
+      id: c-refuses-kristersson
+      by: [c]
+      refuses: {candidate: [kristersson], office: prime_minister}
+      sitting: 2018-11-14
+      basis: reported
+      says: votes no, and a change is unlikely
+      depth: vote
     sources: [fjordabladet-2018-11-07]
-  - 2018-11-07: The Liberals will not vote for Ulf Kristersson as prime minister on 14 November 2018.
-    basis: reported
-    says: votes no
+  - date: 2018-11-07
+    commits:
+      id: l-refuses-kristersson
+      by: [l]
+      refuses: {candidate: [kristersson], office: prime_minister}
+      sitting: 2018-11-14
+      basis: reported
+      says: votes no
+      depth: vote
     sources: [fjordabladet-2018-11-07]
-  - 2018-11-07: The Left Party will not vote for Ulf Kristersson as prime minister on 14 November 2018.
-    basis: inferred
+  - date: 2018-11-07
+    commits:
+      id: v-refuses-kristersson
+      by: [v]
+      refuses: {candidate: [kristersson], office: prime_minister}
+      sitting: 2018-11-14
+      basis: inferred
+      depth: vote
     confidence: medium
     note: our reading; with the noes of C and L the press counts on a defeat, which takes those of V and MP
     sources: [fjordabladet-2018-11-07]
-  - 2018-11-07: The Greens will not vote for Ulf Kristersson as prime minister on 14 November 2018.
-    basis: inferred
+  - date: 2018-11-07
+    commits:
+      id: mp-refuses-kristersson
+      by: [mp]
+      refuses: {candidate: [kristersson], office: prime_minister}
+      sitting: 2018-11-14
+      basis: inferred
+      depth: vote
     confidence: medium
     note: our reading, as for V
     sources: [fjordabladet-2018-11-07]
-  - 2018-11-12: The speaker nominated Ulf Kristersson as prime minister.
-    of: m
+  - date: 2018-11-12
+    act: {step: proposal, whom: kristersson, of: m}
     note: for a government of M and KD
     sources: [riksdagen-2018-11-09, bostadsnyheter-2018-11-12]
-  - 2018-11-12: The Moderates will vote for Ulf Kristersson as prime minister on 14 November 2018.
-    basis: inferred
+  - date: 2018-11-12
+    commits:
+      id: m-backs-kristersson
+      by: [m]
+      backs: {candidate: [kristersson], office: prime_minister}
+      sitting: 2018-11-14
+      basis: inferred
+      depth: vote
     note: its own leader
     sources: [riksdagen-2018-11-09, bostadsnyheter-2018-11-12]
-  - 2018-11-12: The Christian Democrats will vote for Ulf Kristersson as prime minister on 14 November 2018.
-    basis: inferred
+  - date: 2018-11-12
+    commits:
+      id: kd-backs-kristersson
+      by: [kd]
+      backs: {candidate: [kristersson], office: prime_minister}
+      sitting: 2018-11-14
+      basis: inferred
+      depth: vote
     note: it is to sit in his government
     sources: [riksdagen-2018-11-09, bostadsnyheter-2018-11-12]
-  - 2018-11-13: The Sweden Democrats will vote for Ulf Kristersson as prime minister on 14 November 2018.
-    basis: reported
-    says: votes yes
+  - date: 2018-11-13
+    commits:
+      id: sd-backs-kristersson
+      by: [sd]
+      backs: {candidate: [kristersson], office: prime_minister}
+      sitting: 2018-11-14
+      basis: reported
+      says: votes yes
+      depth: vote
     sources: [dagensps-2018-11-14]
-  - 2018-11-14: Sweden's parliament failed to elect Ulf Kristersson prime minister (154 in favour, 195 against).
-    abstaining: 0
-    absent: 0
+  - date: 2018-11-14
+    ballot:
+      step: investiture
+      candidate: kristersson
+      in_favour: 154
+      against: 195
+      outcome: failed
+      abstaining: 0
+      absent: 0
     note: "in favour M 70, SD 62, KD 22; against S 100, C 31, V 28, L 20, MP 16"
     sources: [altaposten-2018-11-14, socialdemokraterna-2018-11-14]
-  - 2018-11-14: The Left Party will not vote for Ulf Kristersson or Annie Lööf as prime minister.
-    basis: inferred
+  - date: 2018-11-14
+    commits:
+      id: v-refuses-kristersson-2
+      by: [v]
+      refuses: {candidate: [kristersson, loof], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading of its vote that day
     # with hindsight: in January it says that it will not open the way for a government of the right
@@ -195,7 +310,8 @@ events:
     incident: the speaker gave Centre Party leader Annie Lööf a week to explore what government could be formed
     news: true
     sources: [nyadagbladet-2018-11-15]
-  - 2018-11-15: Annie Lööf is put forward by the Centre Party for the election of a prime minister.
+  - date: 2018-11-15
+    nominates: {candidate: loof, by: [c], step: investiture}
     confidence: low
     note: the assignment includes being ready to become prime minister
     # with hindsight: her name is never put to the vote
@@ -205,8 +321,8 @@ events:
     note: nor would the Riksdag tolerate her, she says
     news: true
     sources: [friatider-2018-11-22]
-  - 2018-11-22: The Social Democrats will now vote for Stefan Löfven as prime minister.
-    id: s-not-alliance
+  - date: 2018-11-22
+    changes: {id: s-not-alliance, backs: {candidate: [lofven], office: prime_minister}}
     note: Lööf reports that S lets no government through that it does not lead
     sources: [friatider-2018-11-22]
   - date: 2018-11-23
@@ -222,36 +338,67 @@ events:
       replaces: blocs-dispute
     confidence: medium
     sources: [reuters-2018-11-27, ht-2018-12-10]
-  - 2018-12-10: The Centre Party will not vote for Stefan Löfven as prime minister until 14 December 2018.
-    id: c-no-lofven
-    says: votes no in the coming vote
+  - date: 2018-12-10
+    commits:
+      id: c-no-lofven
+      by: [c]
+      refuses: {candidate: [lofven], office: prime_minister}
+      until: 2018-12-14
+      says: votes no in the coming vote
+      depth: vote
     note: talks with S broke down over taxes, housing and labour law
     sources: [ht-2018-12-10]
-  - 2018-12-11: The Liberals will not vote for Stefan Löfven as prime minister until 14 December 2018.
-    basis: reported
-    says: votes no
+  - date: 2018-12-11
+    commits:
+      id: l-refuses-lofven-2
+      by: [l]
+      refuses: {candidate: [lofven], office: prime_minister}
+      until: 2018-12-14
+      basis: reported
+      says: votes no
+      depth: vote
     sources: [vg-2018-12-14]
-  - 2018-12-12: The speaker nominated Stefan Löfven as prime minister.
-    of: s
+  - date: 2018-12-12
+    act: {step: proposal, whom: lofven, of: s}
     note: for a government of S and MP
     sources: [riksdag-2018-19-27]
-  - 2018-12-12: The Greens will vote for Stefan Löfven as prime minister.
-    basis: inferred
+  - date: 2018-12-12
+    commits:
+      id: mp-backs-lofven
+      by: [mp]
+      backs: {candidate: [lofven], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading; MP is to sit in his government, and had voted against Kristersson
     sources: [riksdag-2018-19-27]
-  - 2018-12-12: The election of a prime minister is called for 14 December 2018.
+  - date: 2018-12-12
+    calls: {step: investiture, sitting: 2018-12-14}
     confidence: medium
     note: the record of 12 December has the first tabling; the day of the vote follows from two tablings and from the reports
     sources: [riksdag-2018-19-27]
-  - 2018-12-14: Sweden's parliament failed to elect Stefan Löfven prime minister (116 in favour, 200 against, 28 abstaining, 5 absent).
+  - date: 2018-12-14
+    ballot:
+      step: investiture
+      candidate: lofven
+      in_favour: 116
+      against: 200
+      abstaining: 28
+      absent: 5
+      outcome: failed
     note: "in favour S 100, MP 16; abstaining V 28; against M, SD, C, KD and L, five of them absent"
     sources: [sermitsiaq-2018-12-14, vg-2018-12-14]
-  - 2018-12-19: The election of a prime minister is called for 16 January 2019.
+  - date: 2018-12-19
+    calls: {step: investiture, sitting: 2019-01-16}
     note: the Speaker also names 23 January for a fourth and last vote
     sources: [altaposten-2018-12-19, friatider-2019-01-04]
-  - 2019-01-11: The Centre Party and the Liberals will not vote against Stefan Löfven (preference).
-    says: let an S and MP government through, on 73 points of policy
+  - date: 2019-01-11
+    commits:
+      id: c-tolerates-lofven
+      by: [c, l]
+      tolerates: {candidate: [lofven]}
+      firmness: preference
+      says: let an S and MP government through, on 73 points of policy
     note: a draft of S, MP, C and L, subject to the parties' own bodies; a clause says that V is to have no influence
     sources: [s-tierp-2019-01-11]
   - date: 2019-01-11
@@ -263,16 +410,19 @@ events:
     note: C and L turn to Löfven
     confidence: medium
     sources: [s-tierp-2019-01-11]
-  - 2019-01-13: The Centre Party and the Liberals will now not vote against Stefan Löfven.
-    firmness: pledge
+  - date: 2019-01-13
+    changes: {id: c-tolerates-lofven, tolerates: {candidate: [lofven]}, firmness: pledge}
     note: "approved by C's council on 12 January, 56 to 2, and by L's on the 13th"
     sources: [nrk-2019-01-12, nyheter24-2019-01-14, nu-2020-01]
-  - 2019-01-13: The Social Democrats and the Greens sign a deal to govern under Stefan Löfven.
+  - date: 2019-01-13
+    agreement: {parties: [s, mp], under: lofven}
     note: the draft of 11 January stands once C and L have approved it; those two are parties to it, but promise only to let the government through
     sources: [s-tierp-2019-01-11, nrk-2019-01-12, nyheter24-2019-01-14]
-  - 2019-01-14: The election of a prime minister on 16 January 2019 is called off.
+  - date: 2019-01-14
+    calls: {step: investiture, sitting: 2019-01-16, cancels: true}
     sources: [riksdagen-2019-01-14]
-  - 2019-01-14: The election of a prime minister is called for 18 January 2019, with Stefan Löfven as the candidate.
+  - date: 2019-01-14
+    calls: {step: investiture, sitting: 2019-01-18, candidate: lofven}
     note: the proposal is put off to 16 January, so that the parties may find a solution
     sources: [riksdagen-2019-01-14, nyheter24-2019-01-14]
   - date: 2019-01-14
@@ -284,18 +434,27 @@ events:
       says: the Left Party, whose abstention Stefan Löfven needs, objects to a clause in his four-party deal that denies it any influence
     confidence: medium
     sources: [aftenbladet-2019-01-14, tv2-2019-01]
-  - 2019-01-16: The Left Party will abstain on Stefan Löfven.
-    says: V abstains on Friday
+  - date: 2019-01-16
+    commits: {id: v-abstains-lofven, by: [v], abstains: {candidate: [lofven]}, says: V abstains on Friday}
     note: V threatens a motion of no confidence over rents and labour law
     sources: [vg-2019-01-16, agderposten-2019-01-16]
-  - 2019-01-16: The speaker nominated Stefan Löfven as prime minister.
-    of: s
+  - date: 2019-01-16
+    act: {step: proposal, whom: lofven, of: s}
     note: in the afternoon, after V's announcement; for a government of S and MP
     sources: [aftonbladet-2019-01-16, riksdag-2018-19-39]
   - date: 2019-01-16
     settles: left-clause-dispute
     sources: [vg-2019-01-16, agderposten-2019-01-16]
-  - 2019-01-18: Sweden's parliament elected Stefan Löfven prime minister (115 in favour, 153 against, 77 abstaining, 4 absent).
+  - date: 2019-01-18
+    ballot:
+      step: investiture
+      candidate: lofven
+      elected: lofven
+      in_favour: 115
+      against: 153
+      abstaining: 77
+      absent: 4
+      outcome: passed
     note: "in favour S and MP; abstaining C, L and V; against M, SD and KD, and one deputy of C; the four absent follow from the 349; which of the parties they belong to was not found"
     sources: [riksdag-2018-19-39, riksdagen-2019-01-22, expressen-2021-06]
   - date: 2019-01-21

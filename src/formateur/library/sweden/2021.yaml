@@ -36,138 +36,232 @@ events:
     known_why: an ultimatum made in public; the report read is of the 17th
     news: true
     sources: [ht-2021-06-17]
-  - 2021-06-17: The Left Party will not vote for Stefan Löfven as prime minister, unless the rent reform is dropped.
-    firmness: red line
-    says: no longer has confidence in Löfven
+  - date: 2021-06-17
+    commits:
+      id: v-refuses-lofven
+      by: [v]
+      refuses: {candidate: [lofven], office: prime_minister}
+      unless: the rent reform is dropped
+      firmness: red line
+      says: no longer has confidence in Löfven
+      depth: vote
     note: V has too few members to move a vote itself
     sources: [ht-2021-06-17, nrk-2021-06-21]
-  - 2021-06-17: The Sweden Democrats will not vote for Stefan Löfven as prime minister.
-    firmness: red line
-    says: has no confidence in Löfven
+  - date: 2021-06-17
+    commits:
+      id: sd-refuses-lofven
+      by: [sd]
+      refuses: {candidate: [lofven], office: prime_minister}
+      firmness: red line
+      says: has no confidence in Löfven
+      depth: vote
     note: moves the vote
     sources: [ht-2021-06-17]
-  - 2021-06-17: The Moderates will not vote for Stefan Löfven as prime minister.
-    firmness: red line
-    basis: reported
+  - date: 2021-06-17
+    commits:
+      id: m-refuses-lofven
+      by: [m]
+      refuses: {candidate: [lofven], office: prime_minister}
+      firmness: red line
+      basis: reported
+      depth: vote
     note: stands behind the motion
     sources: [ht-2021-06-17]
-  - 2021-06-17: The Christian Democrats will not vote for Stefan Löfven as prime minister.
-    firmness: red line
-    basis: reported
+  - date: 2021-06-17
+    commits:
+      id: kd-refuses-lofven
+      by: [kd]
+      refuses: {candidate: [lofven], office: prime_minister}
+      firmness: red line
+      basis: reported
+      depth: vote
     note: stands behind the motion
     sources: [ht-2021-06-17]
-  - 2021-06-17: The motion of no confidence is called for 21 June 2021.
+  - date: 2021-06-17
+    calls: {step: motions.no_confidence, sitting: 2021-06-21}
     confidence: medium
     note: moved that day; the four parties behind it have 181 of 349 members; that the vote is on Monday is in the reports of the day itself
     known_why: the day was public when the motion was moved
     sources: [tv2-2021-06-21]
-  - 2021-06-17: The Left Party will not vote for Ulf Kristersson as prime minister.
-    basis: reported
+  - date: 2021-06-17
+    commits:
+      id: v-refuses-kristersson
+      by: [v]
+      refuses: {candidate: [kristersson], office: prime_minister}
+      basis: reported
+      depth: vote
     note: "no government of M and SD; V wants one of Löfven, if it is respected"
     sources: [nyss-2021-06-17]
   - date: 2021-06-20
     statement: Löfven proposes that landlords and tenants find a solution by 1 September; V turns it down
     sources: [nrk-2021-06-21]
-  - 2021-06-21: Sweden's parliament brought down the government (181 in favour, 109 against, 51 abstaining, 8 absent).
+  - date: 2021-06-21
+    ballot: {step: motions.no_confidence, in_favour: 181, against: 109, abstaining: 51, absent: 8, outcome: passed}
     id: no-confidence
     note: "in favour M 70, SD 62, V 27, KD 22; against S 94, MP 15; abstaining C 30, L 19 and the two without a party; absent S 6, C 1, MP 1"
     sources: [friatider-2021-06-21, nrk-2021-06-21]
-  - 2021-06-28: The prime minister resigned.
+  - date: 2021-06-28
+    act: {step: government_response, choice: resigns}
     note: the last day of the week; an extra election is not what is best for Sweden, he says; he is ready to lead another government, and the speaker has four attempts
     sources: [expressen-2021-06-28, aftenposten-2021-06-28]
-  - 2021-06-28: Stefan Löfven is put forward by the Social Democrats for the election of a prime minister.
+  - date: 2021-06-28
+    nominates: {candidate: lofven, by: [s], step: investiture}
     sources: [expressen-2021-06-28]
-  - 2021-06-28: The Social Democrats will vote for Stefan Löfven as prime minister.
-    basis: inferred
+  - date: 2021-06-28
+    commits:
+      id: s-backs-lofven
+      by: [s]
+      backs: {candidate: [lofven], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader; his party is ready, he says
     sources: [expressen-2021-06-28]
-  - 2021-06-28: The Greens will vote for Stefan Löfven as prime minister.
-    basis: inferred
+  - date: 2021-06-28
+    commits:
+      id: mp-backs-lofven
+      by: [mp]
+      backs: {candidate: [lofven], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: it sits in his government
     sources: [expressen-2021-06-28]
-  - 2021-06-29: Ulf Kristersson is put forward by the Moderates for the election of a prime minister.
+  - date: 2021-06-29
+    nominates: {candidate: kristersson, by: [m], step: investiture}
     note: the speaker gives him the task of exploring what government is possible
     known_why: announced by the speaker; the report read is of 2 July
     sources: [sn-2021-07-02]
-  - 2021-06-29: The Christian Democrats will vote for Ulf Kristersson as prime minister.
-    basis: reported
+  - date: 2021-06-29
+    commits:
+      id: kd-backs-kristersson
+      by: [kd]
+      backs: {candidate: [kristersson], office: prime_minister}
+      basis: reported
+      depth: vote
     note: it would sit in his government
     sources: [ednh-2021-06-29, tv2-2021-07-01]
     known_why: counted by everybody that day, with one vote missing
-  - 2021-06-29: The Liberals will vote for Ulf Kristersson as prime minister.
-    basis: reported
+  - date: 2021-06-29
+    commits:
+      id: l-backs-kristersson
+      by: [l]
+      backs: {candidate: [kristersson], office: prime_minister}
+      basis: reported
+      depth: vote
     sources: [ednh-2021-06-29, tv2-2021-07-01]
     known_why: counted by everybody that day, with one vote missing
-  - 2021-06-29: The Sweden Democrats will vote for Ulf Kristersson as prime minister.
-    basis: reported
+  - date: 2021-06-29
+    commits:
+      id: sd-backs-kristersson
+      by: [sd]
+      backs: {candidate: [kristersson], office: prime_minister}
+      basis: reported
+      depth: vote
     sources: [ednh-2021-06-29, tv2-2021-07-01]
     known_why: counted by everybody that day, with one vote missing
-  - 2021-06-29: The Centre Party will not support a government that relies on the Sweden Democrats.
-    firmness: red line
-    basis: reported
-    says: no government on which SD has influence
+  - date: 2021-06-29
+    commits:
+      id: c-not-relying-on-sd
+      by: [c]
+      not_relying_on: [sd]
+      firmness: red line
+      basis: reported
+      says: no government on which SD has influence
     confidence: medium
     note: pledged since 2018
     # with hindsight: it is why Kristersson gives up two days later
     known_why: its position since 2018
     sources: [sn-2021-06-29, aftenposten-2021-07-07]
-  - 2021-07-01: Ulf Kristersson no longer stands.
+  - date: 2021-07-01
+    withdraws:
+      candidate: kristersson
+      step: investiture
+      why: the Centre Party refused any government influenced by the Sweden Democrats
     note: he cannot find the support; C will have no government on which SD has any influence; the task goes to Löfven, to report on Monday
     known_why: announced by the speaker; the report read is of the next day
-    why: the Centre Party refused any government influenced by the Sweden Democrats
     sources: [sn-2021-07-02, aftenposten-2021-07-07]
-  - 2021-07-01: The Christian Democrats' support for Ulf Kristersson as prime minister ends.
+  - date: 2021-07-01
+    lifts: {id: kd-backs-kristersson}
     note: he has given up
     sources: [tv2-2021-07-01]
-  - 2021-07-01: The Liberals' support for Ulf Kristersson as prime minister ends.
+  - date: 2021-07-01
+    lifts: {id: l-backs-kristersson}
     note: he has given up
     sources: [tv2-2021-07-01]
-  - 2021-07-01: The Sweden Democrats' support for Ulf Kristersson as prime minister ends.
+  - date: 2021-07-01
+    lifts: {id: sd-backs-kristersson}
     note: he has given up
     sources: [tv2-2021-07-01]
-  - 2021-07-05: The Centre Party will not vote against Stefan Löfven.
-    basis: reported
-    says: lets Löfven through
+  - date: 2021-07-05
+    commits:
+      id: c-tolerates-lofven
+      by: [c]
+      tolerates: {candidate: [lofven]}
+      basis: reported
+      says: lets Löfven through
     sources: [framtidinord-2021-07-05, politiken-2021-07-05]
-  - 2021-07-05: The speaker nominated Stefan Löfven as prime minister; cabinet of the Social Democrats and the Greens.
-    of: s
+  - date: 2021-07-05
+    act: {step: proposal, whom: lofven, cabinet: [s, mp], of: s}
     sources: [framtidinord-2021-07-05, politiken-2021-07-05]
-  - 2021-07-05: The election of a prime minister is called for 7 July 2021, with Stefan Löfven as the candidate.
+  - date: 2021-07-05
+    calls: {step: investiture, sitting: 2021-07-07, candidate: lofven}
     confidence: medium
     note: the speaker had named Wednesday or Thursday
     sources: [politiken-2021-07-05, sn-2021-07-02]
-  - 2021-07-06: The Left Party's refusal of Stefan Löfven as prime minister ends.
+  - date: 2021-07-06
+    lifts: {id: v-refuses-lofven}
     confidence: medium
     note: the rent reform is dropped; the day on which V said so was not found, it was settled before Kakabaveh spoke on the evening of the 6th
     known_why: all but one vote was known that evening; the report read is of the next day
     sources: [di-2021-07-07]
-  - 2021-07-06: The Left Party will abstain on Stefan Löfven.
-    says: presses yellow for Löfven
+  - date: 2021-07-06
+    commits: {id: v-abstains-lofven, by: [v], abstains: {candidate: [lofven]}, says: presses yellow for Löfven}
     confidence: medium
     note: as above
     # with hindsight: said in so many words on the 7th
     known_why: all but one vote was known that evening; the report read is of the next day
     sources: [di-2021-07-07]
-  - 2021-07-06: The Liberals will not vote for Stefan Löfven as prime minister.
-    basis: reported
+  - date: 2021-07-06
+    commits:
+      id: l-refuses-lofven
+      by: [l]
+      refuses: {candidate: [lofven], office: prime_minister}
+      basis: reported
+      depth: vote
     confidence: medium
     note: counted among the 174 that leave everything to one member
     # with hindsight: one of its own, Nina Lundström, abstains on the day
     known_why: it had left the agreement with S before; the report read is of the next day
     sources: [di-2021-07-07, svt-2021-11]
-  - 2021-07-06: Independent will not vote for Stefan Löfven as prime minister.
-    basis: inferred
+  - date: 2021-07-06
+    commits:
+      id: ind-refuses-lofven
+      by: [ind]
+      refuses: {candidate: [lofven], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: low
     note: our reading; without this vote Kakabaveh would not have been the hinge
     known_why: implied by the count of that evening; the report read is of the next day
     sources: [di-2021-07-07]
-  - 2021-07-06: Kakabaveh will not vote against Stefan Löfven.
-    basis: reported
-    says: lets Löfven through
+  - date: 2021-07-06
+    commits:
+      id: kakabaveh-tolerates-lofven
+      by: [kakabaveh]
+      tolerates: {candidate: [lofven]}
+      basis: reported
+      says: lets Löfven through
     note: announced on Tuesday evening, after negotiations with the government
     sources: [di-2021-07-07]
-  - 2021-07-07: Sweden's parliament elected Stefan Löfven prime minister (116 in favour, 173 against, 60 abstaining).
-    absent: 0
+  - date: 2021-07-07
+    ballot:
+      step: investiture
+      candidate: lofven
+      elected: lofven
+      in_favour: 116
+      against: 173
+      abstaining: 60
+      outcome: passed
+      absent: 0
     note: "in favour S 100, MP 16; against M 70, SD 62, KD 22, L 18 and one without a party; abstaining C 31, V 27, L 1 and Kakabaveh"
     sources: [riksdagen-2021-07-07]
   - date: 2021-07-09
@@ -176,53 +270,75 @@ events:
   # November: the pensions and the budget
   # The member without a party gave up the seat and a substitute of L took it, so we read the two
   # divisions; between 7 July and 24 November, the day was not found
-  - 2021-11-10: 1 seat goes from independent to the Liberals.
+  - date: 2021-11-10
+    seats: {ind: -1, l: 1}
     confidence: low
     note: the member without a party gave up the seat and a substitute of L took it, so we read the two divisions; the day was not found
     known_why: seats are public; the source that shows it is of 29 November
     sources: [riksdagen-2021-11-29]
-  - 2021-11-10: Stefan Löfven resigns.
+  - date: 2021-11-10
+    resigns: {who: lofven, offices: {prime_minister: vacant}}
     note: Löfven resigns for his successor as leader of S, and stays as caretaker
     sources: [ht-2021-11-10, hbwebben-2021-11-10]
-  - 2021-11-10: The Social Democrats' support for Stefan Löfven as prime minister ends.
+  - date: 2021-11-10
+    lifts: {id: s-backs-lofven}
     note: with his resignation
     sources: [ht-2021-11-10]
-  - 2021-11-10: The Greens' support for Stefan Löfven as prime minister ends.
+  - date: 2021-11-10
+    lifts: {id: mp-backs-lofven}
     note: with his resignation
     sources: [ht-2021-11-10]
-  - 2021-11-10: Independent's refusal of Stefan Löfven as prime minister ends.
+  - date: 2021-11-10
+    lifts: {id: ind-refuses-lofven}
     note: with his resignation
     sources: [ht-2021-11-10]
-  - 2021-11-10: The Moderates' refusal of Stefan Löfven as prime minister ends.
+  - date: 2021-11-10
+    lifts: {id: m-refuses-lofven}
     note: with his resignation
     sources: [ht-2021-11-10]
-  - 2021-11-10: The Sweden Democrats' refusal of Stefan Löfven as prime minister ends.
+  - date: 2021-11-10
+    lifts: {id: sd-refuses-lofven}
     note: with his resignation
     sources: [ht-2021-11-10]
-  - 2021-11-10: The Christian Democrats' refusal of Stefan Löfven as prime minister ends.
+  - date: 2021-11-10
+    lifts: {id: kd-refuses-lofven}
     note: with his resignation
     sources: [ht-2021-11-10]
-  - 2021-11-10: The Liberals' refusal of Stefan Löfven as prime minister ends.
+  - date: 2021-11-10
+    lifts: {id: l-refuses-lofven}
     note: with his resignation
     sources: [ht-2021-11-10]
-  - 2021-11-10: The Centre Party's tolerance of Stefan Löfven ends.
+  - date: 2021-11-10
+    lifts: {id: c-tolerates-lofven}
     note: with his resignation
     sources: [ht-2021-11-10]
-  - 2021-11-10: The Left Party's abstention on Stefan Löfven ends.
+  - date: 2021-11-10
+    lifts: {id: v-abstains-lofven}
     note: with his resignation
     sources: [ht-2021-11-10]
-  - 2021-11-10: Kakabaveh's tolerance of Stefan Löfven ends.
+  - date: 2021-11-10
+    lifts: {id: kakabaveh-tolerates-lofven}
     note: with his resignation
     sources: [ht-2021-11-10]
-  - 2021-11-10: Magdalena Andersson is put forward by the Social Democrats for the election of a prime minister.
+  - date: 2021-11-10
+    nominates: {candidate: andersson, by: [s], step: investiture}
     sources: [ht-2021-11-10]
-  - 2021-11-10: The Greens will vote for Magdalena Andersson as prime minister.
-    basis: inferred
+  - date: 2021-11-10
+    commits:
+      id: mp-backs-andersson
+      by: [mp]
+      backs: {candidate: [andersson], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: it governs with her party, which only changes its leader
     sources: [ht-2021-11-10]
-  - 2021-11-10: The Centre Party will not vote against Magdalena Andersson.
-    basis: reported
-    says: lets Andersson through
+  - date: 2021-11-10
+    commits:
+      id: c-tolerates-andersson
+      by: [c]
+      tolerates: {candidate: [andersson]}
+      basis: reported
+      says: lets Andersson through
     note: after an agreement on building at the shore
     sources: [ht-2021-11-10, hbwebben-2021-11-10]
   - date: 2021-11-11
@@ -237,52 +353,85 @@ events:
       about: the lowest pensions
       says: the Left Party demands a rise in the lowest pensions before it lets Magdalena Andersson become prime minister
     sources: [svt-pensions, nordnews-2021-11-11]
-  - 2021-11-22: The Moderates will not vote for Magdalena Andersson as prime minister.
-    firmness: red line
-    basis: inferred
+  - date: 2021-11-22
+    commits:
+      id: m-refuses-andersson
+      by: [m]
+      refuses: {candidate: [andersson], office: prime_minister}
+      firmness: red line
+      basis: inferred
+      depth: vote
     confidence: medium
     note: among the 174 whom every count has against her
     known_why: without them V's no would not have been enough, as everybody reckoned
     sources: [abcnyheter-2021-11-23, abcnyheter-2021-11-24]
-  - 2021-11-22: The Sweden Democrats will not vote for Magdalena Andersson as prime minister.
-    firmness: red line
-    basis: inferred
+  - date: 2021-11-22
+    commits:
+      id: sd-refuses-andersson
+      by: [sd]
+      refuses: {candidate: [andersson], office: prime_minister}
+      firmness: red line
+      basis: inferred
+      depth: vote
     confidence: medium
     note: among the 174
     known_why: without them V's no would not have been enough, as everybody reckoned
     sources: [abcnyheter-2021-11-23, abcnyheter-2021-11-24]
-  - 2021-11-22: The Christian Democrats will not vote for Magdalena Andersson as prime minister.
-    firmness: red line
-    basis: inferred
+  - date: 2021-11-22
+    commits:
+      id: kd-refuses-andersson
+      by: [kd]
+      refuses: {candidate: [andersson], office: prime_minister}
+      firmness: red line
+      basis: inferred
+      depth: vote
     confidence: medium
     note: among the 174
     known_why: without them V's no would not have been enough, as everybody reckoned
     sources: [abcnyheter-2021-11-23, abcnyheter-2021-11-24]
-  - 2021-11-22: The Liberals will not vote for Magdalena Andersson as prime minister.
-    basis: inferred
+  - date: 2021-11-22
+    commits:
+      id: l-refuses-andersson
+      by: [l]
+      refuses: {candidate: [andersson], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: among the 174
     known_why: without them V's no would not have been enough, as everybody reckoned
     sources: [abcnyheter-2021-11-23, abcnyheter-2021-11-24]
-  - 2021-11-22: The Left Party will not vote for Magdalena Andersson as prime minister, unless pensions are raised for those who have least.
-    basis: reported
-    says: votes against as things stand
+  - date: 2021-11-22
+    commits:
+      id: v-refuses-andersson
+      by: [v]
+      refuses: {candidate: [andersson], office: prime_minister}
+      unless: pensions are raised for those who have least
+      basis: reported
+      says: votes against as things stand
+      depth: vote
     sources: [abcnyheter-2021-11-23, norrahalland-2021-11-22]
-  - 2021-11-22: The speaker nominated Magdalena Andersson as prime minister; cabinet of the Social Democrats and the Greens.
-    of: s
+  - date: 2021-11-22
+    act: {step: proposal, whom: andersson, cabinet: [s, mp], of: s}
     note: she has no agreement with V and asks for no more time
     sources: [norrahalland-2021-11-22, stockholmsnyheter-2021-11-22]
-  - 2021-11-22: The election of a prime minister is called for 24 November 2021, with Magdalena Andersson as the candidate.
+  - date: 2021-11-22
+    calls: {step: investiture, sitting: 2021-11-24, candidate: andersson}
     sources: [stockholmsnyheter-2021-11-22, norrahalland-2021-11-22]
-  - 2021-11-22: The Social Democrats will vote for Magdalena Andersson as prime minister.
-    basis: inferred
+  - date: 2021-11-22
+    commits:
+      id: s-backs-andersson
+      by: [s]
+      backs: {candidate: [andersson], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader
     sources: [norrahalland-2021-11-22]
-  - 2021-11-23: The Left Party's refusal of Magdalena Andersson as prime minister ends.
+  - date: 2021-11-23
+    lifts: {id: v-refuses-andersson}
     note: agreement of the evening on pensions
     sources: [abcnyheter-2021-11-23, tv2-2021-11-23]
-  - 2021-11-23: The Left Party will not vote against Magdalena Andersson.
-    says: lets Andersson through
+  - date: 2021-11-23
+    commits: {id: v-tolerates-andersson, by: [v], tolerates: {candidate: [andersson]}, says: lets Andersson through}
     sources: [abcnyheter-2021-11-23, tv2-2021-11-23]
   - date: 2021-11-23
     settles: pensions-dispute
@@ -290,11 +439,20 @@ events:
   - date: 2021-11-24
     statement: before the vote C says that it will not support the government's budget, since V has gained too much influence; its pledge on Andersson stands
     sources: [abcnyheter-elected-2021-11-24, nyss-2021-11-29]
-  - 2021-11-24: Sweden's parliament elected Magdalena Andersson prime minister (117 in favour, 174 against, 57 abstaining, 1 absent).
+  - date: 2021-11-24
+    ballot:
+      step: investiture
+      candidate: andersson
+      elected: andersson
+      in_favour: 117
+      against: 174
+      abstaining: 57
+      absent: 1
+      outcome: passed
     note: "in favour S 100, MP 16 and Kakabaveh; against M, SD, KD and L, which make 174; abstaining C and V, one of the two parties with a member absent; one more against would have been the end"
     sources: [nrk-2021-11-29, abcnyheter-elected-2021-11-24]
-  - 2021-11-24: Kakabaveh will not vote against Magdalena Andersson.
-    basis: inferred
+  - date: 2021-11-24
+    commits: {id: kakabaveh-tolerates-andersson, by: [kakabaveh], tolerates: {candidate: [andersson]}, basis: inferred}
     confidence: medium
     note: our reading of her yes that day
     # with hindsight: on the 25th nobody is said to have changed
@@ -303,28 +461,43 @@ events:
     incident: parliament passed the budget of the right-wing opposition by 154 votes to 143
     news: true
     sources: [fjordabladet-2021-11-24, ht-2021-11-29]
-  - 2021-11-24: The Greens leave the cabinet.
+  - date: 2021-11-24
+    cabinet: {parties: [mp], do: leave}
     note: the one that was to take office on Friday; MP will not govern with the opposition's budget
     sources: [fjordabladet-2021-11-24, ht-2021-11-29]
-  - 2021-11-24: Magdalena Andersson resigns.
+  - date: 2021-11-24
+    resigns: {who: andersson, offices: {prime_minister: vacant}}
     note: Andersson gives up seven hours after the vote, before taking office; Löfven stays as caretaker
     sources: [ht-2021-11-29, nyss-2021-11-29]
-  - 2021-11-25: The speaker nominated Magdalena Andersson as prime minister; cabinet of the Social Democrats.
-    of: s
+  - date: 2021-11-25
+    act: {step: proposal, whom: andersson, cabinet: [s], of: s}
     known_why: announced on Thursday at a press conference
     sources: [hbwebben-2021-11-25]
-  - 2021-11-25: The election of a prime minister is called for 29 November 2021, with Magdalena Andersson as the candidate.
+  - date: 2021-11-25
+    calls: {step: investiture, sitting: 2021-11-29, candidate: andersson}
     known_why: announced on Thursday at a press conference
     sources: [hbwebben-2021-11-25]
-  - 2021-11-25: The Greens will not vote against Magdalena Andersson.
-    basis: reported
-    says: lets her through and stays out of the government
+  - date: 2021-11-25
+    commits:
+      id: mp-tolerates-andersson
+      by: [mp]
+      tolerates: {candidate: [andersson]}
+      basis: reported
+      says: lets her through and stays out of the government
     confidence: medium
     note: the party leaders tell the speaker that they have not changed their minds on whom they let through
     known_why: told by the speaker that day; the report that names MP is of the 29th
     sources: [hbwebben-2021-11-25, nyss-2021-11-29]
-  - 2021-11-29: Sweden's parliament elected Magdalena Andersson prime minister (101 in favour, 173 against, 75 abstaining).
-    absent: 0
+  - date: 2021-11-29
+    ballot:
+      step: investiture
+      candidate: andersson
+      elected: andersson
+      in_favour: 101
+      against: 173
+      abstaining: 75
+      outcome: passed
+      absent: 0
     note: "in favour S 100 and Kakabaveh; against M 70, SD 62, KD 22, L 19; abstaining C 31, V 27, MP 16, L 1"
     sources: [riksdagen-2021-11-29]
   - date: 2021-11-30

@@ -27,106 +27,182 @@ people:
 holders: {speaker: norlen}
 events:
   # Said in the campaign, and still held after it
-  - 2026-09-13: The Christian Democrats will not vote for Magdalena Andersson as prime minister.
-    firmness: red line
-    says: ready to vote no to Magdalena Andersson all the way to a new election
+  - date: 2026-09-13
+    commits:
+      id: kd-refuses-andersson
+      by: [kd]
+      refuses: {candidate: [andersson], office: prime_minister}
+      firmness: red line
+      says: ready to vote no to Magdalena Andersson all the way to a new election
+      depth: vote
     known_why: said to SVT on 2 September
     sources: [svt-2026-09-02]
-  - 2026-09-13: The Centre Party will not vote for anybody as prime minister, if the Left Party joins the government.
-    firmness: red line
-    says: will not accept the Left Party in a government
+  - date: 2026-09-13
+    commits:
+      id: c-refuses-prime-minister
+      by: [c]
+      refuses: {office: prime_minister}
+      when: {cabinet: [v]}
+      firmness: red line
+      says: will not accept the Left Party in a government
+      depth: vote
     known_why: said in the campaign, and again on 19 October
     sources: [tv4-2026-10-19]
-  - 2026-09-13: The Centre Party will not support a government that relies on the Sweden Democrats.
-    firmness: red line
-    says: will not support a government that depends on the Sweden Democrats
+  - date: 2026-09-13
+    commits:
+      id: c-not-relying-on-sd
+      by: [c]
+      not_relying_on: [sd]
+      firmness: red line
+      says: will not support a government that depends on the Sweden Democrats
     known_why: said in the campaign, and again on 19 October
     sources: [tv4-2026-10-19]
-  - 2026-09-13: The Left Party will support no government that it is not in.
-    firmness: red line
-    says: wants seats in the government for its votes
+  - date: 2026-09-13
+    commits:
+      id: v-only-with-v
+      by: [v]
+      only_with: [v]
+      firmness: red line
+      says: wants seats in the government for its votes
     known_why: said in the campaign
     sources: [svt-2026-11-12]
-  - 2026-09-13: The Sweden Democrats will support no government that it is not in.
-    id: sd-in-or-against
-    firmness: red line
-    says: in the government, or in opposition
+  - date: 2026-09-13
+    commits:
+      id: sd-in-or-against
+      by: [sd]
+      only_with: [sd]
+      firmness: red line
+      says: in the government, or in opposition
     known_why: said in the campaign, and again on 19 October
     sources: [placera-akesson]
-  - 2026-09-13: Ulf Kristersson is put forward by the Moderates for the election of a prime minister.
+  - date: 2026-09-13
+    nominates: {candidate: kristersson, by: [m], step: investiture}
     known_why: Prime Minister, and the candidate of his side in the campaign
     sources: [regeringen-2026-09-17]
-  - 2026-09-13: Magdalena Andersson is put forward by the Social Democrats for the election of a prime minister.
+  - date: 2026-09-13
+    nominates: {candidate: andersson, by: [s], step: investiture}
     known_why: her party's candidate in the campaign
     sources: [riksdagen-2026-09-18]
-  - 2026-09-13: The Moderates will not vote for Magdalena Andersson as prime minister.
-    basis: inferred
+  - date: 2026-09-13
+    commits:
+      id: m-refuses-andersson
+      by: [m]
+      refuses: {candidate: [andersson], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: our reading; its leader is the rival candidate
     known_why: plain from the campaign
     sources: [placera-2026-10-13]
-  - 2026-09-13: The Sweden Democrats will not vote for Magdalena Andersson as prime minister.
-    basis: inferred
+  - date: 2026-09-13
+    commits:
+      id: sd-refuses-andersson
+      by: [sd]
+      refuses: {candidate: [andersson], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: our reading; it stood for a government of the right
     known_why: plain from the campaign
     sources: [placera-akesson]
-  - 2026-09-13: The Liberals will not vote for Magdalena Andersson as prime minister.
-    basis: inferred
-    says: means to be in opposition to a government led by S
+  - date: 2026-09-13
+    commits:
+      id: l-refuses-andersson
+      by: [l]
+      refuses: {candidate: [andersson], office: prime_minister}
+      basis: inferred
+      says: means to be in opposition to a government led by S
+      depth: vote
     confidence: medium
     note: our reading; it had named Kristersson as its candidate in the campaign
     # with hindsight: our reading of what its leader said on 19 October; it had named Kristersson as its candidate in the campaign
     known_why: plain from the campaign
     sources: [tv4-reactions]
-  - 2026-09-13: The Moderates will vote for Ulf Kristersson as prime minister.
-    basis: inferred
+  - date: 2026-09-13
+    commits:
+      id: m-backs-kristersson
+      by: [m]
+      backs: {candidate: [kristersson], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: its own leader
     known_why: plain from the campaign
     sources: [news55-2026-11-24]
-  - 2026-09-13: The Christian Democrats will vote for Ulf Kristersson as prime minister.
-    basis: inferred
+  - date: 2026-09-13
+    commits:
+      id: kd-backs-kristersson
+      by: [kd]
+      backs: {candidate: [kristersson], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: it sat in his government
     known_why: plain from the campaign
     sources: [news55-2026-11-24]
-  - 2026-09-13: The Liberals will vote for Ulf Kristersson as prime minister.
-    basis: inferred
+  - date: 2026-09-13
+    commits:
+      id: l-backs-kristersson
+      by: [l]
+      backs: {candidate: [kristersson], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: it sat in his government, and named him as its candidate in the campaign
     known_why: plain from the campaign
     sources: [news55-2026-11-24]
-  - 2026-09-13: The Sweden Democrats will vote for Ulf Kristersson as prime minister, if the Sweden Democrats join the government.
-    id: sd-backs-kristersson
-    basis: inferred
+  - date: 2026-09-13
+    commits:
+      id: sd-backs-kristersson
+      by: [sd]
+      backs: {candidate: [kristersson], office: prime_minister}
+      when: {cabinet: [sd]}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: our reading; it had kept his government in office, and stood for a place in it
     known_why: plain from the campaign
     sources: [placera-akesson]
-  - 2026-09-13: The Social Democrats will not vote for Ulf Kristersson as prime minister.
-    basis: inferred
+  - date: 2026-09-13
+    commits:
+      id: s-refuses-kristersson
+      by: [s]
+      refuses: {candidate: [kristersson], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: our reading; its leader is the rival candidate
     known_why: plain from the campaign
     sources: [fokus-2026-11-24]
-  - 2026-09-13: The Left Party will not vote for Ulf Kristersson as prime minister.
-    basis: inferred
+  - date: 2026-09-13
+    commits:
+      id: v-refuses-kristersson
+      by: [v]
+      refuses: {candidate: [kristersson], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: our reading of its place; no word on this vote was found
     known_why: plain from the campaign
     sources: [fokus-2026-11-24]
-  - 2026-09-13: The Greens will not vote for Ulf Kristersson as prime minister.
-    basis: inferred
+  - date: 2026-09-13
+    commits:
+      id: mp-refuses-kristersson
+      by: [mp]
+      refuses: {candidate: [kristersson], office: prime_minister}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: our reading of its place; no word on this vote was found
     known_why: plain from the campaign
     sources: [fokus-2026-11-24]
-  - 2026-09-17: Ulf Kristersson resigns.
+  - date: 2026-09-17
+    resigns: {who: kristersson, offices: {prime_minister: vacant}}
     note: Kristersson asks to be discharged and leads a caretaker government
     sources: [regeringen-2026-09-17]
   - date: 2026-09-18
     incident: the speaker asked Magdalena Andersson to explore what government could be formed
     news: true
     sources: [riksdagen-2026-09-18]
-  - 2026-09-13: The election of a speaker is called for 28 September 2026.
+  - date: 2026-09-13
+    calls: {step: speaker, sitting: 2026-09-28}
     known_why: "the new Riksdag meets on the fifteenth day after the election (RF 3:10)"
     sources: [placera-2026-09-28]
   - date: 2026-09-13
@@ -147,28 +223,44 @@ events:
       secondary: true
     confidence: medium
     sources: [attasidor-2026-01-28, tv4-2026-10-19]
-  - 2026-09-27: Andreas Norlén is put forward by the Moderates for the election of a speaker.
+  - date: 2026-09-27
+    nominates: {candidate: norlen, by: [m], step: speaker}
     sources: [tv4-norlen]
-  - 2026-09-27: The Left Party will vote for Andreas Norlén as speaker.
-    says: votes for Norlén as speaker
+  - date: 2026-09-27
+    commits:
+      id: v-backs-norlen
+      by: [v]
+      backs: {candidate: [norlen], office: speaker}
+      says: votes for Norlén as speaker
+      depth: vote
     sources: [tv4-norlen]
-  - 2026-09-27: The Moderates will vote for Andreas Norlén as speaker.
-    basis: inferred
+  - date: 2026-09-27
+    commits: {id: m-backs-norlen, by: [m], backs: {candidate: [norlen], office: speaker}, basis: inferred, depth: vote}
     confidence: medium
     note: our reading; its own candidate
     sources: [tv4-norlen]
-  - 2026-09-27: The Sweden Democrats will vote for Andreas Norlén as speaker.
-    basis: inferred
+  - date: 2026-09-27
+    commits:
+      id: sd-backs-norlen
+      by: [sd]
+      backs: {candidate: [norlen], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: our reading; the candidate of the parties that governed together or let it govern
     sources: [tv4-norlen]
-  - 2026-09-27: The Christian Democrats will vote for Andreas Norlén as speaker.
-    basis: inferred
+  - date: 2026-09-27
+    commits:
+      id: kd-backs-norlen
+      by: [kd]
+      backs: {candidate: [norlen], office: speaker}
+      basis: inferred
+      depth: vote
     confidence: medium
     note: our reading; it governed with his party
     sources: [tv4-norlen]
-  - 2026-09-27: The Liberals will vote for Andreas Norlén as speaker.
-    basis: inferred
+  - date: 2026-09-27
+    commits: {id: l-backs-norlen, by: [l], backs: {candidate: [norlen], office: speaker}, basis: inferred, depth: vote}
     confidence: medium
     note: our reading; it governed with his party
     sources: [tv4-norlen]
@@ -187,19 +279,33 @@ events:
   - date: 2026-10-09
     incident: S, C, MP and V meet at C's invitation and do not agree
     sources: [hurbra-andersson]
-  - 2026-10-13: The speaker nominated Magdalena Andersson as prime minister.
-    of: s
+  - date: 2026-10-13
+    act: {step: proposal, whom: andersson, of: s}
     note: for a government of S alone, though she says that the Riksdag would not tolerate one
     sources: [placera-2026-10-13, hurbra-andersson]
-  - 2026-10-13: The election of a prime minister is called for 15 October 2026, with Magdalena Andersson as the candidate.
+  - date: 2026-10-13
+    calls: {step: investiture, sitting: 2026-10-15, candidate: andersson}
     sources: [placera-2026-10-13]
-  - 2026-10-13: The Left Party will not vote for Magdalena Andersson until 15 October 2026.
-    basis: inferred
+  - date: 2026-10-13
+    commits:
+      id: v-refuses-andersson
+      by: [v]
+      refuses: {candidate: [andersson]}
+      until: 2026-10-15
+      basis: inferred
+      depth: vote
     confidence: medium
     note: our reading; it wants ministers, this government has none of it, and the newswire expects it to fall
     sources: [placera-2026-10-13]
-  - 2026-10-15: Sweden's parliament failed to elect Magdalena Andersson prime minister (99 in favour, 248 against, 2 absent).
-    abstaining: 0
+  - date: 2026-10-15
+    ballot:
+      step: investiture
+      candidate: andersson
+      in_favour: 99
+      against: 248
+      absent: 2
+      outcome: failed
+      abstaining: 0
     note: "in favour S 99; against M 70, SD 62, V 29, C 25, KD 22, MP 21, L 19"
     sources: [riksdagen-2026-10-15, omanobserver-2026-10-15]
   - date: 2026-10-19
@@ -209,27 +315,40 @@ events:
     incident: the speaker gave Centre Party leader Elisabeth Thand Ringqvist a week to explore a government across the political middle
     news: true
     sources: [placera-2026-10-19]
-  - 2026-10-19: Elisabeth Thand Ringqvist is put forward by the Centre Party for the election of a prime minister.
+  - date: 2026-10-19
+    nominates: {candidate: thand_ringqvist, by: [c], step: investiture}
     confidence: low
     note: our reading of the assignment; she called Andersson the likeliest prime minister of such a government
     sources: [placera-2026-10-19]
-  - 2026-10-30: The speaker nominated Elisabeth Thand Ringqvist as prime minister.
-    of: c
+  - date: 2026-10-30
+    act: {step: proposal, whom: thand_ringqvist, of: c}
     confidence: low
     note: the day was not found; the Riksdag votes within four days of a proposal
     # with hindsight: and voted on 3 November
     sources: [riksdagen-2026-11-03]
-  - 2026-10-30: The election of a prime minister is called for 3 November 2026, with Elisabeth Thand Ringqvist as the candidate.
+  - date: 2026-10-30
+    calls: {step: investiture, sitting: 2026-11-03, candidate: thand_ringqvist}
     confidence: low
     note: the day is that of the vote; when it was set was not found
     sources: [riksdagen-2026-11-03]
-  - 2026-11-03: Sweden's parliament failed to elect Elisabeth Thand Ringqvist prime minister (25 in favour, 324 against).
-    abstaining: 0
-    absent: 0
+  - date: 2026-11-03
+    ballot:
+      step: investiture
+      candidate: thand_ringqvist
+      in_favour: 25
+      against: 324
+      outcome: failed
+      abstaining: 0
+      absent: 0
     note: in favour C alone
     sources: [riksdagen-2026-11-03]
-  - 2026-11-06: The Sweden Democrats will not vote against Ulf Kristersson, if he leads a government of M, C, KD and L.
-    says: gives up its demand for ministers and can let such a government through
+  - date: 2026-11-06
+    commits:
+      id: sd-tolerates-kristersson
+      by: [sd]
+      tolerates: {candidate: [kristersson]}
+      when: he leads a government of M, C, KD and L
+      says: gives up its demand for ministers and can let such a government through
     note: it means to be in opposition
     sources: [hurbra-sd]
   - date: 2026-11-06
@@ -271,15 +390,17 @@ events:
     note: C resumes its talks with that side; the speaker's proposal is for a cabinet of these four
     confidence: medium
     sources: [svt-2026-11-24, news55-2026-11-24]
-  - 2026-11-24: The Centre Party will now not support a government that relies on the Sweden Democrats (preference).
-    basis: inferred
+  - date: 2026-11-24
+    changes: {id: c-not-relying-on-sd, not_relying_on: [sd], firmness: preference, basis: inferred}
     confidence: low
     note: our reading; C talks again about a government that the Sweden Democrats would let through, and has not said how it votes on it
     sources: [hurbra-2026-11-24, svt-2026-11-24]
-  - 2026-11-24: Ulf Kristersson is put forward by the Moderates, the Christian Democrats and the Liberals for the election of a prime minister.
+  - date: 2026-11-24
+    nominates: {candidate: kristersson, by: [m, kd, l], step: investiture}
     note: for a government of M, C, KD and L, which have 136 seats
     sources: [news55-2026-11-24]
-  - 2026-11-24: The election of a prime minister is called for 30 November 2026, with Ulf Kristersson as the candidate.
+  - date: 2026-11-24
+    calls: {step: investiture, sitting: 2026-11-30, candidate: kristersson}
     note: at one o'clock; C has not said how it votes
     sources: [news55-2026-11-24, hurbra-2026-11-24]
   - date: 2026-11-24
@@ -293,8 +414,14 @@ events:
     confidence: low
     unchecked: true
     sources: [reuters-2026-11-26]
-  - 2026-11-26: The Centre Party will vote for Ulf Kristersson as prime minister (preference).
-    basis: reported
+  - date: 2026-11-26
+    commits:
+      id: c-backs-kristersson
+      by: [c]
+      backs: {candidate: [kristersson], office: prime_minister}
+      firmness: preference
+      basis: reported
+      depth: vote
     confidence: low
     note: it may be a pledge; neither its leader's words nor a decision of the party were found
     unchecked: true

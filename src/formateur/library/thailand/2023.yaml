@@ -39,9 +39,14 @@ people:
   pita: {name: Pita Limjaroenrat, surname: Pita, pronoun: he, party: mfp}
   srettha: {}
 events:
-  - 2023-05-17: Bhumjaithai will not vote for any candidate of Move Forward as prime minister.
-    firmness: red line
-    says: cannot vote for a candidate from a party that plans to amend or abolish Section 112
+  - date: 2023-05-17
+    commits:
+      id: bjt-refuses-mfp
+      by: [bjt]
+      refuses: {of: [mfp], office: prime_minister}
+      firmness: red line
+      says: cannot vote for a candidate from a party that plans to amend or abolish Section 112
+      depth: vote
     note: the law against insults to the monarchy
     sources: [bangkokpost-2023-05-17]
   - date: 2023-05-17
@@ -55,8 +60,13 @@ events:
   - date: 2023-05-18
     bloc: {forms: eight, name: eight parties of Move Forward's alliance, members: [mfp, pheuthai, prachachat, tst, ptrp, seri, fair, psm]}
     sources: [khaosod-2023-05-18, nation-2023-05-18]
-  - 2023-05-18: Eight parties of Move Forward's alliance will vote for Pita Limjaroenrat as prime minister.
-    says: all parties have agreed to support Pita as the 30th prime minister
+  - date: 2023-05-18
+    commits:
+      id: eight-backs-pita
+      by: [eight]
+      backs: {candidate: [pita], office: prime_minister}
+      says: all parties have agreed to support Pita as the 30th prime minister
+      depth: vote
     # said again on 11 July; a memorandum of 23 points is signed on 22 May
     sources: [khaosod-2023-05-18, vietnamplus-2023-05-23, khaosod-2023-07-11]
   - date: 2023-05-24
@@ -67,9 +77,11 @@ events:
       about: the post of speaker
       says: the two main allies, Move Forward and Pheu Thai, each claim the post of speaker
     sources: [nation-2023-05-25]
-  - 2023-06-19: The Election Commission endorsed the results.
+  - date: 2023-06-19
+    act: {step: results}
     sources: [canindia-2023-06-20]
-  - 2023-07-03: The king convened the new parliament.
+  - date: 2023-07-03
+    act: {step: first_sitting}
     sources: [canindia-2023-07-04]
   - date: 2023-07-03
     settles: speaker-dispute
@@ -78,7 +90,8 @@ events:
     incident: the House elected Wan Muhamad Noor Matha speaker, as a compromise between Move Forward and Pheu Thai
     news: true
     sources: [scandasia-2023-07-04]
-  - 2023-07-05: The election of a prime minister is called for 13 July 2023.
+  - date: 2023-07-05
+    calls: {step: approval, sitting: 2023-07-13}
     sources: [reuters-2023-07-05]
   - date: 2023-07-06
     party: {forms: senators_for, name: the senators for Pita, independents: true}
@@ -89,34 +102,60 @@ events:
   - date: 2023-07-06
     seats: {senators: {senate: -13}, senators_for: {senate: 5}, senators_against: {senate: 8}}
     sources: [globe-2023-07]
-  - 2023-07-06: The senators for Pita will vote for Pita Limjaroenrat as prime minister.
-    basis: reported
-    says: would vote for Pita, following the majority
+  - date: 2023-07-06
+    commits:
+      id: senators-for-backs-pita
+      by: [senators_for]
+      backs: {candidate: [pita], office: prime_minister}
+      basis: reported
+      says: would vote for Pita, following the majority
+      depth: vote
     confidence: medium
     note: "five of 24 whom a newspaper asked; fourteen had said so before"
     sources: [globe-2023-07]
-  - 2023-07-06: The senators against Pita will not vote for Pita Limjaroenrat as prime minister.
-    depth: support
-    basis: reported
-    says: will no longer support Pita
+  - date: 2023-07-06
+    commits:
+      id: senators-against-refuses-pita
+      by: [senators_against]
+      refuses: {candidate: [pita], office: prime_minister}
+      depth: support
+      basis: reported
+      says: will no longer support Pita
     confidence: medium
     note: "eight of the same 24, because of Section 112"
     sources: [globe-2023-07]
-  - 2023-07-11: Pita Limjaroenrat is put forward by Move Forward and Pheu Thai for the election of a prime minister.
+  - date: 2023-07-11
+    nominates: {candidate: pita, by: [mfp, pheuthai], step: approval}
     note: Pheu Thai's leader is to propose him
     sources: [khaosod-2023-07-11]
-  - 2023-07-11: United Thai Nation will not vote for Pita Limjaroenrat as prime minister.
-    depth: support
-    says: its members have agreed not to vote for Pita
+  - date: 2023-07-11
+    commits:
+      id: utn-refuses-pita
+      by: [utn]
+      refuses: {candidate: [pita], office: prime_minister}
+      depth: support
+      says: its members have agreed not to vote for Pita
     sources: [cna-2023-07-12]
-  - 2023-07-12: The Democrats will abstain on Pita Limjaroenrat as prime minister.
-    says: would not support the candidate of a party that seeks to amend Section 112
+  - date: 2023-07-12
+    commits:
+      id: democrat-abstains-pita
+      by: [democrat]
+      abstains: {candidate: [pita], office: prime_minister}
+      says: would not support the candidate of a party that seeks to amend Section 112
     sources: [nation-2023-07-12]
   - date: 2023-07-12
     seats: {senators: {senate: -1}, vacant: {senate: 1}}
     note: Renu Tungwarngkun resigns from the Senate a day before the vote
     sources: [thaiger-2023-07-13]
-  - 2023-07-13: Thailand's parliament failed to elect Pita Limjaroenrat prime minister (324 in favour, 182 against, 199 abstaining, 44 absent).
+  - date: 2023-07-13
+    ballot:
+      step: approval
+      candidate: pita
+      in_favour: 324
+      against: 182
+      abstaining: 199
+      absent: 44
+      outcome: failed
     note: "of the senators 13 for, 34 against and 159 abstaining"
     sources: [tna-2023-07-13, ilaw-2023-07-13, drg-2023-07]
   - date: 2023-07-13
@@ -128,7 +167,8 @@ events:
       says: army-appointed senators deny Pita Limjaroenrat the premiership despite his coalition's House majority, citing his plan to amend the law against insulting the monarchy
       replaces: royal-insult
     sources: [tna-2023-07-13]
-  - 2023-07-14: The election of a prime minister is called for 19 July 2023.
+  - date: 2023-07-14
+    calls: {step: approval, sitting: 2023-07-19}
     sources: [nnn-2023-07-15]
   - date: 2023-07-18
     id: renomination
@@ -138,23 +178,30 @@ events:
       about: a second nomination of Pita Limjaroenrat
       says: Pita Limjaroenrat's opponents say that parliament's rules forbid nominating him a second time, which his allies dispute
     sources: [nation-2023-07-18]
-  - 2023-07-19: Thailand's parliament settled what its rules mean (395 in favour, 312 against, 8 abstaining).
-    in_favour: {used: 395, why: the figure of the official record, others: [{value: 394, sources: [mint-2023-07-19]}]}
-    not_voting: 1
+  - date: 2023-07-19
+    ballot:
+      step: motions.rules
+      in_favour: {used: 395, why: the figure of the official record, others: [{value: 394, sources: [mint-2023-07-19]}]}
+      against: 312
+      abstaining: 8
+      outcome: passed
+      not_voting: 1
     note: "Pita had been proposed again; those in favour hold that Rule 41, which keeps a motion that has failed from coming back in the same session, bars him"
     sources: [prachachat-2023-07-19, millennium-2023-07-19]
   - date: 2023-07-19
     ruling: {by: National Assembly, bars: pita, office: prime_minister}
     note: "by the vote of that day"
     sources: [prachachat-2023-07-19, bangkokpost-2023-08-16]
-  - 2023-07-19: The election of a prime minister on 19 July 2023 is called off.
+  - date: 2023-07-19
+    calls: {step: approval, sitting: 2023-07-19, cancels: true}
     note: no vote on a prime minister is held
     sources: [millennium-2023-07-19]
   - date: 2023-07-19
     incident: the Constitutional Court suspended Pita Limjaroenrat from parliament while it examined his shares in a media company
     news: true
     sources: [thailandnews-2023-07-19]
-  - 2023-07-19: The election of a prime minister is called for 27 July 2023.
+  - date: 2023-07-19
+    calls: {step: approval, sitting: 2023-07-27}
     sources: [tnews-2023-07-19]
   - date: 2023-07-19
     settles: renomination
@@ -172,7 +219,8 @@ events:
     statement: Move Forward stepped aside to let its ally Pheu Thai try to form a government
     news: true
     sources: [straitstimes-2023-07-21]
-  - 2023-07-25: The election of a prime minister on 27 July 2023 is called off.
+  - date: 2023-07-25
+    calls: {step: approval, sitting: 2023-07-27, cancels: true}
     confidence: medium
     note: until the Constitutional Court has dealt with the complaint
     sources: [bangkokpost-2023-07-26]
@@ -184,7 +232,8 @@ events:
       about: the ban on proposing Pita Limjaroenrat again
       says: the vote on a prime minister awaits the Constitutional Court, where the ban on renominating Pita Limjaroenrat is being challenged
     sources: [bangkokpost-2023-07-26]
-  - 2023-08-02: Eight parties of Move Forward's alliance's support for Pita Limjaroenrat as prime minister ends.
+  - date: 2023-08-02
+    lifts: {id: eight-backs-pita}
     sources: [nation-2023-08-02]
   - date: 2023-08-02
     bloc: {ends: eight}
@@ -194,9 +243,11 @@ events:
     seats: {senators: {senate: 13}, senators_for: {senate: -5}, senators_against: {senate: -8}}
     note: Pita is no longer a candidate, and what they had said was about him
     sources: [nation-2023-08-02]
-  - 2023-08-02: The senators for Pita's support for Pita Limjaroenrat as prime minister ends.
+  - date: 2023-08-02
+    lifts: {id: senators-for-backs-pita}
     sources: [nation-2023-08-02]
-  - 2023-08-02: The senators against Pita's refusal of Pita Limjaroenrat as prime minister ends.
+  - date: 2023-08-02
+    lifts: {id: senators-against-refuses-pita}
     sources: [nation-2023-08-02]
   - date: 2023-08-02
     party: {ends: senators_for}
@@ -204,11 +255,16 @@ events:
   - date: 2023-08-02
     party: {ends: senators_against}
     sources: [nation-2023-08-02]
-  - 2023-08-02: Pheu Thai will take no part in a government with Move Forward.
-    basis: reported
-    says: a new coalition government that excludes Move Forward
+  - date: 2023-08-02
+    commits:
+      id: pheuthai-never-with-mfp
+      by: [pheuthai]
+      never_with: [mfp]
+      basis: reported
+      says: a new coalition government that excludes Move Forward
     sources: [nation-2023-08-04]
-  - 2023-08-02: Srettha Thavisin is put forward by Pheu Thai for the election of a prime minister.
+  - date: 2023-08-02
+    nominates: {candidate: srettha, by: [pheuthai], step: approval}
     sources: [nation-2023-08-02]
   - date: 2023-08-02
     settles: move-forward-out
@@ -224,8 +280,13 @@ events:
   - date: 2023-08-07
     bloc: {forms: coalition, name: Pheu Thai's coalition, members: [pheuthai, bjt]}
     sources: [bangkokpost-2023-08-09]
-  - 2023-08-07: Pheu Thai's coalition will vote for Srettha Thavisin as prime minister.
-    basis: inferred
+  - date: 2023-08-07
+    commits:
+      id: coalition-backs-srettha
+      by: [coalition]
+      backs: {candidate: [srettha], office: prime_minister}
+      basis: inferred
+      depth: vote
     note: whoever joins the coalition votes for its candidate
     sources: [bangkokpost-2023-08-09, bangkokpost-2023-08-10]
   - date: 2023-08-09
@@ -234,9 +295,14 @@ events:
   - date: 2023-08-10
     bloc: {joins: coalition, members: [ctp]}
     sources: [bangkokpost-2023-08-10]
-  - 2023-08-15: Move Forward will not vote for Srettha Thavisin as prime minister.
-    firmness: red line
-    says: does not want to betray voters
+  - date: 2023-08-15
+    commits:
+      id: mfp-refuses-srettha
+      by: [mfp]
+      refuses: {candidate: [srettha], office: prime_minister}
+      firmness: red line
+      says: does not want to betray voters
+      depth: vote
     note: decided unanimously   # on 21 August it says that it will vote against him
     sources: [nation-2023-08-15, bangkokpost-2023-08-21-mfp]
   - date: 2023-08-16
@@ -249,47 +315,88 @@ events:
   - date: 2023-08-17
     bloc: {joins: coalition, members: [utn]}
     sources: [nation-2023-08-18]
-  - 2023-08-17: The election of a prime minister is called for 22 August 2023.
+  - date: 2023-08-17
+    calls: {step: approval, sitting: 2023-08-22}
     sources: [thailandnews-2023-08-18]
   - date: 2023-08-21
     bloc: {joins: coalition, members: [pprp]}
     note: eleven parties with 314 members
     sources: [bangkokpost-2023-08-21-mfp, coconuts-2023-08-21]
-  - 2023-08-21: New Democracy will vote for Srettha Thavisin as prime minister.
-    basis: reported
+  - date: 2023-08-21
+    commits:
+      id: newdem-backs-srettha
+      by: [newdem]
+      backs: {candidate: [srettha], office: prime_minister}
+      basis: reported
+      depth: vote
     confidence: medium
     note: one of three members whom one report adds to the coalition and others do not
     sources: [coconuts-2023-08-21]
-  - 2023-08-21: The New Party will vote for Srettha Thavisin as prime minister.
-    basis: reported
+  - date: 2023-08-21
+    commits:
+      id: mai-backs-srettha
+      by: [mai]
+      backs: {candidate: [srettha], office: prime_minister}
+      basis: reported
+      depth: vote
     confidence: medium
     sources: [coconuts-2023-08-21]
-  - 2023-08-21: Teachers for the People will vote for Srettha Thavisin as prime minister.
-    basis: reported
+  - date: 2023-08-21
+    commits:
+      id: kru-backs-srettha
+      by: [kru]
+      backs: {candidate: [srettha], office: prime_minister}
+      basis: reported
+      depth: vote
     confidence: medium
     sources: [coconuts-2023-08-21]
-  - 2023-08-21: The Democrats will abstain on Srettha Thavisin as prime minister (2 of its members excepted).
-    basis: reported
+  - date: 2023-08-21
+    commits:
+      id: democrat-abstains-srettha
+      by: [democrat]
+      abstains: {candidate: [srettha], office: prime_minister}
+      except: 2
+      basis: reported
     known: 2023-08-23
     known_why: the party's leader told of the decision after the vote
     note: "two former leaders may vote against him"   # sixteen members voted for him all the same
     sources: [bangkokpost-2023-08-23-dem]
-  - 2023-08-21: The senators will vote for Srettha Thavisin as prime minister (46 of its members excepted) (preference).
-    basis: reported
-    says: about 190 senators would vote in support of Srettha
+  - date: 2023-08-21
+    commits:
+      id: senators-backs-srettha
+      by: [senators]
+      backs: {candidate: [srettha], office: prime_minister}
+      except: 46
+      firmness: preference
+      basis: reported
+      says: about 190 senators would vote in support of Srettha
+      depth: vote
     confidence: low
     note: "said by one of them, Wanchai Sornsiri, after talks with others; Seree Suwanpanont and Kittisak Rattanawaraha had doubted it a week before"
     sources: [bangkokpost-2023-08-21-senators, asean-2023-08-14]
-  - 2023-08-22: Thailand's parliament elected Srettha Thavisin prime minister (482 in favour, 165 against, 81 abstaining).
+  - date: 2023-08-22
+    ballot:
+      step: approval
+      candidate: srettha
+      elected: srettha
+      in_favour: 482
+      against: 165
+      abstaining: 81
+      outcome: passed
     note: "330 members of the House and 152 senators for him"
     sources: [bangkokpost-2023-08-23, thairesidents-2023-08-22, efe-2023-08-22]
   - date: 2023-08-22
     incident: the former prime minister Thaksin Shinawatra returned after 15 years abroad and was taken to prison
     news: true
     sources: [efe-2023-08-22, bangkokpost-2023-08-23, thairesidents-2023-08-22]
-  - 2023-08-23: The king appointed Srettha Thavisin prime minister.
+  - date: 2023-08-23
+    act: {step: appointment, whom: srettha}
     sources: [bangkokpost-2023-08-23, nation-2023-08-23]
-  - 2023-09-05: The king swore in the government; cabinet of Pheu Thai, Bhumjaithai, Palang Pracharath, United Thai Nation, Chart Thai Pattana and Prachachat, supported by Pheu Thai Ruam Phalang, Chart Pattana Kla, the Thai Liberals, New Social Power and Thai Counties.
+  - date: 2023-09-05
+    act:
+      step: ministers
+      cabinet: [pheuthai, bjt, pprp, utn, ctp, prachachat]
+      support: [ptrp, cpk, seri, psm, thongthi]
     note: the King had endorsed the list on 1 September
     sources: [cna-2023-09-05, thaiexaminer-2023-09-05]
 sources:

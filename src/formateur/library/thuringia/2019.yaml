@@ -22,26 +22,23 @@ people:
   kindervater: {name: Christoph Kindervater, pronoun: he}
   hoecke: {name: Björn Höcke, pronoun: he, aliases: [Bjoern Hoecke], party: afd}
 events:
-  - 2019-10-27: The Left will take no part in a government with the AfD.
-    firmness: red line
-    basis: reported
+  - date: 2019-10-27
+    commits: {id: linke-never-with-afd, by: [linke], never_with: [afd], firmness: red line, basis: reported}
     sources: [dlf-2019-10, stern-2019-10-28]
-  - 2019-10-27: The SPD will take no part in a government with the AfD.
-    firmness: red line
-    basis: reported
+  - date: 2019-10-27
+    commits: {id: spd-never-with-afd, by: [spd], never_with: [afd], firmness: red line, basis: reported}
     sources: [dlf-2019-10, stern-2019-10-28]
-  - 2019-10-27: The Greens will take no part in a government with the AfD.
-    firmness: red line
-    basis: reported
+  - date: 2019-10-27
+    commits: {id: gruene-never-with-afd, by: [gruene], never_with: [afd], firmness: red line, basis: reported}
     sources: [dlf-2019-10, stern-2019-10-28]
-  - 2019-10-27: The FDP will take no part in a government with the AfD.
-    firmness: red line
-    basis: reported
+  - date: 2019-10-27
+    commits: {id: fdp-never-with-afd, by: [fdp], never_with: [afd], firmness: red line, basis: reported}
     sources: [dlf-2019-10, stern-2019-10-28]
-  - 2019-10-27: The FDP will take no part in a government with the Left.
+  - date: 2019-10-27
+    commits: {id: fdp-never-with-linke, by: [fdp], never_with: [linke]}
     sources: [mdr-2019-10, dlf-2019-10]
-  - 2019-10-28: The CDU will not vote for Bodo Ramelow.
-    id: cdu-refuses-ramelow
+  - date: 2019-10-28
+    commits: {id: cdu-refuses-ramelow, by: [cdu], refuses: {candidate: [ramelow]}, depth: vote}
     note: Mohring could not imagine his party lifting the defeated government back into office
     sources: [stern-2019-10-28]
   - date: 2019-10-28
@@ -83,48 +80,88 @@ events:
     note: the report says a Tuesday in January; which one is inferred
     confidence: medium
     sources: [tlz-2020-01]
-  - 2020-01-22: The election of a premier is called for 5 February 2020.
+  - date: 2020-01-22
+    calls: {step: election, sitting: 2020-02-05}
     unchecked: true
-  - 2020-01-29: The Left, the SPD and the Greens nominate Bodo Ramelow as premier.
+  - date: 2020-01-29
+    nominates: {by: [linke, spd, gruene], candidate: ramelow, step: election}
     unchecked: true
-  - 2020-01-29: The SPD will vote for Bodo Ramelow as premier.
-    basis: inferred
+  - date: 2020-01-29
+    commits:
+      id: spd-backs-ramelow
+      by: [spd]
+      backs: {candidate: [ramelow], office: premier}
+      basis: inferred
+      depth: vote
     note: it has nominated him
     unchecked: true
-  - 2020-01-29: The Greens will vote for Bodo Ramelow as premier.
-    basis: inferred
+  - date: 2020-01-29
+    commits:
+      id: gruene-backs-ramelow
+      by: [gruene]
+      backs: {candidate: [ramelow], office: premier}
+      basis: inferred
+      depth: vote
     note: they have nominated him
     unchecked: true
-  - 2020-01-30: The FDP will not vote for Bodo Ramelow as premier.
+  - date: 2020-01-30
+    commits: {id: fdp-refuses-ramelow, by: [fdp], refuses: {candidate: [ramelow], office: premier}, depth: vote}
     unchecked: true
-  - 2020-02-03: The AfD nominates Christoph Kindervater as premier.
+  - date: 2020-02-03
+    nominates: {by: [afd], candidate: kindervater, step: election}
     note: the mayor of a village, of no party
     sources: [mdr-2020-02-03, jw-2020-02]
-  - 2020-02-03: The AfD will not vote for Bodo Ramelow as premier.
+  - date: 2020-02-03
+    commits: {id: afd-refuses-ramelow, by: [afd], refuses: {candidate: [ramelow], office: premier}, depth: vote}
     unchecked: true
-  - 2020-02-03: The CDU will not vote for Christoph Kindervater as premier.
+  - date: 2020-02-03
+    commits: {id: cdu-refuses-kindervater, by: [cdu], refuses: {candidate: [kindervater], office: premier}, depth: vote}
     unchecked: true
-  - 2020-02-03: The FDP will not vote for Christoph Kindervater as premier.
+  - date: 2020-02-03
+    commits: {id: fdp-refuses-kindervater, by: [fdp], refuses: {candidate: [kindervater], office: premier}, depth: vote}
     unchecked: true
-  - 2020-02-03: The FDP nominates Thomas Kemmerich as premier.
+  - date: 2020-02-03
+    nominates: {by: [fdp], candidate: kemmerich, step: election}
     note: announced for the third ballot only, if the AfD's candidate stays in the race
     sources: [mdr-2020-02-03, jw-2020-02]
-  - 2020-02-03: The FDP will vote for Thomas Kemmerich until 5 February 2020, at the third ballot.
+  - date: 2020-02-03
+    commits:
+      id: fdp-backs-kemmerich
+      by: [fdp]
+      backs: {candidate: [kemmerich]}
+      until: 2020-02-05
+      ballots: [third]
+      depth: vote
     sources: [mdr-2020-02-03]
-  - 2020-02-04: The Left, the SPD and the Greens sign a deal to govern under Bodo Ramelow.
+  - date: 2020-02-04
+    agreement: {parties: [linke, spd, gruene], under: ramelow}
     note: a minority government, four seats short
     sources: [jw-2020-02]
-  - 2020-02-04: The CDU will vote for Thomas Kemmerich until 5 February 2020, at the third ballot.
-    id: cdu-backs-kemmerich
-    basis: reported
+  - date: 2020-02-04
+    commits:
+      id: cdu-backs-kemmerich
+      by: [cdu]
+      backs: {candidate: [kemmerich]}
+      until: 2020-02-05
+      ballots: [third]
+      basis: reported
+      depth: vote
     confidence: medium
     sources: [stern-2020-02-05]
     known_why: decided on the eve, says a report of the day after
-  - 2020-02-05: Parliament fails to elect a premier (Ramelow 43, Kindervater 25, 22 abstaining).
+  - date: 2020-02-05
+    ballot: {step: election, votes: {ramelow: 43, kindervater: 25}, abstaining: 22, outcome: failed}
     sources: [fuldainfo-2020-02-05, reporter-2020-03-04]
-  - 2020-02-05: Parliament fails to elect a premier (Ramelow 44, Kindervater 22, 24 abstaining).
+  - date: 2020-02-05
+    ballot: {step: election, votes: {ramelow: 44, kindervater: 22}, abstaining: 24, outcome: failed}
     sources: [fuldainfo-2020-02-05, reporter-2020-03-04]
-  - 2020-02-05: Parliament elects Thomas Kemmerich premier (Kemmerich 45, Ramelow 44, Kindervater 0, 1 abstaining).
+  - date: 2020-02-05
+    ballot:
+      step: election
+      elected: kemmerich
+      votes: {kemmerich: 45, ramelow: 44, kindervater: 0}
+      abstaining: 1
+      outcome: passed
     note: the AfD's own candidate got none of its 22 votes; Kemmerich was sworn in
     # with hindsight: the AfD's own candidate got none of its 22 votes; Kemmerich was sworn in and appointed no ministers
     sources: [mdr-2020-03, sz-2020-02]
@@ -132,13 +169,16 @@ events:
     settles: third-ballot-dispute
     note: Kemmerich is elected
     sources: [mdr-2020-03, sz-2020-02]
-  - 2020-02-06: Thomas Kemmerich offers to resign.
+  - date: 2020-02-06
+    notice: {who: kemmerich}
     note: the FDP also wanted to move that the Landtag dissolve itself, which takes 60 votes
     sources: [mdr-2020-02-06]
-  - 2020-02-08: Thomas Kemmerich resigns.
+  - date: 2020-02-08
+    resigns: {who: kemmerich, offices: {premier: vacant}}
     note: he stayed as caretaker, without a cabinet
     sources: [schwaebische-2020-02, dlf-2020-02-21]
-  - 2020-02-08: Thomas Kemmerich no longer stands.
+  - date: 2020-02-08
+    withdraws: {candidate: kemmerich}
     note: follows from his resignation
     sources: [schwaebische-2020-02]
   - date: 2020-02-09
@@ -166,15 +206,20 @@ events:
     note: until then they will keep the AfD from deciding votes
     news: true
     sources: [schwaebische-2020-02, dlf-2020-02-21]
-  - 2020-02-21: The election of a premier is called for 4 March 2020.
+  - date: 2020-02-21
+    calls: {step: election, sitting: 2020-03-04}
     sources: [schwaebische-2020-02]
-  - 2020-02-21: The Left, the SPD and the Greens nominate Bodo Ramelow as premier.
+  - date: 2020-02-21
+    nominates: {by: [linke, spd, gruene], candidate: ramelow, step: election}
     sources: [dlf-2020-02-21, spiegel-2020-03-04]
-  - 2020-02-21: The Left will vote for Bodo Ramelow as premier.
+  - date: 2020-02-21
+    commits: {id: linke-backs-ramelow, by: [linke], backs: {candidate: [ramelow], office: premier}, depth: vote}
     sources: [dlf-2020-02-21]
-  - 2020-02-21: The SPD will vote for Bodo Ramelow as premier.
+  - date: 2020-02-21
+    commits: {id: spd-backs-ramelow-2, by: [spd], backs: {candidate: [ramelow], office: premier}, depth: vote}
     sources: [dlf-2020-02-21]
-  - 2020-02-21: The Greens will vote for Bodo Ramelow as premier.
+  - date: 2020-02-21
+    commits: {id: gruene-backs-ramelow-2, by: [gruene], backs: {candidate: [ramelow], office: premier}, depth: vote}
     sources: [dlf-2020-02-21]
   - date: 2020-02-21
     lifts: {id: cdu-refuses-ramelow}
@@ -188,25 +233,33 @@ events:
     commits: {id: cdu-tolerates-ramelow, by: [cdu], tolerates: {office: premier, candidate: ramelow}, basis: inferred}
     note: the agreement was that he be elected; the party denied that it would tolerate his government
     sources: [wochenblatt-2020-02, dlf-2020-02-21]
-  - 2020-02-21: The CDU will come to the election of a premier on 4 March 2020.
-    id: cdu-attends
-    basis: inferred
+  - date: 2020-02-21
+    commits: {id: cdu-attends, by: [cdu], attends: election, sitting: 2020-03-04, basis: inferred}
     note: it agreed to that day for the election
     sources: [schwaebische-2020-02]
   - date: 2020-02-21
     settles: successor-dispute
     sources: [schwaebische-2020-02, dlf-2020-02-21]
-  - 2020-03-02: The AfD nominates Björn Höcke as premier.
+  - date: 2020-03-02
+    nominates: {by: [afd], candidate: hoecke, step: election}
     sources: [mdr-2020-03, spiegel-2020-03-04]
-  - 2020-03-04: The CDU will abstain on Bodo Ramelow as premier on 4 March 2020.
+  - date: 2020-03-04
+    commits:
+      id: cdu-abstains-ramelow
+      by: [cdu]
+      abstains: {candidate: [ramelow], office: premier}
+      sitting: 2020-03-04
     note: announced before the first ballot
     sources: [faz-2020-03-04]
-  - 2020-03-04: Parliament fails to elect a premier (Ramelow 42, Höcke 22, 21 abstaining).
+  - date: 2020-03-04
+    ballot: {step: election, votes: {ramelow: 42, hoecke: 22}, abstaining: 21, outcome: failed}
     note: the four members of the FDP who were there took no part
     sources: [faz-2020-03-04, fuldainfo-2020-03-04]
-  - 2020-03-04: Parliament fails to elect a premier (Ramelow 42, Höcke 22, 21 abstaining).
+  - date: 2020-03-04
+    ballot: {step: election, votes: {ramelow: 42, hoecke: 22}, abstaining: 21, outcome: failed}
     sources: [faz-2020-03-04, fuldainfo-2020-03-04]
-  - 2020-03-04: Björn Höcke no longer stands.
+  - date: 2020-03-04
+    withdraws: {candidate: hoecke, step: election}
     sources: [faz-2020-03-04]
   - date: 2020-03-04
     ballot: {step: election, ballot: third, votes: {ramelow: 42}, against: 23, abstaining: 20, not_voting: 4, absent: 1, outcome: passed}
