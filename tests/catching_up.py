@@ -13,6 +13,7 @@ from random import Random
 from typing import Any, NamedTuple
 
 import formateur as fm
+from formateur.editing.conversion import OverlayConverter
 from formateur.errors import FormateurError
 from formateur.record.builder import StateBuilder
 from formateur.record.completeness import set_after_gap
@@ -22,6 +23,9 @@ from formateur.record.merged_events import MergeStatus
 from formateur.record.polity import ONE_DAY, DayRange
 from formateur.record.yaml_document import Document
 from formateur.storage.checks.validation import record_problems
+from formateur.storage.formats.versions import sentence_keys
+from formateur.storage.formats.yaml_edit import to_flow_yaml
+from formateur.storage.formats.yaml_reader import parse_yaml
 from formateur.storage.overlays.identities import Renaming
 from formateur.storage.overlays.merge import merge
 from formateur.storage.overlays.pairing import DETAILS, can_repeat
@@ -62,7 +66,12 @@ def with_own(library: fm.Polity, events: Iterable[Data], seen: date) -> fm.Polit
     """A library merged with a user's file."""
     items = [{**event, "unchecked": "true", "seen": str(seen)} for event in events]
     data = {"format": "2", "overlay": "own", "polity": library.id, "events": items}
-    return merge(library, [Document("own.yaml", "", data)])
+    document = Document("own.yaml", "", data)
+    if sentence_keys(document):
+        document = parse_yaml(
+            OverlayConverter(library, [parse_yaml(to_flow_yaml(data))]).run().text()
+        )
+    return merge(library, [document])
 
 
 def as_written(event: Event, day: date, *, has_tally: bool = True) -> Data:
@@ -177,9 +186,12 @@ def gap_scores(name: str, seed: int = 2, cuts: int = 12) -> Counter[str]:
         forms = {"keys": as_written(outcome.event, day)}
         forms |= {"sentence": {str(day): outcome.sentence}} if outcome.sentence else {}
         for form, event in forms.items():
-            scores.update(
-                f"{form} {key}" for key in _judge(with_own(library, [event], cut), outcome)
-            )
+            try:
+                record = with_own(library, [event], cut)
+            except fm.RecordError:  # the sentence is refused
+                scores[f"{form} tried"] += 1
+            else:
+                scores.update(f"{form} {key}" for key in _judge(record, outcome))
     return scores
 
 

@@ -10,8 +10,9 @@ from pathlib import Path
 from shutil import copytree, ignore_patterns
 from typing import Any
 
+from formateur.editing.conversion import convert_document
 from formateur.record.library import HISTORY_FILE, POLITY_FILE, formation_files, read_data
-from formateur.storage.formats.yaml_reader import parse_yaml
+from formateur.storage.formats.yaml_reader import parse_yaml, read_yaml
 from past_record import add_events, past_record, set_as_of
 
 SOURCE = "https://example.org/report"
@@ -99,6 +100,7 @@ def newer_record(parent: Path) -> Path:
             if "until" not in read_data(path, before="events"):
                 add_events(path, *news.get("FOLLOWED", ()))
                 set_as_of(path, ends)
+                path.write_text(convert_document(read_yaml(path)), "utf-8")
     return record
 
 

@@ -24,8 +24,7 @@ from formateur.record import library
 from formateur.record.cache import digest, files_in
 from formateur.record.library import HISTORY_FILE, POLITY_FILE, formation_files, read_data
 from formateur.record.polls import Poll
-from formateur.record.release import MANIFEST, OVERRIDE, PACKAGED, read_release
-from formateur.record.schema import FORMAT
+from formateur.record.release import MANIFEST, OVERRIDE, PACKAGED, RECORD_FORMAT, read_release
 from formateur.storage.formats.yaml_edit import append_events
 from formateur.storage.poll_files import POLLSTERS_CREDIT, format_polls
 
@@ -56,7 +55,7 @@ def _write_record(folder: Path) -> None:
     (folder / "polls").mkdir(parents=True)
     for path in PACKAGED.glob("*.*"):
         shutil.copy(path, folder)
-    (folder / MANIFEST).write_text(json.dumps({"format": FORMAT, "date": str(ENDS)}))
+    (folder / MANIFEST).write_text(json.dumps({"format": RECORD_FORMAT, "date": str(ENDS)}))
     for name, contents in yaml.safe_load(CONTENTS.read_bytes()).items():
         ends = contents.get("ends", ENDS)
         followed = [*formation_files(cut_polity(name, ends, folder)).values()]

@@ -1,6 +1,7 @@
 """Small constitutions and formations, for tests of one construct at a time."""
 
 from dataclasses import replace
+from datetime import date
 from itertools import chain
 from pathlib import Path
 from textwrap import dedent
@@ -9,12 +10,13 @@ from typing import Any
 import formateur as fm
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
+from formateur.editing.conversion import convert_document
 from formateur.record.formation import Formation
 from formateur.record.schema import FORMAT, FormationFile
 from formateur.record.situation import Situation
 from formateur.storage.documents import build_formation
 from formateur.storage.files import load_formation
-from formateur.storage.formats.yaml_edit import append_events, to_yaml_line
+from formateur.storage.formats.yaml_edit import append_events, to_flow_yaml, to_yaml_line
 from formateur.storage.formats.yaml_reader import parse_yaml
 from formateur.voting.references import find_references
 
@@ -137,3 +139,20 @@ def as_own_file(name: str, formation: Formation) -> str:
     )
     text = append_events(text, name, (), parties=data["parties"], people=data["people"])
     return append_events(text, name, entries, sources=sources)
+
+
+def with_keys(text: str, name: str = "(text)") -> str:
+    """Return the text of the file ``name`` as `check --fix` would leave it."""
+    return convert_document(parse_yaml(text, name))
+
+
+def write_own_file(place: str, day: str) -> Path:
+    """Write a country as it stood on a day into the working directory, with its rules."""
+    formation = fm.load(place).on(day).formation
+    entries = tuple(entry for entry in formation.entries if str(entry.day) <= day)
+    update = {"constitution": "my-rules", "until": date.fromisoformat(day)}
+    own = replace(formation, entries=entries, file=formation.file.model_copy(update=update))
+    rules = {**formation.constitution.raw, "constitution": "my-rules"}
+    Path("my-rules.yaml").write_text(to_flow_yaml(rules), "utf-8")
+    Path("mine.yaml").write_text(as_own_file("mine", own), "utf-8")
+    return Path("mine.yaml")

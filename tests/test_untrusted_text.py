@@ -13,6 +13,7 @@ import formateur as fm
 from formateur.cli import run
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Lead, Sentence, Table
+from small import write_own_file
 
 ROOT = Path(__file__).parents[1]
 FORMULA = '=HYPERLINK("http://example.org","a")'
@@ -35,9 +36,8 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def write_formation(old: str, new: str) -> str:
-    """Write Slovakia as a file of the user's own, with one text replaced."""
-    assert run(["new", "Slovakia", "2025-11-01"]) == 0
-    (path,) = Path().glob("slovakia-20??.yaml")
+    """Write Germany as a file of the user's own, with one text replaced."""
+    path = write_own_file("Germany", "2025-11-01")
     text = path.read_text(encoding="utf-8")
     assert old in text
     path.write_text(text.replace(old, new), encoding="utf-8")
@@ -45,7 +45,7 @@ def write_formation(old: str, new: str) -> str:
 
 
 def with_party(name: str) -> str:
-    return write_formation("name: Hlas - Social Democracy, short: Hlas", f"name: '{name}'")
+    return write_formation("name: Social Democratic Party, short: SPD", f"name: '{name}'")
 
 
 @pytest.mark.parametrize("url", NOT_WEB_ADDRESSES)
@@ -64,7 +64,7 @@ def test_add_takes_only_a_web_address(url: str, capsys: pytest.CaptureFixture[st
 
 
 def test_a_file_with_another_kind_of_address_is_refused_at_its_line() -> None:
-    name = write_formation("{title: My notes}", "{title: My notes, url: 'javascript:alert(1)'}")
+    name = write_formation("\nsources:", "\nsources:\n  a: {title: A, url: 'javascript:alert(1)'}")
     with pytest.raises(fm.RecordError, match=r"yaml:\d+:\d+: .*not a web address"):
         fm.load(name)
 

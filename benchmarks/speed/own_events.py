@@ -54,6 +54,7 @@ def main() -> None:
     for polity in PARTIES:
         with tempfile.TemporaryDirectory() as empty, tempfile.TemporaryDirectory() as own:
             write_record(Path(own), polity)
+            seconds(own, "check", "--fix")
             first, *ratios = [
                 seconds(own, "brief", polity) / seconds(empty, "brief", polity)
                 for _ in range(1 + PAIRS)

@@ -1,11 +1,15 @@
 """English formatting of dates, numbers, lists and names."""
 
+import re
+import shlex
+import sys
 import unicodedata
 from collections.abc import Iterable
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 from math import log10
+from pathlib import Path
 
 MONTHS = (
     "January", "February", "March", "April", "May", "June",
@@ -189,3 +193,22 @@ def format_large(number: int) -> str:
         return f"{number:,}"
     digits = int(log10(number))
     return f"some {number // 10 ** (digits - 1) / 10:.1f} x 10^{digits}"
+
+
+def make_id(name: str) -> str:
+    """Turn a name into an id of lower-case ASCII letters, digits and underscores.
+
+    Examples
+    --------
+    >>> make_id("Bärbel Bas"), make_id("50PLUS")
+    ('barbel_bas', 'x_50plus')
+    """
+    slug = re.sub(r"[^a-z0-9]+", "_", fold_text(name)).strip("_") or name.encode().hex()
+    return slug if slug[0].isalpha() else f"x_{slug}"
+
+
+def quote_path(path: Path | str) -> str:
+    """Return a path as it must be typed in this system's shells, for a suggested command."""
+    if sys.platform == "win32":  # cmd.exe knows no single quotes
+        return str(path) if re.fullmatch(r"[\w.:\\/-]+", str(path)) else f'"{path}"'
+    return shlex.quote(str(path))

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from formateur.cli.options import quote_path
+from formateur.formatting import quote_path
 from formateur.storage.formats.atomic_write import save
 
 COMMAND = [sys.executable, "-m", "formateur"]

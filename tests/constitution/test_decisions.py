@@ -14,6 +14,7 @@ from formateur.record.library import LIBRARY
 from formateur.storage.polity_checks import polity_problems
 from formateur.voting.evaluation import evaluate_ballot
 from formateur.voting.tally import Tally
+from small import write_own_file
 
 DAY = "2025-06-15"
 COUNTRIES = ("poland", "japan", "france", "united-states", "germany")
@@ -162,15 +163,13 @@ def test_a_mistake_in_an_outline_is_reported_with_its_line(
     assert problem.line > 17
 
 
-def test_a_new_file_keeps_the_delegations_and_their_parties_are_checked(
+def test_the_parties_that_a_delegation_follows_are_checked(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    assert run(["new", "Germany", DAY]) == 0
-    file = tmp_path / "germany-2025.yaml"
+    file = write_own_file("Germany", DAY)
     assert run(["check", file.name]) == 0
     text = file.read_text(encoding="utf-8")
-    assert "\nseating:" in text
     file.write_text(text.replace("follows: [csu, fw]", "follows: [csu, fww]"), encoding="utf-8")
     assert run(["check", file.name]) != 0
     assert "unknown party 'fww'" in "".join(capsys.readouterr())

@@ -22,7 +22,7 @@ STEP = re.compile(r"^1\. `(\S+)` in `(\S+\.py)`:", re.MULTILINE)
 @pytest.mark.manual
 @pytest.mark.parametrize("day", ["2022-02-06", "2022-02-07"])
 def test_the_brief_goes_through_every_function_of_its_steps(day: str, tmp_path: Path) -> None:
-    # A copy is not cached, so its sentences are parsed; those of other formations need not be.
+    # A copy is not cached, so its files are parsed; those of other formations need not be.
     others = ignore_patterns("201?.yaml", "2025.yaml")
     folder = copytree(LIBRARY / "iraq", tmp_path / "iraq", ignore=others)
     steps = PAGE.partition(f"--date {day}`\n\n")[2].partition("\n\n")[0]

@@ -10,6 +10,7 @@ from typer.main import get_command
 from formateur.cli import run
 from formateur.cli.commands import app
 from formateur.storage.file_checks import check_file
+from small import with_keys
 
 pytestmark = pytest.mark.manual
 
@@ -73,5 +74,5 @@ def test_each_event_that_the_how_to_offers_is_valid(
     entry = f"date: {day}\n    {event}" if event[0].islower() else f"{day}: {event}"
     path = tmp_path / "mine.yaml"
     events = f"events:\n  - {entry}\n    sources: [us]\nsources: {{us: {{title: us}}}}\n"
-    path.write_text(f"overlay: mine\npolity: {formation}\n{events}", encoding="utf-8")
+    path.write_text(with_keys(f"overlay: mine\npolity: {formation}\n{events}"), encoding="utf-8")
     assert [str(problem) for problem in check_file(path) if not problem.warning] == []

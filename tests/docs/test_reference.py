@@ -47,4 +47,5 @@ def test_every_extra_is_listed() -> None:
 def test_the_version_is_the_same_everywhere() -> None:
     assert f"\n## {fm.__version__} " in text_of("CHANGELOG.md")
     assert f"\nversion: {fm.__version__}\n" in text_of("CITATION.cff")
-    assert f"\nVersion: {fm.__version__}\n" in text_of("r/DESCRIPTION")
+    release = fm.__version__.partition(".dev")[0]  # R allows only numbers
+    assert f"\nVersion: {release}\n" in text_of("r/DESCRIPTION")

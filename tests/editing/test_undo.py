@@ -22,7 +22,8 @@ sources:
 
 events:
   # the first
-  - 2025-11-30: "Note: a walk # in the park"
+  - date: 2025-11-30
+    incident: "a walk # in the park"
     sources: [a]
     # about the walk
 

@@ -1,7 +1,6 @@
 """The commands that `record/test_invariants.py` leaves out, on the last day and on a random one."""
 
 from datetime import timedelta
-from pathlib import Path
 from random import Random
 
 import pytest
@@ -25,8 +24,4 @@ def test_every_other_command_answers(place: str, is_past: bool) -> None:
     for options in (["--format", "atom"], ["--upcoming", "--format", "ics"]):
         assert survive("timeline", place, "--date", day, *options) == 0
     survive("check", "--stale", place, "--format", rng.choice(FORMATS))
-    if survive("new", place, day) == 0:
-        assert survive("check", *map(str, Path().glob("*.yaml"))) == 0
-    event = ["The government resigns", "--date", day, "--source", "https://example.org/a"]
-    if survive("add", place, *event, "--yes") == 0:
-        assert survive("brief", place, "--date", day) == 0
+    survive("new", place, day)

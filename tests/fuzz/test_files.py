@@ -61,11 +61,9 @@ def test_the_folder_of_a_polity(seed: int) -> None:
 
 @pytest.mark.past_record
 @pytest.mark.parametrize("seed", seeds(150))
-def test_an_overlay_of_this_format_or_the_last(seed: int) -> None:
+def test_an_overlay_with_a_sentence(seed: int) -> None:
     rng, path = Random(seed), Path("mine.yaml")
-    old = OVERLAY.replace("format: 2\n", "").replace("events:", "chronicle:")
-    old = old.replace("polity: slovakia", "case: slovakia-2023-10-25")
-    path.write_text(rng.choice([OVERLAY, old]), encoding="utf-8")
+    path.write_text(OVERLAY, encoding="utf-8")
     damage_file(path, rng)
     survive("check", "--fix", path.name)
     survive(*rng.choice(QUESTIONS).split(), "Slovakia", "--overlay", path.name)

@@ -8,6 +8,7 @@ import pytest
 import formateur as fm
 from formateur.analysis.power.game import PROCEDURE, ballot_at
 from formateur.analysis.stability import CabinetType, assess_stability
+from formateur.cli import run
 from formateur.errors import FormateurError
 from formateur.record.event import Subject
 from formateur.record.library import RECORD_DATE, library_polities
@@ -146,7 +147,9 @@ def test_an_overlay_reaches_the_range_of_each_event_and_is_marked(tmp_path: Path
         "  - {2015-01-05: The Blues join the cabinet., unchecked: true}\n",
         encoding="utf-8",
     )
-    polity = fm.load(write_polity(tmp_path), overlays=[overlay])
+    folder = write_polity(tmp_path)
+    assert run(["check", "--fix", str(overlay), str(folder)]) == 0
+    polity = fm.load(folder, overlays=[overlay])
     days = ("2011-01-04", "2011-01-06", "2015-01-04", "2015-01-06")
     assert [len(polity.on(day).cabinet.parties) for day in days] == [1, 2, 1, 2]
     assert "You supplied the latest on the cabinet's parties." in brief_text(polity.on(days[-1]))

@@ -133,3 +133,19 @@ def test_a_kill_at_any_file_operation_leaves_the_old_record_or_the_new(tmp_path:
         assert len([*folder.glob("2*")]) == 2
     assert outcomes == sorted(outcomes)
     assert min(outcomes.count(2), outcomes.count(3)) > 10
+
+
+@pytest.mark.parametrize("days", [-1, 1])
+def test_a_record_that_version_1_installed_gives_way_with_a_notice(
+    days: int, tmp_path: Path, caplog: pytest.LogCaptureFixture
+) -> None:
+    with open_store(tmp_path) as store:
+        store.switch(release := store.unpack(archive(days)))
+    manifest = release.folder / "record.json"
+    manifest.write_text(manifest.read_text("utf-8").replace('"format": 3', '"format": 2'), "utf-8")
+    assert open_release(tmp_path).folder == PACKAGED
+    with open_store(tmp_path) as store:
+        store.switch(store.in_use(), is_pinned=True)  # as the notice advises
+    open_release(tmp_path)
+    (notice,) = caplog.messages
+    assert "was made for Formateur 1, so the packaged record" in notice

@@ -13,6 +13,7 @@ from formateur.record.library import user_record
 from formateur.record.polls import Poll
 from formateur.storage.poll_files import add_user_polls, user_polls
 from past_record import ENDS, past_record
+from small import with_keys
 
 pytestmark = pytest.mark.past_record
 
@@ -31,13 +32,14 @@ def _home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def write(path: Path, *events: str, polity: str = "slovakia") -> Path:
-    """Write a record as version 1.0 did."""
+    """Write a record as version 1.0 did, and convert it."""
     lines = "".join(f"  - {{{event}, sources: [mine]}}\n" for event in events)
     path.write_text(
         f"format: 2\noverlay: your-record\npolity: {polity}\nevents:\n{lines}"
         f"people:\n  jana_vzorova: {{name: Jana Vzorova}}\nsources:\n  mine: {{title: {path.stem}}}\n",
         encoding="utf-8",
     )
+    path.write_text(with_keys(path.read_text("utf-8"), str(path)), "utf-8")
     return path
 
 

@@ -26,7 +26,7 @@ from formateur.syntax.commitment_patterns import commitment_pattern
 from formateur.syntax.grammar import SENTENCE_PATTERNS, SentencePattern, TokenizedSentence
 from formateur.syntax.normalization import extract_date
 from formateur.syntax.parser import complete_sentence, parse_free_text, parse_sentence
-from small import load_text
+from small import load_text, with_keys
 from sweeps import FORMATIONS, sweep
 
 GERMANY, IRAQ, FORMING = (
@@ -386,7 +386,9 @@ events:
 
 
 def load_entries(*entries: str) -> fm.Formation:
-    return load_text(HEADER + "".join(f"  - {entry}\n    sources: [a]\n" for entry in entries))
+    return load_text(
+        with_keys(HEADER + "".join(f"  - {entry}\n    sources: [a]\n" for entry in entries))
+    )
 
 
 def test_sentences_are_read_in_the_order_of_their_days_and_bring_their_people() -> None:
@@ -414,7 +416,7 @@ def test_sentences_are_read_in_the_order_of_their_days_and_bring_their_people() 
         ("2025-03-02: [a]", (10, 17), "expected a sentence"),
         (
             "2025-03-02: Blues stay away.\n    firmnes: red line",
-            (11, 5),
+            (10, 17),
             "did you mean 'firmness'?",
         ),
         (
@@ -423,7 +425,8 @@ def test_sentences_are_read_in_the_order_of_their_days_and_bring_their_people() 
             "say different things",
         ),
         ("2025-03-02: The quorum is half of the members.", (10, 17), "can be assumed"),
-        ("2025-03-02: 400 members leave the Reds.", (10, 5), "has 300 seats"),
+        # This is understood, and so is reported at its line in the converted file.
+        ("2025-03-02: 400 members leave the Reds.", (15, 5), "has 300 seats"),
     ],
 )
 def test_a_problem_is_reported_at_its_sentence(

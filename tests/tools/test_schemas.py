@@ -140,24 +140,6 @@ def test_an_overlay_fits_the_schema() -> None:
     )
 
 
-@pytest.mark.parametrize(
-    ("entry", "fits"),
-    [
-        ({"2000-01-02": "The Reds stay away.", "firmness": "red line", "confidence": "low"}, True),
-        ({"2000-01-02": "The Reds stay away.", "firmness": "iron"}, False),
-        ({"2000-01-02": "The Reds stay away.", "firmnes": "pledge"}, False),
-        ({"2000-13-02": "The Reds stay away."}, False),
-        ({"2000-01-02": {"incident": "x"}}, False),
-        ({"firmness": "pledge"}, False),
-    ],
-    ids=str,
-)
-def test_an_event_may_be_a_day_and_a_sentence(entry: dict[str, Any], *, fits: bool) -> None:
-    assert (
-        schema_errors("formation", {**formation(), "events": [{**entry, "sources": ["a"]}]}) == []
-    ) is fits
-
-
 def test_a_figure_is_a_number_or_a_map() -> None:
     for figure in (220, {"used": None, "why": "show of hands"}, {"at_most": 119}):
         ballot = {"step": "investiture", "in_favour": figure, "outcome": "passed"}

@@ -38,7 +38,6 @@ from formateur.voting.tally import CELLS_BY_COUNT
 
 FOLDER = PACKAGED / "schema"
 REPORT_FIELDS = Path(__file__).with_name("report_fields.yaml")
-BY_KIND = "What this key means depends on what the sentence says."
 EXACTLY_ONE: Mapping[str, tuple[str, ...]] = {
     "BlocChange": BLOC_VERBS,
     "Chamber": ("members", "joins"),
@@ -116,17 +115,8 @@ def schema(kind: str) -> dict[str, Any]:
     root = model.model_json_schema(schema_generator=_Generator)
     for name, definition in {**root.setdefault("$defs", {}), model.__name__: root}.items():
         _describe_keys(name, definition)
-    if kind == "history":  # it has no sentences
-        _expand_event_kinds(root["$defs"]["Event"], root["$defs"])
-    elif event := root["$defs"].get("Event"):
-        root["$defs"]["Sentence"] = _sentence_schema(event, root["$defs"])
+    if event := root["$defs"].get("Event"):
         _expand_event_kinds(event, root["$defs"])
-        keyed, sentence = ({"$ref": f"#/$defs/{name}"} for name in ("Event", "Sentence"))
-        root["properties"]["events"]["items"] = {
-            "if": {"required": ["date"]},
-            "then": keyed,
-            "else": sentence,
-        }
     if kind == "formation":
         root["properties"]["events"]["type"] = ["array", "null"]  # a new one has none yet
         for name in ("Party", "Person"):  # in a polity's folder, polity.yaml has their names
@@ -249,40 +239,6 @@ def _describe_keys(name: str, definition: dict[str, Any]) -> None:
             definition["properties"][key] = {**shape, "description": description}
     if name in EXACTLY_ONE:
         definition["oneOf"] = [{"required": [key]} for key in EXACTLY_ONE[name]]
-
-
-def _sentence_schema(event: dict[str, Any], defs: dict[str, Any]) -> dict[str, Any]:
-    """Describe an event as a day and a sentence.
-
-    An editor cannot tell its kind, so it allows the keys of all.
-    """
-    shapes: dict[str, list[Any]] = {}
-    for model in (*COMMITMENTS.values(), *(kind for kind in EVENTS.values() if not kind.PLAIN)):
-        for key, shape in defs[model.__name__]["properties"].items():
-            if shape not in shapes.setdefault(key, []):
-                shapes[key].append(shape)
-    extra_keys = {
-        key: variants[0] if len(variants) == 1 else {"anyOf": variants, "description": BY_KIND}
-        for key, variants in shapes.items()
-    }
-    day = event["properties"]["date"]["oneOf"][0]["pattern"]
-    return {
-        "description": (
-            "One dated, sourced fact, as DAY: sentence. Keys beside it say what the "
-            "sentence does not."
-        ),
-        "type": "object",
-        "patternProperties": {
-            day: {
-                "type": "string",
-                "description": "What happened; see 'formateur list --sentences'.",
-            }
-        },
-        "properties": extra_keys
-        | {key: shape for key, shape in event["properties"].items() if key not in ("date", "what")},
-        "required": [key for key in event["required"] if key not in ("date", "what")],
-        "not": {"propertyNames": {"not": {"pattern": day}}},  # one key is a day
-    }
 
 
 def _expand_event_kinds(event: dict[str, Any], defs: dict[str, Any]) -> None:

@@ -3,8 +3,7 @@
 import json
 
 from formateur.record.library import LIBRARY, POLITY_FILE, read_data
-from formateur.record.release import MANIFEST, OVERRIDE, PACKAGED, read_release
-from formateur.record.schema import FORMAT
+from formateur.record.release import MANIFEST, OVERRIDE, PACKAGED, RECORD_FORMAT, read_release
 
 
 def require_packaged() -> None:
@@ -20,7 +19,7 @@ def manifest_text() -> str:
         days.append(read_data(path, before="events").get("as_of", ""))
     for path in PACKAGED.glob("polls/*.newest.csv"):
         days += (row.partition(",")[0] for row in path.read_text("utf-8").splitlines()[1:])
-    return json.dumps({"format": FORMAT, "date": max(days)}) + "\n"
+    return json.dumps({"format": RECORD_FORMAT, "date": max(days)}) + "\n"
 
 
 def licence_text() -> str:

@@ -20,7 +20,6 @@ from formateur.cli.options import (
     load_formation,
     load_situation,
     print_report,
-    quote_path,
     reject_options,
     resolve_ambiguity,
     today,
@@ -46,6 +45,7 @@ def brief(
     overlay: Overlay = None,
 ) -> None:
     """Who governs, or whether the next vote can pass."""
+    from formateur.formatting import quote_path
     from formateur.report.answers.brief import brief as build_brief
     from formateur.report.answers.brief import describe_outcome
 

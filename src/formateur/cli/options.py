@@ -392,15 +392,6 @@ def is_interactive() -> bool:
     return True
 
 
-def quote_path(path: Path | str) -> str:
-    """Return a path as it must be typed in this system's shells, for a suggested command."""
-    import shlex
-
-    if sys.platform == "win32":  # cmd.exe knows no single quotes
-        return str(path) if re.fullmatch(r"[\w.:\\/-]+", str(path)) else f'"{path}"'
-    return shlex.quote(str(path))
-
-
 def confirm(question: str, *, yes: bool) -> bool:
     """Ask the user before writing, unless ``yes``. Without a terminal, say so and return False."""
     if yes:

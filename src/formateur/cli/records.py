@@ -22,7 +22,6 @@ from formateur.cli.options import (
     print_data,
     print_report,
     print_text,
-    quote_path,
     reject_options,
     resolve_ambiguity,
     split_date,
@@ -74,7 +73,7 @@ def new(
         read_json_schema,
     )
     from formateur.errors import FormateurError
-    from formateur.formatting import join_list
+    from formateur.formatting import join_list, quote_path
 
     arguments = " ".join(words or ()).split()
     if arguments[:1] in (["schema"], ["constitution"], ["overlay"]):

@@ -3,10 +3,14 @@
 from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import typer
 
-from formateur.cli.options import print_report, quote_path, split_places
+from formateur.cli.options import print_report, split_places
+
+if TYPE_CHECKING:
+    from formateur.record.polity import Polity
 
 Records = dict[str, Sequence[Path]]  # by polity, the overlays beside the user's own record
 
@@ -27,7 +31,6 @@ def review(records: Records, output_format: str, *, keep: int | None, drop: int 
     """Overrule if asked, and list the events; exit with 1 if a file or an event is invalid."""
     from formateur.errors import RecordError
     from formateur.report.listings.merge_report import merge_report
-    from formateur.storage.files import load_polity
 
     if len(records) > 1 and (keep, drop, output_format) != (None, None, "text"):
         raise typer.BadParameter("name one place for --keep, --drop or --format")
@@ -38,7 +41,7 @@ def review(records: Records, output_format: str, *, keep: int | None, drop: int 
         if (number := drop if keep is None else keep) is not None:
             _overrule(name, overlays, number, keep=drop is None)
         try:
-            polity = load_polity(name, overlays=overlays)
+            polity = _load_all(name, overlays)
         except RecordError as error:
             typer.echo(str(error), err=True)
             has_errors = True
@@ -49,12 +52,20 @@ def review(records: Records, output_format: str, *, keep: int | None, drop: int 
         raise typer.Exit(1)
 
 
+def _load_all(name: str, overlays: Sequence[Path]) -> "Polity":
+    """Load a polity; the user's own record is named, so that it cannot be left out."""
+    from formateur.record.library import user_record
+    from formateur.storage.files import load_polity
+
+    own = [user_record(name)] if user_record(name).is_file() else []
+    return load_polity(name, overlays=[*own, *overlays])
+
+
 def _overrule(name: str, overlays: Sequence[Path], number: int, *, keep: bool) -> None:
     from formateur.editing.undo import overrule
     from formateur.editing.writing import FileDraft
-    from formateur.storage.files import load_polity
 
-    events = load_polity(name, overlays=overlays).merged
+    events = _load_all(name, overlays).merged
     if not 1 <= number <= len(events):
         raise typer.BadParameter(f"there is no event {number}; formateur check {name} lists them")
     event = events[number - 1]
@@ -65,6 +76,7 @@ def _overrule(name: str, overlays: Sequence[Path], number: int, *, keep: bool) -
 def print_merge_of(path: Path) -> None:
     """Print each event of an overlay that is paired or set aside; nothing for another file."""
     from formateur.errors import FormateurError
+    from formateur.formatting import quote_path
     from formateur.record.library import polity_id_of
     from formateur.storage.files import load_polity
     from formateur.storage.overlays.overlay import read_overlay

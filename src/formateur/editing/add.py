@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from formateur.editing.elections import complete_election
+from formateur.editing.file_entries import explicit_entry
 from formateur.editing.typed_events import TypedEvent
 from formateur.editing.writing import (
     Addition,
@@ -25,7 +26,7 @@ from formateur.record.descriptions import describe_entry, describe_last_step
 from formateur.record.event import KINDS, entries_of
 from formateur.record.situation import Situation
 from formateur.storage.checks.validation import record_problems
-from formateur.storage.event_log import explicit_entry, validate_event
+from formateur.storage.event_data import validate_event
 from formateur.storage.overlays.pairing import is_same_event, size_of_event
 from formateur.syntax.parser import ParsedSentence, add_people, build_event, parse_free_text
 from formateur.voting.scalars import FrozenModel, Source, parse_date

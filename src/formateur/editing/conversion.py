@@ -21,6 +21,7 @@ from pathlib import Path
 from shutil import copymode
 from typing import Any
 
+from formateur.editing.file_entries import merge_extra_keys
 from formateur.errors import Problem, RecordError, SentenceError
 from formateur.record.builder import StateBuilder
 from formateur.record.event import Entry, Event, Rank
@@ -36,7 +37,7 @@ from formateur.record.polity import Polity
 from formateur.record.schema import Person
 from formateur.record.yaml_document import Document
 from formateur.storage.checks.validation import record_problems
-from formateur.storage.event_log import parse_entry, unique_name, validate_event
+from formateur.storage.event_data import add_event_defaults, unique_name, validate_event
 from formateur.storage.file_checks import base_of_overlay
 from formateur.storage.files import load_unchecked
 from formateur.storage.formats.atomic_write import save
@@ -48,6 +49,7 @@ from formateur.storage.overlays.merge import OverlayMerge
 from formateur.storage.overlays.overlay import PendingEvent, read_overlay
 from formateur.storage.overlays.pairing import WINDOW_DAYS
 from formateur.storage.polities import PolityFolder
+from formateur.syntax.parser import parse_sentence
 from formateur.voting.scalars import parse_date
 
 Data = dict[str, Any]
@@ -195,6 +197,32 @@ def _as_statement(entry: Data, date_key: str) -> Data:
     return {"date": date_key, "statement": str(entry[date_key]), **common}
 
 
+def _parse_entry(
+    entry: Data, date_key: str, builder: StateBuilder, used_ids: set[str]
+) -> list[Data]:
+    """Parse an entry in sentence form into dated event data; add new people to the builder."""
+    text = entry[date_key]
+    extra_keys = {key: value for key, value in entry.items() if key != date_key}
+    if not isinstance(text, str):
+        raise SentenceError(
+            "", "expected a sentence behind the day, such as: The SPD leaves the cabinet."
+        )
+    if "date" in extra_keys:
+        raise SentenceError(text, "its day stands before the sentence; leave out 'date'")
+    parsed = parse_sentence(text, builder.situation(), extra_keys)
+    if parsed.people:
+        builder.formation = replace(
+            builder.formation, people={**builder.formation.people, **parsed.people}
+        )
+    return [
+        {
+            "date": date_key,
+            **add_event_defaults(merge_extra_keys(text, event, extra_keys), used_ids),
+        }
+        for event in parsed.events
+    ]
+
+
 # --- the file of a formation ----------------------------------------------------------------------
 
 
@@ -213,7 +241,7 @@ def _convert_formation(document: Document) -> FileConversion:
         builder.apply_until(entry.day, Rank.FORMATION)
         written = document.data["events"][entry.index]
         try:
-            meaning = parse_entry(written, sentences[entry.index], builder, used_ids)
+            meaning = _parse_entry(written, sentences[entry.index], builder, used_ids)
             events = [validate_event(data, "") for data in meaning]
         except SentenceError as error:
             conversion.refuse(entry.index, error.why)
@@ -341,8 +369,8 @@ class OverlayConverter:
         """Return the events of a sentence, and define its new people; or raise `SentenceError`."""
         conversion, known = self.conversions[item.overlay.document], self.merging.identities
         written = conversion.document.data["events"][item.position]
-        used_ids = self.merging.used_ids | {other.entry.id for other in item.overlay.items()}
-        meaning = parse_entry(written, date_key, builder, used_ids)
+        used_ids = self.merging.used_ids | {event.what.ref for event in item.overlay.file.events}
+        meaning = _parse_entry(written, date_key, builder, used_ids)
         for data in meaning:
             validate_event(data, "")
         for person_id, person in builder.formation.people.items():

@@ -8,14 +8,13 @@ from typing import Any
 
 from formateur.editing.table_rows import VACANT
 from formateur.errors import ModelError
-from formateur.formatting import join_list
+from formateur.formatting import join_list, make_id
 from formateur.record.chambers import house_ids
 from formateur.record.events import Election
 from formateur.record.schema import Party, split_of
 from formateur.record.situation import Situation
 from formateur.storage.checks.header_checks import RESERVED_IDS
-from formateur.storage.event_log import unique_name, validate_event
-from formateur.syntax.name_slots import make_id
+from formateur.storage.event_data import unique_name, validate_event
 from formateur.syntax.parser import ASSUMPTION, ParsedSentence
 from formateur.voting.chamber import Composition
 from formateur.voting.scalars import RESERVED_WORDS

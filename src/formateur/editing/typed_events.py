@@ -23,7 +23,7 @@ from formateur.editing.resolution import NameResolver, in_round, only_event, vot
 from formateur.errors import FormateurError, SentenceError, UnknownNameError
 from formateur.record.dispute_terms import Matter
 from formateur.record.situation import Situation
-from formateur.storage.event_log import checked_event_data
+from formateur.storage.event_data import checked_event_data
 from formateur.syntax.dispute_patterns import find_open_disputes
 from formateur.syntax.grammar import Data, TokenizedSentence
 from formateur.syntax.name_slots import person_name

@@ -1,6 +1,5 @@
 """List the events of a user's file, and delete or overrule one (see ``writing.py``)."""
 
-from bisect import bisect_right
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
@@ -13,7 +12,6 @@ from formateur.record.descriptions import describe_event
 from formateur.record.formation import Formation
 from formateur.record.merged_events import MergedEvent, MergeStatus
 from formateur.storage.checks.validation import raise_on_errors
-from formateur.storage.event_log import sentence_date_key
 from formateur.storage.formats.yaml_edit import delete_entry, insert_before, replace_scalar
 from formateur.storage.formats.yaml_reader import parse_yaml
 from formateur.voting.scalars import Source
@@ -63,22 +61,18 @@ def _as_one(group: Sequence[MergedEvent], sources: Mapping[str, Source]) -> User
 
 def _events_of_file(draft: FileDraft, formation: Formation) -> Iterator[MergedEvent]:
     """Yield the events of a self-contained file, all of which count."""
-    document = parse_yaml(draft.text, str(draft.path))
-    starts = [document.place(("events", i)) for i in range(len(document.data.get("events") or ()))]
     for entry in formation.entries:
-        place = formation.documents[entry.origin].place(("events", entry.index))
-        text = describe_event(entry, formation.on(entry.day, known=date.max))
-        position, event = bisect_right(starts, place) - 1, entry.event
+        line, _ = formation.documents[entry.origin].place(("events", entry.index))
+        text, event = describe_event(entry, formation.on(entry.day, known=date.max)), entry.event
         yield MergedEvent(
-            document.name, position, place[0], event.day, event.kind, text, event.sources
+            str(draft.path), entry.index, line, event.day, event.kind, text, event.sources
         )
 
 
 def _belongs_with(previous: MergedEvent, event: MergedEvent) -> bool:
-    """True for events of one sentence, and for a commitment that ``add`` ended to make room."""
+    """True if ``previous`` ends a commitment, as ``add`` does to make room for ``event``."""
     is_same_report = (event.day, event.sources) == (previous.day, previous.sources)
-    is_superseded = is_same_report and (previous.kind, event.kind) == ("lifts", "commits")
-    return is_superseded or previous.position == event.position
+    return is_same_report and (previous.kind, event.kind) == ("lifts", "commits")
 
 
 def overrule(draft: FileDraft, indices: Sequence[int], *, keep: bool) -> None:
@@ -172,9 +166,8 @@ def _without_events(draft: FileDraft, events: Sequence[Any], indices: Sequence[i
     for index in sorted({*indices}, reverse=True):
         text = delete_entry(text, name, "events", index)
     deleted = repr([events[index] for index in indices])
-    # A sentence names people and parties in words, so there only sources are known to be unused.
-    has_ids = "overlay" in parse_yaml(text, name).data and not any(map(sentence_date_key, events))
-    sections = ("sources", "people", "parties") if has_ids else ("sources",)
+    is_overlay = "overlay" in parse_yaml(text, name).data
+    sections = ("sources", "people", "parties") if is_overlay else ("sources",)
     for section in sections:
         rest = parse_yaml(text, name).data
         kept = repr({**rest, section: None})  # an id can stand at any depth

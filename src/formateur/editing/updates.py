@@ -27,7 +27,7 @@ from formateur.record.events.governments import DueDate, Scheduled
 from formateur.record.person_names import find_person
 from formateur.record.schema import Party
 from formateur.record.situation import AwaitedElection, Situation, awaited_election
-from formateur.storage.event_log import unique_name
+from formateur.storage.event_data import unique_name
 from formateur.voting.scalars import WEB_URL
 
 STATUSES = ("acting", "caretaker", "junta")

@@ -33,7 +33,7 @@ from formateur.record.release import PACKAGED
 from formateur.record.schema import FORMAT
 from formateur.record.situation import Situation
 from formateur.storage.checks.validation import raise_on_errors
-from formateur.storage.event_log import unique_name
+from formateur.storage.event_data import unique_name
 from formateur.storage.files import load_formation, load_polity, read_document
 from formateur.storage.formats.atomic_write import save
 from formateur.storage.formats.yaml_edit import append_events

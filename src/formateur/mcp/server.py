@@ -8,10 +8,10 @@ from typing import Any
 
 from mcp.server import MCPServer
 from mcp.server.mcpserver.exceptions import ToolError
-from mcp.types import ToolAnnotations
+from mcp.types import CallToolResult, TextContent, ToolAnnotations
 from pydantic import BaseModel
 
-from formateur.errors import FormateurError
+from formateur.errors import FormateurError, redirect_warnings
 from formateur.mcp.assistant import Assistant
 from formateur.mcp.keeper import Keeper
 from formateur.record.release import PACKAGED
@@ -103,18 +103,24 @@ def _report_schema() -> str:
 
 
 def _as_tool(method: Callable[..., Any]) -> Callable[..., Any]:
-    """Wrap a method so that the assistant sees the message of a `FormateurError`.
+    """Wrap a method so that the assistant sees warnings, and the message of an error.
 
     The wrapper is a coroutine, so that no thread is started and calls run one at a time.
     """
 
     @wraps(method)
     async def tool(**arguments: Any) -> Any:
+        left_out: list[str] = []
         try:
             _check_size(arguments)
-            return method(**arguments)
+            with redirect_warnings(left_out.append):
+                result = method(**arguments)
         except (FormateurError, OSError) as error:
             raise ToolError(str(error)) from None
+        if isinstance(result, CallToolResult):  # an assistant does not see stderr
+            for warning in left_out:
+                result.content.append(TextContent(type="text", text=f"Warning: {warning}"))
+        return result
 
     tool.__doc__ = getdoc(method)  # without its indentation, which an assistant would pay for
     return tool

@@ -8,7 +8,7 @@ from functools import cached_property
 from itertools import chain
 
 from formateur.errors import FormateurError, nearest
-from formateur.formatting import fold_text
+from formateur.formatting import fold_text, make_id
 from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import electoral_system_of, known_parties, polity_of
 from formateur.record.countries import sovereign_of
@@ -19,7 +19,6 @@ from formateur.record.schema import Party
 from formateur.record.situation import Situation
 from formateur.storage.party_aliases import NEW_PARTY, find_alias
 from formateur.storage.poll_files import polled_party_ids
-from formateur.syntax.name_slots import make_id
 
 UNION = re.compile(r"union|cdu ?csu")
 JOINT = re.compile(r"\s*[/+–—&]\s*(?=\S)|-| and ")

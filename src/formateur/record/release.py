@@ -19,8 +19,13 @@ from formateur.version import __version__
 PACKAGED = Path(__file__).resolve().parent.parent / "library"
 MANIFEST, STATE_FILE, CACHE_NAME = "record.json", "state.json", "cached"
 OVERRIDE = "FORMATEUR_RECORD"  # an environment variable: packaged, installed, or a folder
+RECORD_FORMAT = 3  # of a whole record; 2 had sentences in its files, and audits
 FOLDER_NAME = re.compile(r"\d{4}-\d\d-\d\d-[0-9a-f]{8}")
 UNREADABLE = (OSError, ValueError, KeyError, TypeError)
+
+
+class OutdatedRecordError(ValueError):
+    """A record that version 1 installed or published."""
 
 
 class Release(NamedTuple):
@@ -60,9 +65,11 @@ def read_release(folder: Path) -> Release:
     Examples
     --------
     >>> read_release(PACKAGED).format
-    2
+    3
     """
     manifest = json.loads((folder / MANIFEST).read_bytes())
+    if manifest["format"] < RECORD_FORMAT:
+        raise OutdatedRecordError(folder)
     day = date.fromisoformat(manifest["date"])
     return Release(folder, day, manifest["format"], manifest.get("sha256", {}))
 
@@ -81,7 +88,7 @@ def read_state(store: Path) -> StoreState:
 def read_installed(folder: Path) -> Release:
     """Read an installed release; raise one of ``UNREADABLE`` unless it is whole and readable."""
     release = read_release(folder)
-    if release.format != read_release(PACKAGED).format or release.checksums != _checksums(folder):
+    if release.format != RECORD_FORMAT or release.checksums != _checksums(folder):
         raise ValueError(folder)
     return release
 
@@ -124,6 +131,11 @@ def open_release(store: Path) -> Release:
         return _read_override(override)
     try:
         release = choose_release(store)
+    except OutdatedRecordError:
+        return _fall_back(
+            "The installed record was made for Formateur 1",
+            "get a newer one, or end this notice: formateur update --from record, or packaged",
+        )
     except UNREADABLE:
         return _fall_back(
             "The installed record is damaged, or of another format",
@@ -143,6 +155,8 @@ def open_release(store: Path) -> Release:
 def _read_override(override: str) -> Release:
     try:
         return read_release(PACKAGED if override == "packaged" else Path(override).resolve())
+    except OutdatedRecordError:
+        return _fall_back(f"{OVERRIDE}: {override!r} was made for Formateur 1", "name a newer one")
     except UNREADABLE:
         remedy = f"set it to packaged, installed, or a folder with a {MANIFEST}"
         return _fall_back(f"{OVERRIDE}: {override!r} is no record", remedy)

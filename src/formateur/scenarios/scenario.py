@@ -17,7 +17,7 @@ from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
 from formateur.dates import parse_day
 from formateur.errors import FormateurError, SentenceError, UnknownNameError, nearest
-from formateur.formatting import count, format_date, join_list
+from formateur.formatting import count, format_date, join_list, make_id
 from formateur.formatting import sentence as format_sentence
 from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import chamber_size, electoral_system_of, known_parties
@@ -36,9 +36,8 @@ from formateur.record.schema import Membership
 from formateur.record.situation import ActiveCommitment, Situation
 from formateur.record.yaml_document import Document
 from formateur.storage.checks.validation import record_problems
-from formateur.storage.event_log import add_event_defaults, checked_event_data, unique_name
+from formateur.storage.event_data import add_event_defaults, checked_event_data, unique_name
 from formateur.syntax.grammar import Data
-from formateur.syntax.name_slots import make_id
 from formateur.syntax.normalization import (
     MAIN_CLAUSE_END,
     extract_date,

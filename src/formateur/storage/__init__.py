@@ -2,5 +2,5 @@
 
 ``files`` loads a formation or a constitution, ``validation`` finds all problems of one at once,
 ``add`` appends an event to a file, and ``scenario`` applies hypothetical events in memory.
-``syntax`` parses the English sentences in which events are written.
+Files hold keys only: nothing here parses English.
 """

@@ -18,8 +18,7 @@ from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile, ZipInfo
 from formateur.errors import MAX_QUOTED, FormateurError
 from formateur.frozen import frozen_dataclass
 from formateur.record.cache import files_in
-from formateur.record.release import MANIFEST, UNREADABLE, read_release
-from formateur.record.schema import FORMAT
+from formateur.record.release import MANIFEST, RECORD_FORMAT, UNREADABLE, read_release
 from formateur.storage.formats.atomic_write import save
 from formateur.storage.formats.yaml_reader import MAX_BYTES as MAX_FILE_BYTES
 
@@ -68,7 +67,7 @@ class Archive:
 
     def members(self) -> dict[str, bytes]:
         """Return the manifest and the files."""
-        manifest = {"format": FORMAT, "date": str(self.day), "sha256": self.checksums()}
+        manifest = {"format": RECORD_FORMAT, "date": str(self.day), "sha256": self.checksums()}
         return {MANIFEST: json.dumps(manifest, indent=1).encode(), **self.files}
 
     def to_bytes(self) -> bytes:
@@ -165,11 +164,11 @@ def _check_members(members: Sequence[ZipInfo]) -> None:
 
 
 def _check_format(found: int) -> None:
-    formats = f"it has format {found:d}, and this Formateur reads format {FORMAT}"
-    if found > FORMAT:
+    formats = f"it has format {found:d}, and this Formateur reads format {RECORD_FORMAT}"
+    if found > RECORD_FORMAT:
         raise ArchiveError(f"is too new: {formats}", "install a newer Formateur")
-    if found < FORMAT:
-        raise ArchiveError(f"is too old: {formats}", "fetch a newer one")
+    if found < RECORD_FORMAT:
+        raise ArchiveError(f"is too old: {formats}", "fetch one made for Formateur 2")
 
 
 def _check_file(name: str, text: str) -> None:

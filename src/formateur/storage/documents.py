@@ -1,7 +1,5 @@
 """Validate a YAML document's version and schema, and build a formation from it."""
 
-from collections.abc import Callable
-from dataclasses import replace
 from functools import partial
 from typing import TypeVar
 
@@ -18,7 +16,7 @@ from formateur.record.opening import history_within
 from formateur.record.polity import DayRange, Polity, PolityFile
 from formateur.record.schema import FormationFile
 from formateur.record.yaml_document import Document
-from formateur.storage.formats.versions import check_format
+from formateur.storage.formats.versions import check_format, require_keys
 from formateur.voting.scalars import FrozenModel
 
 File = TypeVar("File", bound=FrozenModel)
@@ -64,40 +62,6 @@ def assemble_formation(
     )
 
 
-def parse_formation(
-    document: Document, assemble: Callable[[FormationFile, Document], Formation]
-) -> tuple[FormationFile, Document]:
-    """Parse a formation's document, and return it with its sentences expanded to explicit keys.
-
-    The header is parsed first, and ``assemble`` makes a formation of it, in which the sentences are
-    read.
-
-    Raises
-    ------
-    RecordError
-        If the document violates the schema, or a sentence cannot be parsed.
-    """
-    # Imported here so that loading a cached formation does not import the sentence syntax.
-    from formateur.storage.event_log import expand_sentences
-
-    header = strip_sentences(document)
-    file = validate_file(header, FormationFile, "formation")
-    if header is document:
-        return file, document
-    document = expand_sentences(document, assemble(file, header))
-    return validate_file(document, FormationFile, "formation"), document
-
-
-def strip_sentences(document: Document) -> Document:
-    """Return the document with no events if any is in sentence form, else the same object."""
-    from formateur.storage.event_log import sentence_date_key
-
-    entries = document.data.get("events")
-    if isinstance(entries, list) and any(map(sentence_date_key, entries)):
-        return replace(document, data={**document.data, "events": []})
-    return document
-
-
 def validate_file(document: Document, model: type[File], kind: str) -> File:
     """Check a document's format version, kind and schema, and return it as a ``model``.
 
@@ -106,7 +70,8 @@ def validate_file(document: Document, model: type[File], kind: str) -> File:
     Raises
     ------
     RecordError
-        If the version or the kind is wrong, or with every violation of the schema.
+        If the version or the kind is wrong, if it has sentences, or with every violation of the
+        schema.
     """
     check_format(document)
     if kind not in document.data:
@@ -116,6 +81,8 @@ def validate_file(document: Document, model: type[File], kind: str) -> File:
             problem = f"is {with_article(present[0])} file"
         message = f"{problem}; expected a key '{kind}: ID'"
         raise RecordError([Problem(document.name, 1, 1, "(file)", message)])
+    if kind in ("formation", "overlay"):
+        require_keys(document)
     return validate_schema(document, model)
 
 

@@ -97,7 +97,7 @@ def _check_by_kind(path: Path, *, strict: bool, other_files: Iterable[Path]) -> 
 def _check_overlay(document: Document, search_paths: Iterable[Path]) -> list[Problem]:
     """Return an overlay's problems, checked on its formation from these paths or the library."""
     name = read_overlay(document).polity
-    user_file = find_formation_file(name, search_paths)
+    user_file = _find_own_record(name, search_paths)
     try:
         formation = load_unchecked(user_file or name, overlays=[document])
     except UnknownNameError as error:
@@ -132,7 +132,7 @@ def base_of_overlay(document: Document, other_files: Iterable[Path]) -> Polity:
         If the overlay is malformed, or there is no such polity.
     """
     name = read_overlay(document).polity
-    if user_file := find_formation_file(name, (*other_files, Path(document.name).parent)):
+    if user_file := _find_own_record(name, (*other_files, Path(document.name).parent)):
         return load_unchecked(user_file).record
     try:
         return library_polity(polity_id_of(find_formation(name)[0]))
@@ -145,10 +145,15 @@ def _unknown_polity(overlay: Document, error: UnknownNameError) -> RecordError:
     return missing_file_error(overlay, "polity", error, advice)
 
 
-def find_formation_file(name: str, search_paths: Iterable[Path]) -> Path | None:
-    """Return the self-contained file of a formation among files and folders; None if it is not."""
-    files = (path / f"{name}.yaml" if path.is_dir() else path for path in search_paths)
-    return next((file for file in files if _is_formation_file(file, name)), None)
+def _find_own_record(name: str, search_paths: Iterable[Path]) -> Path | None:
+    """Return the user's file of a formation, or folder of a polity, with the id ``name``."""
+    for path in search_paths:
+        if path.resolve().name == name and (path / POLITY_FILE).is_file():
+            return path
+        file = path / f"{name}.yaml" if path.is_dir() else path
+        if _is_formation_file(file, name):
+            return file
+    return None
 
 
 def _is_formation_file(path: Path, name: str) -> bool:

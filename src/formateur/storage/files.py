@@ -38,11 +38,10 @@ from formateur.record.schema import FormationFile
 from formateur.record.yaml_document import Document
 from formateur.storage.documents import (
     build_formation,
-    parse_formation,
-    strip_sentences,
     validate_file,
     validate_schema,
 )
+from formateur.storage.formats.versions import SentencesInFileError
 from formateur.storage.formats.yaml_reader import MAX_BYTES, read_yaml
 from formateur.storage.lookup import (
     YAML_SUFFIXES,
@@ -109,13 +108,30 @@ def load_polity(name: str | Path, *, overlays: Overlays = (), validate: bool = T
             return _with_overlays(polity, files)
         return replace(polity, read_formation=partial(_read_valid, polity))
     polity = library_polity(find_polity(str(name)))
-    own = user_record(polity.id)
+    try:
+        return _with_own_record(polity, files)
+    except SentencesInFileError as error:
+        own = user_record(polity.id).resolve()
+        if _path_of(error.problems[0].file) != own or own in map(_path_of, files):
+            raise
+        # Version 1.0 wrote sentences there, and an upgrade must not take every answer away.
+        warnings.warn(_left_out(polity, error), BrokenFileWarning, stacklevel=2)
+        return _with_overlays(polity, files)
+
+
+def _with_own_record(polity: Polity, overlays: Overlays) -> Polity:
+    """Return a polity of the library with the file in the user's folder, and ``overlays``."""
+    files, own = list(overlays), user_record(polity.id)
     if own.is_file() and own.resolve() not in map(_path_of, files):
         files.insert(0, own)
     paths = [as_path(file) for file in files if not isinstance(file, Document)]
     if files and len(paths) == len(files) and all(map(_is_cacheable, paths)):
         return _with_cached_overlays(polity, paths)
     return _with_overlays(polity, files)
+
+
+def _left_out(polity: Polity, error: RecordError) -> str:
+    return f"your events on {polity.name} are left out: {error.problems[0]}"
 
 
 def load_or_library(polity_id: str) -> Polity:
@@ -128,11 +144,11 @@ def load_or_library(polity_id: str) -> Polity:
 
 def load_tolerantly(polity_id: str) -> tuple[Polity, str | None]:
     """Return a polity, without the user's file if that is broken, and what is left out."""
+    polity = library_polity(find_polity(polity_id))
     try:
-        polity = load_polity(polity_id)
+        polity = _with_own_record(polity, ())
     except RecordError as error:
-        polity = library_polity(polity_id)
-        return polity, f"your events on {polity.name} are left out: {error.problems[0]}"
+        return polity, _left_out(polity, error)
     if any(event.problems for event in polity.merged):
         return (
             polity,
@@ -212,10 +228,8 @@ def _require_valid(formation: Formation) -> Formation:
 
 def _read_formation(document: Document) -> Formation:
     """Return the formation of a self-contained document."""
-    header = validate_file(strip_sentences(document), FormationFile, "formation")
-    rules = _load_named_constitution(header, document)
-    file, document = parse_formation(document, lambda file, _: build_formation(file, rules))
-    return build_formation(file, rules, document)
+    file = validate_file(document, FormationFile, "formation")
+    return build_formation(file, _load_named_constitution(file, document), document)
 
 
 def _load_named_constitution(file: FormationFile, document: Document) -> Constitution:

@@ -1,8 +1,7 @@
 """Read a polity's folder, and build the formation of each of its ranges of days.
 
-A range's header is derived from the formation before it (``record/opening.py``), and the sentences
-of its file are parsed against that header. For the library the result is cached, so a command reads
-one polity and builds one range.
+A range's header is derived from the formation before it (``record/opening.py``). For the library
+the result is cached, so a command reads one polity and builds one range.
 """
 
 from collections.abc import Callable, Mapping
@@ -42,7 +41,6 @@ from formateur.record.yaml_document import Document
 from formateur.storage.documents import (
     assemble_formation,
     build_formation,
-    parse_formation,
     validate_file,
     validate_schema,
 )
@@ -208,33 +206,24 @@ class PolityFolder:
     def build(self, polity: Polity, days: DayRange, document: Document) -> Formation:
         """Build the formation of a range from the result of `derive_document`."""
         file = validate_file(document, FormationFile, "formation")
-        return self._assemble(polity, days, file, document)
-
-    def _assemble(
-        self, polity: Polity, days: DayRange, file: FormationFile, document: Document
-    ) -> Formation:
         constitution = self._constitution(polity, days, document.data)
         formation = assemble_formation(file, constitution, document, polity, days)
         return replace(formation, documents={"": document, HISTORY: self.document(HISTORY_FILE)})
 
-    def _own_document(self, days: DayRange, parsed: Document | None) -> Document:
+    def _own_document(self, days: DayRange) -> Document:
         """Return the file that follows a range, which is empty if there is none."""
         if not days.is_day_by_day:
             return replace(self.document(HISTORY_FILE), data={}, key_places={}, value_places={})
-        document = self._read(formation_files(self.path)[days.id].name)
-        if parsed is None:
-            return document
-        read = {key: parsed.data[key] for key in ("events", "people") if key in parsed.data}
-        return replace(parsed, data={**document.data, **read})
+        return self._read(formation_files(self.path)[days.id].name)
 
     def derive_document(
-        self, polity: Polity, days: DayRange, parsed: Document | None = None
+        self, polity: Polity, days: DayRange, document: Document | None = None
     ) -> Document:
-        """Return a range as a self-contained document: its header, and its file's parsed events.
+        """Return a range as a self-contained document: its header, and the events of its file.
 
-        If it has been ``parsed`` before, under another header, its sentences keep that meaning.
+        ``document`` is read in place of that file.
         """
-        document = self._own_document(days, parsed)
+        document = document or self._own_document(days)
         index = polity.ranges.index(days)
         previous = (
             polity.formation(polity.ranges[index - 1].id)
@@ -255,8 +244,10 @@ class PolityFolder:
         if situation.government.head and procedure.leading_office:
             head = {procedure.leading_office: situation.government.head}
             header["holders"] = {**head, **header.get("holders", {})}
-        assemble = partial(self._assemble, polity, days)
-        return parse_formation(replace(document, data=header), assemble)[1]
+        derived = replace(document, data=header)
+        if days.is_day_by_day:  # now, since the cache keeps too few line numbers for the errors
+            validate_file(derived, FormationFile, "formation")
+        return derived
 
     def _empty_formation(self, polity: Polity) -> Formation:
         """Return an empty formation, from which the first range is derived."""

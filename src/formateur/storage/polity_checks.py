@@ -28,7 +28,7 @@ def polity_problems(path: Path) -> list[Problem]:
     Raises
     ------
     RecordError
-        If a file violates its schema, or has a sentence that cannot be parsed.
+        If a file violates its schema, or has sentences.
     """
     folder = PolityFolder(path.resolve())
     polity = folder.polity()

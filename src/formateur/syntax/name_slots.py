@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
 from typing import Any
 
-from formateur.formatting import NUMBER_WORDS, fold_text
+from formateur.formatting import NUMBER_WORDS, make_id
 from formateur.record.countries import code_of
 from formateur.record.descriptions import describe_office
 from formateur.record.party_names import (
@@ -78,18 +78,6 @@ def _short_person_names(person_id: str, person: Any) -> Iterable[str | None]:
         return (person_id,)
     surnames = [" ".join(words[start:]) for start in range(1, len(words))]
     return person_id, person.surname, words[0], f"{words[0]} {words[-1]}", *surnames
-
-
-def make_id(name: str) -> str:
-    """Turn a name into an id of lower-case ASCII letters, digits and underscores.
-
-    Examples
-    --------
-    >>> make_id("Bärbel Bas"), make_id("50PLUS")
-    ('barbel_bas', 'x_50plus')
-    """
-    slug = re.sub(r"[^a-z0-9]+", "_", fold_text(name)).strip("_") or name.encode().hex()
-    return slug if slug[0].isalpha() else f"x_{slug}"
 
 
 def _match_known_name(sentence: TokenizedSentence, position: int, index: NameIndex) -> list[Match]:

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from fractions import Fraction
 
 from formateur.errors import ModelError
+from formateur.formatting import make_id
 from formateur.record.chambers import UPPER
 from formateur.syntax.grammar import (
     Data,
@@ -15,7 +16,6 @@ from formateur.syntax.grammar import (
     sentence_pattern,
     slot,
 )
-from formateur.syntax.name_slots import make_id
 
 
 def _add_new_party_id(slots: Data) -> Data:

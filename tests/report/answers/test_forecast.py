@@ -12,6 +12,7 @@ from command_line import printed
 from formateur.cli import run
 from formateur.forecasting.track_record import track_record
 from formateur.report.document.sections import Routes, Table
+from small import write_own_file
 
 EVE = "Germany --date 2025-02-22"
 POLL = "CDU/CSU 26%, AfD 26%, SPD 15%, Greens 12%, Left 11%, BSW 4%"
@@ -220,8 +221,7 @@ def test_a_users_own_file_gets_its_countrys_polls(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    assert run(["new", "Germany", "1 Nov 2025"]) == 0
-    (path,) = tmp_path.glob("germany-2*.yaml")
+    path = write_own_file("Germany", "2025-11-01")
     assert "cdu_csu" in {
         row["id"] for row in fm.forecast(fm.load(path).on("2025-11-01")).votes.rows
     }

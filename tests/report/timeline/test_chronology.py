@@ -69,11 +69,11 @@ def test_a_period_without_news_is_called_quiet() -> None:
 
 
 def test_a_sitting_that_is_no_longer_called_is_no_longer_to_come(tmp_path: Path) -> None:
-    again = "The election of a prime minister is called for 18 January 2019, with Stefan Löfven as the candidate."
+    again = "calls: {step: investiture, sitting: 2019-01-18, candidate: lofven}"
     path = copytree(LIBRARY / "sweden", tmp_path / "sweden") / "2018.yaml"
     text = path.read_text(encoding="utf-8")
     assert again in text
-    path.write_text(text.replace(again, "'Note: a talk'"), encoding="utf-8")
+    path.write_text(text.replace(again, "incident: a talk"), encoding="utf-8")
     then, now = (upcoming_dates(load(path).on(day)) for day in ("2019-01-12", "2019-01-15"))
     assert [str(due.day) for due in then + now if due.kind == "vote"] == ["2019-01-16"]
 

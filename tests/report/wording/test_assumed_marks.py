@@ -8,6 +8,7 @@ import pytest
 import formateur as fm
 from formateur.cli import run
 from formateur.report.answers.coalition_report import routes_report
+from small import with_keys
 
 pytestmark = pytest.mark.past_record
 
@@ -31,7 +32,7 @@ def germany() -> fm.Situation:
 
 @pytest.fixture
 def own(tmp_path: Path) -> list[str]:
-    (path := tmp_path / "mine.yaml").write_text(OVERLAY, encoding="utf-8")
+    (path := tmp_path / "mine.yaml").write_text(with_keys(OVERLAY), encoding="utf-8")
     return ["Germany", "--date", "2025-11-20", "--overlay", str(path)]
 
 

@@ -1,10 +1,16 @@
 """Tell which format a file has, and refuse those that this version does not read."""
 
 from formateur.errors import RecordError
+from formateur.formatting import count, quote_path
+from formateur.record.library import LIBRARY
 from formateur.record.schema import FORMAT
 from formateur.record.yaml_document import Document
 
 FORMAT_1_KEYS = ("case", "chronicle")
+
+
+class SentencesInFileError(RecordError):
+    """A file with events that are written as sentences, which ``check --fix`` converts."""
 
 
 def check_format(document: Document) -> None:
@@ -23,6 +29,19 @@ def check_format(document: Document) -> None:
         f"{FORMAT}; {remedy}"
     )
     raise RecordError([document.problem(("format",), message)])
+
+
+def require_keys(document: Document) -> None:
+    """Raise `SentencesInFileError`, with one problem, if any event is written as a sentence."""
+    positions = sentence_keys(document)
+    if not positions:
+        return
+    path = LIBRARY / document.name if document.shipped else document.name
+    message = (
+        f"this file has {count(len(positions), 'sentence')}, and only keys are read; "
+        f"convert it, with a backup: formateur check --fix {quote_path(path)}"
+    )
+    raise SentencesInFileError([document.problem(("events", min(positions)), message)])
 
 
 def sentence_keys(document: Document) -> dict[int, str]:

@@ -16,7 +16,7 @@ from formateur.record.formation import Formation
 from formateur.record.person_names import find_person, is_same_person
 from formateur.record.polity import Polity
 from formateur.record.schema import OverlayFile, Party, Person
-from formateur.storage.event_log import COMMITMENT_EVENTS, unique_name
+from formateur.storage.event_data import COMMITMENT_EVENTS, unique_name
 from formateur.voting.references import Reference, ReferenceKind, find_references
 
 PARTIES = (ReferenceKind.PARTY, ReferenceKind.BLOC, ReferenceKind.ACTOR, ReferenceKind.SEATED)

@@ -87,7 +87,7 @@ class OverlayReader:
         if not self._may_open_otherwise(polity, days):
             return None
         original = self.base.formation(days.id)
-        document = folder.derive_document(polity, days, original.documents[""])
+        document = folder.derive_document(polity, days)
         return None if FormationFile.model_validate(document.data) == original.file else document
 
     def _may_open_otherwise(self, polity: Polity, days: DayRange) -> bool:

@@ -5,14 +5,12 @@ because the library covers it, or kept. Then those that are impossible in the lo
 """
 
 from collections.abc import Collection, Sequence
-from contextlib import suppress
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import timedelta
 from itertools import chain
 from typing import cast
 
-from formateur.errors import RecordError, SentenceError
-from formateur.record.builder import StateBuilder
+from formateur.errors import RecordError
 from formateur.record.event import Entry, Event, sort_entries
 from formateur.record.events import Split
 from formateur.record.library import OWN_RECORD, polity_id_of
@@ -21,7 +19,7 @@ from formateur.record.polity import Polity
 from formateur.record.schema import OverlayFile
 from formateur.record.yaml_document import Document
 from formateur.storage.checks.validation import raise_on_errors
-from formateur.storage.event_log import parse_entry, sentence_date_key, unique_name, validate_event
+from formateur.storage.event_data import unique_name
 from formateur.storage.overlays.account import describe_events
 from formateur.storage.overlays.identities import Identities
 from formateur.storage.overlays.log import OverlayReader
@@ -106,7 +104,6 @@ class OverlayMerge:
         self.used_ids |= {entry.id for item in formations for entry in item.earlier}
         self.overlays: dict[str, Overlay] = {}
         self.events: list[PendingEvent] = []
-        self.builder: StateBuilder | None = None  # the state in which the next sentence is read
 
     def add_file(self, document: Document, file: OverlayFile) -> None:
         """Take in a file's people, parties and sources, with the errors of `merge`."""
@@ -128,12 +125,7 @@ class OverlayMerge:
     def run(self) -> Polity:
         """Decide on every event, and return the polity with those that count."""
         for item in self.pending_events():
-            is_read = item.entry.day >= self.base.begins and item.entry.event.keep is not False
-            if sentence_date_key(item.written) and is_read:
-                self._add_sentence(item)
-            else:
-                self.add_event(item)
-                self.builder = None
+            self.add_event(item)
         if self.is_strict:
             raise_on_errors(problem for item in self.events for problem in item.problems)
         polity = self.without_misfits(is_strict=self.is_strict)
@@ -146,60 +138,6 @@ class OverlayMerge:
         """Return the keys of the events that others gave way to, and that do not count."""
         twins = {item.other.key for item in self.events if item.other and item.other.overlay}
         return twins - {item.entry.key for item in self._counted()}
-
-    # --- sentences
-
-    def _add_sentence(self, item: PendingEvent) -> None:
-        builder = self._builder_on(item.entry.day)
-        try:
-            events = self._read(item, builder)
-        except SentenceError as error:
-            events = self._read_as_recorded(item)
-            if not events:
-                item.reject(" ".join(error.why.split()))
-                self.events.append(item)
-        for pending in events:
-            self.add_event(pending)
-            if pending.status.counts:
-                with suppress(LookupError, ValueError):  # validation reports an unknown name
-                    builder.insert(pending.entry)
-            if pending.entry.event.kind == "election":
-                self.builder = None
-
-    def _builder_on(self, day: date) -> StateBuilder:
-        if self.builder is None or day not in self.builder.formation.record.range_on(
-            self.builder.day
-        ):
-            formation = self.without_misfits().formation_on(day)
-            formation = replace(formation, gap=replace(formation.gap, until=date.max))
-            self.builder = StateBuilder(formation, date.max)
-        return self.builder.apply_until(day)
-
-    def _read(self, item: PendingEvent, builder: StateBuilder) -> list[PendingEvent]:
-        """Return the events of a sentence; raise `SentenceError` if it cannot be read."""
-        written, overlay = item.written, item.overlay
-        expanded = parse_entry(written, sentence_date_key(written) or "", builder, {*self.used_ids})
-        for person_id in builder.formation.people.keys() - self.identities.people.keys():
-            self.identities.add_person(person_id, builder.formation.people[person_id])
-        events: list[PendingEvent] = []
-        for data in expanded:
-            event = validate_event(data, "")
-            index = overlay.further_index(item.position) if events else item.position
-            entry = Entry(index, event, event.known or event.day, overlay.name)
-            events.append(PendingEvent(overlay, item.position, entry))
-        return events
-
-    def _read_as_recorded(self, item: PendingEvent) -> list[PendingEvent]:
-        """Read a sentence as before the record had it: nobody can resign twice."""
-        formation = self._builder_on(item.entry.day).formation
-        for shift in range(1, WINDOW_DAYS + 2):
-            day = max(item.entry.day - timedelta(days=shift), self.base.begins)
-            earlier = formation if day >= formation.begins else formation.record.formation_on(day)
-            with suppress(SentenceError):
-                events = self._read(item, StateBuilder(earlier, date.max).apply_until(day))
-                if all(map(self.find_twin, events)):
-                    return events
-        return []
 
     # --- pairing
 

@@ -1,11 +1,10 @@
-"""An overlay while it is merged: its items, the events that they become, and their status."""
+"""An overlay while it is merged: its events, and their status."""
 
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from datetime import date
 from pathlib import Path
-from typing import Any
 
 from formateur.errors import Problem
 from formateur.record.event import Entry, entries_of
@@ -14,17 +13,15 @@ from formateur.record.merged_events import MergeStatus
 from formateur.record.schema import OverlayFile
 from formateur.record.yaml_document import Document
 from formateur.storage.documents import validate_file
-from formateur.storage.event_log import require_dates, sentence_date_key
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.overlays.identities import Identities, Renaming
 
 # The records of version 1.0, which did not write ``seen``, ended between these days.
 FIRST_RELEASE = date(2026, 10, 13), date(2026, 11, 29)
-COMMON_KEYS = ("sources", "unchecked", "seen", "keep")
 
 
 def read_overlay(file: Path | Document) -> OverlayFile:
-    """Read an overlay without its polity; each sentence is left unread, as a ``statement``.
+    """Read an overlay without its polity.
 
     Raises
     ------
@@ -32,18 +29,9 @@ def read_overlay(file: Path | Document) -> OverlayFile:
         If the file is not an overlay or violates the schema.
     """
     document = read_yaml(file) if isinstance(file, Path) else file
-    items = document.data.get("events") or []
-    if isinstance(items, list) and "overlay" in document.data:
-        require_dates(replace(document, data={"events": items}))
-        document = replace(document, data={**document.data, "events": [*map(_unread, items)]})
+    if not document.data.get("events"):
+        document = replace(document, data={**document.data, "events": []})
     return validate_file(document, OverlayFile, "overlay")
-
-
-def _unread(item: Any) -> Any:
-    if not (key := sentence_date_key(item)):
-        return item
-    common = {name: item[name] for name in COMMON_KEYS if name in item}
-    return {"date": key, "statement": str(item[key]), **common}
 
 
 @dataclass(eq=False)
@@ -66,21 +54,11 @@ class Overlay:
     renaming: Renaming
     seen: date
     paired: Counter[tuple[date, str, int]] = field(default_factory=Counter)
-    further_events: int = 0
 
     def items(self) -> Iterator["PendingEvent"]:
         """Yield its events as they were written."""
         for entry in entries_of(self.file.events, self.name):
             yield PendingEvent(self, entry.index, entry)
-
-    def further_index(self, position: int) -> int:
-        """Return an index for one more event of the sentence at a position, with its line."""
-        index = len(self.file.events) + self.further_events
-        self.further_events += 1
-        place = self.document.place(("events", position))
-        places = {**self.document.value_places, ("events", index): place}
-        self.document = replace(self.document, value_places=places)
-        return index
 
 
 @dataclass(eq=False)
@@ -94,11 +72,6 @@ class PendingEvent:
     reason: str = ""
     other: Entry | None = None  # the event on record that the reason is about
     problems: tuple[Problem, ...] = ()
-
-    @property
-    def written(self) -> Any:
-        """Its item in the file, as plain data."""
-        return self.overlay.document.data["events"][self.position]
 
     @property
     def seen(self) -> date:
@@ -117,7 +90,7 @@ class PendingEvent:
     def reject(self, message: str, other: Entry | None = None) -> None:
         """Make it invalid, with one problem at its line."""
         path = ("events", self.position)
-        key = sentence_date_key(self.written) or self.entry.event.kind
+        key = self.entry.event.kind
         self.problems = (self.overlay.document.problem((*path, key), message, shown=path),)
         self.decide(MergeStatus.INVALID, message, other)
 

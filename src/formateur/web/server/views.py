@@ -20,6 +20,8 @@ from formateur.record.situation import Situation
 from formateur.report.answers.assumptions import assume
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.files import load_polity, load_tolerantly
+from formateur.storage.formats.versions import SentencesInFileError
+from formateur.storage.polities import library_polity
 from formateur.web.addresses import day_page
 from formateur.web.render import templates
 from formateur.web.server.event_forms import FORMS, OVERDUE, EventForm, Values, overdue_form
@@ -111,6 +113,9 @@ class PlaceView:
             record = _load(draft)
         except (FormateurError, OSError) as error:
             tools.problems = _describe_problems(error)
+            if isinstance(error, SentencesInFileError) and file.path == user_record(file.place):
+                tools.problems = [*tools.problems, "Until then, this page leaves out your events."]
+                return library_polity(file.place), None
             if self.valid_text is None:
                 raise
             name = file.place if file.is_overlay else str(file.path)

@@ -1,0 +1,115 @@
+"""Folders that 1.0 and 1.1 wrote, with `add`, `update` and `new`. Their news is partly invented."""
+
+import asyncio
+import json
+import shlex
+import shutil
+from pathlib import Path
+
+import httpx
+import pytest
+from server_load import running
+
+import formateur as fm
+from command_line import printed
+from formateur.cli import run
+from formateur.mcp import build_server
+
+Captured = pytest.CaptureFixture[str]
+BOTH = pytest.mark.parametrize("version", ["1.0", "1.1"])
+
+
+@pytest.fixture
+def version() -> str:
+    return "1.0"
+
+
+@pytest.fixture
+def written(version: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Copy a version's folder to be the user's own and the working directory; return the original."""
+    folder = Path(__file__).with_name(f"written-by-{version}")
+    shutil.copytree(folder, tmp_path, dirs_exist_ok=True)
+    monkeypatch.setenv("FORMATEUR_HOME", str(tmp_path))
+    monkeypatch.chdir(tmp_path)
+    return folder
+
+
+@pytest.fixture
+def converted(written: Path) -> None:
+    printed("check --fix")
+    printed(f"check --fix {' '.join(map(str, Path().glob('*.yaml')))}")
+
+
+@pytest.mark.parametrize(
+    ("command", "status"),
+    [
+        ("brief Germany 2025-04-01", 0),
+        ("forecast Germany 2025-04-01", 0),
+        ("timeline germany-2025", 0),
+        ("check Germany", 1),
+        ("check italy-2022.yaml", 1),
+        ("brief italy-2022.yaml", 1),
+        ("add Germany '2025-04-01: Note: a walk' --source https://example.org --yes", 1),
+    ],
+)
+def test_sentences_get_one_message_and_nothing_is_rewritten(
+    command: str, status: int, written: Path, capsys: Captured
+) -> None:
+    assert run(shlex.split(command)) == status
+    output = "".join(capsys.readouterr())
+    assert output.count("formateur check --fix") == 1
+    assert ("your events on Germany are left out" in output) == (status == 0)
+    for path in written.rglob("*.*"):
+        assert path.relative_to(written).read_bytes() == path.read_bytes()
+
+
+def test_an_assistant_and_a_page_are_told_what_is_left_out(written: Path) -> None:
+    question = {"place": "Germany", "day": "2025-04-01"}
+    result = asyncio.run(build_server(None).call_tool("brief", question))
+    assert "check --fix" in result.content[-1].text
+    with running(Path.cwd()) as address:
+        page = httpx.get(f"{address}germany-2025-04-01.html", timeout=60, trust_env=False)
+    assert page.status_code == 200
+    assert "check --fix" in page.text
+    assert "leaves out your events" in page.text
+
+
+@pytest.mark.parametrize(
+    ("place", "statuses"),
+    [
+        ("Germany", ["kept", "kept"]),
+        ("Iraq", ["paired"]),  # in a formation that the library has gained since
+        ("Italy", ["paired"]),  # names an office whose title has changed
+    ],
+)
+def test_each_event_is_kept_or_paired_with_the_librarys(
+    place: str, statuses: list[str], converted: None
+) -> None:
+    sections = json.loads(printed(f"check {place} --format json"))["sections"]
+    rows = next(section["rows"] for section in sections if section["type"] == "table")
+    assert [row["status"] for row in rows] == statuses
+
+
+@pytest.mark.parametrize("day", ["2019-09-03", "2019-09-05"])
+def test_a_defection_that_the_library_has_counted_since_counts_once(
+    day: str, converted: None
+) -> None:
+    assert fm.load("Britain").on(day).composition().parties["con"] == 289
+
+
+@BOTH
+def test_a_poll_still_counts(converted: None) -> None:
+    assert "23%" in printed("forecast Finland 2023-03-25")
+
+
+@pytest.mark.parametrize(("version", "at_most"), [("1.0", 87), ("1.1", 157)])
+def test_an_overlay_still_counts(at_most: int, converted: None) -> None:
+    assert f"at most {at_most}" in printed("brief Iraq 2022-02-06 --overlay my-iraq.yaml")
+
+
+@pytest.mark.parametrize("command", ["check", "brief", "why", "coalitions", "forecast", "timeline"])
+@pytest.mark.parametrize(
+    ("version", "file"), [("1.0", "italy-2022.yaml"), ("1.1", "austria-2019.yaml")]
+)
+def test_a_formation_of_ones_own_still_answers(command: str, file: str, converted: None) -> None:
+    assert run([command, file]) == 0
