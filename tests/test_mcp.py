@@ -147,7 +147,7 @@ MISTAKES: list[Call] = [
     ("find", {"name": ""}, "try a surname"),
     ("event_schema", {"kind": "cabnet"}, "choose ballot"),
     what_if(GERMANY, "the record has a cabinet of", kind="cabinet", party="AfD", move="leaves"),
-    what_if(GERMANY, "The SPD leaves the cabinet", kind="cabinet", party="SDP", move="leaves"),
+    what_if(GERMANY, "did you mean 'SPD'", kind="cabinet", party="SDP", move="leaves"),
     what_if(GERMANY, "'joins', 'leaves'", kind="cabinet", party="SPD", move="storms out"),
     what_if(GERMANY, "name a candidate", kind="position", party="SPD", position="tolerates"),
     what_if(

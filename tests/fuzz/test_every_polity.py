@@ -24,4 +24,7 @@ def test_every_other_command_answers(place: str, is_past: bool) -> None:
     for options in (["--format", "atom"], ["--upcoming", "--format", "ics"]):
         assert survive("timeline", place, "--date", day, *options) == 0
     survive("check", "--stale", place, "--format", rng.choice(FORMATS))
-    survive("new", place, day)
+    assert survive("new", place, day) == 2
+    event = ["The government resigns", "--date", day, "--source", "https://example.org/a"]
+    if survive("add", place, *event, "--yes") == 0:
+        assert survive("brief", place, "--date", day) == 0

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from typing import cast
+from typing import Any, cast
 
 from formateur.constitution.steps import Step, motion_key
 from formateur.editing.elections import new_id
@@ -12,6 +12,7 @@ from formateur.record.person_names import find_person, is_same_person
 from formateur.record.schema import Person
 from formateur.record.situation import Situation
 from formateur.syntax.cabinet_patterns import vote_without_rule
+from formateur.syntax.commitment_patterns import infer_office
 from formateur.syntax.grammar import Data, TokenizedSentence
 from formateur.syntax.parser import ParsedSentence, drop_none
 from formateur.syntax.procedure_patterns import ballot_events
@@ -39,6 +40,53 @@ class NameResolver:
             return found
         raise UnknownNameError("party", name, [*map(self.situation.name, self.situation.parties)])
 
+    def parties(self, name: str) -> list[str]:
+        """Return the ids of a party, of several, or of the one that somebody leads; see `party`."""
+        if found := self.situation.party_names.find_one(name):
+            return [found]
+        return self._match("speakers", name) or [self.party(name)]
+
+    def candidacy(self, name: str) -> Data:
+        """Return the fields of a candidacy; raise `FormateurError` if the name seems misspelt."""
+        people = self.situation.formation.people
+        if name in people:
+            return {"candidate": [name], **infer_office([name], self.situation)}
+        candidacy: Data | None = self._match("candidacy", name)
+        new_people: dict[str, Person] = {}
+        candidacy = candidacy or self._match("candidacy", name, new_people)
+        if not candidacy:
+            raise UnknownNameError("candidate", name, [who.name for who in people.values()])
+        for person_id in new_people.keys() & candidacy.get("candidate", ()):
+            self.new_people[person_id] = new_people[person_id]
+        return candidacy
+
+    def holder(self, name: str) -> Data:
+        """Return the ``office`` that a name stands for, or else ``who`` is meant."""
+        if name.lower().removeprefix("the ") in ("government", "cabinet"):
+            return {"office": self.situation.procedure.leading_office}
+        if office := self._match("office", name):
+            return {"office": office}
+        return {"who": self._match("person", name) or self.person(name)}
+
+    def _match(self, slot: str, name: str, new_people: dict[str, Person] | None = None) -> Any:
+        """Return what ``name`` means with any titles, as ``slot`` of a sentence; None if nothing.
+
+        Unknown people are accepted only if there is a ``new_people`` to put them into.
+        """
+        words = TokenizedSentence(name, self.situation, new_people=new_people, lenient=True)
+        meanings = []
+        for end, meaning in words.match_slot(slot, 0):
+            if words.skip_fillers(end) == len(words.tokens) and meaning not in meanings:
+                meanings.append(meaning)
+        if len(meanings) > 1:
+            raise ModelError(f"{name!r} fits more than one; give the full name")
+        return meanings[0] if meanings else None
+
+    @property
+    def context(self) -> TokenizedSentence:
+        """An empty sentence of the day, for functions that typed events share with sentences."""
+        return TokenizedSentence("", self.situation, new_people=self.new_people, lenient=True)
+
     def party_or_person(self, name: str) -> str:
         """Return the id of a person on record, or else of a party or bloc, as `party` does."""
         people = self.situation.formation.people
@@ -62,9 +110,9 @@ class NameResolver:
         self.new_people[person_id] = people.get(person_id) or Person(name=name, party=party_id)
         return person_id
 
-    def parsed(self, event: Data) -> ParsedSentence:
-        """Return an event without its empty fields, together with the new people."""
-        return ParsedSentence((drop_none(event),), self.new_people)
+    def parsed(self, *events: Data) -> ParsedSentence:
+        """Return events without their empty fields, together with the new people."""
+        return ParsedSentence(tuple(map(drop_none, events)), self.new_people)
 
 
 def only_event(meanings: Iterable[Data | list[Data]], noun: str) -> Data:

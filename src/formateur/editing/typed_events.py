@@ -6,7 +6,7 @@ conversation: keep them short.
 
 import datetime as dt
 import re
-from dataclasses import replace
+from abc import abstractmethod
 from typing import Annotated, Any, Literal
 
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field
@@ -24,12 +24,16 @@ from formateur.errors import FormateurError, SentenceError, UnknownNameError
 from formateur.record.dispute_terms import Matter
 from formateur.record.situation import Situation
 from formateur.storage.event_data import checked_event_data
+from formateur.syntax.cabinet_patterns import interpret_resignation, outside_support
+from formateur.syntax.commitment_patterns import group_authors
 from formateur.syntax.dispute_patterns import find_open_disputes
 from formateur.syntax.grammar import Data, TokenizedSentence
 from formateur.syntax.name_slots import person_name
 from formateur.syntax.parser import ParsedSentence, drop_none, parse_free_text
 from formateur.syntax.procedure_patterns import interpret_mandate_grant, interpret_mandate_outcome
-from formateur.syntax.vote_patterns import motion_name
+from formateur.syntax.seat_patterns import interpret_split
+from formateur.syntax.step_slots import confidence_votes, next_voting_steps
+from formateur.syntax.vote_patterns import motion_in_question
 
 CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f]")
 
@@ -62,22 +66,22 @@ Figures = Annotated[
     AfterValidator(_by_name),
 ]
 
-CABINET_SYNTAX = {
-    "joins": "joins the cabinet",
-    "leaves": "leaves the cabinet",
-    "supports": "supports the government from outside",
-    "withdraws_support": "withdraws support from the government",
+CABINET_ACTIONS = {"joins": "join", "leaves": "leave", "withdraws_support": "withdraw"}
+# By position: the kind of commitment on a candidate or a sitting, and the vote on anything else.
+ON_CANDIDATE = {
+    "for": "backs",
+    "against": "refuses",
+    "rules_out": "refuses",
+    "abstains": "abstains",
+    "tolerates": "tolerates",
 }
-# By position: on a candidate, on a motion, and on whatever the government puts to the vote.
-POSITION_SYNTAX = {
-    "for": ("vote for {}", "vote for {}", "vote with the government"),
-    "against": ("vote against {}", "vote against {}", "vote against the government"),
-    "rules_out": ("not vote for {}", None, None),
-    "abstains": ("abstain on {}", "abstain on {}", "abstain in every vote"),
-    "tolerates": ("not vote against {}", None, None),
-    "absent": (None, "be absent from {}", "be absent from every vote"),
-    "boycotts": (None, "boycott {}", "stay away"),
-    "attends": (None, None, "come"),
+ON_SITTING = {"boycotts": "stays_away", "attends": "attends"}
+ON_MOTION = {
+    "for": "for",
+    "against": "against",
+    "abstains": "abstain",
+    "absent": "absent",
+    "boycotts": "absent",
 }
 
 
@@ -101,16 +105,13 @@ class TypedInput(BaseModel):
 class TypedEvent(TypedInput):
     """Something that happened, or is assumed to."""
 
-    def to_syntax(self) -> str | None:
-        """Return it in the sentence syntax; None if its wording depends on the constitution."""
-        return None
-
+    @abstractmethod
     def interpret(self, situation: Situation) -> ParsedSentence:
         """Return it as events of the record; raise `FormateurError` at an unknown name."""
-        parsed = parse_free_text(text := self.to_syntax() or "", situation)
-        if parsed.unread:
-            raise SentenceError(text, f"“{parsed.unread}” is not understood; leave it out")
-        return complete_election(parsed, situation)
+
+    def assume(self, situation: Situation) -> ParsedSentence:
+        """Return it as events of a scenario, in which nobody is asked to confirm a new name."""
+        return self.interpret(situation)
 
 
 class CabinetMove(TypedEvent):
@@ -120,9 +121,13 @@ class CabinetMove(TypedEvent):
     party: Name
     move: Literal["joins", "leaves", "supports", "withdraws_support"]
 
-    def to_syntax(self) -> str:
-        """Return it in the sentence syntax."""
-        return f"{self.party} {CABINET_SYNTAX[self.move]}"
+    def interpret(self, situation: Situation) -> ParsedSentence:
+        """Return the change of the cabinet, or of its support."""
+        names = NameResolver(situation)
+        parties = names.parties(self.party)
+        if self.move == "supports":
+            return names.parsed(*outside_support(parties, situation))
+        return names.parsed({"cabinet": {"parties": parties, "do": CABINET_ACTIONS[self.move]}})
 
 
 class PartyPosition(TypedEvent):
@@ -142,29 +147,61 @@ class PartyPosition(TypedEvent):
     members: Seats | None = None
     partner: Name | None = None
 
-    def to_syntax(self) -> str:
-        """Return it in the sentence syntax."""
+    def interpret(self, situation: Situation) -> ParsedSentence:
+        """Return the commitment of each party that is named."""
+        names = NameResolver(situation)
+        parties = [names.party(self.party)] if self.members else names.parties(self.party)
+        terms = drop_none({**self._terms(names), "members": self.members})
+        checked_event_data({"commits": {"by": parties[:1], **terms}}, situation)
+        kind = next(iter(terms))
+        groups = group_authors(kind, {"by": parties, **terms})
+        return names.parsed(*[{"commits": {"by": authors, **terms}} for authors in groups])
+
+    def assume(self, situation: Situation) -> ParsedSentence:
+        """Return the same, but refuse an unknown candidate of no party: it may be no person."""
+        parsed = self.interpret(situation)
+        for person in parsed.people.values():
+            if not person.party:
+                remedy = f"for somebody new, write '{person.name} (PARTY)'"
+                raise FormateurError(f"the record knows no {person.name}; {remedy}")
+        return parsed
+
+    def _terms(self, names: NameResolver) -> Data:
+        """Return the kind of commitment with its subject, as a file has them."""
         if self.partner or (self.position == "rules_out" and not self.candidate):
-            return self._exclusion()
+            return self._exclusion(names)
         if self.candidate and self.vote:
             raise FormateurError("a position is on a candidate or on a vote; give one of them")
-        on_candidate, on_motion, in_general = POSITION_SYNTAX[self.position]
-        template = on_candidate if self.candidate else in_general
-        if self.vote:
-            template = on_motion
-        if template is None:
-            remedy = "leave out the candidate or vote" if in_general else "name a candidate"
-            raise FormateurError(f"the position {self.position!r} does not fit; {remedy}")
-        subject = motion_name(self.vote) if self.vote else self.candidate
-        voters = f"{self.members} {self.party} members" if self.members else self.party
-        return f"{voters} will {template.format(subject)}"
+        if not self.candidate:
+            return self._vote_or_attendance(names.context)
+        if self.position not in ON_CANDIDATE:
+            raise self._misfit("leave out the candidate")
+        return {ON_CANDIDATE[self.position]: names.candidacy(self.candidate)}
 
-    def _exclusion(self) -> str:
+    def _exclusion(self, names: NameResolver) -> Data:
         if not self.partner or self.position != "rules_out":
             raise FormateurError("a party rules out a partner; give both, or neither")
         if self.candidate or self.vote or self.members:
             raise FormateurError("a whole party rules out a partner; leave out the other fields")
-        return f"{self.party} will take no part in a government with {self.partner}"
+        return {"never_with": names.parties(self.partner)}
+
+    def _vote_or_attendance(self, context: TokenizedSentence) -> Data:
+        if self.position == "tolerates":
+            raise self._misfit("name a candidate")
+        motion = motion_in_question(self.vote, context) if self.vote else None
+        if self.position in ON_SITTING and not motion:
+            votes = confidence_votes(context) if self.vote else next_voting_steps(context)
+            steps = [name for name in votes if name in context.situation.procedure.steps]
+            if len(steps) > 1:
+                raise self._misfit(f"several votes are next ({', '.join(steps)}): write a sentence")
+            if steps:
+                return {ON_SITTING[self.position]: steps[0]}
+        if self.position == "attends":
+            raise self._misfit("who comes is counted only at a vote that fills an office")
+        return {"votes": ON_MOTION[self.position], "motion": motion}
+
+    def _misfit(self, remedy: str) -> FormateurError:
+        return FormateurError(f"the position {self.position!r} does not fit; {remedy}")
 
 
 class SeatTransfer(TypedEvent):
@@ -178,20 +215,23 @@ class SeatTransfer(TypedEvent):
     seats: Seats
     to: Name | None = None
 
-    def to_syntax(self) -> str:
-        """Return it in the sentence syntax."""
-        if self.to is None:
-            return f"{self.seats} seats of {self.party} fall vacant"
-        return f"{self.seats} seats go from {self.party} to {self.to}"
+    def assume(self, situation: Situation) -> ParsedSentence:
+        """Return the move of seats between parties on record."""
+        names = NameResolver(situation)
+        giver = names.party(self.party)
+        taker = names.party(self.to) if self.to else "vacant"
+        if giver == taker:
+            raise FormateurError(f"the seats go from {self.party} to itself; name another party")
+        return names.parsed({"seats": {giver: -self.seats, taker: self.seats}})
 
     def interpret(self, situation: Situation) -> ParsedSentence:
         """Return the defection; an unknown name is a new party."""
         if self.to is None:
-            return super().interpret(situation)
+            return self.assume(situation)
         names = NameResolver(situation)
         split: Data = {"party": names.party(self.party), "members": self.seats}
         if INDEPENDENTS.fullmatch(self.to):
-            return parse_free_text(f"{self.seats} members leave {self.party}", situation)
+            return names.parsed(only_event(interpret_split(names.context, split), "split"))
         known = situation.party_names.find_one(self.to)
         if known == split["party"]:
             raise FormateurError(f"the seats go from {self.party} to itself; name another party")
@@ -221,11 +261,6 @@ class ElectionResult(TypedEvent):
         seats = [(name, int(figure)) for name, figure in self.results.items() if figure]
         return read_election(seats, self.members, situation)
 
-    def to_syntax(self) -> str:
-        """Return it in the sentence syntax."""
-        unit = "%" if self.kind == "poll" else ""
-        return ", ".join(f"{party} {figure:g}{unit}" for party, figure in self.results.items())
-
 
 class ResignationInput(TypedEvent):
     """An officeholder resigns."""
@@ -233,9 +268,13 @@ class ResignationInput(TypedEvent):
     kind: Literal["resigns"]
     person: Name
 
-    def to_syntax(self) -> str:
-        """Return it in the sentence syntax."""
-        return f"{self.person} resigns"
+    def interpret(self, situation: Situation) -> ParsedSentence:
+        """Return the resignation from the one office that they hold."""
+        names = NameResolver(situation)
+        meanings = [*interpret_resignation(names.context, names.holder(self.person))]
+        if len(meanings) > 1:
+            raise FormateurError(f"{self.person} holds several offices; name the office instead")
+        return names.parsed(only_event(meanings, "office"))
 
 
 class RecordEvent(TypedEvent):
@@ -255,9 +294,12 @@ class FreeSentence(TypedEvent):
     kind: Literal["sentence"]
     text: str = Field(max_length=500)
 
-    def to_syntax(self) -> str:
-        """Return it in the sentence syntax."""
-        return self.text
+    def interpret(self, situation: Situation) -> ParsedSentence:
+        """Return the events of the sentence, of which every word must be understood."""
+        parsed = parse_free_text(self.text, situation)
+        if parsed.unread:
+            raise SentenceError(self.text, f"“{parsed.unread}” is not understood; leave it out")
+        return complete_election(parsed, situation)
 
 
 class VoteResult(TypedEvent):
@@ -303,12 +345,9 @@ class MandateChange(TypedEvent):
             raise FormateurError("a last day goes only with an extension; the law sets the first")
         if self.because and self.change in ("given", "exploratory", "extended"):
             raise FormateurError("a reason goes only with a mandate that ends; leave it out")
-        names, sentence = (
-            NameResolver(situation),
-            TokenizedSentence("", situation, lenient=True),
-        )
+        names = NameResolver(situation)
         slots: Data = {"whom": names.person(self.person, self.party)}
-        sentence = replace(sentence, new_people=names.new_people)
+        sentence = names.context
         if self.change == "exploratory":  # no step of any constitution
             who = person_name(slots["whom"], sentence)
             return ParsedSentence(({"incident": f"{who} is asked to sound out the parties"},))
@@ -426,9 +465,9 @@ class NothingElse(TypedEvent):
 
     kind: Literal["complete"]
 
-    def to_syntax(self) -> str:
-        """Return it in the sentence syntax."""
-        return "Nothing else has happened"
+    def interpret(self, situation: Situation) -> ParsedSentence:
+        """Return the event by which a user vouches for the days since the record ends."""
+        return NameResolver(situation).parsed({"complete": True})
 
 
 AnyEvent = Annotated[

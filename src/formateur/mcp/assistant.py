@@ -16,12 +16,12 @@ from mcp.types import CallToolResult, TextContent
 from pydantic import BaseModel, Field, TypeAdapter
 
 from formateur.constitution.decisions import DecisionKind
-from formateur.editing.typed_events import DroppedCommitment, ElectionResult, Figures
+from formateur.editing.typed_events import DroppedCommitment, Figures
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import sentence
 from formateur.frozen import frozen_dataclass
 from formateur.mcp.inputs import MAX_ASSUMPTIONS, Assumption, Assumptions, as_assumption
-from formateur.polling.typed_poll import looks_like_poll
+from formateur.polling.typed_poll import PartyFigures, looks_like_poll
 from formateur.record.commitments import KINDS as COMMITMENTS
 from formateur.record.countries import normalize_name
 from formateur.record.descriptions import describe_commitment, describe_event
@@ -154,7 +154,7 @@ class Assistant:
         situation = _load_situation(place, day)
         scenario = _assume(situation, assumptions, vote or goal)
         # The link keeps a poll as it was given; ids and events have only their canonical wording.
-        sentences = [item for item in map(as_assumption, assumptions) if isinstance(item, str)]
+        sentences = [str(item) for item in _texts_and_figures(assumptions)]
         is_complete = len(sentences) == len(assumptions)
         linked = sentences if is_complete else scenario.assumptions
         return self._answer(what_if(scenario, vote or goal), situation, () if goal else linked)
@@ -198,9 +198,9 @@ class Assistant:
         poll: per cent by party, in place of the average.
         """
         situation = _load_situation(place, day)
-        polls = [ElectionResult(kind="poll", results=poll).to_syntax()] if poll else []
+        polls = [PartyFigures(poll, is_poll=True)] if poll else []
         # A poll among the assumptions also takes the place of the average.
-        texts = [item for item in map(as_assumption, assumptions) if isinstance(item, str)]
+        texts = _texts_and_figures(assumptions)
         given = [text for text in texts if looks_like_poll(text)]
         others = [item for item in assumptions if as_assumption(item) not in given]
         report = forecast(_assume(situation, others), *polls, *given)
@@ -323,6 +323,11 @@ def _assume(situation: Situation, assumptions: Assumptions, goal: str | None = N
     dropped = [item.id for item in assumptions if isinstance(item, DroppedCommitment)]
     assumed = [item for item in map(as_assumption, assumptions) if item is not None]
     return assume(situation, *assumed, without=dropped, goal=goal)
+
+
+def _texts_and_figures(assumptions: Assumptions) -> list[str | PartyFigures]:
+    assumed = map(as_assumption, assumptions)
+    return [item for item in assumed if isinstance(item, str | PartyFigures)]
 
 
 def _result(report: Report, ending: str = "") -> CallToolResult:

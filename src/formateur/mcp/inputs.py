@@ -25,6 +25,7 @@ from formateur.editing.typed_events import (
     TypedInput,
     VoteResult,
 )
+from formateur.polling.typed_poll import PartyFigures
 from formateur.scenarios.scenario import Interpreter
 
 MAX_ASSUMPTIONS = 20
@@ -35,10 +36,6 @@ class ChosenRoute(TypedInput):
 
     kind: Literal["route"]
     number: int = Field(ge=1, le=50)
-
-    def to_syntax(self) -> str:
-        """Return it in the sentence syntax."""
-        return f"route {self.number}"
 
 
 Assumption = Annotated[
@@ -79,15 +76,17 @@ Assumptions = Annotated[
 ]
 
 
-def as_assumption(item: Assumption) -> str | Interpreter | None:
+def as_assumption(item: Assumption) -> str | PartyFigures | Interpreter | None:
     """Return a typed value as `assume` takes it; None for a commitment that is to be dropped."""
     if isinstance(item, DroppedCommitment):
         return None
     if isinstance(item, ChosenRoute):
-        return item.to_syntax()
-    is_resized = isinstance(item, ElectionResult) and item.members is not None
-    sentence = None if is_resized else item.to_syntax()
-    return item.interpret if sentence is None else sentence
+        return f"route {item.number}"
+    if isinstance(item, FreeSentence):
+        return item.text
+    if isinstance(item, ElectionResult) and item.members is None:
+        return PartyFigures(item.results, is_poll=item.kind == "poll")
+    return item.assume
 
 
 class SourcedEvent(TypedInput):

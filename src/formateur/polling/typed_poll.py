@@ -36,6 +36,37 @@ class TypedPoll:
     notes: tuple[str, ...]
 
 
+@frozen_dataclass()
+class PartyFigures:
+    """Per cent in a poll, or else seats won, by the names that a program gives the parties.
+
+    Examples
+    --------
+    >>> str(PartyFigures({"SPD": 60, "Greens": 39.5}, is_poll=True))
+    'SPD 60%, Greens 39.5%'
+    """
+
+    figures: Mapping[str, float]
+    is_poll: bool
+
+    def __str__(self) -> str:
+        unit = "%" if self.is_poll else ""
+        return ", ".join(f"{name} {figure:g}{unit}" for name, figure in self.figures.items())
+
+
+@frozen_dataclass()
+class PollEntry:
+    """One name of a poll with its figure, and what is said of them: "(new)", "%", "below"."""
+
+    name: str
+    value: float
+    is_new: bool
+    is_percent: bool
+    is_seats: bool = False
+    is_below: bool = False
+    is_above: bool = False
+
+
 def is_typed_poll(text: str) -> bool:
     """Return whether a text is a list of names with per cent, or one that is called a poll.
 
@@ -44,16 +75,18 @@ def is_typed_poll(text: str) -> bool:
     >>> [*map(is_typed_poll, ["A 60%, B 40%", "poll: A 70, B 50", "A 70, B 50"])]
     [True, True, False]
     """
-    return len(_entries(text)) > 1
+    return len(_matches(text)) > 1
 
 
-def looks_like_poll(text: str) -> bool:
+def looks_like_poll(text: str | PartyFigures) -> bool:
     """Return whether a text is meant as a poll, even if it cannot be read as one."""
+    if isinstance(text, PartyFigures):
+        return text.is_poll
     return is_typed_poll(text) or len(PER_CENT.findall(text)) > 1
 
 
-def parse_poll(text: str, situation: Situation) -> TypedPoll:
-    """Return the poll in a sentence. A party that is given as "below 5%" gets no share.
+def parse_poll(poll: str | PartyFigures, situation: Situation) -> TypedPoll:
+    """Return the poll in a sentence or in figures. A party "below 5%" gets no share.
 
     Raises
     ------
@@ -68,7 +101,8 @@ def parse_poll(text: str, situation: Situation) -> TypedPoll:
     >>> parse_poll("SPD 40%, Union 32,4%, Dawn (new) 7.6%, undecided 20%", today).shares
     {'spd': 50.0, 'cdu_csu': 40.5, 'dawn': 9.5}
     """
-    if not (entries := _entries(text)):
+    text = str(poll)
+    if not (entries := _entries(poll)):
         raise SentenceError(text, f"this is not read as one poll; {POLL_FORM}")
     polity = polity_of(situation)
     names = ListNames(situation, read_aliases(polity.id) if polity else {})
@@ -86,49 +120,71 @@ def parse_poll(text: str, situation: Situation) -> TypedPoll:
     if conversion is None and not PER_CENT.search(text):
         notes.append("The figures are read as per cent; for seats, write 'seats' behind one.")
     if unknown:
-        listed = join_list([entry["name"] for entry in unknown.values()])
+        listed = join_list([entry.name for entry in unknown.values()])
         notes.append(f"Not on record, and too small for a seat, so counted as others: {listed}.")
     return TypedPoll(shares, names.new_parties, tuple(notes))
 
 
-def _entries(text: str) -> list[re.Match[str]]:
+def _matches(text: str) -> list[re.Match[str]]:
     """Return each name with its figure; nothing unless the whole text is a poll."""
     text = " ".join(strip_question(CHANGE.sub("", text)).split()).rstrip(".…, ")
     opening = OPENING.match(text)
     if not (PER_CENT.search(text) or (opening and opening["poll"])):
         return []
-    entries, position = [], opening.end() if opening else 0
-    while entry := ENTRY.match(text, position):
-        entries.append(entry)
-        position = entry.end()
-    return entries if position == len(text) else []
+    matches, position = [], opening.end() if opening else 0
+    while match := ENTRY.match(text, position):
+        matches.append(match)
+        position = match.end()
+    return matches if position == len(text) else []
+
+
+def _entry(match: re.Match[str]) -> PollEntry:
+    return PollEntry(
+        match["name"].strip(),
+        float(match["number"].replace(",", ".")),
+        is_new=bool(match["new"]),
+        is_percent=bool(match["percent"]),
+        is_seats=bool(match["seats"]),
+        is_below=bool(match["below"]),
+        is_above=bool(match["above"]),
+    )
+
+
+def _entries(poll: str | PartyFigures) -> list[PollEntry]:
+    if isinstance(poll, str):
+        return [_entry(match) for match in _matches(poll)]
+    entries = []
+    for label, share in poll.figures.items():
+        name = label.removesuffix("(new)").strip()
+        entries.append(PollEntry(name, share, is_new=name != label, is_percent=True))
+    return entries
 
 
 def _read_entries(
-    entries: Sequence[re.Match[str]], names: ListNames
-) -> tuple[PrintedPoll, dict[str, re.Match[str]]]:
+    entries: Sequence[PollEntry], names: ListNames
+) -> tuple[PrintedPoll, dict[str, PollEntry]]:
     """Return the figures, and the entries with unknown names under the keys that they got."""
-    printed = PrintedPoll(is_in_seats=any(entry["seats"] for entry in entries))
-    unknown: dict[str, re.Match[str]] = {}
+    printed = PrintedPoll(is_in_seats=any(entry.is_seats for entry in entries))
+    unknown: dict[str, PollEntry] = {}
     for entry in entries:
-        value = float(entry["number"].replace(",", "."))
+        value = entry.value
         meaning = _meaning(entry, names)
         if meaning is None:
             meaning = f"?{len(unknown)}"
             unknown[meaning] = entry
-        if entry["above"]:
+        if entry.is_above:
             raise FormateurError(f"more than {value:g} % cannot be counted; give the share")
-        if entry["below"] and meaning is not ColumnRole.OTHERS and value > names.seat_winning_share:
+        if entry.is_below and meaning is not ColumnRole.OTHERS and value > names.seat_winning_share:
             raise FormateurError(f"a party below {value:g} % may win seats here; give its share")
-        figure = PollFigure(0 if entry["below"] else value, bool(entry["percent"]))
-        printed.add(meaning, figure, entry["name"])
+        figure = PollFigure(0 if entry.is_below else value, entry.is_percent)
+        printed.add(meaning, figure, entry.name)
     return printed, unknown
 
 
-def _meaning(entry: re.Match[str], names: ListNames) -> str | None:
+def _meaning(entry: PollEntry, names: ListNames) -> str | None:
     """Return an entry's list id or `ColumnRole`; None if its name is not known."""
-    name = entry["name"].strip()
-    if entry["new"]:
+    name = entry.name
+    if entry.is_new:
         return names.create(name)
     if (role := match_role(name)[0]) in (ColumnRole.OTHERS, ColumnRole.UNDECIDED):
         return role
@@ -138,10 +194,11 @@ def _meaning(entry: re.Match[str], names: ListNames) -> str | None:
     return list_id
 
 
-def _unconfirmed(text: str, unknown: Sequence[re.Match[str]], names: ListNames) -> SentenceError:
-    confirmed = unknown[0].string
-    for entry in reversed(unknown):
-        confirmed = f"{confirmed[: entry.end('name')]} (new){confirmed[entry.end('name') :]}"
-    found = "; ".join(names.describe_unknown(entry["name"]) for entry in unknown)
+def _unconfirmed(text: str, unknown: Sequence[PollEntry], names: ListNames) -> SentenceError:
+    matches = [match for match in _matches(text) if _entry(match) in unknown]
+    confirmed = matches[0].string if matches else text
+    for match in reversed(matches):
+        confirmed = f"{confirmed[: match.end('name')]} (new){confirmed[match.end('name') :]}"
+    found = "; ".join(names.describe_unknown(entry.name) for entry in unknown)
     remedy = "Name an alliance by its members (A/B), or confirm a new party with (new):"
     return SentenceError(text, f"{found}. {remedy}", [confirmed])

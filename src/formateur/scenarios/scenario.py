@@ -22,7 +22,7 @@ from formateur.formatting import sentence as format_sentence
 from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import chamber_size, electoral_system_of, known_parties
 from formateur.polling.seat_allocation import seats_from_poll
-from formateur.polling.typed_poll import is_typed_poll, parse_poll
+from formateur.polling.typed_poll import PartyFigures, is_typed_poll, parse_poll
 from formateur.record.chambers import UPPER
 from formateur.record.commitment_terms import Commitment, Firmness
 from formateur.record.commitments import Together
@@ -55,6 +55,7 @@ from formateur.syntax.parser import (
 )
 from formateur.syntax.restatements import find_conceded, find_restated
 from formateur.syntax.rule_patterns import describe_revocable_rules
+from formateur.syntax.seat_patterns import find_contestant
 from formateur.voting.scalars import Source
 from votegames import allocate
 
@@ -109,7 +110,7 @@ class Scenario:
 
 def assume(
     situation: Situation,
-    *assumptions: str | Commitment | Mapping[str, Any] | Interpreter,
+    *assumptions: str | Commitment | Mapping[str, Any] | Interpreter | PartyFigures,
     without: Sequence[str] = (),
 ) -> Scenario:
     """Apply hypothetical events or rule changes to a situation, in order.
@@ -218,12 +219,14 @@ def _assume_commitments(scenario: Scenario, commitments: Sequence[Commitment]) -
 
 
 def _assume_event(
-    scenario: Scenario, event: Mapping[str, Any] | Interpreter, day: date
+    scenario: Scenario, event: Mapping[str, Any] | Interpreter | PartyFigures, day: date
 ) -> Scenario:
     """Return the scenario with one more event, given as plain data or by an interpreter."""
     if isinstance(event, Mapping) and "date" in event:
         day = max(day, parse_day_argument(event["date"]))
     scenario = replace(scenario, after=_advance_to(scenario.after, day))
+    if isinstance(event, PartyFigures):
+        return _assume_figures(scenario, event)
     if isinstance(event, Mapping):
         parsed = ParsedSentence((checked_event_data(event, scenario.after),))
         return _assume_events(scenario, parsed, json.dumps(event, ensure_ascii=False, default=str))
@@ -232,7 +235,8 @@ def _assume_event(
         {"party": {"forms": key, "name": party.name}} for key, party in parsed.parties.items()
     )
     parsed = replace(parsed, events=(*founded, *parsed.events))
-    return _assume_events(scenario, parsed, parsed.describe(scenario.after))
+    text = parsed.describe(scenario.after)
+    return _assume_restatement(scenario, text, parsed) or _assume_events(scenario, parsed, text)
 
 
 def _assume_sentence(scenario: Scenario, text: str, today: date) -> Scenario:
@@ -270,11 +274,18 @@ def _restate(scenario: Scenario, text: str, entry: Entry) -> Scenario:
     )
 
 
-def _assume_restatement(scenario: Scenario, text: str) -> Scenario | None:
-    """Apply a sentence that repeats or gives up a commitment in force; None if it does neither."""
+def _assume_restatement(
+    scenario: Scenario, text: str, parsed: ParsedSentence | None = None
+) -> Scenario | None:
+    """Apply a sentence that repeats or gives up a commitment in force; None if it does neither.
+
+    ``parsed`` is the meaning of ``text``, if that is known already.
+    """
     situation = scenario.after
     active, conceded = find_restated(text, situation), find_conceded(text, situation)
-    parsed = parse_assumption(text, situation) if active or conceded else None
+    if not (active or conceded):
+        return None
+    parsed = parsed or parse_assumption(text, situation)
     if parsed is None:
         return None
     if active and active.entry.overlay != WHAT_IF:
@@ -624,7 +635,22 @@ def _is_ruling_for(entry: Entry, rule_id: str) -> bool:
 # --- elections, polls -----------------------------------------------------------------------------
 
 
-def _assume_poll(scenario: Scenario, text: str) -> Scenario:
+def _assume_figures(scenario: Scenario, given: PartyFigures) -> Scenario:
+    """Return the scenario after an election held today, which ends as the figures say."""
+    if given.is_poll:
+        return _assume_poll(scenario, given)
+    results = []
+    for name, seats in given.figures.items():
+        if seats % 1:
+            raise FormateurError(f"{name}: seats are whole numbers; for per cent, give a poll")
+        results.append((find_contestant(name, scenario.after), Fraction(seats)))
+    if not any("parties" in contestant for contestant, _ in results):
+        known = map(scenario.after.name, scenario.after.parties)
+        raise UnknownNameError("party", next(iter(given.figures)), [*known])
+    return _assume_election(scenario, results)
+
+
+def _assume_poll(scenario: Scenario, text: str | PartyFigures) -> Scenario:
     """Return the scenario after an election held today, which ends as a typed poll says."""
     situation = scenario.after
     poll, system = parse_poll(text, situation), electoral_system_of(situation)
@@ -634,7 +660,7 @@ def _assume_poll(scenario: Scenario, text: str) -> Scenario:
             system and system.on(situation.day), situation.procedure.country, poll.shares, members
         )
     except FormateurError as error:
-        raise SentenceError(text, str(error)) from None
+        raise SentenceError(str(text), str(error)) from None
     seats_by_list = {_parties_on_list(key, situation): won for key, won in seats.items()}
     parties = known_parties(situation) | dict(poll.new_parties)
     recorded = {*situation.parties, *situation.formation.known_parties}

@@ -163,14 +163,22 @@ def _interpret_outside_support(sentence: TokenizedSentence, slots: Data) -> Inte
             raise ModelError(
                 "it is in the cabinet; if it leaves and goes on supporting it, add 'from outside'"
             )
-    support: Data = {"cabinet": {**slots, "do": "support"}}
+    if sentence.lenient:
+        yield outside_support(slots["parties"], situation)
+    else:
+        yield {"cabinet": {**slots, "do": "support"}}
+
+
+def outside_support(parties: list[str], situation: Situation) -> list[Data]:
+    """Return the events by which parties support the government, and its head's bid to stay."""
+    events: list[Data] = [{"cabinet": {"parties": parties, "do": "support"}}]
     head = situation.government.head
-    if not (sentence.lenient and head and _seeks_new_term(head, situation)):
-        yield support
-        return
-    # The count that matters then is the one on the next government.
-    candidacy = {"candidate": [head], **infer_office([head], situation)}
-    yield [support, {"commits": {"by": slots["parties"], "backs": candidacy}}]
+    if head and _seeks_new_term(head, situation):
+        # The count that matters then is the one on the next government.
+        candidacy = {"candidate": [head], **infer_office([head], situation)}
+        for party in parties:
+            events.append({"commits": {"by": [party], "backs": candidacy}})
+    return events
 
 
 def _seeks_new_term(head: str, situation: Situation) -> bool:
@@ -244,7 +252,7 @@ def _has_portfolio(title: str) -> bool:
     fallback=True,
     note="Or 'the government resigns'. The office is vacant, and the procedure to fill it begins.",
 )
-def _interpret_resignation(sentence: TokenizedSentence, slots: Data) -> Interpretations:
+def interpret_resignation(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for the resignation of an office holder or of the whole government."""
     situation = sentence.situation
     holders = situation.state.holders

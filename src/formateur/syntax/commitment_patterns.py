@@ -287,10 +287,10 @@ def interpret_commitment(kind: str, sentence: TokenizedSentence, slots: Data) ->
             for commitment_id in same_subject or existing
         )
     else:
-        yield [{"commits": {**slots, "by": by}} for by in _group_authors(kind, slots)]
+        yield [{"commits": {**slots, "by": by}} for by in group_authors(kind, slots)]
 
 
-def _group_authors(kind: str, slots: Data) -> list[list[str]]:
+def group_authors(kind: str, slots: Data) -> list[list[str]]:
     """Return the ``by`` list of each commitment to create: usually one for each actor named."""
     commitment = KINDS[kind].model_validate({**slots, "id": "new", "by": slots["by"][0]})
     if commitment.allows_several_authors:

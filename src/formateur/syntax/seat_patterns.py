@@ -8,6 +8,7 @@ from fractions import Fraction
 from formateur.errors import ModelError
 from formateur.formatting import make_id
 from formateur.record.chambers import UPPER
+from formateur.record.situation import Situation
 from formateur.syntax.grammar import (
     Data,
     Interpretations,
@@ -16,6 +17,8 @@ from formateur.syntax.grammar import (
     sentence_pattern,
     slot,
 )
+
+KNOWN_CONTESTANT = "{parties:actors} | (others | other parties | rest) {others=yes}"
 
 
 def _add_new_party_id(slots: Data) -> Data:
@@ -42,7 +45,7 @@ def _add_new_party_id(slots: Data) -> Data:
     "{members:number} <members> of {party:actor} defect",
     note="Or 'to join' another party; if neither is said, they sit as independents.",
 )
-def _interpret_split(sentence: TokenizedSentence, slots: Data) -> Interpretations:
+def interpret_split(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for members leaving a party for another, a new one, or to be independents."""
     if "into" in slots or "name" in slots:
         yield {"split": _add_new_party_id(slots)}
@@ -150,10 +153,20 @@ def match_results(sentence: TokenizedSentence, position: int) -> Iterator[Match]
         yield position, results
 
 
+def find_contestant(name: str, situation: Situation) -> Data:
+    """Return whom a name stands for in a result, as `match_results` has it."""
+    words = TokenizedSentence(name, situation, lenient=True, is_assumption=True)
+    for end, contestant in words.match(KNOWN_CONTESTANT, 0):
+        if words.skip_fillers(end) == len(words.tokens):
+            _refuse_namesakes(words, 0, end)
+            return dict(contestant)
+    return {"name": name.removesuffix(" (new)")}
+
+
 def _locate_figure(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Read a contestant; yield the index of the number after it and who it is, best first."""
-    known = "{parties:actors} | (others | other parties | rest) {others=yes}"
-    pattern = f"[and] ({known} | {{name:new_name}}) [=] [(under | below | less than) {{below=yes}}]"
+    contestants = f"{KNOWN_CONTESTANT} | {{name:new_name}}"
+    pattern = f"[and] ({contestants}) [=] [(under | below | less than) {{below=yes}}]"
     for name_end, contestant in sentence.match(pattern, position):
         words = sentence.words[sentence.skip_fillers(position) + 1 : name_end]
         if len(contestant.get("parties", ())) > 1 and "," in words and "and" not in words:

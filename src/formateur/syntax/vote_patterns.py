@@ -49,7 +49,7 @@ BARE_VOTE = re.compile(
 )
 
 
-def motion_name(kind: DecisionKind) -> str:
+def _motion_name(kind: DecisionKind) -> str:
     """Return the words by which a sentence refers to a kind of motion."""
     return "veto override" if kind == "veto" else kind
 
@@ -61,7 +61,7 @@ def complete_votes(text: str, kind: DecisionKind) -> str:
     'The SPD votes against budget, and the Greens vote for Merz'
     """
     return BARE_VOTE.sub(
-        lambda vote: f"{vote[1]} {'for' if vote[2] else 'against'} {motion_name(kind)}", text
+        lambda vote: f"{vote[1]} {'for' if vote[2] else 'against'} {_motion_name(kind)}", text
     )
 
 
@@ -125,20 +125,31 @@ def _interpret_general_vote(sentence: TokenizedSentence, slots: Data) -> Interpr
 )
 def _interpret_vote_on_motion(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the commitment to vote in one way on a motion."""
-    situation, motion = sentence.situation, slots["motion"]
+    motion = motion_in_question(slots["motion"], sentence)
+    # A boycott of the investiture has a commitment of its own.
+    if motion or slots["votes"] != "absent" or {"absent", "miss"} & {*sentence.stems}:
+        yield from interpret_commitment("votes", sentence, {**slots, "motion": motion})
+
+
+def motion_in_question(motion: DecisionKind, sentence: TokenizedSentence) -> DecisionKind | None:
+    """Return ``motion``, or None if a vote of confidence means the investiture on that day.
+
+    Raises
+    ------
+    ModelError
+        If there can be no such vote.
+    """
+    situation = sentence.situation
     is_forming = not situation.state.government_since
     if is_forming and motion == "censure":
         raise ModelError("no government is in office that could be censured")
     if is_forming and motion == "confidence" and next_voting_steps(sentence):
-        # This vote of confidence is the investiture, for which a boycott has its own commitment.
-        if slots["votes"] != "absent" or {"absent", "miss"} & {*sentence.stems}:
-            yield from interpret_commitment("votes", sentence, {**slots, "motion": None})
-        return
+        return None
     decision = situation.procedure.decision(motion)
     if decision and not decision.paths:
         reason = (decision.note or "the constitution knows no such vote").removesuffix(".")
         raise ModelError(f"{reason} ({decision.cite})")
-    yield from interpret_commitment("votes", sentence, slots)
+    return motion
 
 
 @sentence_pattern(

@@ -15,6 +15,7 @@ from formateur.analysis.routing.route_search import LISTED
 from formateur.analysis.routing.routes import Route
 from formateur.errors import FormateurError, SentenceError
 from formateur.frozen import frozen_dataclass
+from formateur.polling.typed_poll import PartyFigures
 from formateur.record.commitment_terms import Commitment
 from formateur.record.situation import Situation, require_situation
 from formateur.report.document.messages import phrase
@@ -34,7 +35,12 @@ class RouteScenario(Scenario):
 
 def assume(
     situation: Situation,
-    *assumptions: str | Commitment | Route | Mapping[str, Any] | Callable[[Situation], Any],
+    *assumptions: str
+    | Commitment
+    | Route
+    | Mapping[str, Any]
+    | Callable[[Situation], Any]
+    | PartyFigures,
     without: Sequence[str] = (),
     goal: Goal | str | None = None,
 ) -> Scenario:

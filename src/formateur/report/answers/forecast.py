@@ -9,7 +9,7 @@ from formateur.errors import FormateurError
 from formateur.forecasting.prediction import Prediction, Unavailable
 from formateur.formatting import sentence
 from formateur.polling.electoral_law import electoral_system_of
-from formateur.polling.typed_poll import looks_like_poll, parse_poll
+from formateur.polling.typed_poll import PartyFigures, looks_like_poll, parse_poll
 from formateur.record.polls import Poll
 from formateur.record.situation import Situation, require_situation
 from formateur.report.answers.assumptions import assume
@@ -110,7 +110,10 @@ class Forecast(Report):
 
 
 def forecast(
-    subject: Situation | Scenario, *assumptions: str, with_context: bool = True, full: bool = False
+    subject: Situation | Scenario,
+    *assumptions: str | PartyFigures,
+    with_context: bool = True,
+    full: bool = False,
 ) -> Forecast:
     """Forecast who will govern or, for a cabinet in office, whether it will last.
 
@@ -178,7 +181,7 @@ def forecast(
 
 
 def _read_assumptions(
-    subject: Situation | Scenario, assumptions: Sequence[str]
+    subject: Situation | Scenario, assumptions: Sequence[str | PartyFigures]
 ) -> tuple[Scenario, Poll | None]:
     """Return the scenario of all sentences but a poll, and that poll."""
     scenario = subject if isinstance(subject, Scenario) else Scenario(subject, subject)
@@ -207,7 +210,7 @@ def _read_assumptions(
     scenario = replace(
         scenario,
         after=replace(situation, parties={**situation.parties, **typed.new_parties}),
-        assumptions=(*scenario.assumptions, sentence(polls[0])),
+        assumptions=(*scenario.assumptions, sentence(str(polls[0]))),
         notes=(*scenario.notes, *typed.notes),
     )
     shares = system.merge_polled_together(typed.shares) if system else typed.shares
