@@ -20,9 +20,10 @@ from formateur.record.completeness import set_after_gap
 from formateur.record.event import Entry, Event
 from formateur.record.events import Act, GovernmentChange, HeldBallot
 from formateur.record.merged_events import MergeStatus
-from formateur.record.polity import ONE_DAY, DayRange
+from formateur.record.ranges import ONE_DAY, DayRange
 from formateur.record.yaml_document import Document
 from formateur.storage.checks.validation import record_problems
+from formateur.storage.files import load_period
 from formateur.storage.formats.versions import sentence_keys
 from formateur.storage.formats.yaml_edit import to_flow_yaml
 from formateur.storage.formats.yaml_reader import parse_yaml
@@ -52,13 +53,11 @@ def release(formation: fm.Formation, last_day: date, without: Sequence[Entry] = 
     undated = {"patrons": {}, "seating": ()}  # they may name a bloc that forms later
     file = formation.file.model_copy(update={"until": None, "as_of": last_day, **undated})
     return replace(
-        formation.record,
-        file=formation.record.file.model_copy(update={"as_of": last_day}),
+        formation.polity,
+        file=formation.polity.file.model_copy(update={"as_of": last_day}),
         history=tuple(entry for entry in entries if entry.is_history),
         ranges=(DayRange(formation.id, formation.begins, is_day_by_day=True),),
-        read_formation=lambda polity, _: replace(
-            formation, file=file, entries=entries, record=polity
-        ),
+        read_period=lambda polity, _: replace(formation, file=file, entries=entries, polity=polity),
     )
 
 
@@ -93,7 +92,7 @@ def day_between(random: Random, first: date, last: date) -> date:
 
 def evening(record: fm.Polity, day: date) -> fm.Situation:
     """The situation on a day, also after the record ends."""
-    return record.formation_on(day).open_until(day).on(day, known=date.max)
+    return record.period_on(day).open_until(day).on(day, known=date.max)
 
 
 def main_facts(situation: fm.Situation) -> Data:
@@ -137,7 +136,7 @@ def _with_person(entry: Entry, before: fm.Situation) -> Act | HeldBallot | None:
     track = before.state.track_at(getattr(what, "step", ""))
     if track and isinstance(what, HeldBallot):
         is_named = what.candidate or what.votes or what.elected
-        if is_named or track.nominee not in before.formation.people:
+        if is_named or track.nominee not in before.period.people:
             return what
         return what.model_copy(update={"candidate": track.nominee})
     if track and isinstance(what, Act) and what.whom and not what.outcome:
@@ -171,7 +170,7 @@ def _oath(position: int, entry: Entry, truth: fm.Situation) -> Iterator[Outcome]
 
 def gap_scores(name: str, seed: int = 2, cuts: int = 12) -> Counter[str]:
     """Cut a formation, and add one outcome that skips steps but no election, in both forms."""
-    formation, random, scores = fm.load(name), Random(f"{name} {seed}"), Counter[str]()
+    formation, random, scores = load_period(name), Random(f"{name} {seed}"), Counter[str]()
     found = [outcome for outcome in outcomes(formation) if outcome.event.day > formation.begins]
     tried = set()
     for _ in range(cuts * bool(found)):
@@ -223,7 +222,7 @@ def upgrade_scores(name: str, seed: int = 2, jitter: int = 2, runs: int = 4) -> 
 
     Each has half of the library's new events, and two pledges and a defection that it lacks.
     """
-    formation, random, scores = fm.load(name), Random(f"{name} {seed}"), Counter[str]()
+    formation, random, scores = load_period(name), Random(f"{name} {seed}"), Counter[str]()
     for _ in range(runs):
         cut = day_between(random, formation.begins, formation.entries[-1].day)
         later = [entry for entry in formation.entries if entry.day > cut and not entry.what.IS_NOTE]
@@ -263,7 +262,7 @@ def _defection(formation: fm.Formation, cut: date, random: Random) -> list[Entry
     """A real move of seats that the library can do without, or else a made-up one."""
     moves = [e for e in formation.entries if e.day > cut and e.event.kind == "seats"]
     for entry in random.sample(moves, len(moves)):
-        rest = release(formation, formation.ends, [entry]).formation(formation.id)
+        rest = release(formation, formation.ends, [entry]).period(formation.id)
         if "vacant" not in entry.what.moves and all(p.warning for p in record_problems(rest)):
             return [entry]
     day = day_between(random, cut + ONE_DAY, formation.entries[-1].day)
@@ -277,7 +276,7 @@ def _defection(formation: fm.Formation, cut: date, random: Random) -> list[Entry
 
 
 def _states(record: fm.Polity, days: Iterable[date]) -> Iterator[object]:
-    builder = StateBuilder(record.formation_on(date.max), date.max)
+    builder = StateBuilder(record.period_on(date.max), date.max)
     for day in days:
         situation = builder.apply_until(day).situation()
         pledges = {
@@ -294,7 +293,7 @@ def _states(record: fm.Polity, days: Iterable[date]) -> Iterator[object]:
 
 def repeat_scores(name: str) -> Counter[str]:
     """The library ends with a failed ballot, and the user has only the next, without its tally."""
-    formation, scores = fm.load(name), Counter[str]()
+    formation, scores = load_period(name), Counter[str]()
     failed = [entry for entry in formation.entries if can_repeat(entry.what)]
     for first, second in pairwise(failed):
         if 0 < (second.day - first.day).days <= 7:
@@ -310,7 +309,7 @@ def repeat_scores(name: str) -> Counter[str]:
 
 def total(experiment: Any, **options: int) -> Counter[str]:
     """The scores of an experiment over the formations that had ended by `CLOSED`."""
-    ended = (name for name in fm.library_formations() if fm.load(name).ends <= CLOSED)
+    ended = (name for name in fm.library_formations() if load_period(name).ends <= CLOSED)
     return sum((experiment(name, **options) for name in ended), Counter[str]())
 
 

@@ -32,8 +32,10 @@ from formateur.analysis.results import Analysis, Verdict
 from formateur.analysis.routing.routes import Route
 from formateur.record.commitments import commitment
 from formateur.record.events import Act, Election, HeldBallot
-from formateur.record.situation import ActiveCommitment, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import ActiveCommitment
 from formateur.report.parts.route_list import RouteText, explained_routes
+from formateur.storage.files import load_period
 from formations import random_situation
 
 WHILE_FORMING = ("government", "sitting")
@@ -57,7 +59,7 @@ class Subject:
     def anew(self, situation: Situation | None = None) -> Analysis | None:
         """Analyse this situation or another, without any result that has been kept."""
         situation = situation or self.situation
-        situation.formation.answers.clear()
+        situation.period.answers.clear()
         return fm.analyze(situation, self.goal)
 
     def rng(self, prop: str) -> Random:
@@ -108,7 +110,7 @@ def solver(subject: Subject) -> bool | str | None:
         patch.object(integer_program, "_solve", shuffled),
     ):
         figures = _figures(subject.anew())
-    subject.situation.formation.answers.clear()
+    subject.situation.period.answers.clear()
     return _difference(expected, figures)
 
 
@@ -121,7 +123,7 @@ def presumption(subject: Subject) -> bool | None:
     with patch.object(positions, "_is_coalition_signed", return_value=False):
         plain = subject.anew()
         holds = plain is not None and (plain.verdict, plain.shortfall) == expected
-    subject.situation.formation.answers.clear()
+    subject.situation.period.answers.clear()
     return holds
 
 
@@ -301,7 +303,7 @@ def known(subject: Subject) -> bool | None:
     situation = subject.situation
     today = [
         entry
-        for entry in situation.formation.entries
+        for entry in situation.period.entries
         if entry.day == situation.day and entry.event.known is None
     ]
     return (
@@ -386,7 +388,7 @@ def with_commitment(situation: Situation, rng: Random, kinds: tuple[str, ...]) -
     parties = [key for key in situation.parties if situation.seats_of(key)]
     votes = [name for name, step in situation.procedure.steps.items() if step.kind == "ballots"]
     author, other = rng.choice([*parties, *situation.blocs]), rng.choice(parties)
-    person = rng.choice(list(situation.formation.people) or ["nobody"])
+    person = rng.choice(list(situation.period.people) or ["nobody"])
     offices = [{}, *({"office": office} for office in situation.procedure.offices)]
     kind = rng.choice([key for key in kinds if votes or key != "attends"])
     about: Mapping[str, Any] = {
@@ -407,7 +409,7 @@ def _add_commitment(situation: Situation, terms: Mapping[str, Any]) -> Situation
         situation,
         commitments={
             **situation.commitments,
-            added.id: ActiveCommitment(added, situation.formation.entries[0]),
+            added.id: ActiveCommitment(added, situation.period.entries[0]),
         },
     )
 
@@ -554,7 +556,7 @@ def event_days(formation: fm.Formation) -> list[date]:
 
 def check_library(properties: list[Property], limit: int | None, name: str) -> Results:
     """Check properties on the days of a formation of the library: all, or a sample."""
-    formation = fm.load(name)
+    formation = load_period(name)
     sample = Random(name).sample(event_days(formation), len(event_days(formation)))[:limit]
     return [
         result for day in sample for result in check(formation.on(day), f"{name} {day}", properties)

@@ -1,6 +1,6 @@
 """Small constitutions and formations, for tests of one construct at a time."""
 
-from dataclasses import replace
+from dataclasses import fields, replace
 from datetime import date
 from itertools import chain
 from pathlib import Path
@@ -11,11 +11,10 @@ import formateur as fm
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
 from formateur.editing.conversion import convert_document
-from formateur.record.formation import Formation
+from formateur.record.polity import Period, Situation
 from formateur.record.schema import FORMAT, FormationFile
-from formateur.record.situation import Situation
 from formateur.storage.documents import build_formation
-from formateur.storage.files import load_formation
+from formateur.storage.files import load_period
 from formateur.storage.formats.yaml_edit import append_events, to_flow_yaml, to_yaml_line
 from formateur.storage.formats.yaml_reader import parse_yaml
 from formateur.voting.references import find_references
@@ -96,14 +95,17 @@ def rejections(situation: Situation) -> list[str]:
     return [problem.message for problem in situation.forbidden]
 
 
-def load_text(text: str, name: str = "(text)") -> Formation:
+def load_text(text: str, name: str = "(text)") -> Period:
     """Load and validate a formation from YAML text, as if it were the file ``name``."""
-    return load_formation(parse_yaml(text, name))
+    return load_period(parse_yaml(text, name))
 
 
 def vouched_for(place: str, day: str) -> fm.Situation:
     """Return a day of closed history as if it were followed, so that its count is current."""
-    return replace(fm.load(place).on(day).formation, is_day_by_day=True).on(day)
+    period = fm.load(place).on(day).period
+    return fm.Formation(**{part.name: getattr(period, part.name) for part in fields(period)}).on(
+        day
+    )
 
 
 def allies_veto() -> fm.Situation:
@@ -112,7 +114,7 @@ def allies_veto() -> fm.Situation:
     return fm.load(path).on(day)
 
 
-def as_own_file(name: str, formation: Formation) -> str:
+def as_own_file(name: str, formation: Period) -> str:
     """Return a formation of the library as the text of a self-contained file with the id ``name``."""
     events = [entry.event for entry in formation.entries]
     header = formation.file.model_dump(mode="json", by_alias=True, exclude_defaults=True)
@@ -148,7 +150,7 @@ def with_keys(text: str, name: str = "(text)") -> str:
 
 def write_own_file(place: str, day: str) -> Path:
     """Write a country as it stood on a day into the working directory, with its rules."""
-    formation = fm.load(place).on(day).formation
+    formation = fm.load(place).on(day).period
     entries = tuple(entry for entry in formation.entries if str(entry.day) <= day)
     update = {"constitution": "my-rules", "until": date.fromisoformat(day)}
     own = replace(formation, entries=entries, file=formation.file.model_copy(update=update))

@@ -20,6 +20,7 @@ from formateur.mcp.server import SCHEMA_URI
 from formateur.record.commitments import KINDS as COMMITMENTS
 from formateur.record.event import KINDS
 from formateur.record.library import RECORD_DATE
+from formateur.storage.files import load_period
 from formateur.web.addresses import day_page, place_of, published_days
 from formateur.web.site.pages import pages
 
@@ -170,7 +171,7 @@ async def ask(calls: list[Call]) -> tuple[Any, list[Any]]:
 
 @cache
 def published_names() -> set[str]:
-    formations = map(fm.load, fm.library_formations())
+    formations = map(load_period, fm.library_formations())
     days = (day_page(place_of(item), day) for item in formations for day in published_days(item))
     return {*pages(RECORD_DATE), *days}
 

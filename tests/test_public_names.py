@@ -7,6 +7,7 @@ import pytest
 import formateur as fm
 from formateur.cli import run
 from formateur.record.commitment_terms import Firmness
+from formateur.storage.files import load_period
 
 
 @pytest.mark.parametrize("name", [name for name in fm.__all__ if name != "__version__"])
@@ -40,7 +41,7 @@ def test_an_unknown_level_suggests_the_nearest(name: str) -> None:
 )
 def test_a_record_without_a_day_is_refused_with_the_remedy(name: str, place: str) -> None:
     with pytest.raises(TypeError, match=r"call \.on\(day\)"):
-        getattr(fm, name)(fm.load(place))
+        getattr(fm, name)(load_period(place))
 
 
 def test_a_scenario_in_place_of_a_situation_is_refused_with_the_remedy() -> None:

@@ -13,6 +13,7 @@ import formateur as fm
 from formateur.cli import run
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Lead, Sentence, Table
+from formateur.storage.files import load_period
 from small import write_own_file
 
 ROOT = Path(__file__).parents[1]
@@ -66,7 +67,7 @@ def test_add_takes_only_a_web_address(url: str, capsys: pytest.CaptureFixture[st
 def test_a_file_with_another_kind_of_address_is_refused_at_its_line() -> None:
     name = write_formation("\nsources:", "\nsources:\n  a: {title: A, url: 'javascript:alert(1)'}")
     with pytest.raises(fm.RecordError, match=r"yaml:\d+:\d+: .*not a web address"):
-        fm.load(name)
+        load_period(name)
 
 
 def test_a_forwarded_page_allows_only_its_own_scripts_and_no_request() -> None:

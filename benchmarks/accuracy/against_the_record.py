@@ -24,9 +24,10 @@ from formateur.analysis.queries import next_election
 from formateur.analysis.results import Verdict
 from formateur.cli.options import Scheduler, Workers, job_runner
 from formateur.forecasting.track_record import track_record
-from formateur.record.formation import Formation
+from formateur.record.polity import Period
 from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.wording.drafts import compose
+from formateur.storage.files import load_period
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGE, README = ROOT / "docs" / "explanation" / "accuracy.md", ROOT / "README.md"
@@ -64,7 +65,7 @@ class Evening:
         )
 
 
-def vote_eves(formation: Formation) -> Iterator[Evening]:
+def vote_eves(formation: Period) -> Iterator[Evening]:
     """Yield every evening before a vote that was called by then."""
     for vote, won, elected in past_votes(formation, days_before=1):
         analysis, situation = vote.key.analysis, vote.key.situation
@@ -102,7 +103,7 @@ def _winner_fields(situation: fm.Situation, winner: str | None) -> dict[str, Any
     else:
         label = "impossible" if verdict is Verdict.CANNOT else "possible"
     return {
-        "winner": situation.formation.people[winner].name,
+        "winner": situation.period.people[winner].name,
         "winner_label": label,
         "is_upset": label == "impossible" or bool(expected and expected.candidate != winner),
     }
@@ -110,7 +111,7 @@ def _winner_fields(situation: fm.Situation, winner: str | None) -> dict[str, Any
 
 def evening_rows(name: str) -> list[dict[str, Any]]:
     """Return the evenings of a formation as plain data. This is one job."""
-    return [*map(vars, vote_eves(fm.load(name)))]
+    return [*map(vars, vote_eves(load_period(name)))]
 
 
 def split_cases(evenings: list[Evening]) -> tuple[list[Evening], list[Evening]]:

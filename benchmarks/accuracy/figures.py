@@ -46,8 +46,9 @@ from formateur.errors import NoFormationError
 from formateur.news.article import Article
 from formateur.news.facts import RecordedFigure
 from formateur.news.figures import FigureComparison, FigureStatus
-from formateur.news.names import index_formation
+from formateur.news.names import index_period
 from formateur.news.reading import read_article
+from formateur.storage.files import load_period
 
 Annotated = Mapping[str, Any]
 GROUPS = ("ballots on record", "ballots not yet on record", "talks")
@@ -71,7 +72,7 @@ def cut_before_ballot(formation: fm.Formation, day: date) -> fm.Formation:
 
 
 def compare(text: str, formation: fm.Formation, day: date) -> list[FigureComparison]:
-    return read_article(Article(text), formation=formation, day=day).figures
+    return read_article(Article(text), period=formation, day=day).figures
 
 
 def find_row(rows: list[FigureComparison], start: int, end: int) -> FigureComparison | None:
@@ -80,7 +81,7 @@ def find_row(rows: list[FigureComparison], start: int, end: int) -> FigureCompar
 
 def has_meaning(fact: RecordedFigure, gold: Annotated, formation: fm.Formation) -> bool:
     owner = str(gold.get("of", ""))
-    named = set().union(*(m.ids for m in index_formation(formation).find_mentions(owner)))
+    named = set().union(*(m.ids for m in index_period(formation).find_mentions(owner)))
     if gold["meaning"] == "date":
         if fact.kind == "event":
             return bool(named & fact.owners)
@@ -136,7 +137,7 @@ def score_subject(report: Annotated) -> Counter[str]:
         reading = read_article(Article(report["text"]), today=TODAY)
     except NoFormationError:
         return Counter()
-    is_right = reading.situation.formation.id == report["formation"]
+    is_right = reading.situation.period.id == report["formation"]
     return Counter(formation=int(is_right), day=int(is_right and reading.day == report["day"]))
 
 
@@ -158,7 +159,7 @@ def main() -> None:
     totals = {group: Counter[str]() for group in GROUPS}
     for path in sorted(Path(sys.argv[1]).glob("*.yaml")):
         report = yaml.safe_load(path.read_text(encoding="utf-8"))
-        formation, log = fm.load(report["formation"]), []
+        formation, log = load_period(report["formation"]), []
         group = GROUPS[0] if report["kind"] == "ballot" else GROUPS[2]
         totals[group] += score_figures(report, formation, log) + score_subject(report)
         if report["kind"] == "ballot":

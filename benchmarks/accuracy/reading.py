@@ -47,7 +47,7 @@ def score_reports(reports: Iterable[Mapping[str, Any]]) -> Score:
             subject = find_subject(report["text"], detect_language(report["text"]))
         except NoFormationError:
             subject = None
-        formation_id = subject and subject.formation.id
+        formation_id = subject and subject.period.id
         if report["formation"] is None:
             score.unrelated += 1
             score.invented += formation_id in library_formations()

@@ -39,6 +39,7 @@ from scored_cases import Case, fixed_cases
 import formateur as fm
 from formateur.analysis.timeline import timeline_days
 from formateur.record.commitment_terms import Candidacy, Commitment, Fact, Holding
+from formateur.storage.files import load_period
 
 OUTCOMES = Path(__file__).parent / "formation_outcomes.csv"
 GOALS = ("government", "sitting")
@@ -83,7 +84,7 @@ class Evening:
     @property
     def case(self) -> Case:
         """Its formation, day and goal."""
-        return Case(self.situation.formation.id, str(self.situation.day), self.goal)
+        return Case(self.situation.period.id, str(self.situation.day), self.goal)
 
     def rank(self, *, same_leader: bool = False) -> int | None:
         """Return the place, from 1, of the first route that history took; None if it took none."""
@@ -303,7 +304,7 @@ def scored_evenings(formation: fm.Formation, outcomes: Sequence[Outcome]) -> Ite
 
 def fixed_evening(case: Case) -> Evening:
     """Return one of the fixed cases, with the routes that ``why --all`` prints for its goal."""
-    formation = fm.load(case.formation)
+    formation = load_period(case.formation)
     outcomes = [parse_outcome(formation, row) for row in read_outcomes()[case.formation]]
     situation = formation.on(case.day)
     analysis = fm.analyze(situation, case.goal)
@@ -327,7 +328,7 @@ def report(evenings: Sequence[Evening]) -> None:
         if evening.rank(same_leader=True) == 1:
             continue
         print(
-            f"{evening.situation.formation.id} {evening.situation.day} {evening.goal}: "
+            f"{evening.situation.period.id} {evening.situation.day} {evening.goal}: "
             f"place {evening.rank()} of {len(evening.routes)}, "
             f"with {evening.outcome.winner} as leader {evening.rank(same_leader=True)}"
         )
@@ -335,7 +336,7 @@ def report(evenings: Sequence[Evening]) -> None:
             print(f"    first: {route.leader}, breaks {' '.join(sorted(route.broken))}")
         if evening.rank() != 1:
             print(f"    history broke {' '.join(sorted(evening.broken))}")
-    formations = [evening.situation.formation.id for evening in evenings]
+    formations = [evening.situation.period.id for evening in evenings]
     countries = [name.rstrip("0123456789-") for name in formations]
     print(
         f"\n{len(evenings)} evenings, {len(set(formations))} formations, "
@@ -365,7 +366,7 @@ def main() -> None:
     evenings: list[Evening] = []
     for name in names:
         if any(row["winner"] for row in rows[name]):
-            formation = fm.load(name)
+            formation = load_period(name)
             outcomes = [parse_outcome(formation, row) for row in rows[name]]
             evenings += scored_evenings(formation, outcomes)
     cases = [case for case in fixed_cases("route") if case.formation in names]

@@ -13,7 +13,7 @@ from pathlib import Path
 import yaml
 
 import formateur as fm
-from formateur.storage.lookup import find_formation
+from formateur.storage.lookup import find_period
 from formateur.syntax.parser import parse_free_text
 
 
@@ -21,7 +21,7 @@ def main() -> None:
     items, understood = yaml.safe_load(Path(sys.argv[1]).read_text(encoding="utf-8")), 0
     for item in items:
         eve = date.fromisoformat(str(item["day"])) - timedelta(days=1)
-        situation = fm.load(find_formation(item["country"], eve)[0]).on(eve)
+        situation = fm.load(find_period(item["country"], eve)[0]).on(eve)
         try:
             result = f"read: {parse_free_text(item['text'], situation).describe(situation)}"
             understood += 1

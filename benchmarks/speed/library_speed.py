@@ -7,6 +7,7 @@ from datetime import timedelta
 from functools import partial
 
 import formateur as fm
+from formateur.storage.files import load_formation
 from formateur.web.views.polity_page import PolityPage
 
 HARDEST_DAY = "2022-04-26"  # of Iraq's formation: it has the most correction sets
@@ -22,14 +23,14 @@ def seconds_of(task: Callable[[], object]) -> float:
 
 def every_seventh_day() -> Iterator[fm.Situation]:
     """Yield every seventh day of every formation that is followed day by day."""
-    for formation in map(fm.load, fm.library_formations()):
+    for formation in map(load_formation, fm.library_formations()):
         for week in range((formation.ends - formation.begins).days // 7 + 1):
             yield formation.on(formation.begins + timedelta(weeks=week))
 
 
 def analyze_uncached(situation: fm.Situation) -> fm.Analysis | None:
     """Analyse a day without the results that other days have left."""
-    situation.formation.answers.clear()
+    situation.period.answers.clear()
     return fm.analyze(situation)
 
 
@@ -46,7 +47,7 @@ def show(measure: str, seconds: float, aim: float) -> None:
 
 
 def main() -> None:
-    iraq = fm.load("iraq-2021")
+    iraq = load_formation("iraq-2021")
     hardest = partial(explain, iraq.on(HARDEST_DAY))
     hardest()  # loads the solver
     print(f"{'measure':60}{'seconds':>9}{'aim':>6}")
@@ -55,7 +56,7 @@ def main() -> None:
     days = [seconds_of(partial(analyze_uncached, day)) for day in every_seventh_day()]
     show(f"the verdict on every seventh day of the library ({len(days):,})", sum(days), 60.0)
     show("  the slowest of them", max(days), 1.0)
-    last_days = (formation.on(formation.ends) for formation in map(fm.load, DRAWN))
+    last_days = (formation.on(formation.ends) for formation in map(load_formation, DRAWN))
     pages = [seconds_of(lambda day=day: PolityPage(day).html()) for day in last_days]
     show("the page of a formation's last day", statistics.median(pages), 1.0)
     show("  the slowest of them", max(pages), 10.0)

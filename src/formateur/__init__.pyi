@@ -21,12 +21,12 @@ from .errors import SolverLimitError as SolverLimitError
 from .errors import UnknownNameError as UnknownNameError
 from .export.dataset import tables as tables
 from .export.world import world_table as world_table
-from .record.formation import Formation as Formation
 from .record.library import library_constitutions as library_constitutions
 from .record.library import library_formations as library_formations
 from .record.library import library_polities as library_polities
+from .record.polity import Formation as Formation
 from .record.polity import Polity as Polity
-from .record.situation import Situation as Situation
+from .record.polity import Situation as Situation
 from .reform import evaluate_reform as evaluate_reform
 from .report.answers.assumptions import assume as assume
 from .report.answers.brief import brief as brief

@@ -27,13 +27,14 @@ from formateur.formatting import capitalize
 from formateur.frozen import frozen_dataclass
 from formateur.parallel import JobRunner
 from formateur.record.library import library_constitutions
-from formateur.record.situation import RecordedBallot, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import RecordedBallot
 from formateur.report.document.messages import format_day, phrase, say
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Passage, Sentence, Table
 from formateur.report.document.tables import build_table, table_report
 from formateur.report.parts.route_list import RouteText
-from formateur.storage.files import load_formation
+from formateur.storage.files import load_formation, load_period
 from formateur.storage.lookup import find_constitution, find_polity, formation_headers
 from formateur.syntax.parser import ASSUMPTION, parse_sentence
 from formateur.syntax.rule_patterns import EVERYWHERE, RUN_OFF, assumed_deadline
@@ -110,7 +111,7 @@ def _with_rules(situation: Situation, rules: Mapping[str, Any]) -> Situation:
     """Return the situation with ``rules`` overriding all others, as a ruling would."""
     reform = {
         "id": "assumed-reform",
-        "from": situation.formation.begins,
+        "from": situation.period.begins,
         "kind": "reform",
         "cite": "as assumed",
         "set": rules,
@@ -125,8 +126,8 @@ def _with_rules(situation: Situation, rules: Mapping[str, Any]) -> Situation:
 @cache
 def _current_procedure(country: str) -> Procedure:
     """Return a country's current procedure, if its votes can be held in another chamber."""
-    formation = load_formation(find_polity(country))
-    procedure = formation.constitution.on(formation.ends, known=date.max)
+    period = load_period(find_polity(country))
+    procedure = period.constitution.on(period.ends, known=date.max)
     if not (_formation_votes(procedure) or _censure_motions(procedure)):
         raise FormateurError(
             f"--as: no vote of parliament makes the government of {procedure.country}; "
@@ -454,7 +455,7 @@ def _describe_tally(actual: RecordedBallot) -> str:
 
 def _describe_successors(eve: Situation) -> str:
     """Name the first route that excludes the party of the head of government."""
-    party = getattr(eve.formation.people.get(eve.government.head or ""), "party", None)
+    party = getattr(eve.period.people.get(eve.government.head or ""), "party", None)
     leading_parties = {party} if party else {*eve.parties_of(eve.cabinet.parties)}
     analysis = analyze(eve, "successor")
     seated = leading_parties & eve.composition().parties.keys()
@@ -622,7 +623,7 @@ def _spans(daily: Sequence[Row]) -> Iterator[Row]:
 def _describe_quota_changes(last: Situation, reform: Reform) -> Iterator[Sentence]:
     """Yield, for each vote that the reform changes, how many members win it and block it."""
     if reform.like:
-        first = last.on(last.state.formation_start or last.formation.begins)
+        first = last.on(last.state.formation_start or last.period.begins)
         before, after = _highest_quota(first), _highest_quota(reform.apply(first))
         if before and after:
             label = phrase("reform-hardest")

@@ -76,6 +76,6 @@ def test_a_false_comparison_of_constants_makes_the_program_infeasible() -> None:
 def test_a_timeout_is_an_error_and_never_the_answer_no(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(integer_program, "TIME_LIMIT_SECONDS", 0.0)
     situation = allies_veto()
-    situation.formation.answers.clear()
+    situation.period.answers.clear()
     with pytest.raises(fm.SolverLimitError, match=r"^not known"):
         _ = fm.analyze(situation).verdict

@@ -45,7 +45,7 @@ def test_the_obstacle_is_the_allies_and_not_those_who_abstain() -> None:
 def test_a_head_whose_party_has_no_majority_depends_on_partners(country: str) -> None:
     situation = fm.load(country).on("2025-11-01")
     stability = assess_stability(situation)
-    own = situation.formation.people[situation.government.head].party
+    own = situation.period.people[situation.government.head].party
     assert stability.composition.seats_of(own) < stability.majority
     assert stability.pivotal_parties
     assert all(own not in group for group in stability.pivotal_parties)

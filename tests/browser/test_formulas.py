@@ -27,7 +27,7 @@ from formateur.analysis.counts.outcome import (
 )
 from formateur.analysis.goals.candidates import party_of
 from formateur.analysis.goals.members import MemberRange
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.lead.outlook import Outlook
 from formateur.report.polity.coalition_builder import (
     CHOICES,
@@ -35,6 +35,7 @@ from formateur.report.polity.coalition_builder import (
     Setting,
     create_builder,
 )
+from formateur.storage.files import load_period
 from formateur.voting.evaluation import Truth, evaluate_condition
 from formateur.voting.rules import MostVotes
 from formateur.voting.tally import Action, Cell
@@ -280,7 +281,7 @@ def random_settings(builder: CoalitionBuilder, rng: Random) -> dict[str, Setting
 
 def compare(page: Page, situation: Situation, number: int) -> Iterator[str]:
     """Compare ``number`` settings of a day's builder, and yield a label for each feature met."""
-    outlook, rng = Outlook(situation), Random(f"{situation.formation.id} {situation.day}")
+    outlook, rng = Outlook(situation), Random(f"{situation.period.id} {situation.day}")
     if not (builder := create_builder(outlook)):
         return
     model, data = (
@@ -308,7 +309,7 @@ def compare(page: Page, situation: Situation, number: int) -> Iterator[str]:
             assert result["broken"] == builder.broken(assignment)
             compare_pledges(builder, result, assignment, rng)
         except AssertionError as error:
-            error.add_note(f"{situation.formation.id}, {situation.day}, {builder.mode}: {settings}")
+            error.add_note(f"{situation.period.id}, {situation.day}, {builder.mode}: {settings}")
             raise
         yield from ("settings", builder.mode, result["verdict"], *features(builder))
         yield from ["broken"] * len(result["broken"]) + ["undecided"] * len(result["undecided"])
@@ -352,5 +353,5 @@ def test_script_and_model_agree_on_thousands_of_random_choices(page: Page) -> No
 @pytest.mark.slow
 @pytest.mark.parametrize("name", fm.library_formations())
 def test_they_agree_on_every_published_day(page: Page, name: str) -> None:
-    record = fm.load(name)
+    record = load_period(name)
     compare_all(page, map(record.on, published_days(record)), 20)

@@ -16,7 +16,7 @@ from formateur.cli import run
 from formateur.record.event import Subject
 from formateur.record.library import user_record
 from formateur.storage.file_checks import check_file
-from formateur.storage.files import load
+from formateur.storage.files import load, load_period
 from small import as_own_file
 from sweeps import sweep
 
@@ -43,7 +43,7 @@ def _no_terminal(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
 @pytest.fixture
 def sweden(tmp_path: Path) -> Path:
     path = tmp_path / "mine.yaml"
-    path.write_text(as_own_file("mine", load("sweden-2018")), encoding="utf-8")
+    path.write_text(as_own_file("mine", load_period("sweden-2018")), encoding="utf-8")
     return path
 
 
@@ -215,7 +215,7 @@ def test_add_to_a_library_formation_writes_an_overlay(tmp_path: Path, capsys: Ca
 def test_add_to_a_country_goes_to_ones_own_record_which_is_always_read() -> None:
     assert run(["add", "Iraq", "2022-02-06: Note: a walk", "--source", URL, "--yes"]) == 0
     assert "incident: a walk" in user_record("iraq").read_text(encoding="utf-8")
-    assert [entry.overlay for entry in load("iraq-2021").entries].count("your-record") == 1
+    assert [entry.overlay for entry in load_period("iraq-2021").entries].count("your-record") == 1
 
 
 @pytest.mark.parametrize("day", ["31 November 2025", "29 February 2025", "32 May 2025", "31 June"])
@@ -326,7 +326,7 @@ def test_an_event_that_contradicts_the_record_gets_the_recorded_fact_with_date_a
     assert since in message
     situation = load("Germany").on("2025-09-01")
     cited = situation.basis[subject].event.sources
-    assert (situation.formation.sources[cited[0]].describe() if cited else "(unchecked)") in message
+    assert (situation.period.sources[cited[0]].describe() if cited else "(unchecked)") in message
     assert not user_record("germany").exists()
 
 
@@ -427,7 +427,9 @@ def test_the_default_depth_of_a_refusal_is_vote() -> None:
     ]
     assert run([*arguments, "--yes"]) == run([*arguments, "--set", "depth=support", "--yes"]) == 0
     added = [
-        entry.what for entry in load("iraq-2021", overlays=["notes.yaml"]).entries if entry.overlay
+        entry.what
+        for entry in load_period("iraq-2021", overlays=["notes.yaml"]).entries
+        if entry.overlay
     ]
     assert [event.terms.depth for event in added] == ["vote", "support"]
 

@@ -11,7 +11,7 @@ import formateur as fm
 from formateur.cli import run
 from formateur.editing.importers import http
 from formateur.record.library import user_record
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from services import ITEM, UNKNOWN, Answer, Binding, Service, sparql, statement
 
 pytestmark = pytest.mark.past_record

@@ -81,7 +81,7 @@ def test_a_result_becomes_an_election_that_cites_the_revision(
     situation = fm.load("Austria").on("2025-12-21")
     assert str(situation.state.election_day) == "2025-12-20"
     (source,) = situation.added_entries[-1].event.sources
-    assert situation.formation.sources[source].describe() == (
+    assert situation.period.sources[source].describe() == (
         f"Wikipedia, {TITLE}, 2025-12-21, "
         "https://en.wikipedia.org/w/index.php?title=2025_Austrian_legislative_election&oldid=1400"
     )

@@ -8,6 +8,7 @@ import asyncio
 import inspect
 import io
 import json
+import re
 import shlex
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -150,7 +151,8 @@ def addresses() -> Names:
 
     package = "formateur.web.site" if find_spec("formateur.web.site") else "formateur.web"
     pages = [*import_module(f"{package}.pages").pages(date(2030, 1, 1)), *redirects()]
-    for formation in map(fm.load, fm.library_formations()):
+    for name in fm.library_formations():
+        formation = fm.load(re.sub(r"-\d.*", "", name)).formation(name)
         pages += [day_page(place_of(formation), day) for day in published_days(formation)]
     for page in pages:
         place, _, rest = page.partition("-")

@@ -10,3 +10,5 @@ addresses:
   reports: all
 python_names:
   formateur.RouteCosts: [chances, kept_distance, surprise]
+  formateur.Formation: [record]
+  formateur.Polity: [read_formation]

@@ -13,7 +13,7 @@ import pytest
 from formateur.editing.add import Proposal, propose_event
 from formateur.errors import FormateurError, RecordError
 from formateur.record.library import LIBRARY
-from formateur.storage.files import load
+from formateur.storage.files import load, load_period
 from formateur.storage.formats.atomic_write import save
 from formateur.storage.formats.yaml_edit import append_events
 from formateur.storage.formats.yaml_reader import parse_yaml
@@ -166,7 +166,7 @@ def test_a_file_in_flow_style_is_refused(text: str) -> None:
 @pytest.fixture
 def sweden(tmp_path: Path) -> Path:
     path = tmp_path / "sweden-2018.yaml"
-    path.write_text(as_own_file("sweden-2018", load("sweden-2018")), "utf-8")
+    path.write_text(as_own_file("sweden-2018", load_period("sweden-2018")), "utf-8")
     return path
 
 
@@ -189,7 +189,7 @@ def test_adding_to_a_formation_leaves_its_other_lines_unchanged(sweden: Path) ->
 
 
 def test_a_source_that_the_file_has_is_used_again(sweden: Path) -> None:
-    known = load(sweden).sources["vg-2018-12-14"].url
+    known = load_period(sweden).sources["vg-2018-12-14"].url
     for source in ("vg-2018-12-14", known or ""):
         diff = propose(str(sweden), "2018-12-14: Note: x", {"url": source}).draft.diff
         assert "+    sources: [vg-2018-12-14]\n" in diff
@@ -313,9 +313,9 @@ def test_an_overlay_is_created_and_appended_to(tmp_path: Path) -> None:
         "sources:\n"
         f"  shafaq-2018-12-13: {{title: Report of 2018-12-13, publisher: shafaq.com, url: '{URL['url']}'}}\n"
     )
-    assert [entry.overlay for entry in load("sweden-2018", overlays=[overlay]).entries].count(
-        "my-notes"
-    ) == 2
+    assert [
+        entry.overlay for entry in load_period("sweden-2018", overlays=[overlay]).entries
+    ].count("my-notes") == 2
     with pytest.raises(RecordError, match="this overlay is for 'sweden', not for 'iraq'"):
         propose("iraq-2021", "2022-02-06: Note: x", URL, overlay=overlay)
 

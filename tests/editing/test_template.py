@@ -15,6 +15,7 @@ from formateur.editing.template import Template, new_constitution, new_formation
 from formateur.errors import FormateurError
 from formateur.record.countries import code_of
 from formateur.storage.file_checks import check_file
+from formateur.storage.files import load_period
 from formateur.storage.formats.atomic_write import save, save_new
 
 TODAY = dt.date(2025, 12, 25)
@@ -31,7 +32,7 @@ def write_and_load(template: Template) -> fm.Formation:
     assert [
         problem for file in files for problem in check_file(Path(file)) if not problem.warning
     ] == []
-    return fm.load(files[0])
+    return load_period(files[0])
 
 
 def test_a_new_formation_takes_its_sample_sentence_and_an_added_event() -> None:

@@ -15,7 +15,7 @@ from formateur.export import dataset, world
 from formateur.record.library import library_formations
 from formateur.report.answers.brief import brief
 from formateur.report.document.sections import SeatCount
-from formateur.storage.files import load
+from formateur.storage.files import load, load_period
 
 PARSERS = {
     "string": str,
@@ -65,7 +65,7 @@ def assert_matches_schema(folder: Path) -> None:
     "names", [["iraq-2021"], pytest.param(library_formations(), marks=pytest.mark.slow)], ids=len
 )
 def test_the_record_is_as_its_package_says(names: list[str], tmp_path: Path) -> None:
-    dataset.export([load(name) for name in names], tmp_path)
+    dataset.export([load_period(name) for name in names], tmp_path)
     assert_matches_schema(tmp_path)
 
 

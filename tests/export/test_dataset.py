@@ -10,18 +10,18 @@ import pytest
 
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.export.dataset import KINDS, codebook_columns, export, situation_report, tables
-from formateur.record.formation import Formation
+from formateur.record.polity import Period
 from formateur.report.answers.brief import brief
 from formateur.report.document.sections import Row, Table
 from formateur.storage.documents import build_formation
-from formateur.storage.files import load
+from formateur.storage.files import load_period
 from small import SPANISH, load_text
 from sweeps import FORMATIONS
 
 
 @cache
-def formation(name: str = "iraq-2021") -> Formation:
-    return load(name)
+def formation(name: str = "iraq-2021") -> Period:
+    return load_period(name)
 
 
 @cache

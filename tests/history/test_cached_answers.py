@@ -3,6 +3,7 @@
 import pytest
 
 import formateur as fm
+from formateur.storage.files import load_period
 from properties import event_days
 from sweeps import sweep
 
@@ -27,5 +28,5 @@ def answers(formation: fm.Formation, *, use_cache: bool) -> list[object]:
     ),
 )
 def test_a_cached_answer_equals_a_fresh_one(name: str) -> None:
-    formation = fm.load(name)
+    formation = load_period(name)
     assert answers(formation, use_cache=True) == answers(formation, use_cache=False)

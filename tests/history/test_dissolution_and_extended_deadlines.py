@@ -10,10 +10,11 @@ import pytest
 
 import formateur as fm
 from formateur.report.listings.replay import replay
+from formateur.storage.files import load_period
 
 CASES = Path(__file__).parents[1] / "data" / "cases"
-GREECE = fm.load(CASES / "greece-2014.yaml")
-ULSTER = fm.load(CASES / "northern-ireland-2022.yaml")
+GREECE = load_period(CASES / "greece-2014.yaml")
+ULSTER = load_period(CASES / "northern-ireland-2022.yaml")
 
 
 def pending(formation: fm.Formation, day: str) -> list[str]:

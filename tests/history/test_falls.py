@@ -36,7 +36,7 @@ def test_no_cabinet_reads_as_unharmed_after_its_recorded_end(name: str) -> None:
         last = next(turns, polity.ends + timedelta(days=1)) - timedelta(days=1)
         for day in {entry.day, min(entry.day + timedelta(days=8), last), last}:
             situation = polity.on(day)
-            if last < entry.day or situation.formation.is_day_by_day:
+            if last < entry.day or situation.period.is_day_by_day:
                 continue
             report = fm.brief(situation, routes=False)
             assert (report.answer.is_acting, report.answer.cabinet_type) == (True, None), day

@@ -11,6 +11,7 @@ import formateur as fm
 from formateur.record.descriptions import describe_event
 from formateur.report.document.messages import LOCALES
 from formateur.report.document.sections import SeatCount, SeatRow, walk
+from formateur.storage.files import load_period
 from properties import event_days
 from sweeps import FORMATIONS, POLITIES
 
@@ -66,8 +67,8 @@ def printed(report: fm.Report) -> Iterator[str]:
 
 def faults(situation: fm.Situation) -> Iterator[str]:
     """Yield what is wrong with the brief of a day, and with why."""
-    brief, names = fm.brief(situation), ids(situation.formation)
-    where = f"{situation.formation.id} {situation.day}"
+    brief, names = fm.brief(situation), ids(situation.period)
+    where = f"{situation.period.id} {situation.day}"
     if len(brief.headline.split()) > LONGEST:
         yield f"{where}, too long: {brief.headline}"
     if len(brief.render().splitlines()) > SCREEN:
@@ -105,7 +106,7 @@ def test_no_message_has_jargon() -> None:
 
 @pytest.mark.parametrize("name", FORMATIONS)
 def test_a_day_of_each_formation_is_fit_to_print(name: str) -> None:
-    formation = fm.load(name)
+    formation = load_period(name)
     assert list(faults(formation.on(Random(name).choice(event_days(formation))))) == []
 
 
@@ -118,13 +119,13 @@ def test_each_polity_today_is_fit_to_print(name: str) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("name", fm.library_formations())
 def test_every_day_of_a_formation_is_fit_to_print(name: str) -> None:
-    formation = fm.load(name)
+    formation = load_period(name)
     assert [fault for day in event_days(formation) for fault in faults(formation.on(day))] == []
 
 
 @pytest.mark.parametrize("name", FORMATIONS)
 def test_no_event_is_described_with_jargon(name: str) -> None:
-    formation = fm.load(name)
+    formation = load_period(name)
     for entry in formation.entries:
         evening = formation.on(max(entry.day, formation.begins), known=date.max)
         terms = getattr(entry.what, "terms", None)

@@ -8,8 +8,9 @@ from datetime import date
 import pytest
 
 import formateur as fm
+from formateur.storage.files import load_period
 
-IRAQ = fm.load("iraq-2021")
+IRAQ = load_period("iraq-2021")
 
 
 def test_before_the_ruling_of_3_february_the_quorum_was_the_ordinary_one() -> None:

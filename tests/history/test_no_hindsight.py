@@ -8,6 +8,7 @@ from functools import cache
 import pytest
 
 import formateur as fm
+from formateur.storage.files import load_period
 from formateur.web.views.polity_page import PolityPage
 from sweeps import sweep
 
@@ -19,7 +20,7 @@ SAMPLE = (
 )
 PARTS = 6  # the slow test of all days is cut into so many, to share them among processes
 
-load = cache(fm.load)
+load = cache(load_period)
 
 
 def days_of_events(formation: fm.Formation) -> list[date]:
@@ -44,9 +45,8 @@ def without_what_came_after(formation: fm.Formation, day: date) -> fm.Formation:
     events = tuple(entry.event for entry in entries if not entry.is_history)
     file = formation.file.model_copy(update={"events": events})
     polity = formation.polity
-    if polity:
-        polity = replace(polity, history=tuple(e for e in polity.history if e.known <= day))
-    shortened = replace(formation, entries=entries, file=file, record=polity)
+    polity = replace(polity, history=tuple(e for e in polity.history if e.known <= day))
+    shortened = replace(formation, entries=entries, file=file, polity=polity)
     vars(shortened)["ends"] = formation.ends  # where the record ends is told on every day
     return shortened
 
@@ -72,7 +72,7 @@ def assert_no_hindsight_on_a_page(formation: fm.Formation, day: date) -> None:
 
 @pytest.mark.parametrize("name", sweep(sorted(set(SAMPLE)), quick=["sweden-2018"]))
 def test_deleting_what_became_known_later_changes_no_byte_of_a_brief(name: str) -> None:
-    formation = load(name)
+    formation = load_period(name)
     for day in (random.Random(name).choice(days_of_events(formation)), *days_between(formation, 1)):
         assert_no_hindsight(formation, day)
         assert_no_hindsight_on_a_page(formation, day)
@@ -94,14 +94,14 @@ def test_no_brief_or_page_has_hindsight_on_any_day(name: str, part: int) -> None
 )
 def test_the_list_of_governments_ends_with_the_day(place: str, day: str) -> None:
     situation = load(place).on(day)
-    assert_no_hindsight_on_a_page(situation.formation, situation.day)
+    assert_no_hindsight_on_a_page(situation.period, situation.day)
     latest = PolityPage(situation).report.table("governments").rows[0]
     assert latest["first_day"] <= situation.day
     assert latest["last_day"] is None
 
 
 def test_the_shortened_record_really_lacks_events() -> None:
-    formation = load("iraq-2021")
+    formation = load_period("iraq-2021")
     shortened = without_what_came_after(formation, date(2022, 2, 6))
     assert len(shortened.entries) < len(formation.entries)
     assert len(shortened.polity.history) < len(formation.polity.history)

@@ -16,6 +16,7 @@ from formateur.record.descriptions import describe_authors, describe_terms
 from formateur.report.answers.assumptions import assume_among
 from formateur.report.answers.coalition_report import coalition_routes, routes_report
 from formateur.report.document.sections import RouteItem, Routes
+from formateur.storage.files import load_period
 from sweeps import sweep
 
 
@@ -63,7 +64,7 @@ def assert_is_taken(route: RouteItem, scenario: fm.Scenario) -> None:
     "name", sweep(fm.library_formations(), quick=["japan-2025", "portugal-2015"])
 )
 def test_on_every_evening(name: str) -> None:
-    formation = fm.load(name)
+    formation = load_period(name)
     for day in timeline_days(formation):
         assert_one_numbering(formation.on(day))
 

@@ -12,7 +12,7 @@ import formateur as fm
 from formateur.analysis.counts.positions import Basis, Position
 from formateur.analysis.queries import next_election
 from formateur.analysis.results import Analysis, Verdict
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 
 CANNOT, CAN, WILL, ON_PAPER = Verdict.CANNOT, Verdict.CAN, Verdict.WILL, Verdict.ON_PAPER
 

@@ -14,9 +14,10 @@ from formateur.analysis.counts.positions import Position
 from formateur.analysis.goals.candidates import UnnamedCandidate
 from formateur.analysis.queries import analyses_by_leader
 from formateur.analysis.results import Analysis, Verdict
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.answers.brief import describe_outcome
 from formateur.report.document.sections import SeatCount
+from formateur.storage.files import load_period
 
 INVENTED = Path(__file__).parents[1] / "data" / "invented"
 
@@ -24,7 +25,7 @@ INVENTED = Path(__file__).parents[1] / "data" / "invented"
 @cache
 def formation(name: str) -> fm.Formation:
     invented = INVENTED / f"{name}.yaml"
-    return fm.load(invented if invented.exists() else name)
+    return load_period(invented if invented.exists() else name)
 
 
 @cache

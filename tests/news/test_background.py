@@ -2,13 +2,13 @@
 
 from datetime import date
 
-import formateur as fm
 from formateur.news.article import Article
 from formateur.news.reading import read_article
+from formateur.storage.files import load_period
 
 
 def omissions_of(text: str, name: str = "iraq-2021", day: str = "2022-02-07") -> str:
-    reading = read_article(Article(text), formation=fm.load(name), day=date.fromisoformat(day))
+    reading = read_article(Article(text), period=load_period(name), day=date.fromisoformat(day))
     rows, sources = reading.report.table("omissions").rows, reading.sources
     return " ".join(
         f"{row['text']} {[str(sources[s].date) for s in row['sources']]}" for row in rows

@@ -7,11 +7,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-import formateur as fm
 from formateur.news.figures import compare_figures
 from formateur.news.language import normalize
 from formateur.news.quantities import find_quantities
 from formateur.news.text import parse_text
+from formateur.storage.files import load_period
 
 FEB_7, FEB_7_2022 = (None, 2, 7), (2022, 2, 7)
 
@@ -63,7 +63,7 @@ def test_any_text_gives_spans_in_order(text: str, language: str) -> None:
 
 
 def compare(text: str, name: str = "spain-2023", day: str = "2023-11-16") -> list[object]:
-    formation, written = fm.load(name), date.fromisoformat(day)
+    formation, written = load_period(name), date.fromisoformat(day)
     rows = compare_figures(parse_text(text, "en", formation), formation.on(written), written)
     return [row.fact and (str(row.status), row.fact.kind, str(row.fact.value)) for row in rows]
 

@@ -10,14 +10,15 @@ import formateur as fm
 from formateur.news.article import Article
 from formateur.news.figures import FigureStatus
 from formateur.news.reading import Reading, read_article
+from formateur.storage.files import load_period
 from formateur.web.views.report_page import report_page
 
-GERMANY, DAY = fm.load("germany-2025"), date(2025, 5, 6)
+GERMANY, DAY = load_period("germany-2025"), date(2025, 5, 6)
 TEXT = "Merz was elected with 352 votes in the 630-seat Bundestag, and named 17 ministers."
 
 
 def read(text: str, formation: fm.Formation = GERMANY) -> Reading:
-    return read_article(Article(text), formation=formation, day=DAY)
+    return read_article(Article(text), period=formation, day=DAY)
 
 
 def test_both_ballots_of_the_day_are_given_in_full() -> None:
@@ -77,7 +78,7 @@ def test_a_ballot_that_is_not_on_record_is_said_first_and_nothing_differs() -> N
 def test_nothing_of_a_report_is_markup_or_drives_the_terminal() -> None:
     attack = "<img src=x> 352 \x1b[2J⟦1⟧ [a](b) |"
     article = Article(f"Merz {attack} votes.", attack, attack, DAY, "javascript:alert(1)")
-    reading = read_article(article, formation=GERMANY)
+    reading = read_article(article, period=GERMANY)
     html = report_page(reading, in_site=True)
     assert "&lt;img src=x&gt; <mark>352</mark>" in html
     assert "<img" not in html
@@ -88,7 +89,7 @@ def test_nothing_of_a_report_is_markup_or_drives_the_terminal() -> None:
 
 
 def test_a_report_on_a_formation_that_is_named_may_be_later_than_its_last_event() -> None:
-    iraq = fm.load("iraq-2021")
+    iraq = load_period("iraq-2021")
     day = date(iraq.ends.year + 1, 1, 5)
     article = Article("The KDP said it would boycott the election of a president.")
-    assert read_article(article, formation=iraq, day=day).situation.day == day
+    assert read_article(article, period=iraq, day=day).situation.day == day

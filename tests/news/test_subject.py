@@ -10,6 +10,7 @@ from formateur.news.article import Article
 from formateur.news.reading import Reading, read_article
 from formateur.news.topic import find_country
 from formateur.record.library import RECORD_DATE
+from formateur.storage.files import load_period
 from formateur.web.views.report_page import report_page
 
 TODAY = date(2025, 12, 25)
@@ -31,11 +32,11 @@ def test_a_guessed_day_is_marked_as_guessed() -> None:
 
 @pytest.mark.past_record
 def test_a_report_after_the_record_says_how_old_that_is() -> None:
-    day = fm.load("sweden-2018").ends + timedelta(days=60)
+    day = load_period("sweden-2018").ends + timedelta(days=60)
     reading = read(
         "Sweden's Moderates, with 12 seats, want Ulf Kristersson to form a government.", day
     )
-    assert (reading.situation.formation.id, reading.day) == ("sweden-2018", day)
+    assert (reading.situation.period.id, reading.day) == ("sweden-2018", day)
     assert "60 days before the report" in reading.summary
 
 
@@ -54,7 +55,7 @@ def test_a_report_after_the_record_says_how_old_that_is() -> None:
 )
 def test_outside_a_followed_formation_the_history_answers(text: str, formation_id: str) -> None:
     reading = read(text)
-    assert reading.situation.formation.id == formation_id
+    assert reading.situation.period.id == formation_id
     assert reading.headline == "This report is about no formation of the library."
     assert "the world’s tables" in report_page(reading)
 
@@ -140,12 +141,12 @@ def test_a_report_is_not_about_the_patron_of_some_parties() -> None:
         "in Iraq, and must talk to the Sadrist Movement."
     )
     reading = read(text, date(2022, 2, 7))
-    assert reading.situation.formation.id == "iraq-2021"
+    assert reading.situation.period.id == "iraq-2021"
 
 
 def test_a_country_is_known_by_who_led_it_then() -> None:
     text = "Prime Minister Mario Draghi won a vote, but his coalition government is about to fall."
-    assert read(text, date(2022, 7, 20)).situation.formation.id == "italy-2018"
+    assert read(text, date(2022, 7, 20)).situation.period.id == "italy-2018"
 
 
 def test_the_summary_has_nothing_later_than_the_report() -> None:

@@ -4,8 +4,8 @@ from datetime import date, timedelta
 
 import pytest
 
-import formateur as fm
 from formateur.record.builder import StateBuilder
+from formateur.storage.files import load_period
 from sweeps import FORMATIONS
 
 
@@ -19,7 +19,7 @@ def state_of(builder: StateBuilder) -> tuple[object, ...]:
 
 @pytest.mark.parametrize("name", FORMATIONS)
 def test_applying_events_day_by_day_equals_applying_them_at_once(name: str) -> None:
-    formation = fm.load(name)
+    formation = load_period(name)
     last: date = max(formation.ends, *(entry.known for entry in formation.entries))
     daily, day = StateBuilder(formation, last), formation.begins
     while day <= formation.ends:
@@ -30,7 +30,7 @@ def test_applying_events_day_by_day_equals_applying_them_at_once(name: str) -> N
 
 @pytest.mark.parametrize("name", FORMATIONS)
 def test_the_seats_add_up_after_every_event(name: str) -> None:
-    formation = fm.load(name)
+    formation = load_period(name)
     builder = StateBuilder(formation, max(entry.known for entry in formation.entries))
     for entry in formation.entries:
         composition = builder.apply_until(entry.day).situation().composition()

@@ -13,6 +13,7 @@ from formateur.record import cache
 from formateur.record.cache import cached, files_in
 from formateur.record.library import LIBRARY
 from formateur.report.timeline.chronology import timeline_report
+from formateur.storage.files import load_period
 from formateur.storage.polities import PolityFolder
 
 
@@ -76,7 +77,7 @@ def test_a_cached_polity_answers_as_its_files_do(folder: Path, tmp_path: Path) -
 
 
 def test_a_cached_timeline_is_the_one_worked_out(folder: Path) -> None:
-    formation = fm.load("greece-2025")
+    formation = load_period("greece-2025")
     texts = [
         timeline_report(formation, use_cache=use_cache).render("md")
         for use_cache in (True, True, False)

@@ -18,6 +18,7 @@ from formateur.record.completeness import last_seen
 from formateur.record.event import Event, Subject
 from formateur.record.events import Election
 from formateur.record.library import HISTORY_FILE, LIBRARY, formation_files, library_polities
+from formateur.storage.files import load_period
 from formateur.syntax.parser import parse_free_text
 from formateur.voting.scalars import parse_date
 from sweeps import POLITIES
@@ -34,7 +35,7 @@ def polity(request: pytest.FixtureRequest) -> fm.Polity:
 def event_days(polity: fm.Polity) -> set[date]:
     """Days on which an event happened or became known, or an elected chamber first sat."""
     entries = [*polity.history]
-    for formation in polity.formations():
+    for formation in polity.periods():
         entries += formation.entries
     days = {day for entry in entries for day in (entry.day, entry.known)}
     elections = (entry.what for entry in entries if isinstance(entry.what, Election))
@@ -198,7 +199,7 @@ def test_seats_change_only_by_an_event_on_seats_and_add_up_to_the_chamber(
 
 @pytest.mark.parametrize("name", fm.library_formations())
 def test_a_formation_that_ends_with_a_government_has_its_cabinet(name: str) -> None:
-    formation = fm.load(name)
+    formation = load_period(name)
     last = formation.on(formation.ends)
     is_non_partisan = name == "iraq-2019"  # most of Kadhimi's ministers had no party
     assert last.cabinet.parties or not last.state.government_since or is_non_partisan
@@ -214,13 +215,13 @@ def test_a_party_has_one_id_in_its_polity(polity: fm.Polity) -> None:
         outside_ids = [party.ids[data_set] for party in parties.values() if data_set in party.ids]
         twice = {outside for outside in outside_ids if outside_ids.count(outside) > 1}
         assert not twice, (polity.id, data_set)
-    for formation in polity.formations():
+    for formation in polity.periods():
         assert formation.file.parties.keys() <= parties.keys(), formation.id
 
 
 @every_polity
 def test_every_name_that_is_printed_for_a_party_is_accepted(polity: fm.Polity) -> None:
-    for formation in polity.formations():
+    for formation in polity.periods():
         situation = formation.on(formation.ends)
         for party_id in situation.composition().parties:
             label = situation.name(party_id)

@@ -5,7 +5,7 @@ import pytest
 import formateur as fm
 from formateur.cli import run
 from formateur.errors import FormateurError
-from formateur.storage.lookup import find_formation
+from formateur.storage.lookup import find_period
 
 
 @pytest.mark.parametrize(
@@ -48,7 +48,7 @@ def test_the_answer_says_how_little_is_on_record_and_applies_no_later_law(
 
 
 def test_a_former_state_is_found_only_for_its_own_days() -> None:
-    assert find_formation("USSR 1960") == find_formation("Russia 1960")
+    assert find_period("USSR 1960") == find_period("Russia 1960")
     for text in ("USSR", "USSR 2000", "East Germany 1960"):
         with pytest.raises(FormateurError, match="no longer exists"):
-            find_formation(text)
+            find_period(text)

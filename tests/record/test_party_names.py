@@ -17,7 +17,7 @@ from sweeps import POLITIES
 
 @pytest.mark.parametrize("polity", POLITIES)
 def test_every_name_that_reports_print_is_accepted(polity: str) -> None:
-    for formation in fm.load(polity).formations():
+    for formation in fm.load(polity).periods():
         for situation in map(formation.on, (formation.begins, formation.ends)):
             names, strict = Names(situation), PartyNames(situation, strict=True)
             seated = filter(situation.seats_of, situation.parties)

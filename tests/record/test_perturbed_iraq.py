@@ -11,10 +11,11 @@ from formateur.constitution.procedure import Procedure
 from formateur.record.library import LIBRARY
 from formateur.record.schema import FormationFile
 from formateur.storage.documents import build_formation
+from formateur.storage.files import load_period
 from formateur.storage.formats.yaml_reader import read_yaml
 from sweeps import sweep
 
-FORMATION = fm.load("iraq-2021").documents[""].data  # every sentence by its keys
+FORMATION = load_period("iraq-2021").documents[""].data  # every sentence by its keys
 CONSTITUTION = read_yaml(LIBRARY / "iraq" / "constitution-2005.yaml").data
 EVE = "2022-02-06"
 BOYCOTTS = ("sadrist-boycott", "siyada-boycott", "kdp-boycott")

@@ -251,7 +251,7 @@ def test_a_past_day_never_has_the_seats_of_a_later_count(country: str, day: str)
 )
 def test_seats_do_not_jump_when_a_formation_ends(country: str, days: tuple[str, str]) -> None:
     last, following = (fm.load(country).on(day) for day in days)
-    assert last.formation is not following.formation
+    assert last.period is not following.period
     assert last.composition().parties == following.composition().parties
 
 
@@ -289,7 +289,7 @@ def test_france_has_its_real_groups_after_its_formation_ends(tmp_path: Path) -> 
     followed.write_text(followed.read_text("utf-8").replace("\nas_of:", "\nuntil:"), "utf-8")
     set_as_of(folder / "polity.yaml", date(2025, 12, 24))
     scenario = fm.assume(fm.load(folder).on("2025-12-24"), "The Socialists vote for censure")
-    assert not scenario.before.formation.is_day_by_day
+    assert not scenario.before.period.is_day_by_day
     assert len(scenario.after.commitments.keys() - scenario.before.commitments.keys()) == 1
 
 

@@ -32,7 +32,7 @@ def test_with_every_party_renamed_the_events_and_verdicts_are_the_same(
 ) -> None:
     original = fm.load(polity_id)
     other = renamed(polity_id, [*original.file.parties], tmp_path)
-    for before, after in zip(original.formations(), other.formations(), strict=True):
+    for before, after in zip(original.periods(), other.periods(), strict=True):
         assert before.entries == after.entries
         day = before.begins + (before.ends - before.begins) // 2
         assert fm.brief(before.on(day)).answer == fm.brief(after.on(day)).answer

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-import formateur as fm
 from formateur.export import dataset, world
+from formateur.storage.files import load_period
 
 HERE = Path(__file__).parent
 
@@ -21,7 +21,7 @@ def test_r_has_the_same_rows_and_the_same_gaps(tmp_path: Path) -> None:
 
     world.export(tmp_path / "world")
     tables = {name: world.world_table(name).rows for name in world.TABLES}
-    dataset.export([fm.load("iraq-2021")], tmp_path / "iraq")
+    dataset.export([load_period("iraq-2021")], tmp_path / "iraq")
     run("R", "CMD", "INSTALL", "--library=.", HERE.parents[1] / "r")
     assert json.loads(run("Rscript", HERE / "read.R")) == {
         name: [len(rows), sum(cell is None for row in rows for cell in row.values())]

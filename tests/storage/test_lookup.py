@@ -1,5 +1,6 @@
 """Looking up a formation or a constitution by the name that a user types."""
 
+import pickle
 from collections.abc import Callable
 from datetime import date
 
@@ -9,8 +10,9 @@ import formateur as fm
 from formateur.errors import FormateurError
 from formateur.record.countries import country_of
 from formateur.record.library import library_constitutions, library_formations
-from formateur.storage.lookup import find_constitution, find_formation
+from formateur.storage.lookup import find_constitution, find_period
 from formateur.storage.polities import library_polity
+from small import ALLIES_VETO
 
 
 @pytest.mark.parametrize("name", [*library_formations(), *library_constitutions()])
@@ -29,7 +31,7 @@ def test_the_ids_of_formations_and_constitutions_begin_with_a_country(name: str)
     ],
 )
 def test_a_country_is_found_in_any_spelling_with_a_year(text: str, formation_id: str) -> None:
-    assert find_formation(text)[0] == formation_id
+    assert find_period(text)[0] == formation_id
 
 
 @pytest.mark.parametrize(
@@ -44,12 +46,12 @@ def test_a_country_is_found_in_any_spelling_with_a_year(text: str, formation_id:
     ],
 )
 def test_a_country_without_a_year_stands_for_its_latest_range(text: str, polity_id: str) -> None:
-    assert find_formation(text) == (library_polity(polity_id).ranges[-1].id, None)
+    assert find_period(text) == (library_polity(polity_id).ranges[-1].id, None)
 
 
 def test_a_day_selects_the_formation_that_contains_it() -> None:
-    assert find_formation("Iraq", date(2019, 1, 1)) == ("iraq-2018", date(2019, 1, 1))
-    assert find_formation("Lebanon 2023") == ("lebanon-2022", date(2023, 12, 31))
+    assert find_period("Iraq", date(2019, 1, 1)) == ("iraq-2018", date(2019, 1, 1))
+    assert find_period("Lebanon 2023") == ("lebanon-2022", date(2023, 12, 31))
 
 
 @pytest.mark.parametrize(
@@ -71,7 +73,7 @@ def test_a_day_selects_the_formation_that_contains_it() -> None:
 )
 def test_an_unknown_name_gets_a_suggestion(text: str, message: str) -> None:
     with pytest.raises(FormateurError, match=r".") as caught:
-        find_formation(text, date(1930, 1, 1) if text == "Iraq" else None)
+        find_period(text, date(1930, 1, 1) if text == "Iraq" else None)
     assert message in str(caught.value)
 
 
@@ -92,11 +94,11 @@ def test_a_constitution_is_found_by_its_country() -> None:
     ],
 )
 def test_a_year_means_the_parliament_that_sat_then(text: str, name: str, day: date | None) -> None:
-    assert find_formation(text) == (name, day)
+    assert find_period(text) == (name, day)
 
 
 def test_an_id_with_a_day_outside_its_range_means_the_range_of_that_day() -> None:
-    assert find_formation("germany-2017", date(2024, 12, 10)) == (
+    assert find_period("germany-2017", date(2024, 12, 10)) == (
         "germany-2021",
         date(2024, 12, 10),
     )
@@ -107,7 +109,39 @@ def test_a_full_stop_in_a_country_is_not_taken_for_a_file_extension() -> None:
 
 
 @pytest.mark.parametrize("name", ["x" * 300, "é" * 150 + ".yaml", "Iraq 2021 " * 30, "a/" * 3000])
-@pytest.mark.parametrize("look_up", [fm.load, fm.load_constitution, find_formation])
+@pytest.mark.parametrize("look_up", [fm.load, fm.load_constitution, find_period])
 def test_a_name_too_long_for_a_file_is_refused(name: str, look_up: Callable[[str], object]) -> None:
     with pytest.raises(FormateurError, match="too long for a name"):
         look_up(name)
+
+
+@pytest.mark.parametrize(
+    ("name", "polity_id", "day", "formation_id"),
+    [
+        ("germany-2017", "germany", "2018-03-14", "germany-2017"),
+        ("Belgium 2011", "belgium", "2011-12-10", "belgium-2010"),
+        ("Denmark 1975", "denmark", "1975-12-31", None),
+        (ALLIES_VETO[0], "allies-veto", ALLIES_VETO[1], "allies-veto"),
+    ],
+)
+def test_every_name_loads_a_polity_with_the_day_that_it_stands_for(
+    name: str, polity_id: str, day: str, formation_id: str | None
+) -> None:
+    polity = pickle.loads(pickle.dumps(fm.load(name)))  # noqa: S301 - as it travels to a worker
+    situation = polity.on()
+    assert (type(polity), polity.id, str(situation.day)) == (fm.Polity, polity_id, day)
+    assert situation.formation is polity.formation_on(situation.day)
+    assert (situation.formation and situation.formation.id) == formation_id
+
+
+def test_only_what_is_followed_is_a_formation() -> None:
+    germany = fm.load("Germany")
+    assert germany.on().day == germany.ends
+    followed = [name for name in fm.library_formations() if name.startswith("germany-")]
+    assert [formation.id for formation in germany.formations()] == followed
+    with pytest.raises(fm.UnknownNameError, match="no formation 'germany-1953'"):
+        germany.formation("germany-1953")
+    with pytest.raises(fm.FormateurError, match="whole polity"):
+        fm.tables(germany)
+    with pytest.raises(fm.FormateurError, match="no formation is followed"):
+        fm.tables(germany.on("1955-01-01").formation)

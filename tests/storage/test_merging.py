@@ -114,7 +114,7 @@ def test_colleagues_files_count_each_event_once_with_its_own_source(tmp_path: Pa
     for _ in ("merged", "from the cache"):
         polity = fm.load("Slovakia", overlays=files)
         assert statuses(polity) == ["kept", "paired", "kept", "paired", "paired", "kept"]
-        sources = polity.formation_on(date.max).sources
+        sources = polity.period_on(date.max).sources
         assert [sources[e.event.sources[0]].title for e in polity.added] == [
             "slovakia",
             "ann",
@@ -209,7 +209,7 @@ def test_an_event_outlives_its_range_and_stays_the_users(tmp_path: Path) -> None
     veto = "2025-05-01: The Greens will take no part in a government with the CSU."
     germany = fm.load("Germany", overlays=[write(tmp_path / "a.yaml", veto, polity="germany")])
     later = germany.on("2025-05-07")
-    assert later.formation.id != germany.on("2025-05-01").formation.id
+    assert later.period.id != germany.on("2025-05-01").period.id
     assert later.commitments["gruene-never-with-csu"].entry.overlay == "your-record"
 
 

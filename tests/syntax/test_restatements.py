@@ -10,7 +10,8 @@ from formateur.record.descriptions import (
     describe_authors,
     describe_terms,
 )
-from formateur.record.situation import ActiveCommitment
+from formateur.record.situation_parts import ActiveCommitment
+from formateur.storage.files import load_period
 from formateur.syntax.parser import parse_assumption
 from sweeps import sweep
 
@@ -19,7 +20,7 @@ FORMATIONS = sweep(fm.library_formations(), quick=["germany-2017"])
 
 def new_commitments(name: str) -> Iterator[tuple[fm.Situation, ActiveCommitment]]:
     """Yield each version of each commitment of a formation, on the day when it became known."""
-    formation = fm.load(name)
+    formation = load_period(name)
     for day in sorted({max(entry.known, formation.begins) for entry in formation.entries}):
         if day > formation.kept_until:
             return

@@ -21,6 +21,7 @@ from formateur.record.commitment_terms import (
 )
 from formateur.record.descriptions import describe_event
 from formateur.record.library import library_path
+from formateur.storage.files import load_period
 from formateur.syntax import parser
 from formateur.syntax.commitment_patterns import commitment_pattern
 from formateur.syntax.grammar import SENTENCE_PATTERNS, SentencePattern, TokenizedSentence
@@ -150,7 +151,7 @@ def test_a_sentence_means_the_same_when_assumed_added_stored_and_printed(
         scenario = fm.assume(situation, sentence)
     assert scenario.assumptions == (canonical,)
     propose_event(
-        situation.formation.id,
+        situation.period.id,
         situation.day,
         sentence,
         {"url": "https://example.org"},
@@ -158,7 +159,7 @@ def test_a_sentence_means_the_same_when_assumed_added_stored_and_printed(
         overlay=file,
     ).write()
     assert parse_sentence(canonical, situation).describe(situation) == canonical
-    reloaded = fm.load(situation.formation.id, overlays=[file]).on(situation.day)
+    reloaded = fm.load(situation.period.id, overlays=[file]).on(situation.day)
     assert describe_event(reloaded.entries[-1], reloaded) == canonical
     assert (reloaded.state, reloaded.cabinet, reloaded.seats) == (
         scenario.after.state,
@@ -197,7 +198,7 @@ def test_a_mandate_is_given_and_ends_whatever_the_record_has_later(
 
 @pytest.mark.parametrize("name", FORMATIONS)
 def test_library_files_store_commitments_in_their_canonical_wording(name: str) -> None:
-    formation, text = fm.load(name), library_path(name).read_text(encoding="utf-8")
+    formation, text = load_period(name), library_path(name).read_text(encoding="utf-8")
     stored = {
         sentence.strip("'").replace("''", "'")
         for sentence in re.findall(r"^  - \d{4}-\d\d-\d\d: (.*)", text, re.MULTILINE)

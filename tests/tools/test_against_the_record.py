@@ -8,20 +8,21 @@ from against_the_record import README, render_claims, render_page, split_cases, 
 from crisis_days import crisis_days
 
 import formateur as fm
+from formateur.storage.files import load_period
 
 
 def test_a_vote_that_failed_as_predicted_is_no_miss() -> None:
-    evening = next(eve for eve in vote_eves(fm.load("iraq-2021")) if eve.day == "2022-02-06")
+    evening = next(eve for eve in vote_eves(load_period("iraq-2021")) if eve.day == "2022-02-06")
     assert (evening.verdict, evening.won, evening.is_miss) == ("cannot", False, False)
 
 
 def test_the_page_counts_every_evening() -> None:
-    evenings = list(vote_eves(fm.load("spain-2016")))
+    evenings = list(vote_eves(load_period("spain-2016")))
     assert f"{len(evenings)} evenings of 1 formations" in render_page(evenings)
 
 
 def test_a_later_vote_is_reported_apart() -> None:
-    evenings = list(vote_eves(fm.load("spain-2016")))
+    evenings = list(vote_eves(load_period("spain-2016")))
     page = render_page(
         [*evenings, replace(evenings[0], day="2030-01-01", verdict="cannot", won=True)]
     )
@@ -31,11 +32,11 @@ def test_a_later_vote_is_reported_apart() -> None:
 
 @pytest.mark.slow
 def test_verdicts_score_no_worse_than_their_floors() -> None:
-    eves = [eve for name in fm.library_formations() for eve in vote_eves(fm.load(name))]
+    eves = [eve for name in fm.library_formations() for eve in vote_eves(load_period(name))]
     fixed, _ = split_cases(eves)
     outcomes = Counter((eve.verdict, eve.won) for eve in fixed)
     assert outcomes["cannot", False] >= 108
-    assert {(eve.formation, eve.day) for eve in fixed if eve.verdict == "cannot" and eve.won} <= {
+    assert {(eve.period, eve.day) for eve in fixed if eve.verdict == "cannot" and eve.won} <= {
         ("bosnia-2018", "2019-11-18"),
         # Version 1.0 was right here by a wrong threshold: Aoun needed 86 votes, and got them only
         # when Amal and Hezbollah changed sides between the ballots.

@@ -3,10 +3,11 @@
 from diff_answers import WHOLE, Change, answer_days, compare, days_of, render, summarize
 
 import formateur as fm
+from formateur.storage.files import load_period
 
 
 def test_days_between_events_are_asked_too() -> None:
-    eventful = {str(entry.day) for entry in fm.load("germany-2017").entries}
+    eventful = {str(entry.day) for entry in load_period("germany-2017").entries}
     days = {day for _, day in days_of("germany", everything=True)}
     assert eventful < {day for day in days if min(eventful) <= day <= max(eventful)}
     assert {day for _, day in days_of("germany", everything=False)} < days

@@ -11,14 +11,14 @@ from score_routes import (
 )
 from scored_cases import fixed_cases
 
-import formateur as fm
+from formateur.storage.files import load_period
 
 ROWS = read_outcomes()
 
 
 @pytest.mark.parametrize("name", ROWS)
 def test_every_row_names_parties_people_and_sources_on_record(name: str) -> None:
-    formation = fm.load(name)
+    formation = load_period(name)
     cited = {source for entry in formation.entries for source in entry.event.sources}
     for row in ROWS[name]:
         parse_outcome(formation, row)
@@ -28,11 +28,11 @@ def test_every_row_names_parties_people_and_sources_on_record(name: str) -> None
 def test_a_party_that_is_not_on_record_is_refused() -> None:
     row = ROWS["germany-2017"][0] | {"for": "whigs"}
     with pytest.raises(ValueError, match="does not know whigs"):
-        parse_outcome(fm.load("germany-2017"), row)
+        parse_outcome(load_period("germany-2017"), row)
 
 
 def test_the_spd_and_not_the_fdp_went_back_on_november_2017() -> None:
-    formation = fm.load("germany-2017")
+    formation = load_period("germany-2017")
     situation = formation.on("2017-11-20")
     outcome = parse_outcome(formation, ROWS["germany-2017"][0])
     assert is_broken(situation.commitments["spd-opposition"].commitment, situation, outcome)
@@ -40,7 +40,7 @@ def test_the_spd_and_not_the_fdp_went_back_on_november_2017() -> None:
 
 
 def test_the_stricter_rank_needs_the_winner_as_leader() -> None:
-    formation = fm.load("germany-2017")
+    formation = load_period("germany-2017")
     outcome = parse_outcome(formation, ROWS["germany-2017"][0])
     routes = (
         RankedRoute(frozenset({"spd-opposition", "fdp-walks-out"}), "merkel"),

@@ -5,7 +5,7 @@ from wrong_rules import rule_changes
 import formateur as fm
 import small
 from formateur.constitution.procedure import ExamplesFile
-from formateur.storage.files import read_constitution, read_examples
+from formateur.storage.files import load_period, read_constitution, read_examples
 from formateur.storage.formats.yaml_reader import parse_yaml
 
 
@@ -60,7 +60,7 @@ def test_a_recorded_ballot_notices_what_an_example_would_only_have_shown() -> No
 
 
 def test_almost_every_change_of_the_rules_of_iraq_is_noticed() -> None:
-    iraq = fm.load("iraq-2021")
+    iraq = load_period("iraq-2021")
     examples, _ = read_examples(read_constitution("iraq-2005")[1])
     by = [mutation.noticed_by for mutation in rule_changes(iraq.constitution, examples, [iraq])]
     assert by.count("nothing") <= 2

@@ -4,7 +4,7 @@ import pytest
 from bs4 import BeautifulSoup
 
 from formateur.record.library import RECORD_DATE, library_formations, library_polities
-from formateur.storage.files import load_formation
+from formateur.storage.files import load_period
 from formateur.web.addresses import (
     day_page,
     parse_day_page,
@@ -38,7 +38,7 @@ def test_the_site_and_the_server_agree_except_on_days() -> None:
 
 def test_no_redirect_takes_the_place_of_a_page() -> None:
     names = {*library_polities(), *library_formations()}
-    for formation in map(load_formation, library_formations()):
+    for formation in map(load_period, library_formations()):
         names |= {day_page(place_of(formation), day) for day in published_days(formation)}
     assert names.isdisjoint(redirects())
 

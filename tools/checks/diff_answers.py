@@ -64,12 +64,12 @@ def days_of(name: str, *, everything: bool) -> Iterator[Day]:
     A day is sampled by its own checksum, so that a new event does not change the other days.
     """
     polity = fm.load(name)
-    for formation in polity.formations():
-        dated = {formation.begins, formation.ends, *(entry.day for entry in formation.entries)}
+    for period in polity.periods():
+        dated = {period.begins, period.ends, *(entry.day for entry in period.entries)}
         between = {first + (last - first) // 2 for first, last in pairwise(sorted(dated))}
-        one_in = ONE_IN_FOLLOWED if formation.is_day_by_day else ONE_IN_OTHERS
+        one_in = ONE_IN_FOLLOWED if period.is_day_by_day else ONE_IN_OTHERS
         for day in sorted(dated | between):
-            is_last = day == polity.ends or (formation.is_day_by_day and day == formation.ends)
+            is_last = day == polity.ends or (period.is_day_by_day and day == period.ends)
             if everything or is_last or crc32(f"{name} {day}".encode()) % one_in == 0:
                 yield name, str(day)
 

@@ -12,12 +12,12 @@ from datetime import date, timedelta
 
 import formateur as fm
 from formateur.report.document.sections import SeatCount, walk
-from formateur.storage.files import load_formation
+from formateur.storage.files import load_period
 
 
 def draw_day(generator: random.Random) -> fm.Situation:
     """Draw a formation, one of its events, and the evening of that day or one of the next two."""
-    formation = load_formation(generator.choice(fm.library_formations()))
+    formation = load_period(generator.choice(fm.library_formations()))
     days = sorted({entry.day for entry in formation.entries if entry.day >= formation.begins})
     day = generator.choice(days) + timedelta(generator.randint(0, 2))
     return formation.on(min(day, formation.ends))

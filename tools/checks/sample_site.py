@@ -12,7 +12,7 @@ from formateur.news.article import open_article
 from formateur.news.reading import read_article
 from formateur.parallel import JobRunner, cpu_count
 from formateur.record.library import polity_id_of
-from formateur.storage.files import load_formation
+from formateur.storage.files import load_period
 from formateur.web.addresses import day_page
 from formateur.web.redirects import Redirects
 from formateur.web.site.build import write_pages
@@ -38,7 +38,7 @@ DAYS = {
 
 def selected_days(name: str, *days: str) -> Files:
     """Yield a formation's own page as the site has it, but only some of its days."""
-    formation = load_formation(name)
+    formation = load_period(name)
     yield ".html", PolityPage(formation.on(formation.ends)).html(in_site=True)
     for day in days:
         page = PolityPage(formation.on(day))

@@ -28,7 +28,7 @@ from formateur.record.commitments import Custom
 from formateur.record.event import KINDS as EVENTS
 from formateur.record.events.courts import VERBS
 from formateur.record.events.seats import BLOC_VERBS
-from formateur.record.polity import HistoryFile, PolityFile
+from formateur.record.polity_files import HistoryFile, PolityFile
 from formateur.record.release import PACKAGED
 from formateur.record.schema import FormationFile, OverlayFile
 from formateur.report.document.reports import Report

@@ -74,7 +74,7 @@ def publish(path: Path) -> int:
         raise FormateurError(
             f"some events are in dispute; decide on them: formateur check {own.id}"
         )
-    formation = own.formation_on(date.max)
+    formation = own.period_on(date.max)
     defined = read_yaml(path).data.get("parties") or {}
     new_parties = formation.known_parties.keys() - shipped.file.parties.keys()
     parties = {key: party for key, party in defined.items() if key in new_parties}

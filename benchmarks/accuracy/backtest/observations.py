@@ -16,8 +16,7 @@ from formateur.forecasting.precedents import (
 )
 from formateur.forecasting.survival import Tenure
 from formateur.frozen import frozen_dataclass
-from formateur.record.polity import Polity
-from formateur.record.situation import Situation
+from formateur.record.polity import Polity, Situation
 from formateur.storage.polities import library_polity
 from formateur.storage.succession import polities
 from formateur.storage.waits import Wait, all_waits

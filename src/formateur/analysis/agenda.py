@@ -15,7 +15,7 @@ from formateur.analysis.results import Analysis
 from formateur.analysis.vote_arithmetic import turns_on_quorum
 from formateur.constitution.occasions import is_formality
 from formateur.record.commitment_terms import Firmness
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 
 
 class Phase(StrEnum):
@@ -56,7 +56,7 @@ def is_vote_called(situation: Situation) -> bool:
 
 
 def _analyze_pending(situation: Situation, level: Firmness) -> Analysis | None:
-    is_over = situation.day > situation.formation.ends and situation.state.government_since
+    is_over = situation.day > situation.period.ends and situation.state.government_since
     if is_over and not is_vote_called(situation):
         return None
     step, goal = next_vote(situation), default_goal(situation)

@@ -58,7 +58,7 @@ from formateur.record.commitment_terms import Firmness
 from formateur.record.completeness import is_count_current
 from formateur.record.fates import Gravity
 from formateur.record.party_sizes import has_majority, largest_parties
-from formateur.record.situation import Situation, require_situation
+from formateur.record.polity import Situation, require_situation
 
 LEADING_SHARE = 0.4  # of the largest party's seats: a party with fewer is no likely leader
 

@@ -11,7 +11,7 @@ from formateur.constitution.decisions import Decision, DecisionKind, Path
 from formateur.frozen import frozen_dataclass
 from formateur.record.commitment_terms import Firmness
 from formateur.record.fates import Gravity
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.voting.tally import Action
 
 

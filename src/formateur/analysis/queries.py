@@ -20,7 +20,8 @@ from formateur.analysis.results import Analysis
 from formateur.analysis.routing.route_costs import DEFAULT_COSTS, RouteCosts
 from formateur.constitution.decisions import DecisionKind
 from formateur.record.commitment_terms import Firmness
-from formateur.record.situation import ActiveCommitment, Situation, require_situation
+from formateur.record.polity import Situation, require_situation
+from formateur.record.situation_parts import ActiveCommitment
 from formateur.voting.tally import Action
 
 

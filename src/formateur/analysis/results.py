@@ -26,7 +26,7 @@ from formateur.constitution.decisions import Prohibition
 from formateur.constitution.steps import End
 from formateur.frozen import frozen_dataclass
 from formateur.record.commitment_terms import Commitment
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 
 __all__ = ["Analysis", "Exits", "Verdict"]
 

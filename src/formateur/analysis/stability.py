@@ -18,7 +18,7 @@ from formateur.frozen import frozen_dataclass
 from formateur.record.commitments import Opposition
 from formateur.record.completeness import is_count_current
 from formateur.record.fates import Fate
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.voting.chamber import Composition
 from formateur.voting.tally import Action
 
@@ -185,7 +185,7 @@ def governing_parties(situation: Situation) -> tuple[str, ...]:
     supporters, and they stand in for a cabinet.
     """
     cabinet = situation.government.cabinet
-    head = situation.formation.people.get(situation.government.head or "")
+    head = situation.period.people.get(situation.government.head or "")
     return cabinet.parties or (cabinet.support if head and head.party in cabinet.support else ())
 
 

@@ -4,7 +4,7 @@ from enum import StrEnum
 
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.results import Analysis
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 
 
 class Status(StrEnum):
@@ -44,7 +44,7 @@ def _ongoing_status(situation: Situation, vote: Analysis | None) -> Status:
     if vote and called_vote(situation):
         return Status.CALLED
     # Once the record is over, a speaker who was still to be elected has long been.
-    is_pending = situation.track and situation.day <= situation.formation.ends
+    is_pending = situation.track and situation.day <= situation.period.ends
     if situation.state.government_since and not is_pending:
         return Status.IN_OFFICE
     return Status.WAITING

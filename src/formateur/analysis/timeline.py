@@ -6,12 +6,9 @@ from datetime import date
 from formateur.analysis.goals.question import Goal
 from formateur.analysis.queries import analyze
 from formateur.analysis.results import Analysis
-from formateur.errors import FormateurError
 from formateur.frozen import frozen_dataclass
 from formateur.record.event import Entry
-from formateur.record.formation import Formation, parse_day_argument
-from formateur.record.polity import Polity
-from formateur.record.situation import Situation
+from formateur.record.polity import Period, Polity, Situation, named_period, parse_day_argument
 
 
 @frozen_dataclass()
@@ -39,7 +36,7 @@ class TimelinePoint:
 
 
 def timeline(
-    formation: Formation,
+    formation: Polity | Period,
     goal: Goal | str = "government",
     *,
     since: date | str | None = None,
@@ -50,7 +47,7 @@ def timeline(
     Parameters
     ----------
     formation
-        One formation, such as ``load("iraq-2021")``.
+        A `Formation`, or a polity that was loaded by the id of one: ``load("iraq-2021")``.
     goal
         As for `analyze`.
     since, until
@@ -74,40 +71,34 @@ def timeline(
     >>> str(eve.day), str(eve.analysis.verdict), elected.analysis
     ('2025-05-05', 'will', None)
     """
-    if isinstance(formation, Polity):
-        raise FormateurError(
-            f"a timeline needs one formation, and {formation.name} is a whole polity; "
-            "choose one with its formation_on(day), or load one by its id"
-        )
+    period = named_period(formation)
     first, last = (parse_day_argument(day) if day else None for day in (since, until))
     points: list[TimelinePoint] = []
-    for day, events in timeline_days(formation, first, last).items():
-        situation = formation.on(day)
+    for day, events in timeline_days(period, first, last).items():
+        situation = period.on(day)
         points.append(TimelinePoint(situation, analyze(situation, goal), events))
     return tuple(points)
 
 
 def timeline_days(
-    formation: Formation, since: date | None = None, until: date | None = None
+    period: Period, since: date | None = None, until: date | None = None
 ) -> dict[date, tuple[Entry, ...]]:
     """Return the days that `timeline` analyses, oldest first, each with its events."""
-    last = max(min(until or formation.ends, formation.ends), formation.begins)
-    return dict(_event_days(formation, since, until)) or {last: ()}
+    last = max(min(until or period.ends, period.ends), period.begins)
+    return dict(_event_days(period, since, until)) or {last: ()}
 
 
 def _event_days(
-    formation: Formation, since: date | None, until: date | None
+    period: Period, since: date | None, until: date | None
 ) -> Iterator[tuple[date, tuple[Entry, ...]]]:
     days: dict[date, list[Entry]] = {}
-    for entry in formation.entries:
+    for entry in period.entries:
         if not entry.what.CHANGES_NO_ANSWER:
             days.setdefault(max(entry.day, entry.known), []).append(entry)
-    for rule in formation.constitution.base.amendments:
+    for rule in period.constitution.base.amendments:
         day = max(rule.from_, rule.known or rule.from_)
-        if formation.begins <= day <= formation.ends:
+        if period.begins <= day <= period.ends:
             days.setdefault(day, [])
     for day in sorted(days):
-        if day >= max(formation.begins, since or formation.begins) and (
-            until is None or day <= until
-        ):
+        if day >= max(period.begins, since or period.begins) and (until is None or day <= until):
             yield day, tuple(days[day])

@@ -17,7 +17,7 @@ from formateur.cli.options import (
     Today,
     Vote,
     complete_sentence_argument,
-    load_formation,
+    load_period,
     load_situation,
     print_report,
     reject_options,
@@ -28,8 +28,7 @@ from formateur.cli.options import (
 if TYPE_CHECKING:
     import datetime as dt
 
-    from formateur.record.formation import Formation
-    from formateur.record.situation import Situation
+    from formateur.record.polity import Period, Situation
     from formateur.report.document.reports import Report
 
 ONLY_CHANGES = "does not go with --if, which shows only what changes: give one of them"
@@ -51,8 +50,8 @@ def brief(
 
     if assumptions:
         reject_options({"--full": full}, ONLY_CHANGES)
-    formation, day = load_formation(place, date, overlay)
-    situation = formation.on(day or _default_day(formation))
+    period, day = load_period(place, date, overlay)
+    situation = period.on(day or _default_day(period))
     if vote is not None:
         print_report(_vote_report(situation, vote, assumptions, explains=full), output_format)
         return
@@ -64,20 +63,20 @@ def brief(
         return
     if outcome := describe_outcome(situation):
         typer.echo(f"\n{outcome}", err=True)
-    arguments = " ".join(place or ()) or formation.id
+    arguments = " ".join(place or ()) or period.id
     if day:
-        library_name = formation.polity.id if formation.polity else arguments
-        arguments = f"{arguments if Path(arguments).is_file() else library_name} --date {day}"
+        is_named = period.polity.is_in_library and not Path(arguments).is_file()
+        arguments = f"{period.polity.id if is_named else arguments} --date {day}"
     arguments += "".join(f" --overlay {quote_path(path)}" for path in overlay or ())
     typer.echo("\n".join(["", *_suggest_commands(situation, arguments)]), err=True)
 
 
 def _suggest_commands(situation: "Situation", arguments: str) -> Iterator[str]:
     """Yield commands to try after a brief; ``arguments`` name its place and day."""
-    formation = situation.formation
+    period = situation.period
     yield f"More: formateur why {arguments}"
     if situation.is_past:
-        yield f"Who governs today: formateur brief {formation.record.id}"
+        yield f"Who governs today: formateur brief {period.polity.id}"
 
 
 def why(
@@ -187,13 +186,13 @@ def forecast(
         return
     from formateur.report.answers.forecast import forecast as build_forecast
 
-    formation, day = load_formation(place, date, overlay)
-    situation = formation.on(day or _default_day(formation))
+    period, day = load_period(place, date, overlay)
+    situation = period.on(day or _default_day(period))
     report = resolve_ambiguity(assumptions or (), partial(build_forecast, situation, full=full))
     print_report(report, output_format)
 
 
-def _default_day(formation: "Formation") -> "dt.date":
+def _default_day(period: "Period") -> "dt.date":
     """Return today for a record that says up to when it is kept, and else its last day."""
-    is_kept = formation.file.as_of and not formation.file.until
-    return today() if is_kept else formation.ends
+    is_kept = period.file.as_of and not period.file.until
+    return today() if is_kept else period.ends

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
     from formateur.analysis.power.game import VotingGame
     from formateur.constitution.decisions import DecisionKind
-    from formateur.record.situation import Situation
+    from formateur.record.polity import Situation
     from formateur.report.document.reports import Report
     from votegames import Prediction
 

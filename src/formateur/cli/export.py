@@ -10,7 +10,7 @@ from formateur.cli.options import (
     Places,
     TableFormat,
     formation_ids,
-    load_formation,
+    load_period,
     load_situation,
     print_report,
     progress_line,
@@ -83,21 +83,21 @@ def export(
     if date:
         print_report(situation_report(load_situation(places, date, overlay), table), output_format)
         return
-    formations = [load_formation([name], None, overlay)[0] for name in formation_ids(places)]
+    periods = [load_period([name], None, overlay)[0] for name in formation_ids(places)]
     if output and output.suffix:
         if output.suffix not in (".csv", ".json", ".md", ".txt"):
             raise FormateurError(
                 f"{output}: write .csv, which Excel opens, or .json, .md or .txt; "
                 ".sqlite goes with --world"
             )
-        save(output, record_report(formations, table).render(output.suffix[1:]))
+        save(output, record_report(periods, table).render(output.suffix[1:]))
         typer.echo(f"{output} written", err=True)
         return
     if output:
-        files = write_tables(formations, output)
+        files = write_tables(periods, output)
         typer.echo(f"{len(files)} files written to {output}", err=True)
         return
-    print_report(record_report(formations, table), output_format)
+    print_report(record_report(periods, table), output_format)
     if table == "all":
         typer.echo("\nAs files, which Excel opens: add --output FOLDER", err=True)
 

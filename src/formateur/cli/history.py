@@ -1,7 +1,6 @@
 """The command ``timeline``: a formation day by day, the news since a day, or the dates to come."""
 
 import datetime as dt
-import os
 import re
 from collections.abc import Sequence
 from pathlib import Path
@@ -15,7 +14,7 @@ from formateur.cli.options import (
     Workers,
     complete_place,
     job_runner,
-    load_formation,
+    load_period,
     parse_date_option,
     print_report,
     progress_line,
@@ -112,14 +111,14 @@ def _formation_timeline(
 ) -> "Report":
     from formateur.report.timeline.chronology import timeline_report
 
-    formation, _ = load_formation(place, date, overlay)
+    period, _ = load_period(place, date, overlay)
     _, until = split_date(" ".join(place or ()).split(), date)  # a bare year ends nothing
     with_answers = output_format in ("json", "csv")
-    is_shipped = not formation.overlays and not os.environ.get("FORMATEUR_LANGUAGE")
+    is_shipped = period.documents[""].shipped and not period.overlays
     use_cache = is_shipped and not (with_answers or until or workers or scheduler)
     with job_runner("working out", workers, scheduler) as runner:
         return timeline_report(
-            formation, until, with_answers=with_answers, executor=runner, use_cache=use_cache
+            period, until, with_answers=with_answers, executor=runner, use_cache=use_cache
         )
 
 

@@ -184,10 +184,10 @@ def _as_iso(text: str | None, option: str) -> str | None:
 
 def _formations(places: Sequence[str] | None, *, only_followed: bool) -> "Report":
     from formateur.report.listings.formations import formations_report
-    from formateur.storage.files import load_formation
+    from formateur.storage.files import load_period
 
-    formations = [load_formation(name) for name in formation_ids(places)]
-    polities = {item.record.id: item.record for item in formations}.values()
+    formations = [load_period(name) for name in formation_ids(places)]
+    polities = {item.polity.id: item.polity for item in formations}.values()
     if not only_followed:
-        formations = [item for polity in polities for item in polity.formations()]
+        formations = [item for polity in polities for item in polity.periods()]
     return formations_report(formations)

@@ -15,8 +15,7 @@ if TYPE_CHECKING:
     from datetime import date
 
     from formateur.parallel import JobRunner
-    from formateur.record.formation import Formation
-    from formateur.record.situation import Situation
+    from formateur.record.polity import Period, Situation
     from formateur.report.document.reports import Report
 
 Parsed = TypeVar("Parsed")
@@ -166,10 +165,10 @@ def reject_options(options: Mapping[str, object], reason: str) -> None:
 def is_place(text: str) -> bool:
     """Return whether a text names a country, a formation or an existing file."""
     from formateur.errors import FormateurError
-    from formateur.storage.lookup import find_formation
+    from formateur.storage.lookup import find_period
 
     try:
-        return bool(find_formation(text))
+        return bool(find_period(text))
     except FormateurError:
         return False
 
@@ -237,7 +236,7 @@ def split_places(words: Sequence[str] | None) -> Iterator[str]:
     >>> list(split_places("Northern Ireland 2022 and Iraq".split()))
     ['Northern Ireland 2022', 'Iraq']
     """
-    from formateur.storage.lookup import find_formation
+    from formateur.storage.lookup import find_period
 
     remaining = list(words or ())
     while remaining:
@@ -247,7 +246,7 @@ def split_places(words: Sequence[str] | None) -> Iterator[str]:
         place = " ".join(remaining[:length])
         remaining = remaining[length:]
         if place != "and":
-            find_formation(place)  # raises with a suggestion
+            find_period(place)  # raises with a suggestion
             yield place
 
 
@@ -260,19 +259,19 @@ def formation_ids(words: Sequence[str] | None) -> tuple[str, ...]:
     return tuple(dict.fromkeys(ids)) or library_formations()
 
 
-def load_formation(
+def load_period(
     words: Sequence[str] | None, date: str | None = None, overlay: list[Path] | None = None
-) -> "tuple[Formation, date | None]":
-    """Load the formation that the arguments name, and return it with the day named, if any.
+) -> "tuple[Period, date | None]":
+    """Load the period that the arguments name, and return it with the day named, if any.
 
     The day is ``date``, or follows the place: ``Iraq 6 Feb 2022``.
     """
-    from formateur.storage.files import load_formation as load_by_name
-    from formateur.storage.lookup import find_formation
+    from formateur.storage.files import load_period as load_by_name
+    from formateur.storage.lookup import find_period
 
     text = " ".join(words or ())  # quoted in the shell or not
     place, day = split_date([text] if Path(text).exists() else text.split(), date)
-    name, day = find_formation(" ".join(place), day)
+    name, day = find_period(" ".join(place), day)
     return load_by_name(name, overlays=overlay or ()), day
 
 
@@ -280,8 +279,8 @@ def load_situation(
     words: Sequence[str] | None, date: str | None, overlay: list[Path] | None
 ) -> "Situation":
     """Return the situation on the day that the arguments name, or on the record's last day."""
-    formation, day = load_formation(words, date, overlay)
-    return formation.on(day or formation.ends)
+    period, day = load_period(words, date, overlay)
+    return period.on(day or period.ends)
 
 
 # --- output and prompts ---------------------------------------------------------------------------

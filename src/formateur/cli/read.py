@@ -7,7 +7,7 @@ import typer
 
 from formateur.cli.options import (
     ReportFormat,
-    load_formation,
+    load_period,
     parse_date_option,
     print_report,
     save_page,
@@ -49,14 +49,14 @@ def read(
             "audits are gone; name the file of the report itself. "
             "The library's audit is now the manual's page 'The first report, checked'"
         )
-    formation = load_formation([place], date)[0] if place else None
+    period = load_period([place], date)[0] if place else None
     day = parse_date_option(date)
-    reading = read_article(open_article(report), formation=formation, day=day, today=today())
+    reading = read_article(open_article(report), period=period, day=day, today=today())
     if page:
         from formateur.web.views.report_page import report_page
 
         save_page(
-            Path(f"{reading.situation.formation.id}-{reading.day}-report.html"),
+            Path(f"{reading.situation.period.id}-{reading.day}-report.html"),
             report_page(reading),
         )
     else:

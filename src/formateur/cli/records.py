@@ -17,7 +17,7 @@ from formateur.cli.options import (
     formation_ids,
     is_interactive,
     job_runner,
-    load_formation,
+    load_period,
     parse_date_option,
     print_data,
     print_report,
@@ -94,7 +94,7 @@ def new(
         case ["constitution", *name]:
             template = new_constitution(" ".join(name))
         case ["overlay", *name]:
-            template = new_overlay(load_formation(name)[0])
+            template = new_overlay(load_period(name)[0])
         case ["formation", *name] | [*name]:
             place, day = split_date(name)
             election_day = parse_date_option(election, "--election")
@@ -164,7 +164,7 @@ def add(
     from formateur.editing.add import propose_event
     from formateur.errors import FormateurError
     from formateur.report.answers.scenario_report import describe_effect
-    from formateur.storage.lookup import find_formation
+    from formateur.storage.lookup import find_period
     from formateur.syntax.normalization import extract_date
 
     *place, text = words
@@ -175,7 +175,7 @@ def add(
     day, sentence = extract_date(text, parse_date_option(date) or today())
     if date and day != parse_date_option(date):
         typer.echo(f"warning: it is dated {day}, as the sentence says, not by --date", err=True)
-    name = find_formation(" ".join(place), day)[0]
+    name = find_period(" ".join(place), day)[0]
     fields = {}
     for setting in settings or ():
         key, _, value = setting.partition("=")
@@ -542,12 +542,12 @@ def _replay(
 
     # Workers load the library's formations themselves; any other is loaded here and sent to them.
     shipped = () if overlay else library_formations()
-    formations = [
-        name if name in shipped else load_formation([name], None, overlay)[0]
+    periods = [
+        name if name in shipped else load_period([name], None, overlay)[0]
         for name in formation_ids(places)
     ]
     with job_runner("replaying", workers, scheduler) as runner:
-        replayed = replay_all(formations, runner)
+        replayed = replay_all(periods, runner)
     report = ballots_report(replayed[0]) if len(replayed) == 1 else library_report(replayed)
     print_report(report, output_format)
     faults = [f"{run.summary['formation']}: {fault}" for run in replayed for fault in run.faults]

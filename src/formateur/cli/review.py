@@ -18,11 +18,11 @@ Records = dict[str, Sequence[Path]]  # by polity, the overlays beside the user's
 def records_to_review(words: Sequence[str], overlays: Sequence[Path]) -> Records:
     """Return the places that are named, or all with events of the user's; none if a file is."""
     from formateur.record.library import library_polities, polity_id_of, user_record
-    from formateur.storage.lookup import as_path, find_formation
+    from formateur.storage.lookup import as_path, find_period
 
     if any(as_path(word).suffix or Path(word).exists() for word in words):
         return {}
-    named = [polity_id_of(find_formation(place)[0]) for place in split_places(words)]
+    named = [polity_id_of(find_period(place)[0]) for place in split_places(words)]
     own = (name for name in library_polities() if user_record(name).is_file())
     return dict.fromkeys(named or own, overlays)
 

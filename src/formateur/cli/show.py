@@ -14,7 +14,7 @@ from formateur.cli.options import (
     complete_place,
     is_interactive,
     job_runner,
-    load_formation,
+    load_period,
     print_text,
     reject_options,
     save_page,
@@ -112,8 +112,8 @@ def _write_page(
     from formateur.web.figures.pictures import picture
     from formateur.web.views.polity_page import PolityPage
 
-    formation, day = load_formation(place, date, overlay)
-    situation = formation.on(day or today())
+    period, day = load_period(place, date, overlay)
+    situation = period.on(day or today())
     if output and output.suffix == ".svg":
         save(output, picture(situation, for_print=for_print))
         print_text(output.resolve().as_uri())

@@ -24,7 +24,7 @@ from formateur.frozen import frozen_dataclass
 from formateur.record.contradictions import QUALIFIERS, superseded_commitments
 from formateur.record.descriptions import describe_entry, describe_last_step
 from formateur.record.event import KINDS, entries_of
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import validate_event
 from formateur.storage.overlays.pairing import is_same_event, size_of_event
@@ -160,11 +160,11 @@ def propose_event(
 
 def _new_warnings(before: Situation, after: Situation) -> list[str]:
     """Return the warnings about places of the record that had none before the event."""
-    if after.state.election_day != before.state.election_day and after.formation.polity:
+    if after.state.election_day != before.state.election_day:
         pledges = count(len(after.commitments), "pledge")
         return [f"Still counted from before the election: {pledges}."] if after.commitments else []
-    problems = record_problems(after.formation)
-    known = {problem.where for problem in record_problems(before.formation)} if problems else ()
+    problems = record_problems(after.period)
+    known = {problem.where for problem in record_problems(before.period)} if problems else ()
     return [str(problem) for problem in problems if problem.where not in known]
 
 
@@ -194,7 +194,7 @@ def _duplicates(
     ]
     return tuple(
         f"That day has the same event. {describe_entry(entry, situation)}"
-        for entry in (*situation.formation.earlier, *situation.entries)
+        for entry in (*situation.period.earlier, *situation.entries)
         if entry.day == situation.day and _content(entry.event.to_data()) in added
     )
 
@@ -207,7 +207,7 @@ def _near_repeats(parsed: ParsedSentence, situation: Situation) -> list[str]:
     ]
     return [
         f"You have a like event already. {describe_entry(earlier, situation)}"
-        for entry, earlier in product(new, situation.formation.record.added)
+        for entry, earlier in product(new, situation.polity.added)
         if is_same_event(entry, earlier)
         and size_of_event(entry.what) == size_of_event(earlier.what)
     ]
@@ -222,7 +222,7 @@ def _content(entry: Data) -> tuple[str, Any]:
 
 def _definitions(parsed: ParsedSentence, situation: Situation) -> tuple[Data, Data]:
     """Return the people and the parties that a sentence brings in, as a file has them."""
-    known = situation.formation.known_people  # somebody of another range keeps their definition
+    known = situation.period.known_people  # somebody of another range keeps their definition
     people = {key: known.get(key, person) for key, person in parsed.people.items()}
     return _as_data(people), _as_data(parsed.parties)
 

@@ -25,7 +25,6 @@ from formateur.editing.file_entries import merge_extra_keys
 from formateur.errors import Problem, RecordError, SentenceError
 from formateur.record.builder import StateBuilder
 from formateur.record.event import Entry, Event, Rank
-from formateur.record.formation import Formation
 from formateur.record.library import (
     POLITY_FILE,
     formation_files,
@@ -33,7 +32,7 @@ from formateur.record.library import (
     user_folder,
     user_record,
 )
-from formateur.record.polity import Polity
+from formateur.record.polity import Period, Polity
 from formateur.record.schema import Person
 from formateur.record.yaml_document import Document
 from formateur.storage.checks.validation import record_problems
@@ -211,9 +210,7 @@ def _parse_entry(
         raise SentenceError(text, "its day stands before the sentence; leave out 'date'")
     parsed = parse_sentence(text, builder.situation(), extra_keys)
     if parsed.people:
-        builder.formation = replace(
-            builder.formation, people={**builder.formation.people, **parsed.people}
-        )
+        builder.period = replace(builder.period, people={**builder.period.people, **parsed.people})
     return [
         {
             "date": date_key,
@@ -227,16 +224,16 @@ def _parse_entry(
 
 
 def _convert_formation(document: Document) -> FileConversion:
-    formation = _read_formation(_with_placeholders(document))
-    own = [entry for entry in formation.entries if not entry.origin]
-    history = tuple(entry for entry in formation.entries if entry.origin)
-    used_ids = {entry.id for entry in formation.entries}
-    used_ids |= {custom.id for custom in formation.file.customs}
-    builder = StateBuilder(replace(formation, entries=history), date.max)
+    period = _read_formation(_with_placeholders(document))
+    own = [entry for entry in period.entries if not entry.origin]
+    history = tuple(entry for entry in period.entries if entry.origin)
+    used_ids = {entry.id for entry in period.entries}
+    used_ids |= {custom.id for custom in period.file.customs}
+    builder = StateBuilder(replace(period, entries=history), date.max)
     conversion, sentences = FileConversion(document), sentence_keys(document)
     for entry in own:
         if entry.index not in sentences:
-            _apply_written_event(entry, builder, formation)
+            _apply_written_event(entry, builder, period)
             continue
         builder.apply_until(entry.day, Rank.FORMATION)
         written = document.data["events"][entry.index]
@@ -250,14 +247,14 @@ def _convert_formation(document: Document) -> FileConversion:
         for event in events:
             with suppress(LookupError, ValueError):  # the check afterwards names an unknown id
                 builder.insert(Entry(len(builder.entries), event, entry.day))
-    for person_id, person in builder.formation.people.items():
-        if person_id not in formation.people:
+    for person_id, person in builder.period.people.items():
+        if person_id not in period.people:
             conversion.people[person_id] = person
     return conversion
 
 
-def _read_formation(document: Document) -> Formation:
-    """Return the formation of a document that stands alone, or lies in a polity's folder."""
+def _read_formation(document: Document) -> Period:
+    """Return the period of a document that stands alone, or lies in a polity's folder."""
     path = Path(document.name).resolve()
     if (path.parent / POLITY_FILE).is_file():
         folder = PolityFolder(path.parent)
@@ -268,16 +265,16 @@ def _read_formation(document: Document) -> Formation:
     return load_unchecked(document)
 
 
-def _apply_written_event(entry: Entry, builder: StateBuilder, formation: Formation) -> None:
+def _apply_written_event(entry: Entry, builder: StateBuilder, period: Period) -> None:
     """Apply an event with keys; raise `RecordError` if no sentence can be read after it."""
     try:
         builder.insert(replace(entry, index=len(builder.entries)))
         builder.context(builder.day)
     except (LookupError, ValueError) as error:
         path = ("events", entry.index)
-        fallback = formation.documents[""].problem(path, f"{error} does not fit; correct it")
+        fallback = period.documents[""].problem(path, f"{error} does not fit; correct it")
         problems = [
-            item for item in record_problems(formation) if item.where.startswith(fallback.where)
+            item for item in record_problems(period) if item.where.startswith(fallback.where)
         ]
         raise RecordError(problems or [fallback]) from None
 
@@ -342,7 +339,7 @@ class OverlayConverter:
         try:
             meaning = self._parse(item, date_key, builder)
         except SentenceError as error:
-            meaning = self._parse_as_recorded(item, date_key, builder.formation)
+            meaning = self._parse_as_recorded(item, date_key, builder.period)
             if not meaning and item.entry.event.keep is not False:
                 conversion.refuse(item.position, error.why)
                 return
@@ -359,10 +356,10 @@ class OverlayConverter:
     def _builder_on(self, day: date) -> StateBuilder:
         """Return the state at the end of a day, with the events that count so far."""
         builder = self.builder
-        if builder is None or day not in builder.formation.record.range_on(builder.day):
-            formation = self.merging.without_misfits().formation_on(day)
-            formation = replace(formation, gap=replace(formation.gap, until=date.max))
-            builder = self.builder = StateBuilder(formation, date.max)
+        if builder is None or day not in builder.period.polity.range_on(builder.day):
+            period = self.merging.without_misfits().period_on(day)
+            period = replace(period, gap=replace(period.gap, until=date.max))
+            builder = self.builder = StateBuilder(period, date.max)
         return builder.apply_until(day)
 
     def _parse(self, item: PendingEvent, date_key: str, builder: StateBuilder) -> list[Data]:
@@ -373,15 +370,13 @@ class OverlayConverter:
         meaning = _parse_entry(written, date_key, builder, used_ids)
         for data in meaning:
             validate_event(data, "")
-        for person_id, person in builder.formation.people.items():
+        for person_id, person in builder.period.people.items():
             if person_id not in known.people:
                 known.add_person(person_id, person)
                 conversion.people[person_id] = person
         return meaning
 
-    def _parse_as_recorded(
-        self, item: PendingEvent, date_key: str, formation: Formation
-    ) -> list[Data]:
+    def _parse_as_recorded(self, item: PendingEvent, date_key: str, period: Period) -> list[Data]:
         """Parse a sentence whose event the library has gained since; nothing if it is no such.
 
         "Conte resigns" is refused on a day on which the library has him resigned already. So the
@@ -389,7 +384,7 @@ class OverlayConverter:
         """
         for days_before in range(1, WINDOW_DAYS + 2):
             day = max(item.entry.day - timedelta(days=days_before), self.merging.base.begins)
-            earlier = formation if day >= formation.begins else formation.record.formation_on(day)
+            earlier = period if day >= period.begins else period.polity.period_on(day)
             builder = StateBuilder(earlier, date.max).apply_until(day)
             with suppress(SentenceError):
                 meaning = self._parse(item, date_key, builder)

@@ -11,8 +11,8 @@ from formateur.errors import ModelError
 from formateur.formatting import join_list, make_id
 from formateur.record.chambers import house_ids
 from formateur.record.events import Election
+from formateur.record.polity import Situation
 from formateur.record.schema import Party, split_of
-from formateur.record.situation import Situation
 from formateur.storage.checks.header_checks import RESERVED_IDS
 from formateur.storage.event_data import unique_name, validate_event
 from formateur.syntax.parser import ASSUMPTION, ParsedSentence
@@ -130,7 +130,7 @@ def elected_chamber(situation: Situation) -> Composition:
 
 def _find_party(name: str, situation: Situation, new: dict[str, Party]) -> str:
     """Return the id of a party; an unknown one is put into ``new``."""
-    known = {**situation.formation.known_parties, **situation.parties}
+    known = {**situation.period.known_parties, **situation.parties}
     found = name if name in known else situation.party_names.find_one(name)
     if found and found in situation.blocs:
         parts = join_list(map(situation.name, situation.parties_of([found])))
@@ -150,11 +150,8 @@ def doubt_name(name: str, situation: Situation) -> str | None:
 
 def with_aftermath(result: Data, situation: Situation) -> Data:
     """Return an election's data, marked ``continues`` if no government formation follows."""
-    polity = situation.formation.record
-    is_formed = polity.is_single_file or polity.file.system in (
-        "parliamentary",
-        "semi-presidential",
-    )
+    polity = situation.polity
+    is_formed = polity.file.system in ("parliamentary", "semi-presidential")
     if polity.file.system in ("monarchy", "supranational"):  # Spain is one, and so is Qatar
         held = [entry.what for entry in polity.history if isinstance(entry.what, Election)]
         is_formed = bool(held) and not held[-1].continues

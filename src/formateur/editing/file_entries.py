@@ -5,7 +5,7 @@ from typing import Any
 
 from formateur.errors import SentenceError
 from formateur.record.event import KINDS, Event
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.storage.event_data import COMMITMENT_EVENTS, Data, add_event_defaults
 from formateur.syntax.parser import ASSUMPTION
 
@@ -22,10 +22,8 @@ def explicit_entry(
 
     ``original_text`` is used only in error messages.
     """
-    formation = situation.formation
-    used_ids = {
-        entry.id for entry in (*formation.earlier, *formation.entries, *formation.record.added)
-    }
+    period = situation.period
+    used_ids = {entry.id for entry in (*period.earlier, *period.entries, *period.polity.added)}
     merged = merge_extra_keys(original_text, event, extra_keys)
     return {"date": situation.day, **add_event_defaults(merged, used_ids)}
 

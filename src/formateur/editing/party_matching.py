@@ -16,7 +16,7 @@ from formateur.formatting import join_list
 from formateur.frozen import frozen_dataclass
 from formateur.record.countries import normalize_name
 from formateur.record.party_names import PartyNames
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.storage.party_aliases import NEW_PARTY, alias_file, find_alias, read_aliases
 
 ALL_UNKNOWN = "*"  # in place of a name: all that resemble no party on record
@@ -248,5 +248,5 @@ def _similar_parties(name: str, situation: Situation) -> Iterator[str]:
 
 def _labels(situation: Situation) -> dict[str, str]:
     """Return the label of every party on record by its id, the present ones first."""
-    parties = {**situation.parties, **situation.formation.known_parties, **situation.parties}
+    parties = {**situation.parties, **situation.period.known_parties, **situation.parties}
     return {key: party.label for key, party in parties.items()} | {VACANT: VACANT}

@@ -9,8 +9,8 @@ from formateur.editing.elections import new_id
 from formateur.errors import ModelError, UnknownNameError
 from formateur.formatting import fold_text
 from formateur.record.person_names import find_person, is_same_person
+from formateur.record.polity import Situation
 from formateur.record.schema import Person
-from formateur.record.situation import Situation
 from formateur.syntax.cabinet_patterns import vote_without_rule
 from formateur.syntax.commitment_patterns import infer_office
 from formateur.syntax.grammar import Data, TokenizedSentence
@@ -48,7 +48,7 @@ class NameResolver:
 
     def candidacy(self, name: str) -> Data:
         """Return the fields of a candidacy; raise `FormateurError` if the name seems misspelt."""
-        people = self.situation.formation.people
+        people = self.situation.period.people
         if name in people:
             return {"candidate": [name], **infer_office([name], self.situation)}
         candidacy: Data | None = self._match("candidacy", name)
@@ -89,24 +89,24 @@ class NameResolver:
 
     def party_or_person(self, name: str) -> str:
         """Return the id of a person on record, or else of a party or bloc, as `party` does."""
-        people = self.situation.formation.people
+        people = self.situation.period.people
         found = None if self.situation.party_names.find_one(name) else find_person(name, people)
         return found or self.party(name)
 
     def person(self, name: str, party: str | None = None) -> str:
         """Return the id of a person, who is new if nobody has that name; raise if several do."""
-        formation, party_id = self.situation.formation, self.party(party) if party else None
-        if (found := self.situation.resolve_name(name)) in formation.people:
+        period, party_id = self.situation.period, self.party(party) if party else None
+        if (found := self.situation.resolve_name(name)) in period.people:
             return found
-        present = [key for key, who in formation.people.items() if is_same_person(name, who.name)]
+        present = [key for key, who in period.people.items() if is_same_person(name, who.name)]
         if known := self.situation.party_names.require_unique(name, present):
             return known
         for led, item in self.situation.parties.items():
             if item.leader and is_same_person(name, item.leader):
                 name, party_id = max(name, item.leader, key=len), party_id or led
-        people = formation.known_people
+        people = period.known_people
         former = (key for key, who in people.items() if fold_text(who.name) == fold_text(name))
-        person_id = next(former, None) or new_id(name, {*people, *formation.known_parties})
+        person_id = next(former, None) or new_id(name, {*people, *period.known_parties})
         self.new_people[person_id] = people.get(person_id) or Person(name=name, party=party_id)
         return person_id
 

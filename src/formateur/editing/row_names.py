@@ -14,8 +14,8 @@ from formateur.errors import ModelError, RecordError, suggest
 from formateur.formatting import join_list
 from formateur.record.party_names import PartyNames
 from formateur.record.person_names import find_person
+from formateur.record.polity import Situation
 from formateur.record.schema import Party, Person
-from formateur.record.situation import Situation
 from formateur.storage.party_aliases import NEW_PARTY
 from formateur.storage.polities import library_polity
 
@@ -33,13 +33,13 @@ class RowNames:
 
     def has_name(self, person_id: str | None, name: str) -> bool:
         """True if a name is one of a person on record."""
-        person = self.current.formation.known_people.get(person_id or "")
+        person = self.current.period.known_people.get(person_id or "")
         return bool(person_id and person and find_person(name, {person_id: person}))
 
     def known_parties(self) -> dict[str, Party]:
         """Return the parties of the record and the new ones, by id."""
         new = {party_id: Party.model_validate(data) for party_id, data in self.parties.items()}
-        return {**self.current.formation.known_parties, **self.current.parties, **new}
+        return {**self.current.period.known_parties, **self.current.parties, **new}
 
     def label(self, party_id: str) -> str:
         """Return a party's display name; any other id as it is."""
@@ -48,9 +48,9 @@ class RowNames:
 
     def person_id(self, column: str, party_column: str) -> str:
         """Return the id of the person in a cell, defining them if today's range lacks them."""
-        name, people = self.row[column], self.current.formation.known_people
+        name, people = self.row[column], self.current.period.known_people
         person_id = find_person(name, people) or new_id(name, {*people, *self.known_parties()})
-        if person_id not in self.current.formation.people:
+        if person_id not in self.current.period.people:
             person = people.get(person_id) or Person(name=name)
             self.people[person_id] = person.model_dump(mode="json", exclude_defaults=True)
             party = "" if person_id in people else self.row[party_column]
@@ -68,7 +68,7 @@ class RowNames:
         matches = self._names.find(cell)
         if any(match in self._names.actors for match in matches):
             return matches
-        return [cell] if cell in self.current.formation.known_parties else matches
+        return [cell] if cell in self.current.period.known_parties else matches
 
     def party_list(self, column: str) -> list[str]:
         """Return the ids of the parties in a cell, between semicolons, commas or plus signs."""

@@ -15,8 +15,8 @@ from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import capitalize, fold_text, format_date
 from formateur.frozen import frozen_dataclass
 from formateur.record.countries import find_place, nearest_country
-from formateur.record.formation import Formation
 from formateur.record.library import EXAMPLES, library_constitutions
+from formateur.record.polity import Period
 from formateur.record.release import PACKAGED
 from formateur.record.schema import FORMAT
 from formateur.storage.checks.header_checks import NOTES_SOURCE
@@ -240,13 +240,11 @@ def new_constitution(title: str) -> Template:
     )
 
 
-def new_overlay(formation: Formation) -> Template:
-    """Return a starter overlay for a formation, with one sample event on its last day."""
-    name = formation.record.id
+def new_overlay(period: Period) -> Template:
+    """Return a starter overlay for a period, with one sample event on its last day."""
+    name = period.polity.id
     text = (
-        _read_template("overlay")
-        .replace("POLITY", name)
-        .replace("DATE", formation.ends.isoformat())
+        _read_template("overlay").replace("POLITY", name).replace("DATE", period.ends.isoformat())
     )
     return Template(f"my-{name}", text)
 

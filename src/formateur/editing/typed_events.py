@@ -22,7 +22,7 @@ from formateur.editing.elections import (
 from formateur.editing.resolution import NameResolver, in_round, only_event, vote_event
 from formateur.errors import FormateurError, SentenceError, UnknownNameError
 from formateur.record.dispute_terms import Matter
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.storage.event_data import checked_event_data
 from formateur.syntax.cabinet_patterns import interpret_resignation, outside_support
 from formateur.syntax.commitment_patterns import group_authors
@@ -240,7 +240,7 @@ class SeatTransfer(TypedEvent):
                 (checked_event_data({"split": split | {"into": known}}, situation),)
             )
         split |= {
-            "into": known or new_id(self.to, situation.formation.known_parties),
+            "into": known or new_id(self.to, situation.period.known_parties),
             "name": self.to,
         }
         doubts = tuple(filter(None, [doubt_name(self.to, situation)]))

@@ -9,8 +9,8 @@ from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, RecordError
 from formateur.frozen import frozen_dataclass
 from formateur.record.descriptions import describe_event
-from formateur.record.formation import Formation
 from formateur.record.merged_events import MergedEvent, MergeStatus
+from formateur.record.polity import Period
 from formateur.storage.checks.validation import raise_on_errors
 from formateur.storage.formats.yaml_edit import delete_entry, insert_before, replace_scalar
 from formateur.storage.formats.yaml_reader import parse_yaml
@@ -40,8 +40,8 @@ class UserEvent:
 
 def user_events(draft: FileDraft) -> list[UserEvent]:
     """Return the events of a file in its order; raise `RecordError` if it is malformed."""
-    formation = draft.record.formation_on(date.max)
-    merged = draft.record.merged if formation.overlays else _events_of_file(draft, formation)
+    period = draft.record.period_on(date.max)
+    merged = draft.record.merged if period.overlays else _events_of_file(draft, period)
     own = [event for event in merged if event.file == str(draft.path)]
     groups: list[list[MergedEvent]] = []
     for event in sorted(own, key=lambda event: event.position):
@@ -49,7 +49,7 @@ def user_events(draft: FileDraft) -> list[UserEvent]:
         while groups and _belongs_with(groups[-1][-1], event):
             group = groups.pop() + group
         groups.append(group)
-    return [_as_one(group, formation.sources) for group in groups]
+    return [_as_one(group, period.sources) for group in groups]
 
 
 def _as_one(group: Sequence[MergedEvent], sources: Mapping[str, Source]) -> UserEvent:
@@ -59,11 +59,11 @@ def _as_one(group: Sequence[MergedEvent], sources: Mapping[str, Source]) -> User
     return UserEvent(tuple(positions), last.day, text, cited, last.status, last.reason)
 
 
-def _events_of_file(draft: FileDraft, formation: Formation) -> Iterator[MergedEvent]:
+def _events_of_file(draft: FileDraft, period: Period) -> Iterator[MergedEvent]:
     """Yield the events of a self-contained file, all of which count."""
-    for entry in formation.entries:
-        line, _ = formation.documents[entry.origin].place(("events", entry.index))
-        text, event = describe_event(entry, formation.on(entry.day, known=date.max)), entry.event
+    for entry in period.entries:
+        line, _ = period.documents[entry.origin].place(("events", entry.index))
+        text, event = describe_event(entry, period.on(entry.day, known=date.max)), entry.event
         yield MergedEvent(
             str(draft.path), entry.index, line, event.day, event.kind, text, event.sources
         )

@@ -25,8 +25,9 @@ from formateur.record.event import Entry, Subject
 from formateur.record.events import Election
 from formateur.record.events.governments import DueDate, Scheduled
 from formateur.record.person_names import find_person
+from formateur.record.polity import Situation, awaited_election
 from formateur.record.schema import Party
-from formateur.record.situation import AwaitedElection, Situation, awaited_election
+from formateur.record.situation_parts import AwaitedElection
 from formateur.storage.event_data import unique_name
 from formateur.voting.scalars import WEB_URL
 
@@ -252,7 +253,7 @@ class RowComparison:
 
     def addition(self, event: Data) -> Addition:
         """Return the file entries for an event: itself, its source, its new people and parties."""
-        sources = self.current.formation.sources
+        sources = self.current.period.sources
         given = {key: self.row[f"source_{key}"] for key in ("title", "publisher")}
         stated = {**given, "date": self.row.day("source_date")}
         details = {key: value for key, value in stated.items() if value}
@@ -297,7 +298,7 @@ class RowComparison:
     def head_of_state(self) -> Data | None:
         """Return the event for another head of state, where that is an office of its own."""
         incumbent, since = self.current.head_of_state, self.row.day("president_since")
-        is_separate = self.current.formation.file.head_of_state is not None
+        is_separate = self.current.period.file.head_of_state is not None
         if not is_separate or self.names.has_name(incumbent, self.row["president"]):
             return None
         self._require_newer_holder("president", since, (Subject.HEAD_OF_STATE,), incumbent)
@@ -442,7 +443,7 @@ class RowComparison:
     ) -> None:
         """Raise if the record is newer than a row, or a row names a former holder undated."""
         current, name, day = self.current, self.row[column], since or self.as_of
-        known = find_person(name, current.formation.known_people)
+        known = find_person(name, current.period.known_people)
         later = _later_entries(current, subjects, day)
         if _are_own(later) and not known:
             return
@@ -503,9 +504,9 @@ def _government_omissions(names: RowNames) -> dict[str, str]:
     """Return why a cell of a table of governments is not kept, by column."""
     row, current = names.row, names.current
     head, reasons = current.government.head, {}
-    president = current.head_of_state if current.formation.file.head_of_state else head
+    president = current.head_of_state if current.period.file.head_of_state else head
     for prefix, person_id in (("", head), ("president_", president)):
-        person = current.formation.people.get(person_id or "")
+        person = current.period.people.get(person_id or "")
         party = person and person.party
         if party not in names.matches(row[f"{prefix}party"]):
             label = names.label(party) if party else "no party"

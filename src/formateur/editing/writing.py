@@ -28,17 +28,17 @@ from formateur.record.library import (
     polity_id_of,
     user_record,
 )
-from formateur.record.polity import ONE_DAY, Polity
+from formateur.record.polity import Polity, Situation
+from formateur.record.ranges import ONE_DAY
 from formateur.record.release import PACKAGED
 from formateur.record.schema import FORMAT
-from formateur.record.situation import Situation
 from formateur.storage.checks.validation import raise_on_errors
 from formateur.storage.event_data import unique_name
-from formateur.storage.files import load_formation, load_polity, read_document
+from formateur.storage.files import load_period, load_polity, read_document
 from formateur.storage.formats.atomic_write import save
 from formateur.storage.formats.yaml_edit import append_events
 from formateur.storage.formats.yaml_reader import MAX_BYTES, parse_yaml
-from formateur.storage.lookup import is_formation_id
+from formateur.storage.lookup import is_period_id
 from formateur.storage.overlays.overlay import read_overlay
 from formateur.storage.polities import library_polity
 from formateur.voting.scalars import WEB_URL, Source
@@ -97,7 +97,7 @@ class FileDraft:
         FormateurError
             If the file is one of the library's, or is no text.
         """
-        is_shipped = is_formation_id(name) or is_library_polity(name)
+        is_shipped = is_period_id(name) or is_library_polity(name)
         name = polity_id_of(name) if is_shipped else name
         path = overlay or (user_record(name) if is_shipped else Path(name))
         if {LIBRARY, PACKAGED} & {*Path(os.path.realpath(path)).parents}:
@@ -106,7 +106,7 @@ class FileDraft:
             )
         if text := _read_text(path):
             return cls(name, path, text, text)
-        polity_id = name if is_shipped else load_formation(read_document(name)).id
+        polity_id = name if is_shipped else load_period(read_document(name)).id
         return cls(name, path, text, new_overlay_text(path, polity_id))
 
     @cached_property
@@ -116,8 +116,8 @@ class FileDraft:
         if is_library_polity(self.name):
             return load_polity(self.name, overlays=[document])
         if self.path == Path(self.name):
-            return load_formation(document).record
-        return load_formation(Path(self.name), overlays=[document]).record
+            return load_period(document).polity
+        return load_period(Path(self.name), overlays=[document]).polity
 
     def require_fit(self, earlier: "FileDraft") -> None:
         """Raise `RecordError` for each invalid event that was not so in an ``earlier`` draft."""
@@ -131,7 +131,7 @@ class FileDraft:
     def on(self, day: date) -> Situation:
         """Return the situation at the end of a day, also after the record ends."""
         return (
-            self.record.formation_on(max(day, self.record.begins))
+            self.record.period_on(max(day, self.record.begins))
             .open_until(day)
             .on(day, known=date.max)
         )
@@ -139,9 +139,9 @@ class FileDraft:
     def sources_on(self, day: date) -> Mapping[str, Source]:
         """Return the sources that an event of a day can cite: the library's, and this file's."""
         if not is_library_polity(self.name):
-            return self.on(day).formation.sources
+            return self.on(day).period.sources
         own = read_overlay(parse_yaml(self.text, str(self.path))).sources
-        return {**library_polity(self.name).formation_on(day).sources, **own}
+        return {**library_polity(self.name).period_on(day).sources, **own}
 
     def add(self, addition: Addition) -> "FileDraft":
         """Return the draft with an addition; it is validated when a day is asked for."""
@@ -215,10 +215,10 @@ def check_addition(draft: FileDraft, addition: Addition, day: date) -> CheckedAd
 
 def _with_borrowed_names(addition: Addition, draft: FileDraft) -> Addition:
     """Define in a file whom only another file of the user's has, so that it can be passed on."""
-    formation, own = draft.record.formation_on(date.max), parse_yaml(draft.text).data
+    period, own = draft.record.period_on(date.max), parse_yaml(draft.text).data
     sections = {"people": dict(addition.people), "parties": dict(addition.parties)}
-    for name, overlay in formation.overlays.items():
-        if formation.documents[name].name == str(draft.path):
+    for name, overlay in period.overlays.items():
+        if period.documents[name].name == str(draft.path):
             continue
         for section, definitions in sections.items():
             named = repr([addition.events, sections["people"]])
@@ -300,13 +300,13 @@ def describe_conflicts(before: Situation, after: Situation) -> tuple[str, ...]:
     cabinet and the seats are compared on the last day of its range for which sources were read, and
     at each later ``observed`` event.
     """
-    formation = before.formation
-    as_of = formation.record.file.as_of
-    if formation.record.is_single_file or before.day >= as_of:
+    period = before.period
+    as_of = period.polity.file.as_of
+    if not period.polity.is_in_library or before.day >= as_of:
         return ()
-    last_day = min(formation.file.until or as_of, as_of)
+    last_day = min(period.file.until or as_of, as_of)
     # An observation restores what it saw, so the event's effect shows only on its eve.
-    observed = [entry.day for entry in formation.entries if entry.event.observed]
+    observed = [entry.day for entry in period.entries if entry.event.observed]
     days = {day: day - ONE_DAY for day in observed if before.day < day <= last_day}
     conflicts: dict[Subject, str] = {}
     for day, eve in ({last_day: last_day} | days).items():

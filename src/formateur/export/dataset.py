@@ -20,8 +20,7 @@ from formateur.record.countries import country_of
 from formateur.record.descriptions import describe_authors, describe_event, describe_terms
 from formateur.record.event import Entry, earliest_source_date
 from formateur.record.events import DeadlineSet
-from formateur.record.formation import Formation
-from formateur.record.situation import Situation
+from formateur.record.polity import Period, Polity, Situation, named_period
 from formateur.report.document.codebook import load_codebook
 from formateur.report.document.markdown import escape_markdown
 from formateur.report.document.reports import Report
@@ -109,9 +108,9 @@ def _blocs(situation: Situation) -> Iterator[Row]:
 def _people(situation: Situation) -> Iterator[Row]:
     """Yield the people mentioned by that day; later names would be hindsight."""
     holders = situation.state.holders
-    mentioned = {*situation.formation.file.holders.values()}
+    mentioned = {*situation.period.file.holders.values()}
     mentioned.update(_strings_in(tuple(entry.what for entry in situation.entries)))
-    for name, person in situation.formation.people.items():
+    for name, person in situation.period.people.items():
         if name in mentioned:
             party = situation.parties.get(person.party or "")
             steps = (step for step in situation.candidates if name in situation.candidates_at(step))
@@ -178,7 +177,7 @@ def _commitments(situation: Situation) -> Iterator[Row]:
     ]
     in_force += [
         (custom, custom.since, {**_provenance(None), "sources": list(custom.sources)})
-        for custom in situation.formation.file.customs
+        for custom in situation.period.file.customs
         if custom.since is None or custom.since <= situation.day
     ]
     known = {*situation.parties, *situation.blocs}
@@ -206,8 +205,8 @@ def _commitments(situation: Situation) -> Iterator[Row]:
 
 def _events(situation: Situation) -> Iterator[Row]:
     """Yield a row for every event, annulled ones too."""
-    formation = situation.formation
-    known = {*situation.parties, *situation.blocs, *formation.people, *formation.patrons}
+    period = situation.period
+    known = {*situation.parties, *situation.blocs, *period.people, *period.patrons}
     for number, entry in enumerate(situation.entries, 1):
         yield {
             "event": number,
@@ -280,9 +279,9 @@ def _deadlines(situation: Situation) -> Iterator[Row]:
 
 def _patrons(situation: Situation) -> Iterator[Row]:
     """Yield the claims of outside patrons' leverage that were known and current on the day."""
-    for name, patron in situation.formation.patrons.items():
+    for name, patron in situation.period.patrons.items():
         for claim in patron.leverage:
-            known = earliest_source_date(claim.sources, situation.formation.sources)
+            known = earliest_source_date(claim.sources, situation.period.sources)
             is_current = (claim.since or date.min) <= situation.day <= (claim.until or date.max)
             is_seated = claim.over in situation.parties or claim.over in situation.blocs
             if is_current and is_seated and known is not None and known <= situation.known:
@@ -302,7 +301,7 @@ def _patrons(situation: Situation) -> Iterator[Row]:
 
 
 def _sources(situation: Situation) -> Iterator[Row]:
-    for name, source in situation.formation.sources.items():
+    for name, source in situation.period.sources.items():
         fields = source.model_dump(mode="json")
         yield {"source": name} | {key: fields[key] for key in ("title", "publisher", "date", "url")}
 
@@ -310,7 +309,7 @@ def _sources(situation: Situation) -> Iterator[Row]:
 class TableKind(NamedTuple):
     """One table of the export: its ``rows`` on a day, the columns ``shown`` in text, its ``key``.
 
-    Columns are separated by spaces. A table with a ``key`` has a row for each period; one without
+    Columns are separated by spaces. A table with a ``key`` has a row for each span; one without
     only grows, so that the rows of the last day are complete.
     """
 
@@ -360,7 +359,7 @@ def situation_report(situation: Situation, what: str = "all") -> Report:
         raise UnknownNameError("part of a situation", what, (*KINDS, "all"))
     wanted = KINDS if what == "all" else {what: KINDS[what]}
     sections = (_table(name, kind.rows(situation), kind.shown) for name, kind in wanted.items())
-    place = situation.formation.record.id
+    place = situation.polity.id
     return Report("export", dateline(situation), tuple(sections), place, situation.day)
 
 
@@ -371,7 +370,7 @@ def _table(name: str, rows: Iterable[Row], shown: str) -> Table:
 # --- over time ------------------------------------------------------------------------------------
 
 
-def tables(formation: Formation) -> dict[str, Table]:
+def tables(formation: Polity | Period) -> dict[str, Table]:
     """Return the whole record of a formation as tidy tables, by name.
 
     Unlike a situation this has hindsight: it is what is known today of every day.
@@ -379,7 +378,7 @@ def tables(formation: Formation) -> dict[str, Table]:
     Parameters
     ----------
     formation
-        Such as ``load("iraq-2021")``.
+        A `Formation`, or a polity that was loaded by the id of one: ``load("iraq-2021")``.
 
     Returns
     -------
@@ -387,7 +386,7 @@ def tables(formation: Formation) -> dict[str, Table]:
         ``formations``, ``cabinets``, ``parties``, ``blocs``, ``commitments``, ``rules``,
         ``offices``, ``people``, ``candidates``, ``deadlines``, ``events``, ``ballots``,
         ``votes_by_candidate``, ``patrons`` and ``sources``. What changes over time has a row for
-        each period, ``from`` and ``until`` inclusive; ``until`` is None if it still holds. Dates
+        each span, ``from`` and ``until`` inclusive; ``until`` is None if it still holds. Dates
         are ISO 8601 strings. ``library/codebook.yaml`` defines every column.
 
     Examples
@@ -398,49 +397,48 @@ def tables(formation: Formation) -> dict[str, Table]:
     >>> lost[["date", "quorum", "present"]].astype({"present": int}).values.tolist()
     [['2022-02-07', 220, 58], ['2022-03-26', 220, 202], ['2022-03-30', 220, 176]]
     """
-    days = _history(formation)
+    period = named_period(formation)
+    days = _history(period)
     parts: dict[str, tuple[Iterable[Row], str]] = {
-        "formations": ([_formation_row(formation, days[-1])], "title begins ends governed days"),
+        "formations": ([_formation_row(period, days[-1])], "title begins ends governed days"),
         "cabinets": (_cabinets(days), "started days head_name parties seats"),
     }
     for name, kind in KINDS.items():
-        parts[name] = _periods(days, kind) if kind.key else kind.rows(days[-1]), kind.shown
+        parts[name] = _spans(days, kind) if kind.key else kind.rows(days[-1]), kind.shown
     by_name = {}
     for name, (rows, shown) in parts.items():
         by_name[name] = _table(
-            name, ({"formation": formation.id, **row} for row in rows), f"formation {shown}"
+            name, ({"formation": period.id, **row} for row in rows), f"formation {shown}"
         )
     return by_name
 
 
-def _history(formation: Formation) -> list[Situation]:
+def _history(period: Period) -> list[Situation]:
     """Return the situation on each day on which something changed, with hindsight."""
-    days = {formation.begins, *(entry.day for entry in formation.entries)}
-    for amendment in formation.constitution.base.amendments:
+    days = {period.begins, *(entry.day for entry in period.entries)}
+    for amendment in period.constitution.base.amendments:
         days |= {amendment.from_, *([amendment.until + A_DAY] if amendment.until else [])}
-    builder = StateBuilder(formation, max(formation.known, formation.ends))
+    builder = StateBuilder(period, max(period.known, period.ends))
     return [
         builder.apply_until(day).situation()
         for day in sorted(days)
-        if formation.begins <= day <= formation.ends
+        if period.begins <= day <= period.ends
     ]
 
 
-def _formation_row(formation: Formation, end: Situation) -> Row:
-    """Return a formation's one row: its dates, grade, and days until a government."""
+def _formation_row(period: Period, end: Situation) -> Row:
+    """Return a period's one row: its dates, grade, and days until a government."""
     ended = [
-        wait
-        for wait in formation_waits(formation)
-        if wait["waited_for"] == GOVERNMENT and wait["to"]
+        wait for wait in formation_waits(period) if wait["waited_for"] == GOVERNMENT and wait["to"]
     ]
     return {
-        "title": formation.file.title,
-        "country": country_of(formation.file.constitution) or None,
-        "constitution": formation.file.constitution,
-        "election": iso_date(formation.file.election),
-        "begins": iso_date(formation.begins),
-        "ends": iso_date(formation.ends),
-        "grade": formation.file.grade,
+        "title": period.file.title,
+        "country": country_of(period.file.constitution) or None,
+        "constitution": period.file.constitution,
+        "election": iso_date(period.file.election),
+        "begins": iso_date(period.begins),
+        "ends": iso_date(period.ends),
+        "grade": period.file.grade,
         "governed": end.state.government_since is not None,
         "days": max((wait["days"] for wait in ended), default=None),
     }
@@ -457,7 +455,7 @@ def _cabinets(situations: Iterable[Situation]) -> Iterator[Row]:
         cabinet = situation.government.cabinet
         # A first minister leads together with a deputy, and so is not the head on record.
         head = situation.government.head or situation.state.holders.get("first_minister")
-        person = situation.formation.people.get(head or "")
+        person = situation.period.people.get(head or "")
         yield {
             "number": number,
             "started": iso_date(situation.day),
@@ -472,31 +470,31 @@ def _cabinets(situations: Iterable[Situation]) -> Iterator[Row]:
         }
 
 
-def record_report(formations: Sequence[Formation], what: str = "all") -> Report:
-    """Return the whole record of some formations as tables, one or ``all``."""
-    joined = _join_tables(formations)
+def record_report(periods: Sequence[Period], what: str = "all") -> Report:
+    """Return the whole record of some periods as tables, one or ``all``."""
+    joined = _join_tables(periods)
     wanted = joined if what == "all" else {what: joined[what]}
-    title = join_list(formation.file.title for formation in formations)
+    title = join_list(period.file.title for period in periods)
     return Report("export", title, tuple(wanted.values()))
 
 
-def _join_tables(formations: Iterable[Formation]) -> dict[str, Table]:
-    """Return the tables of some formations, each as one."""
-    each = [tables(formation) for formation in formations]
+def _join_tables(periods: Iterable[Period]) -> dict[str, Table]:
+    """Return the tables of some periods, each as one."""
+    each = [tables(period) for period in periods]
     joined = {}
     for name, first in each[0].items():
         joined[name] = replace(first, rows=[row for own in each for row in own[name].rows])
     return joined
 
 
-def _periods(situations: list[Situation], kind: TableKind) -> Iterator[Row]:
-    """Merge daily rows into periods with ``from`` and ``until``, grouped by the table's key."""
-    periods: dict[Any, list[dict[str, Any]]] = {}
+def _spans(situations: list[Situation], kind: TableKind) -> Iterator[Row]:
+    """Merge daily rows into spans with ``from`` and ``until``, grouped by the table's key."""
+    by_key: dict[Any, list[dict[str, Any]]] = {}
     key_of = itemgetter(*kind.key.split())
     for situation in situations:
         rows = {key_of(row): row for row in kind.rows(situation)}
-        for key in {**periods, **rows}:
-            spans, row = periods.setdefault(key, []), rows.get(key)
+        for key in {**by_key, **rows}:
+            spans, row = by_key.setdefault(key, []), rows.get(key)
             last = spans[-1] if spans and spans[-1]["until"] is None else None
             if last is not None and row is not None and last == {**last, **row}:
                 continue
@@ -504,20 +502,20 @@ def _periods(situations: list[Situation], kind: TableKind) -> Iterator[Row]:
                 last["until"] = iso_date(situation.day - A_DAY)
             if row is not None:
                 spans.append({**row, "from": iso_date(situation.day), "until": None})
-    for spans in periods.values():
+    for spans in by_key.values():
         yield from spans
 
 
-def export(formations: Sequence[Formation], folder: Path) -> tuple[Path, ...]:
-    """Write the tables of some formations with their codebook into a folder; return the files."""
-    titles = (f"{item.id} ({escape_markdown(item.file.title)})" for item in formations)
+def export(periods: Sequence[Period], folder: Path) -> tuple[Path, ...]:
+    """Write the tables of some periods with their codebook into a folder; return the files."""
+    titles = (f"{item.id} ({escape_markdown(item.file.title)})" for item in periods)
     about = f"Formations: {'; '.join(titles)}."
-    return write_package(folder, load_codebook("codebook"), _texts(formations), about)
+    return write_package(folder, load_codebook("codebook"), _texts(periods), about)
 
 
-def _texts(formations: Sequence[Formation]) -> Iterator[tuple[str, str]]:
+def _texts(periods: Sequence[Period]) -> Iterator[tuple[str, str]]:
     """Yield each table's name and its CSV text."""
-    for name, table in _join_tables(formations).items():
+    for name, table in _join_tables(periods).items():
         yield name, build_table(name, table.rows, codebook_columns(name)).to_csv()
 
 

@@ -323,7 +323,7 @@ def _sources(polity: Polity) -> Iterator[Row]:
         for key in row["sources"]:
             formation, _, name = key.partition(":")[2].rpartition("/")
             if formation:
-                sources[f"{formation}/{name}"] = polity.formation(formation).sources[name]
+                sources[f"{formation}/{name}"] = polity.period(formation).sources[name]
     for name, source in sources.items():
         yield {"source": library_key(polity, name), **source.model_dump()}
 

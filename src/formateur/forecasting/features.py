@@ -13,7 +13,8 @@ from numpy.typing import NDArray
 
 from formateur.forecasting.opportunity import CENTER, Bools, Opportunity
 from formateur.forecasting.precedents import HALF, USUAL_HABITS, Floats
-from formateur.record.situation import Situation, decides_on
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import decides_on
 
 Feature = tuple[str, NDArray[Any]]
 TINY_SHARE = 0.025

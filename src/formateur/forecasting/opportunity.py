@@ -12,17 +12,15 @@ from itertools import chain
 import numpy as np
 from numpy.typing import NDArray
 
-from formateur.errors import FormateurError
 from formateur.forecasting.precedents import Floats, Precedents
 from formateur.frozen import frozen_dataclass
-from formateur.polling.electoral_law import known_parties, polity_of
+from formateur.polling.electoral_law import known_parties, reference_polity
 from formateur.polling.list_names import list_label
 from formateur.record.commitments import Together
 from formateur.record.countries import country, sovereign_of
 from formateur.record.party_classes import modelled_family
-from formateur.record.polity import Polity
+from formateur.record.polity import Polity, Situation
 from formateur.record.polls import list_members
-from formateur.record.situation import Situation
 from formateur.storage.polities import library_polity
 
 Bools = NDArray[np.bool_]
@@ -84,7 +82,7 @@ class Opportunity:
         chamber = situation.composition()
         # Ireland's chair is an independent in the polity's file, but may be a party in a formation.
         definitions = chain(
-            _required_polity(situation).file.parties.items(), situation.parties.items()
+            reference_polity(situation).file.parties.items(), situation.parties.items()
         )
         independents = {name for name, party in definitions if party.independents}
         seats = {
@@ -119,7 +117,7 @@ class Opportunity:
     @property
     def polity(self) -> Polity:
         """The polity whose past counts."""
-        return _required_polity(self.situation)
+        return reference_polity(self.situation)
 
     def restrict(self, draws: NDArray[np.intp], contenders: NDArray[np.intp]) -> "Opportunity":
         """Return it with some of the draws and some of the contenders, by ascending indices."""
@@ -180,15 +178,9 @@ def is_region(polity: Polity) -> bool:
     return sovereign_of(polity.file.code) != polity.file.code
 
 
-def _required_polity(situation: Situation) -> Polity:
-    if polity := polity_of(situation):
-        return polity
-    raise FormateurError(f"{situation.procedure.country} has no history on record")
-
-
 def _precedents(situation: Situation) -> Precedents:
     """Return a polity's precedents; a region's habits start from those of its country."""
-    polity = _required_polity(situation)
+    polity = reference_polity(situation)
     precedents = Precedents.of(situation, polity)
     if not is_region(polity):
         return precedents
@@ -202,7 +194,7 @@ def _group_parties(situation: Situation, seated: Collection[str]) -> dict[str, t
     groups: dict[str, tuple[str, ...]] = {party: (party,) for party in seated}
     for active in situation.commitments.values():
         commitment = active.commitment
-        if isinstance(commitment, Together) and commitment.by[0] in situation.formation.file.blocs:
+        if isinstance(commitment, Together) and commitment.by[0] in situation.period.file.blocs:
             parties = [
                 party for party in situation.parties_of(commitment.together) if party in groups
             ]
@@ -229,5 +221,5 @@ def _contender(
     dated = {key: party.on(situation.day) for key, party in definitions.items() if key in parties}
     is_known = actor in situation.blocs or actor in situation.parties
     name = situation.name(actor) if is_known else list_label(actor, dated)
-    family = modelled_family(_required_polity(situation), parties[0], own[0].family, situation.day)
+    family = modelled_family(reference_polity(situation), parties[0], own[0].family, situation.day)
     return Contender(actor, name.split(" (")[0], frozenset(lineage), place, family)

@@ -88,7 +88,7 @@ class PollUpdate:
 
 
 def _parties_of(polity: Polity) -> dict[str, Party]:
-    return dict(polity.formation_on(polity.ends).known_parties)
+    return dict(polity.period_on(polity.ends).known_parties)
 
 
 def find_poll_updates(

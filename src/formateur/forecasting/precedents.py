@@ -14,8 +14,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from formateur.frozen import frozen_dataclass
-from formateur.record.polity import Polity
-from formateur.record.situation import Situation
+from formateur.record.polity import Polity, Situation
 from formateur.storage.succession import cabinets, elections_of
 
 Floats = NDArray[np.floating]

@@ -35,12 +35,12 @@ from formateur.polling.electoral_law import (
     chamber_size,
     electoral_system_of,
     known_parties,
-    polity_of,
+    reference_polity,
 )
 from formateur.record.completeness import is_count_current
 from formateur.record.events import Scheduled
+from formateur.record.polity import Situation
 from formateur.record.polls import MIN_TOTAL, Poll, PollAverage, list_members
-from formateur.record.situation import Situation
 from formateur.storage.waits import SMALL_PARTY, Wait, all_waits
 
 IMMINENT_DAYS = 90  # so shortly before an election, it decides who governs next
@@ -102,10 +102,10 @@ class Prediction:
     @cached_property
     def unavailable(self) -> Unavailable | None:
         """Why cabinets are not forecast; only `next_vote` and `average` then mean anything."""
-        situation, polity = self.situation, polity_of(self.situation)
+        situation, polity = self.situation, reference_polity(self.situation)
         if situation.is_presidential:
             return Unavailable.PRESIDENTIAL
-        if polity is None or polity.id not in track_record()["polities"]:
+        if not polity.history or polity.id not in track_record()["polities"]:
             return Unavailable.UNTESTED
         seated = situation.composition().parties
         has_parties = not all(situation.parties[party].independents for party in seated)
@@ -211,7 +211,7 @@ class Prediction:
     @property
     def is_president_due(self) -> bool:
         """True if a president who has a hand in the cabinet is to be elected within a year."""
-        if self.situation.formation.record.file.system != "semi-presidential":
+        if self.situation.polity.file.system != "semi-presidential":
             return False
         days = (event.due.last_day for event in self._scheduled("presidential election"))
         return any(0 <= years_between(self.situation.day, day) <= 1 for day in days)
@@ -224,13 +224,11 @@ class Prediction:
     @cached_property
     def average(self) -> PollAverage | None:
         """The poll average, whether or not it gives seats; None without a full poll."""
-        situation, polity = self.situation, polity_of(self.situation)
+        situation, polity = self.situation, reference_polity(self.situation)
         if self.poll:
             average = average_polls([self.poll], self.poll.published + TYPED_POLL_AGE)
         else:
-            average = (
-                average_on(polity, self.today, situation.state.election_day) if polity else None
-            )
+            average = average_on(polity, self.today, situation.state.election_day)
         if average is None or sum(average.shares.values()) < MIN_TOTAL:
             return None
         if unknown := {*list_members(*average.shares)} - {*known_parties(situation)}:
@@ -244,10 +242,10 @@ class Prediction:
     def polls(self) -> PollForecast | Unavailable:
         """The forecast of the next election and the cabinet after it, or why there is none."""
         situation, system = self.situation, electoral_system_of(self.situation)
-        polity = polity_of(situation)
+        polity = reference_polity(situation)
         if self.next_election and self.next_election < self.today and not self.poll:
             return Unavailable.ELECTION_PASSED
-        if polity is None or system is None or self.is_by_districts:
+        if system is None or self.is_by_districts:
             return Unavailable.DISTRICTS
         if (average := self.average) is None:
             return Unavailable.NO_POLLS

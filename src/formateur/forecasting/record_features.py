@@ -21,7 +21,8 @@ from formateur.record import commitment_terms as terms
 from formateur.record.bargaining import collapsed_talks, current_talks, recent_leavers
 from formateur.record.commitment_terms import Candidacy, Commitment, Fact, Firmness
 from formateur.record.events import Agreement
-from formateur.record.situation import ActiveCommitment, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import ActiveCommitment
 from formateur.voting.tally import Action
 
 PRIOR = {

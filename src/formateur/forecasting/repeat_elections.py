@@ -4,9 +4,8 @@ from typing import Literal
 
 from formateur.analysis.goals.pending_votes import dissolution_ahead
 from formateur.frozen import frozen_dataclass
-from formateur.polling.electoral_law import polity_of
-from formateur.record.library import is_library_polity
-from formateur.record.situation import Situation
+from formateur.polling.electoral_law import reference_polity
+from formateur.record.polity import Situation
 from formateur.storage.waits import Wait, library_waits
 
 
@@ -39,8 +38,8 @@ class RepeatElections:
     @classmethod
     def of(cls, situation: Situation) -> "RepeatElections":
         """Read the rule and the precedents of a situation."""
-        polity = polity_of(situation)
-        recorded = library_waits(polity.id) if polity and is_library_polity(polity.id) else []
+        polity = reference_polity(situation)
+        recorded = library_waits(polity.id) if polity.is_in_library else []
         waits = tuple(
             wait for wait in recorded if wait.is_precedent and wait.end_day <= situation.day
         )

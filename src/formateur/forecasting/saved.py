@@ -73,9 +73,9 @@ class SavedForecast:
 def open_forecasts(prediction: Prediction, today: date) -> Iterator[SavedForecast]:
     """Yield the forecasts of a prediction that can be scored later, dated ``today``."""
     situation = prediction.situation
-    if prediction.unavailable or not (polity := situation.formation.polity):
+    if prediction.unavailable:
         return
-    common = today, polity.id, situation.day
+    common = today, situation.polity.id, situation.day
     if prediction.is_forming:
         yield SavedForecast(*common, "formation", _party_chances(prediction.cabinets))
         return

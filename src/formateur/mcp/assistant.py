@@ -27,7 +27,7 @@ from formateur.record.countries import normalize_name
 from formateur.record.descriptions import describe_commitment, describe_event
 from formateur.record.event import KINDS
 from formateur.record.library import library_polities, polity_id_of
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.answers.assumptions import assume
 from formateur.report.answers.brief import brief
 from formateur.report.answers.coalition_report import routes_report
@@ -44,8 +44,8 @@ from formateur.report.wording.assemble import build_report, dateline, sources_of
 from formateur.report.world.list_report import columns_report, list_report
 from formateur.report.world.query import Query
 from formateur.scenarios.scenario import Scenario
-from formateur.storage.files import load_formation, load_or_library
-from formateur.storage.lookup import find_formation, is_formation_id
+from formateur.storage.files import load_or_library, load_period
+from formateur.storage.lookup import find_period, is_period_id
 from formateur.web.addresses import day_page, place_of, published_days, year_address
 from formateur.web.search import (
     SearchEntry,
@@ -225,7 +225,7 @@ class Assistant:
         lines = [line for line in _event_lines(situation) if matches(line.sentences[0].text)]
         rows = [row for row in _rules_in_force(situation) if matches(row["says"])]
         lead = [say("assistant-events", number=len(lines), is_cut=len(lines) > MAX_LINES)]
-        if not situation.formation.is_day_by_day:
+        if not situation.period.is_day_by_day:
             lead.append(say("assistant-not-daily"))
         in_force = Table(
             phrase("assistant-in-force", is_cut=len(rows) > MAX_LINES),
@@ -350,7 +350,7 @@ def _event_lines(situation: Situation) -> Iterator[DatedLine]:
 def _rules_in_force(situation: Situation) -> Iterator[dict[str, str]]:
     """Yield the commitments, customs and rulings that a scenario can drop."""
     active = (item.commitment for item in situation.commitments.values())
-    for commitment in (*situation.formation.file.customs, *active):
+    for commitment in (*situation.period.file.customs, *active):
         yield {"id": commitment.id, "says": sentence(describe_commitment(commitment, situation))}
     for rule in situation.rules_on(situation.day):
         if rule.is_revocable:
@@ -361,7 +361,7 @@ def _ids(situation: Situation) -> dict[str, Any]:
     procedure = situation.procedure
     return {
         "parties": {actor: situation.name(actor) for actor in (*situation.seats, *situation.blocs)},
-        "people": list(situation.formation.people),
+        "people": list(situation.period.people),
         "offices": list(procedure.offices),
         "steps": list(procedure.elements),
     }
@@ -382,13 +382,13 @@ def _matching_entries(query: str) -> list[SearchEntry]:
 
 def _load_situation(place: str, day: dt.date | None) -> Situation:
     name, day = _find_in_library(place, day)
-    formation = load_formation(name)
-    return formation.on(day or formation.file.until or today())
+    period = load_period(name)
+    return period.on(day or period.file.until or today())
 
 
 def _find_in_library(place: str, day: dt.date | None) -> tuple[str, dt.date | None]:
-    name, day = find_formation(place, day)
-    if not is_formation_id(name):
+    name, day = find_period(place, day)
+    if not is_period_id(name):
         raise FormateurError("an assistant reads the library, and no files; name a country")
     return name, day
 
@@ -405,7 +405,7 @@ def today() -> dt.date:
 
 def _page_address(situation: Situation, assumptions: Sequence[str] = ()) -> str:
     """Return the address at which ``formateur serve`` shows a day under some assumptions."""
-    place = place_of(situation.formation)
+    place = place_of(situation.period)
     page = place if _is_latest(situation) else day_page(place, situation.day)
     query = urlencode([("if", assumption) for assumption in assumptions])
     return f"{page}.html?{query}" if query else f"{page}.html"
@@ -415,12 +415,12 @@ def _published_address(situation: Situation) -> str:
     """Return the nearest page that a static site has for a day."""
     if _is_latest(situation):
         return _page_address(situation)
-    place = place_of(situation.formation)
-    if days := [day for day in published_days(situation.formation) if day <= situation.day]:
+    place = place_of(situation.period)
+    if days := [day for day in published_days(situation.period) if day <= situation.day]:
         return f"{day_page(place, days[-1])}.html"
     return year_address(place, situation.day.year)
 
 
 def _is_latest(situation: Situation) -> bool:
-    formation = situation.formation
-    return not formation.file.until and situation.day >= formation.ends
+    period = situation.period
+    return not period.file.until and situation.day >= period.ends

@@ -22,7 +22,8 @@ from formateur.news.facts import CELLS, ballot_facts, deadline_arguments
 from formateur.news.text import ParsedText
 from formateur.record.commitment_terms import Commitment
 from formateur.record.descriptions import confidence_mark, describe_conditions
-from formateur.record.situation import ActiveCommitment, RecordedBallot, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import ActiveCommitment, RecordedBallot
 from formateur.report.document.messages import Name, format_day, join, phrase, say
 from formateur.report.document.sections import Sentence, Tag
 from formateur.report.parts.news import describe_ballot
@@ -58,7 +59,7 @@ def find_omissions(text: ParsedText, situation: Situation, day: date) -> list[Om
 
     >>> import formateur as fm
     >>> from formateur.news.text import parse_text
-    >>> iraq, monday = fm.load("iraq-2021"), date(2022, 2, 7)
+    >>> iraq, monday = fm.load("Iraq").formation("iraq-2021"), date(2022, 2, 7)
     >>> text = parse_text("Iraq failed to elect a president.", "en", iraq)
     >>> find_omissions(text, iraq.on(monday), monday)[0].sentence.text
     'At least 220 of the 329 members must attend ..., so 110 can block it by staying away.'
@@ -69,7 +70,7 @@ def find_omissions(text: ParsedText, situation: Situation, day: date) -> list[Om
         return deadline
     omissions = [*vote.quorum(), *vote.quorum_ruling(), *vote.majority()]
     # Long after the record ends, commitments and attempts may have been overtaken.
-    if vote.ballot or day <= situation.formation.ends + NEWS_AGE:
+    if vote.ballot or day <= situation.period.ends + NEWS_AGE:
         omissions += [*vote.refusals(), *vote.shortfall(), *vote.consequences()]
     return [*omissions, *deadline, *vote.precedent(day)]
 
@@ -79,7 +80,7 @@ def _find_vote(text: ParsedText, situation: Situation, day: date) -> "_Vote | No
     if recent:
         latest = [ballot for ballot in recent if ballot.day == recent[-1].day]
         ballot = decisive_ballot(latest, situation.procedure)
-        eve = max(ballot.day - timedelta(days=1), situation.formation.begins)
+        eve = max(ballot.day - timedelta(days=1), situation.period.begins)
         analysis = analyze(situation.on(eve), "sitting")
         if analysis and analysis.question.votes[0].step != ballot.step:
             analysis = None
@@ -368,13 +369,13 @@ def _next_deadline(text: ParsedText, situation: Situation, day: date) -> Iterato
 def _formations_so_far(situation: Situation) -> Iterator[Situation]:
     """Yield a situation, then the ends of earlier formations under the same constitution."""
     yield situation
-    current = situation.formation
-    polity = current.record
+    current = situation.period
+    polity = current.polity
     for days in reversed(polity.ranges):
         if days.is_day_by_day and days.begins < current.begins:
-            formation = polity.formation(days.id)
-            if formation.file.constitution == current.file.constitution:
-                yield formation.on(min(formation.ends, situation.day), known=situation.day)
+            period = polity.period(days.id)
+            if period.file.constitution == current.file.constitution:
+                yield period.on(min(period.ends, situation.day), known=situation.day)
 
 
 def _seats_bound(active: ActiveCommitment, situation: Situation) -> int:
@@ -387,9 +388,9 @@ def _seats_bound(active: ActiveCommitment, situation: Situation) -> int:
 
 def collect_sources(situation: Situation, wanted: Collection[str]) -> dict[str, Source]:
     """Return sources by id: the formation's, its constitution's, and earlier ones if ``wanted``."""
-    sources = dict(situation.formation.constitution.base.sources)
+    sources = dict(situation.period.constitution.base.sources)
     for earlier in _formations_so_far(situation):
-        sources = {**earlier.formation.sources, **sources}
+        sources = {**earlier.period.sources, **sources}
         if sources.keys() >= {*wanted}:
             break
     return sources

@@ -21,7 +21,7 @@ from formateur.news.quantities import find_quantities
 from formateur.news.text import ArticleSentence, parse_text
 from formateur.record.descriptions import describe_event
 from formateur.record.events import Call, HeldBallot, LostSitting
-from formateur.record.formation import Formation
+from formateur.record.polity import Period
 from formateur.record.schema import split_of
 from formateur.voting.references import find_references
 
@@ -100,17 +100,17 @@ def find_year(text: str) -> int | None:
 
 
 class DayScorer:
-    """How well each day of a formation, up to ``last_day``, fits a report.
+    """How well each day of a period, up to ``last_day``, fits a report.
 
     ``scores`` has the days that come into question: only ``given_day`` if there is one, else those
     that the dateline can mean, else all shortly after an event or a date in the text.
     """
 
     def __init__(
-        self, text: str, language: str, formation: Formation, given_day: date | None, last_day: date
+        self, text: str, language: str, period: Period, given_day: date | None, last_day: date
     ) -> None:
-        self.formation, self._given_day, self._last_day = formation, given_day, last_day
-        self._text = parse_text(text, language, formation)
+        self.period, self._given_day, self._last_day = period, given_day, last_day
+        self._text = parse_text(text, language, period)
         sentences = self._text.sentences[:MAX_SENTENCES]
         self._sentences = [(sentence, [*find_dates(sentence.text)]) for sentence in sentences]
         lead, opening = sentences[:LEAD_SENTENCES], sentences[:OPENING_SENTENCES]
@@ -120,11 +120,11 @@ class DayScorer:
         self._stems = _stems_of(text)
         self._mentions = [*find_dates(text)]
         self._dateline = find_dateline(text, language)
-        self._record = _index_record(formation)
+        self._record = _index_record(period)
         self._frequency = Counter(chain(*(d.ids | d.stems for d in self._record.values())))
         self._called_on = {
             entry.what.sitting: entry.day
-            for entry in formation.entries
+            for entry in period.entries
             if isinstance(entry.what, Call)
         }
         self.scores = dict(self._score_days())
@@ -161,14 +161,14 @@ class DayScorer:
                 yield day, self._score(day)
 
     def _covers(self, day: date) -> bool:
-        return self.formation.begins <= day <= self._last_day
+        return self.period.begins <= day <= self._last_day
 
     def _possible_days(self, mention: DateMention) -> Iterator[date]:
         """Yield the covered days that a date can mean; several if it has no year."""
         if mention.day is None:
             return
         given_year, month, day_of_month = mention.day
-        for year in range(self.formation.begins.year, self._last_day.year + 1):
+        for year in range(self.period.begins.year, self._last_day.year + 1):
             with suppress(ValueError):  # 29 February
                 day = date(year, month, day_of_month)
                 fits = given_year in (None, year) and mention.weekday in (None, day.weekday())
@@ -192,7 +192,7 @@ class DayScorer:
         )
         news = self._events_on(next(past_days, day))
         yield "words_on_day_of_news", self._overlap(self._opening_stems, news.stems)
-        counts, file = self._text.counts, self.formation.file
+        counts, file = self._text.counts, self.period.file
         so_far = set[int]().union(*(d.counts for other, d in self._record.items() if other <= day))
         yield "counts_of_new_ballot", min(3, len(counts & (today.counts | yesterday.counts)))
         yield "counts_of_any_ballot_so_far", min(4, len(counts & so_far))
@@ -210,7 +210,7 @@ class DayScorer:
             is_relative = relative.day is None and relative.weekday is None
             if is_relative and absolute.day and absolute.start - relative.end < 4:
                 yield "relative_date_fits", relative.resolve(day) == absolute.resolve(day)
-        election = self.formation.file.election or self.formation.begins
+        election = self.period.file.election or self.period.begins
         dates = [
             m.resolve(day) for m in self._mentions if m.day and m.resolve(election) != election
         ]
@@ -259,13 +259,13 @@ def _stems_of(text: str) -> frozenset[str]:
 
 
 @lru_cache(maxsize=16)
-def _index_record(formation: Formation) -> Mapping[date, _Day]:
+def _index_record(period: Period) -> Mapping[date, _Day]:
     days: defaultdict[date, _Day] = defaultdict(_Day)
-    final = formation.on(formation.ends, known=date.max)
-    for entry in formation.entries:
+    final = period.on(period.ends, known=date.max)
+    for entry in period.entries:
         day, fields = days[entry.day], entry.what.model_dump_json(exclude_unset=True)
         day.ids |= {reference.name for reference in find_references(entry.what)}
-        titles = [formation.sources[key].title for key in entry.event.sources]
+        titles = [period.sources[key].title for key in entry.event.sources]
         day.stems |= _stems_of(
             " ".join([describe_event(entry, final), entry.event.note or "", fields, *titles])
         )

@@ -15,8 +15,9 @@ from formateur.news.quantities import Unit
 from formateur.record.chambers import build_composition
 from formateur.record.descriptions import describe_event
 from formateur.record.events import Commit, Contact, EarlyElection
+from formateur.record.polity import Situation
 from formateur.record.schema import split_of
-from formateur.record.situation import RecordedBallot, Situation
+from formateur.record.situation_parts import RecordedBallot
 from formateur.report.document.messages import Argument, format_day, join, phrase
 from formateur.report.parts.upcoming import deadline_task
 from formateur.report.wording.naming import Names
@@ -369,7 +370,7 @@ def seats_together(situation: Situation, actors: Iterable[str], label: str = "")
 
 
 def _seat_facts(situation: Situation) -> Iterator[RecordedFigure]:
-    file = situation.formation.file
+    file = situation.period.file
     cite = partial(replace, sources=file.based_on)
     for actor in (*situation.parties, *situation.blocs):
         held = seats_together(situation, [actor])
@@ -405,7 +406,7 @@ def _calendar_facts(situation: Situation, day: date) -> Iterator[RecordedFigure]
     if election:
         yield fact("election", election, _label("election"))
         yield fact("days", (day - election).days, _label("days"))
-    if (first := situation.formation.file.election) and first != election:
+    if (first := situation.period.file.election) and first != election:
         yield RecordedFigure("election", first, _label("previous-election"))
     yield RecordedFigure("report", day, _label("report"), is_primary=False)
     for entry in sorted(situation.valid_entries, key=lambda entry: isinstance(entry.what, Commit)):

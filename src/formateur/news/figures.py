@@ -26,7 +26,7 @@ from formateur.news.facts import (
 from formateur.news.language import normalize
 from formateur.news.quantities import YEAR, Quantity, Unit
 from formateur.news.text import ArticleSentence, ParsedText
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.messages import format_day, phrase
 
 SMALL_COUNT = 12  # a count up to this is on record for something in most formations
@@ -104,7 +104,7 @@ def compare_figures(
     --------
     >>> import formateur as fm
     >>> from formateur.news.text import parse_text
-    >>> iraq, monday = fm.load("iraq-2021"), date(2022, 2, 7)
+    >>> iraq, monday = fm.load("Iraq").formation("iraq-2021"), date(2022, 2, 7)
     >>> text = parse_text("Only 85 of the 329 members came.", "en", iraq)
     >>> [(str(c.status), c.fact.value) for c in compare_figures(text, iraq.on(monday), monday)]
     [('differs', 58), ('same value', 329)]
@@ -245,7 +245,7 @@ class _Matcher:
         if quantity.unit is Unit.ORDINAL and quantity.number <= SMALL_ORDINAL:
             return False
         years = map(int, re.findall(YEAR, sentence.text))
-        return all(year >= self.situation.formation.begins.year for year in years)
+        return all(year >= self.situation.period.begins.year for year in years)
 
     def _is_equal(self, quantity: Quantity, fact: RecordedFigure) -> bool:
         mention = quantity.date_mention

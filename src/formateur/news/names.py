@@ -8,7 +8,7 @@ from typing import Any, Literal, NamedTuple
 
 from formateur.formatting import fold_text
 from formateur.frozen import frozen_dataclass
-from formateur.record.formation import Formation
+from formateur.record.polity import Period
 from formateur.storage.lookup import formation_headers
 
 WORD = re.compile(r"[^\W_]+")
@@ -202,14 +202,14 @@ def index_library() -> NameIndex:
 
 
 @lru_cache(maxsize=16)
-def index_formation(formation: Formation) -> NameIndex:
-    """Return the index of the names in one formation, which may be the user's own."""
-    base = formation.constitution.base
+def index_period(period: Period) -> NameIndex:
+    """Return the index of the names in one period, which may be the user's own."""
+    base = period.constitution.base
     places = [base.country, *base.aliases, *(chamber.name for chamber in base.chambers.values())]
-    if "" in formation.documents:
-        header = dict(formation.documents[""].data)
+    if "" in period.documents:
+        header = dict(period.documents[""].data)
     else:
-        header = formation.file.model_dump(include={"parties", "blocs"})
-    header["people"] = {key: person.model_dump() for key, person in formation.people.items()}
+        header = period.file.model_dump(include={"parties", "blocs"})
+    header["people"] = {key: person.model_dump() for key, person in period.people.items()}
     header["places"] = [place.removeprefix("the ") for place in places if place]
-    return NameIndex({formation.id: header})
+    return NameIndex({period.id: header})

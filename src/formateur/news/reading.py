@@ -21,8 +21,7 @@ from formateur.news.language import detect_language
 from formateur.news.subject import ArticleSubject, find_subject
 from formateur.news.text import ParsedText, parse_text
 from formateur.record.countries import country_in_sentence, country_of
-from formateur.record.formation import Formation
-from formateur.record.situation import Situation
+from formateur.record.polity import Period, Situation
 from formateur.report.answers.brief import brief
 from formateur.report.document.messages import format_day, phrase, say
 from formateur.report.document.reports import Report
@@ -47,15 +46,15 @@ FIGURE_COLUMNS = ("text", "context", "description")
 def read_article(
     article: Article,
     *,
-    formation: Formation | None = None,
+    period: Period | None = None,
     day: date | None = None,
     today: date | None = None,
 ) -> "Reading":
-    """Set a report beside the record of the formation that it is about.
+    """Set a report beside the record of the period that it is about.
 
     Parameters
     ----------
-    formation, day
+    period, day
         What it is about and when it was written. By default both are found from the text.
     today
         The day of a report that has no date and fits no day on record.
@@ -67,7 +66,7 @@ def read_article(
     """
     text = remove_controls(article.text)
     language = detect_language(text)
-    subject = find_subject(text, language, day=day or article.day, formation=formation, today=today)
+    subject = find_subject(text, language, day=day or article.day, period=period, today=today)
     url = _one_line(article.url) or ""
     source = Source(
         title=_one_line(article.heading(MAX_TITLE_CHARACTERS)) or phrase("reading-untitled"),
@@ -75,11 +74,11 @@ def read_article(
         date=subject.day,
         url=url if WEB_URL.fullmatch(url) else None,
     )
-    parsed = parse_text(text, language, subject.formation)
+    parsed = parse_text(text, language, subject.period)
     # A report of the days just after a formation is read beside it, not beside what followed.
-    formation = subject.formation
-    formation = formation.extend_to(subject.day) if formation.file.until else formation
-    return Reading(source, formation.on(subject.day), subject, parsed, language)
+    period = subject.period
+    period = period.extend_to(subject.day) if period.file.until else period
+    return Reading(source, period.on(subject.day), subject, parsed, language)
 
 
 def _one_line(text: str | None) -> str | None:
@@ -147,9 +146,9 @@ class Reading:
     @cached_property
     def report(self) -> Report:
         """The answer, with the ``answer`` of that day's brief and its note on the record."""
-        formation = replace(self.situation.formation, sources=self.sources)
+        period = replace(self.situation.period, sources=self.sources)
         about = {
-            "formation": formation.id,
+            "formation": period.id,
             "date": self.day.isoformat(),
             "is_date_guessed": self.is_day_guessed,
             "language": self.language,
@@ -168,10 +167,10 @@ class Reading:
             self.brief,
             kind="read",
             title=phrase(
-                "reading-dateline", formation=formation.file.title, date=format_day(self.day)
+                "reading-dateline", formation=period.file.title, date=format_day(self.day)
             ),
             sections=sections,
-            sources=cite(replace(self.situation, formation=formation), sections),
+            sources=cite(replace(self.situation, period=period), sections),
             lists_sources=True,
         )
 
@@ -183,15 +182,15 @@ class Reading:
     @property
     def has_only_outcomes(self) -> bool:
         """True if the library has only the country's governments and parliaments for that day."""
-        return not self.situation.formation.is_day_by_day
+        return not self.situation.period.is_day_by_day
 
     @property
     def is_record_behind(self) -> bool:
         """True if the report may tell of a ballot that the record does not have yet."""
-        formation, situation = self.subject.formation, self.situation
-        if situation.state.government_since and not (formation.file.as_of or situation.sittings):
-            return self.day > formation.ends + NEWS_AGE  # the formation is over
-        return self.day > formation.ends
+        period, situation = self.subject.period, self.situation
+        if situation.state.government_since and not (period.file.as_of or situation.sittings):
+            return self.day > period.ends + NEWS_AGE  # the formation is over
+        return self.day > period.ends
 
     @cached_property
     def ballots(self) -> list[BallotSummary]:
@@ -242,15 +241,15 @@ class Reading:
         return (*sentences, say("reading-caveat")) if self.figures else tuple(sentences)
 
     def _describe_comparison(self) -> Iterator[Sentence]:
-        formation = self.situation.formation
+        period = self.situation.period
         if self.has_only_outcomes:
-            country = country_in_sentence(country_of(formation.id))
+            country = country_in_sentence(country_of(period.id))
             yield say("reading-no-formation")
             yield say("reading-only-outcomes", country=country)
         elif self.is_record_behind:
-            days = (self.day - formation.ends).days
+            days = (self.day - period.ends).days
             yield say("reading-record-behind", date=format_day(self.day))
-            yield say("reading-record-ends", date=format_day(formation.ends), days=days)
+            yield say("reading-record-ends", date=format_day(period.ends), days=days)
         elif number := sum(row.status is FigureStatus.DIFFERS for row in self.figures):
             yield say("reading-differing", number=number)
         else:

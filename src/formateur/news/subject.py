@@ -14,11 +14,11 @@ from formateur.errors import NoFormationError
 from formateur.formatting import format_date, join_list
 from formateur.frozen import frozen_dataclass
 from formateur.news.dating import Certainty, DayScorer, find_dateline, find_year
-from formateur.news.names import Mention, index_formation, index_library
+from formateur.news.names import Mention, index_library, index_period
 from formateur.news.topic import POLITICS, find_country, is_politics, is_sport
 from formateur.record.countries import countries, country_of, sovereign_of
-from formateur.record.formation import Formation
-from formateur.storage.files import load_formation, load_polity
+from formateur.record.polity import Period
+from formateur.storage.files import load_period, load_polity
 from formateur.storage.lookup import formation_headers
 
 FORMATION_WORDS = re.compile(
@@ -44,9 +44,9 @@ WEEK = timedelta(days=7)
 
 @frozen_dataclass(slots=True)
 class ArticleSubject:
-    """The formation and the day of a report, and how certain that day is."""
+    """The period and the day of a report, and how certain that day is."""
 
-    formation: Formation
+    period: Period
     day: date
     certainty: Certainty
 
@@ -56,14 +56,14 @@ def find_subject(
     language: str,
     *,
     day: date | None = None,
-    formation: Formation | None = None,
+    period: Period | None = None,
     today: date | None = None,
 ) -> ArticleSubject:
-    """Return the formation that a report is about and the day on which it was written.
+    """Return the period that a report is about and the day on which it was written.
 
     Parameters
     ----------
-    day, formation
+    day, period
         Either or both, where they are known.
     today
         The day of a report that has no date and fits no day on record.
@@ -77,12 +77,12 @@ def find_subject(
     --------
     >>> text = "BAGHDAD, Feb 7 - Iraq could not elect a president. The KDP stayed away."
     >>> subject = find_subject(text, "en")
-    >>> subject.formation.id, subject.day
+    >>> subject.period.id, subject.day
     ('iraq-2021', datetime.date(2022, 2, 7))
     """
     finder = _SubjectFinder(text, language, day, today)
-    if formation:
-        return finder.search_formations({formation: 0.0}, is_given=True)
+    if period:
+        return finder.search_formations({period: 0.0}, is_given=True)
     if is_sport(text):
         raise NoFormationError("it is about sport")
     try:
@@ -105,17 +105,17 @@ class _SubjectFinder:
     today: date | None
 
     def search_formations(
-        self, weights: Mapping[Formation, float], *, is_given: bool = False
+        self, weights: Mapping[Period, float], *, is_given: bool = False
     ) -> ArticleSubject:
-        """Return the best day in any of some formations."""
+        """Return the best day in any of some periods."""
         latest = date.max
         if self.today and not self.day and not find_year(self.text):
             latest = self.today + TIME_ZONE_MARGIN
         scores: dict[tuple[DayScorer, date], float] = {}
-        for formation, weight in weights.items():
-            margin = OPEN_MARGIN if is_given or formation.file.as_of else CLOSED_MARGIN
-            last_day = min(formation.ends + margin, latest)
-            scorer = DayScorer(self.text, self.language, formation, self.day, last_day)
+        for period, weight in weights.items():
+            margin = OPEN_MARGIN if is_given or period.file.as_of else CLOSED_MARGIN
+            last_day = min(period.ends + margin, latest)
+            scorer = DayScorer(self.text, self.language, period, self.day, last_day)
             prior = NAME_SCORE * weight
             scores |= {(scorer, day): score + prior for day, score in scorer.scores.items()}
         if not scores:
@@ -125,8 +125,8 @@ class _SubjectFinder:
         certainty = scorer.certainty(day, is_year_known=is_given)
         if certainty == "unsure" and scorer.scores[day] < MIN_DAY_SCORE and not is_given:
             reason = "it has no date of a formation, and nothing that it says is on record"
-            raise NoFormationError(reason, scorer.formation.id)
-        return ArticleSubject(scorer.formation, day, certainty)
+            raise NoFormationError(reason, scorer.period.id)
+        return ArticleSubject(scorer.period, day, certainty)
 
     def search_country(self, country: str) -> ArticleSubject | None:
         """Return whichever record covers a country on the day of the report, or else today."""
@@ -142,28 +142,28 @@ class _SubjectFinder:
         polity = load_polity(countries()[country].slug)
         if day < polity.begins:
             return None
-        return ArticleSubject(polity.formation_on(day), day, "certain" if is_certain else "unsure")
+        return ArticleSubject(polity.period_on(day), day, "certain" if is_certain else "unsure")
 
     def prefer_present(self, guess: ArticleSubject) -> ArticleSubject | None:
         """Return the present instead of a guessed day, if the report fits it as well."""
         if not self.today or self.day or find_year(self.text):
             return None
-        scorer = DayScorer(self.text, self.language, guess.formation, guess.day, guess.day)
+        scorer = DayScorer(self.text, self.language, guess.period, guess.day, guess.day)
         if scorer.count_news(guess.day) > 1:
             return None
-        present = self.search_country(country_of(guess.formation.id))
+        present = self.search_country(country_of(guess.period.id))
         if present is None or present.day == guess.day or abs(self.today - present.day) > WEEK:
             return None
         if find_dateline(self.text, self.language):
             return present
-        named, known = self._find_people(guess.formation), self._find_people(present.formation)
-        if not present.formation.is_day_by_day:  # it knows only who governs
+        named, known = self._find_people(guess.period), self._find_people(present.period)
+        if not present.period.is_day_by_day:  # it knows only who governs
             named = named[: (len(named) + 1) // 2]
         return present if known and guess.certainty == "unsure" and {*named} <= {*known} else None
 
-    def _find_people(self, formation: Formation) -> list[int]:
-        """Return the offsets at which the names of a formation's people end."""
-        mentions = index_formation(formation).find_mentions(self.text)
+    def _find_people(self, period: Period) -> list[int]:
+        """Return the offsets at which the names of a period's people end."""
+        mentions = index_period(period).find_mentions(self.text)
         return [mention.end for mention in mentions if mention.is_person]
 
 
@@ -188,8 +188,8 @@ def _sovereign(formation_id: str) -> str:
     return sovereign_of(country_of(formation_id))
 
 
-def _weigh_formations(text: str) -> dict[Formation, float]:
-    """Return the formations that a text may be about, with the weight of their names in it."""
+def _weigh_formations(text: str) -> dict[Period, float]:
+    """Return the periods that a text may be about, with the weight of their names in it."""
     mentions = [*index_library().find_mentions(text)]
     weights = _weigh_names(mentions)
     # A country and its states share their parties; on a tie it is the country.
@@ -208,12 +208,12 @@ def _weigh_formations(text: str) -> dict[Formation, float]:
         is_near = country == country_of(best) and is_politics(text)
         raise NoFormationError(reason, best if is_near else None)
     formations = {
-        load_formation(name): weight
+        load_period(name): weight
         for name, weight in weights.items()
         if _constitution_of(name) == _constitution_of(best) and weight >= weights[best] / 2
     }
     year = find_year(text)
-    if year and not any(_covers_year(formation, year) for formation in formations):
+    if year and not any(_covers_year(period, year) for period in formations):
         reason = f"it is of {year}, and the record of that country covers other years"
         raise NoFormationError(reason, best)
     return formations
@@ -223,9 +223,9 @@ def _kinds(mention: Mention, formation_id: str) -> set[str]:
     return {entity.kind for entity in mention.entities if entity.formation_id == formation_id}
 
 
-def _covers_year(formation: Formation, year: int) -> bool:
-    is_open = bool(formation.file.as_of)
-    return formation.begins.year <= year and (is_open or year <= formation.ends.year)
+def _covers_year(period: Period, year: int) -> bool:
+    is_open = bool(period.file.as_of)
+    return period.begins.year <= year and (is_open or year <= period.ends.year)
 
 
 def _weigh_names(mentions: Sequence[Mention]) -> dict[str, float]:

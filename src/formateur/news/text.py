@@ -6,9 +6,9 @@ from datetime import date
 from functools import lru_cache
 
 from formateur.frozen import frozen_dataclass
-from formateur.news.names import Mention, index_formation
+from formateur.news.names import Mention, index_period
 from formateur.news.quantities import Quantity, Unit, find_quantities
-from formateur.record.formation import Formation
+from formateur.record.polity import Period
 
 SENTENCE_END = re.compile(r"[.!?؟।][\"”»]?\s+|[。！？]\s*|\n+")
 ABBREVIATION = re.compile(r"\b(?:[A-Z]|Gen|Mrs?|Ms|Dr|St|No|Prof|Sen|Lt|Col)$")
@@ -59,12 +59,12 @@ class ParsedText:
 
 
 @lru_cache(maxsize=8)
-def parse_text(text: str, language: str, formation: Formation) -> ParsedText:
-    """Split a text into sentences, and find its quantities and the names of a formation.
+def parse_text(text: str, language: str, period: Period) -> ParsedText:
+    """Split a text into sentences, and find its quantities and the names of a period.
 
     A number inside a name (the Five Star Movement) is no quantity.
     """
-    mentions = [*index_formation(formation).find_mentions(text)]
+    mentions = [*index_period(period).find_mentions(text)]
     in_names = set[int]().union(*(range(mention.start, mention.end) for mention in mentions))
     quantities = [q for q in find_quantities(text, language) if q.start not in in_names]
     unbreakable = in_names.union(*(range(q.start, q.end) for q in quantities))

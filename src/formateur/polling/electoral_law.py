@@ -5,24 +5,26 @@ from datetime import date
 from formateur.record.countries import code_of, country
 from formateur.record.electoral_systems import ElectoralSystem
 from formateur.record.library import is_library_polity
-from formateur.record.polity import Polity
+from formateur.record.polity import Polity, Situation
 from formateur.record.schema import Party
-from formateur.record.situation import Situation
 from formateur.storage.polities import library_polity
 
 
-def polity_of(situation: Situation) -> Polity | None:
-    """Return a situation's polity, or the library's that its rules name; None if neither."""
-    if situation.formation.polity:
-        return situation.formation.polity
+def reference_polity(situation: Situation) -> Polity:
+    """Return the polity whose electoral system, polls and precedents apply to a situation.
+
+    That is its own. But a user's file has no country code, and borrows these from the country that
+    its constitution names, if the library has it.
+    """
+    if situation.polity.file.code:
+        return situation.polity
     slug = country(code).slug if (code := code_of(situation.procedure.country)) else ""
-    return library_polity(slug) if is_library_polity(slug) else None
+    return library_polity(slug) if is_library_polity(slug) else situation.polity
 
 
 def electoral_system_of(situation: Situation) -> ElectoralSystem | None:
     """Return the electoral system of a situation's polity, or of the country its rules name."""
-    polity = polity_of(situation)
-    return polity.file.electoral_system if polity else None
+    return reference_polity(situation).file.electoral_system
 
 
 def chamber_size(situation: Situation, election: date) -> int:
@@ -33,6 +35,5 @@ def chamber_size(situation: Situation, election: date) -> int:
 
 def known_parties(situation: Situation) -> dict[str, Party]:
     """Return a situation's parties, and those without a seat that its polity's polls may name."""
-    polity = polity_of(situation)
-    recorded = polity.file.parties if polity else {}
-    return {**recorded, **situation.formation.known_parties, **situation.parties}
+    recorded = reference_polity(situation).file.parties
+    return {**recorded, **situation.period.known_parties, **situation.parties}

@@ -10,13 +10,13 @@ from itertools import chain
 from formateur.errors import FormateurError, nearest
 from formateur.formatting import fold_text, make_id
 from formateur.frozen import frozen_dataclass
-from formateur.polling.electoral_law import electoral_system_of, known_parties, polity_of
+from formateur.polling.electoral_law import electoral_system_of, known_parties, reference_polity
 from formateur.record.countries import sovereign_of
 from formateur.record.electoral_systems import ElectoralSystem
 from formateur.record.party_names import PartyNames, name_words, recorded_names
+from formateur.record.polity import Situation
 from formateur.record.polls import ElectoralList, list_members
 from formateur.record.schema import Party
-from formateur.record.situation import Situation
 from formateur.storage.party_aliases import NEW_PARTY, find_alias
 from formateur.storage.poll_files import polled_party_ids
 
@@ -83,8 +83,8 @@ class ListNames:
 
     @cached_property
     def _index(self) -> PartyNames:
-        polity = polity_of(self.situation)
-        polled = polled_party_ids(polity.id, self.situation.day) if polity else frozenset()
+        polity = reference_polity(self.situation)
+        polled = polled_party_ids(polity.id, self.situation.day)
         return PartyNames(self.situation, polled=polled)
 
     def find(self, name: str, title: str = "") -> str | None:
@@ -158,8 +158,11 @@ class ListNames:
 
     def _named(self, name: str) -> tuple[str, ...]:
         """Return the party with a name, or the parties of the bloc with it; else nothing."""
-        polity, words = polity_of(self.situation), " ".join(re.findall(r"[a-z]+", name.lower()))
-        if polity and sovereign_of(polity.file.code) == "DEU" and UNION.fullmatch(words):
+        polity, words = (
+            reference_polity(self.situation),
+            " ".join(re.findall(r"[a-z]+", name.lower())),
+        )
+        if sovereign_of(polity.file.code) == "DEU" and UNION.fullmatch(words):
             return (union_id(polity.id),)
         if self.system and words in chain(*self.system.polled_together.values()):
             return (words,)

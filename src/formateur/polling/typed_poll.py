@@ -6,12 +6,12 @@ from collections.abc import Mapping, Sequence
 from formateur.errors import FormateurError, SentenceError
 from formateur.formatting import join_list
 from formateur.frozen import frozen_dataclass
-from formateur.polling.electoral_law import chamber_size, polity_of
+from formateur.polling.electoral_law import chamber_size, reference_polity
 from formateur.polling.list_names import ListNames
 from formateur.polling.poll_vocabulary import ColumnRole, PollFigure, match_role
 from formateur.polling.vote_shares import PrintedPoll
+from formateur.record.polity import Situation
 from formateur.record.schema import Party
-from formateur.record.situation import Situation
 from formateur.storage.party_aliases import read_aliases
 from formateur.syntax.normalization import strip_question
 
@@ -104,8 +104,8 @@ def parse_poll(poll: str | PartyFigures, situation: Situation) -> TypedPoll:
     text = str(poll)
     if not (entries := _entries(poll)):
         raise SentenceError(text, f"this is not read as one poll; {POLL_FORM}")
-    polity = polity_of(situation)
-    names = ListNames(situation, read_aliases(polity.id) if polity else {})
+    polity = reference_polity(situation)
+    names = ListNames(situation, read_aliases(polity.id))
     try:
         printed, unknown = _read_entries(entries, names)
         shares, conversion = printed.vote_shares(

@@ -2,7 +2,7 @@
 
 from formateur.record.event import Entry
 from formateur.record.events import Agreement, CabinetChange, GovernmentChange, Talks
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 
 YEAR_DAYS = 365
 SHARED_PAST_YEARS = 15  # an older coalition was made by other people
@@ -13,7 +13,7 @@ def current_talks(situation: Situation) -> tuple[Entry | None, tuple[str, ...]]:
 
     If some parties end talks, the others stay in them, unless only one is left.
     """
-    start = situation.state.formation_start or situation.formation.begins
+    start = situation.state.formation_start or situation.period.begins
     start = max(start, situation.state.government_since or start)
     latest, parties = None, tuple[str, ...]()
     for entry in (entry for entry in situation.valid_entries if entry.day >= start):
@@ -29,7 +29,7 @@ def current_talks(situation: Situation) -> tuple[Entry | None, tuple[str, ...]]:
 
 def collapsed_talks(situation: Situation) -> list[frozenset[str]]:
     """Return each set of parties whose talks have ended in this formation."""
-    start = situation.state.formation_start or situation.formation.begins
+    start = situation.state.formation_start or situation.period.begins
     collapsed, talking = [], frozenset[str]()
     for entry in situation.valid_entries:
         if entry.day >= start and isinstance(entry.what, Talks):
@@ -54,7 +54,7 @@ def recent_leavers(situation: Situation) -> frozenset[str]:
 
 def alliances(situation: Situation) -> frozenset[frozenset[str]]:
     """Return each set of parties that have talked, sit in a bloc, or have carried a government."""
-    polity, cabinet = situation.formation.record, situation.cabinet
+    polity, cabinet = situation.polity, situation.cabinet
     groups = [cabinet.parties + cabinet.support, *((bloc,) for bloc in situation.blocs)]
     for entry in (*polity.log, *situation.valid_entries):
         if not 0 <= (situation.day - entry.day).days <= SHARED_PAST_YEARS * YEAR_DAYS:

@@ -1,4 +1,4 @@
-"""The state builder, which applies a formation's events and missed deadlines in order.
+"""The state builder, which applies a period's events and missed deadlines in order.
 
 Each kind of event in ``events/`` defines its own effect. This module holds the state they change.
 """
@@ -7,7 +7,6 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from itertools import filterfalse
-from typing import TYPE_CHECKING
 
 from formateur.constitution import engine
 from formateur.constitution.deadlines import StartedDeadline, started_deadlines
@@ -19,8 +18,9 @@ from formateur.record.chambers import build_composition
 from formateur.record.commitment_terms import Commitment
 from formateur.record.event import Entry, Rank, Subject
 from formateur.record.gaps import NO_GAP, RecordGap
+from formateur.record.polity import Period, Situation, may_skip_steps
 from formateur.record.schema import FormationFile, Party, membership, split_of
-from formateur.record.situation import (
+from formateur.record.situation_parts import (
     ActiveCommitment,
     Cabinet,
     DisputeSpan,
@@ -28,21 +28,16 @@ from formateur.record.situation import (
     RecordedBallot,
     Setback,
     Sitting,
-    Situation,
     Withdrawal,
-    may_skip_steps,
     steps_deciding_on,
 )
 from formateur.voting.chamber import Composition
 from formateur.voting.references import ReferenceKind, find_references
 
-if TYPE_CHECKING:
-    from formateur.record.formation import Formation
-
 # What ``annul`` does not replace: the record itself, and the position in it.
 KEPT_ON_ANNULMENT = frozenset(
     {
-        "formation",
+        "period",
         "without",
         "entries",
         "position",
@@ -55,12 +50,17 @@ KEPT_ON_ANNULMENT = frozenset(
 PARTIES = (ReferenceKind.PARTY, ReferenceKind.ACTOR, ReferenceKind.SEATED)
 
 
+def replay_period(period: Period, day: date, known: date) -> Situation:
+    """Return the situation at the end of ``day``, from the events that were public by ``known``."""
+    return StateBuilder(period, known).apply_until(day).situation()
+
+
 class StateBuilder:
-    """Applies a formation's events in order; ``apply_until`` may be called again with a later day.
+    """Applies a period's events in order; ``apply_until`` may be called again with a later day.
 
     Parameters
     ----------
-    formation
+    period
         The header and the events.
     known
         Events that became public after this day are left out.
@@ -69,13 +69,13 @@ class StateBuilder:
     """
 
     def __init__(
-        self, formation: "Formation", known: date, without: Mapping[str, date] | None = None
+        self, period: Period, known: date, without: Mapping[str, date] | None = None
     ) -> None:
-        self.formation, self.known, self.without = formation, known, without
-        file = formation.file
-        self.constitution = formation.constitution  # resized when an election changes the chamber
-        self.day = self.opened = formation.begins
-        self.entries = [entry for entry in formation.entries if entry.known <= known]
+        self.period, self.known, self.without = period, known, without
+        file = period.file
+        self.constitution = period.constitution  # resized when an election changes the chamber
+        self.day = self.opened = period.begins
+        self.entries = [entry for entry in period.entries if entry.known <= known]
         self.position = 0
         self.rulings: list[Amendment] = []
         self.parties: dict[str, Party] = dict(file.parties)
@@ -101,12 +101,12 @@ class StateBuilder:
         self.outgoing = self.incoming = Cabinet()
         self.cabinet = _opening_cabinet(file) or self.outgoing
         self.setback: Setback | None = None
-        self.gap = formation.gap
+        self.gap = period.gap
         self._deadlines = DeadlineWatch()
         self._compositions: Mapping[str, Composition] = {}
         self._composed_from: tuple[object, ...] = ()
-        self.state = _opening_state(formation, self.context(self.opened))
-        for entry in formation.earlier:
+        self.state = _opening_state(period, self.context(self.opened))
+        for entry in period.earlier:
             self._apply_earlier_event(entry)
 
     def _apply_earlier_event(self, entry: Entry) -> None:
@@ -147,7 +147,7 @@ class StateBuilder:
         if entry.origin:
             self.introduce_parties(entry)
         try:
-            if entry.overlay in self.formation.overlays and self._may_skip_steps():
+            if entry.overlay in self.period.overlays and self._may_skip_steps():
                 entry.what.apply_after_gap(entry, self)
             else:
                 entry.what.apply(entry, self)
@@ -160,17 +160,17 @@ class StateBuilder:
         self.end_disputes(lambda span: _has_lapsed(span, before, self.state, self.cabinet))
 
     def _may_skip_steps(self) -> bool:
-        return may_skip_steps(self.formation, self.day, self.state, self.setback)
+        return may_skip_steps(self.period, self.day, self.state, self.setback)
 
     def introduce_parties(self, entry: Entry) -> None:
         """Add, without seats, the polity's parties that an event names and the state lacks."""
-        known = self.formation.known_parties
+        known = self.period.known_parties
         for name in _parties_named(entry, known):
             if name in known and name not in self.parties and name not in self.blocs:
                 self.parties[name], self.seats[name] = known[name], split_of(0)
 
     def insert(self, entry: Entry) -> None:
-        """Insert an event that the formation lacks after the others of its day, and apply it."""
+        """Insert an event that the period lacks after the others of its day, and apply it."""
         self.apply_until(*entry.order).entries.insert(self.position, entry)
         self.apply(entry)
 
@@ -297,7 +297,7 @@ class StateBuilder:
         if self.without is None:
             annulled = _annulment_dates(reached)
             rebuilt = StateBuilder(
-                replace(self.formation, entries=tuple(reached)), self.known, without=annulled
+                replace(self.period, entries=tuple(reached)), self.known, without=annulled
             ).apply_until(self.day)
             vars(self).update(
                 {key: value for key, value in vars(rebuilt).items() if key not in KEPT_ON_ANNULMENT}
@@ -316,7 +316,7 @@ class StateBuilder:
     def situation(self) -> Situation:
         """Return the situation at the end of the day reached."""
         return Situation(
-            formation=self.formation,
+            period=self.period,
             day=self.day,
             known=self.known,
             constitution=self.constitution,
@@ -380,15 +380,15 @@ class DeadlineWatch:
         return engine.next_missed_deadline(state, seen, until)
 
 
-def _opening_state(formation: "Formation", context: Context) -> State:
+def _opening_state(period: Period, context: Context) -> State:
     """Return the state of the procedure that a header describes."""
-    file, government = formation.file, formation.file.government
+    file, government = period.file, period.file.government
     state = engine.initial_state(context, file.holders, in_office=file.begins is not None)
     state = replace(state, election_day=file.election)
     if government:
         head = HeadOfGovernment(state.heads[0].who or government.head, government.since)
         state = replace(state, heads=(head,))
-    if formation.is_day_by_day and file.dissolved is None:
+    if period.is_day_by_day and file.dissolved is None:
         return state
     if file.begins is None or (government and government.outgoing):
         # The steps towards the next government are not on record, so none is taken as pending.

@@ -17,7 +17,7 @@ from formateur.record.events import (
     TenureEvent,
 )
 from formateur.record.fates import Gravity
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 
 AGED_DAYS = 90  # after which even the latest count is named with its month
 COUNT = (Subject.SEATS, Subject.CABINET)  # the facts behind any claim of a majority
@@ -65,7 +65,7 @@ def count_date(situation: Situation) -> CountDate | None:
     event = _last_count(situation)
     if event is None:
         return None
-    is_fresh = situation.formation.is_day_by_day or (situation.day - event.day).days <= AGED_DAYS
+    is_fresh = situation.period.is_day_by_day or (situation.day - event.day).days <= AGED_DAYS
     if is_fresh and is_count_current(situation):
         return None
     return CountDate(event.day, isinstance(event.what, Election))
@@ -129,7 +129,7 @@ def _last_seen(situation: Situation, subject: Subject) -> LastSeen:
 
 
 def _as_of(situation: Situation, day: date | None) -> LastSeen:
-    is_watched = situation.formation.is_day_by_day or not situation.is_past
+    is_watched = situation.period.is_day_by_day or not situation.is_past
     return LastSeen(is_watched or day == situation.day, day)
 
 
@@ -150,9 +150,9 @@ def _last_count(situation: Situation) -> Event | None:
     if not entry.overlay:
         return entry.event
     if isinstance(entry.what, Election | SeatsHeld):
-        return entry.event if entry.overlay in situation.formation.overlays else None
+        return entry.event if entry.overlay in situation.period.overlays else None
     # Moving a few seats makes the others no newer.
-    events = [*situation.formation.file.earlier, *(item.event for item in situation.valid_entries)]
+    events = [*situation.period.file.earlier, *(item.event for item in situation.valid_entries)]
     lists = (event for event in reversed(events) if isinstance(event.what, Election | SeatsHeld))
     return next(
         (event for event in lists if Subject.SEATS in event.what.subjects_on(situation.day)), None
@@ -163,7 +163,7 @@ def _is_succession_undated(situation: Situation) -> bool:
     """True if the next head of government may have come already, for all that the record knows."""
     if not situation.is_past:
         return False
-    for entry in situation.formation.record.history:
+    for entry in situation.polity.history:
         event = entry.what
         if entry.day <= situation.day:
             continue

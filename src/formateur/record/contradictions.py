@@ -19,7 +19,7 @@ from formateur.record.commitments import (
     Tolerates,
     Votes,
 )
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 
 # With one of these keys a commitment does not always bind.
 QUALIFIERS = ("when", "unless", "sitting", "ballots")
@@ -87,7 +87,7 @@ def _is_forbidden_help(new: Commitment, old: Commitment, situation: Situation) -
 
 
 def _parties_of_people(people: set[str], situation: Situation) -> set[str | None]:
-    known = situation.formation.people
+    known = situation.period.people
     return {known[person].party for person in people if person in known}
 
 

@@ -20,7 +20,7 @@ from formateur.formatting import (
 from formateur.record.commitment_terms import Candidacy, Commitment, Fact, Holding
 from formateur.record.commitments import POLITY
 from formateur.record.event import Entry
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 
 PLURAL = re.compile(r"^[a-z](?:(?! of | for ).)*[^sA-Z]s$")  # the Greens, independents; not Shas
 
@@ -40,7 +40,7 @@ def describe_actor(actor: str, situation: Situation) -> str:
         return "everybody who keeps the custom"
     if actor in situation.blocs or actor in situation.parties:
         return situation.name_with_article(actor).split(" (")[0]
-    if actor in situation.formation.people:
+    if actor in situation.period.people:
         return describe_person(actor, situation)
     return f"the {actor.removeprefix('the ')}"
 
@@ -148,7 +148,7 @@ def _describe_holding(holding: Holding, situation: Situation) -> str:
         )
     who = (
         describe_person(holder, situation)
-        if holder in situation.formation.people
+        if holder in situation.period.people
         else f"somebody of {describe_actor(holder, situation)}"
         for holder in holding.in_
     )
@@ -173,7 +173,7 @@ def _describe_condition(condition: str | Fact, situation: Situation) -> str:
 
 def describe_names(names: Iterable[str], situation: Situation) -> str:
     """Join the names of parties, blocs and people by commas and *and*; other text is kept."""
-    known = {*situation.parties, *situation.blocs, *situation.formation.people}
+    known = {*situation.parties, *situation.blocs, *situation.period.people}
     return join_list(describe_actor(name, situation) if name in known else name for name in names)
 
 
@@ -208,7 +208,7 @@ def describe_event(entry: Entry, situation: Situation) -> str:
 
 def describe_entry(entry: Entry, situation: Situation) -> str:
     """Return a recorded event as a sentence for messages, with its date and its first source."""
-    source = next(filter(None, map(situation.formation.sources.get, entry.event.sources)), None)
+    source = next(filter(None, map(situation.period.sources.get, entry.event.sources)), None)
     what, cited = (
         capitalize(entry.what.describe(situation)),
         source.describe() if source else "unchecked",
@@ -219,7 +219,7 @@ def describe_entry(entry: Entry, situation: Situation) -> str:
 def describe_last_step(situation: Situation) -> str:
     """Return `describe_entry` for the latest step, government or election; empty without one."""
     kinds = ("act", "ballot", "lost_sitting", "government", "election", "dissolves")
-    entries = (*situation.formation.earlier, *situation.valid_entries)
+    entries = (*situation.period.earlier, *situation.valid_entries)
     steps = [entry for entry in entries if entry.event.kind in kinds]
     return describe_entry(steps[-1], situation) if steps else ""
 

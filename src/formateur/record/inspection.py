@@ -16,8 +16,8 @@ from formateur.record.builder import StateBuilder
 from formateur.record.chambers import UPPER
 from formateur.record.commitment_terms import Candidacy, Holding
 from formateur.record.event import Entry
-from formateur.record.formation import Formation
-from formateur.record.situation import ActiveCommitment
+from formateur.record.polity import Period
+from formateur.record.situation_parts import ActiveCommitment
 from formateur.record.yaml_document import Document
 from formateur.voting.references import (
     Reference,
@@ -28,11 +28,11 @@ Explain = Callable[[ValidationError, Mapping[str, Any]], list[tuple[KeyPath, str
 
 
 class Findings:
-    """Collects the problems of a formation, each at its place in the file that it comes from."""
+    """Collects the problems of a period, each at its place in the file that it comes from."""
 
-    def __init__(self, formation: Formation) -> None:
-        own = Document(f"{formation.id} (built without a file)", "", {})
-        self.documents = {"": own, **formation.documents}
+    def __init__(self, period: Period) -> None:
+        own = Document(f"{period.id} (built without a file)", "", {})
+        self.documents = {"": own, **period.documents}
         self.problems: list[Problem] = []
 
     def add(
@@ -66,7 +66,7 @@ class Findings:
 
 
 class Inspection:
-    """Steps through a formation's events, with the state before each for its ``check``.
+    """Steps through a period's events, with the state before each for its ``check``.
 
     Attributes
     ----------
@@ -84,13 +84,13 @@ class Inspection:
         Converts a pydantic error in a constitution to (path, message) pairs.
     """
 
-    def __init__(self, formation: Formation, findings: Findings, explain: Explain) -> None:
-        self.formation, self.findings, self.explain = formation, findings, explain
+    def __init__(self, period: Period, findings: Findings, explain: Explain) -> None:
+        self.period, self.findings, self.explain = period, findings, explain
         self.has_begun, self.are_names_valid = False, True
-        self.builder = StateBuilder(formation, formation.known)
+        self.builder = StateBuilder(period, period.known)
         self.ended: dict[str, Entry] = {}
         self.forming: dict[str, Entry] = {}
-        for entry in formation.entries:
+        for entry in period.entries:
             if formed := getattr(entry.what, "forms", None):
                 self.forming.setdefault(formed, entry)
         self.reported_names: set[str] = set()
@@ -99,11 +99,10 @@ class Inspection:
     def _check_event_ids(self) -> dict[str, Entry]:
         """Report duplicate ids of events and commitments, and return the first entry for each."""
         taken = {
-            custom.id: ("customs", index)
-            for index, custom in enumerate(self.formation.file.customs)
+            custom.id: ("customs", index) for index, custom in enumerate(self.period.file.customs)
         }
         events: dict[str, Entry] = {}
-        for entry in sorted(self.formation.entries, key=lambda entry: entry.key):
+        for entry in sorted(self.period.entries, key=lambda entry: entry.key):
             inner: KeyPath = (entry.event.kind, "id")
             for name, keys in {entry.event.id or "": ("id",), entry.what.ref: inner}.items():
                 if not name:
@@ -153,7 +152,7 @@ class Inspection:
     def procedure(self) -> Procedure:
         """The procedure of that day; for the file's header, that of its first day."""
         if not self.has_begun:
-            return self.formation.constitution.on(self.formation.begins, known=date.max)
+            return self.period.constitution.on(self.period.begins, known=date.max)
         return self.builder.procedure_on(self.entry.day)
 
     def add(self, *path: str | int, message: str, key: bool = False, warning: bool = False) -> None:
@@ -187,7 +186,7 @@ class Inspection:
         """Warn of commitments that outlive their chamber, unless they were taken up again later."""
         later = {
             getattr(entry.what, "commitment_id", None)
-            for entry in self.formation.entries
+            for entry in self.period.entries
             if entry.day >= self.day
         }
         for name, active in self.builder.commitments.items():

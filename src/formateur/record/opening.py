@@ -1,4 +1,4 @@
-"""How a range of days opens: the header of a formation, derived from the log up to its first day.
+"""How a period opens: its header, derived from the log up to its first day.
 
 A user's self-contained file states its header by hand. In the library nobody writes one: seats,
 government and dates to come follow from the earlier events, so they cannot jump between ranges.
@@ -16,9 +16,8 @@ from formateur.record.builder import StateBuilder
 from formateur.record.commitments import NeverWith, NotRelyingOn, Together
 from formateur.record.event import Entry, Event, Subject, sort_entries
 from formateur.record.events import Commit, GovernmentChange
-from formateur.record.formation import Formation
-from formateur.record.polity import DayRange, Polity
-from formateur.record.situation import Situation
+from formateur.record.polity import Period, Polity, Situation
+from formateur.record.ranges import DayRange
 from formateur.voting.references import ReferenceKind, find_references
 from formateur.voting.scalars import FrozenModel
 
@@ -40,10 +39,10 @@ def is_opening_event(entry: Entry, days: DayRange) -> bool:
     return opens and entry.day == days.begins
 
 
-def opening_situation(polity: Polity, days: DayRange, previous: Formation) -> Situation:
+def opening_situation(polity: Polity, days: DayRange, previous: Period) -> Situation:
     """Return the situation in which a range opens: after its election or seat count, if any.
 
-    ``previous`` is the formation before it, or an empty one for the first range.
+    ``previous`` is the period before it, or an empty one for the first range.
     """
     is_first = days == polity.ranges[0]
     log = polity.history if is_first else polity.log
@@ -52,32 +51,32 @@ def opening_situation(polity: Polity, days: DayRange, previous: Formation) -> Si
         for entry in log
         if is_opening_event(entry, days) or (is_first and entry.day < days.begins)
     ]
-    formation = replace(
+    period = replace(
         previous,
         entries=(*previous.entries, *entries),
         sources={**polity.sources, **previous.sources},
         people={**polity.file.people, **previous.people},
     )
-    builder = StateBuilder(formation, max(formation.known, days.begins))
+    builder = StateBuilder(period, max(period.known, days.begins))
     return builder.apply_until(days.begins).situation()
 
 
 def header_of(situation: Situation, *, with_commitments: bool = True) -> Data:
-    """Return the header of a formation that opens in a situation, as plain data.
+    """Return the header of a period that opens in a situation, as plain data.
 
     Parameters
     ----------
     situation
         Gives the seats, the government, the head of state and the dates to come.
     with_commitments
-        Also keep the blocs, and the commitments that outlast a formation.
+        Also keep the blocs, and the commitments that outlast a period.
 
     Returns
     -------
     dict
         Keys of a `FormationFile`, without its id, title, constitution, holders and events.
     """
-    state, formation = situation.state, situation.formation
+    state, period = situation.state, situation.period
     earlier, blocs = _basis_events(situation), {}
     if with_commitments:
         earlier += _standing_commitments(situation)
@@ -97,8 +96,8 @@ def header_of(situation: Situation, *, with_commitments: bool = True) -> Data:
         "government": _government_data(situation),
         "dissolved": state.dissolution and _dissolution_data(state.dissolution),
         "earlier": [event.to_data() for event in earlier],
-        "people": _dump_selected(formation.people, people),
-        "sources": _dump_selected(formation.sources, cited),
+        "people": _dump_selected(period.people, people),
+        "sources": _dump_selected(period.sources, cited),
     }
     return _without_empty(header)
 
@@ -160,7 +159,7 @@ def _with_origin(entry: Entry) -> Event:
 
 
 def _standing_commitments(situation: Situation) -> Iterator[Event]:
-    """Yield the commitments that outlast a formation, unless its government breaks them.
+    """Yield the commitments that outlast a period, unless its government breaks them.
 
     They are the unconditional refusals to govern together, and a bloc's pledge to act as one.
     """
@@ -172,7 +171,7 @@ def _standing_commitments(situation: Situation) -> Iterator[Event]:
         authors, others = map(situation.parties_of, (terms.by, terms.subject))
         if isinstance(terms, Together):
             is_undivided = governing.isdisjoint(others) or governing.issuperset(others)
-            is_standing = is_undivided and terms.by[0] in situation.formation.file.blocs
+            is_standing = is_undivided and terms.by[0] in situation.period.file.blocs
         else:
             is_standing = governing.isdisjoint(authors) or governing.isdisjoint(others)
         if is_standing:

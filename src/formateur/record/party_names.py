@@ -33,10 +33,10 @@ class LoggedPolity(Protocol):
 
 
 class KnownActors(Protocol):
-    """What the index reads of a `Formation`."""
+    """What the index reads of a `Period`."""
 
     @property
-    def record(self) -> LoggedPolity:
+    def polity(self) -> LoggedPolity:
         """Its polity."""
 
     @property
@@ -56,8 +56,8 @@ class NamedActors(Protocol):
     """What the index reads of a `Situation`."""
 
     @property
-    def formation(self) -> KnownActors:
-        """Its range of days."""
+    def period(self) -> KnownActors:
+        """Its period."""
 
     @property
     def day(self) -> date:
@@ -154,7 +154,7 @@ class PartyNames:
     def resolve(self, name: str) -> str:
         """Return the id of one of `actors` or of a person, else ``name``; raise as `find_one`."""
         actors = [actor for actor in self.find(name) if actor in self.actors]
-        people = self.situation.formation.people
+        people = self.situation.period.people
         ids = actors or _match(name, people, (_id, printed_names, recorded_names))
         return self.require_unique(name, ids) or name
 
@@ -178,7 +178,7 @@ class PartyNames:
         """
         if party in self.actors or party in self.polled:
             return True
-        polity = self.situation.formation.record
+        polity = self.situation.period.polity
         if party not in self._days_with_seats:
             return True
         seated = self._days_with_seats[party]
@@ -219,13 +219,13 @@ class PartyNames:
 
     @cached_property
     def _others(self) -> Mapping[str, Party]:
-        known = self.situation.formation.known_parties
+        known = self.situation.period.known_parties
         return {key: party.on(self.day) for key, party in known.items() if key not in self.actors}
 
     @cached_property
     def _days_with_seats(self) -> Mapping[str, list[date]]:
         """By party, the days of the elections and counts that list it, oldest first."""
-        polity, days = self.situation.formation.record, dict[str, list[date]]()
+        polity, days = self.situation.period.polity, dict[str, list[date]]()
         for entry in polity.log:
             for party in getattr(entry.what, "seats", None) or ():
                 days.setdefault(party, []).append(entry.day)
@@ -233,7 +233,7 @@ class PartyNames:
 
     def _describe(self, ids: Iterable[str]) -> str:
         known: Mapping[str, Any] = {
-            **self.situation.formation.people,
+            **self.situation.period.people,
             **self._others,
             **self.actors,
         }
@@ -293,9 +293,9 @@ def index_names(
 ) -> NameIndex:
     """Return the ids of actors or people by `name_words`; an earlier form hides a later one.
 
-    The index is cached on the situation's formation.
+    The index is cached on the situation's period.
     """
-    cache = situation.formation.answers
+    cache = situation.period.answers
     key = (forms, *(bearer.name for bearer in bearers.values()))
     if key not in cache:
         index: dict[tuple[str, ...], list[str]] = {}

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from formateur.record.event import Subject
 from formateur.record.events import Election
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 
 
 def largest_parties(situation: Situation) -> list[str]:

@@ -1,185 +1,83 @@
-"""A polity: its parties and people, and one log of events that is cut into ranges of days."""
+"""A polity, its periods, and the situation on a day.
+
+``load("Iraq")`` gives a `Polity`. Its log is cut into periods, so that one day needs the events of
+one `Period` only; ``iraq-2021`` is followed day by day, and so is a `Formation`.
+``on("2022-02-06")`` replays that period up to the day, which gives a `Situation`.
+
+The classes share a module because each leads to the others: a situation knows its polity, and can
+be asked for another day. ``storage`` hands in how a period is read and replayed.
+"""
 
 from bisect import bisect_right
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass, field, fields
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, fields, replace
 from datetime import date, timedelta
 from functools import cached_property
-from typing import Any, Literal
+from itertools import takewhile
+from typing import Any, ClassVar, Self, cast
 
-from pydantic import field_validator
-
+from formateur.constitution.constitution import Constitution
+from formateur.constitution.deadlines import StartedDeadline, started_deadlines
+from formateur.constitution.engine import Option, available_options
+from formateur.constitution.procedure import Amendment, Procedure
+from formateur.constitution.state import HeadOfGovernment, State, Track
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import format_date
 from formateur.frozen import frozen_dataclass
-from formateur.record.electoral_systems import ElectoralSystem
-from formateur.record.event import Entry, Event, sort_entries
-from formateur.record.formation import Formation, parse_day_argument
+from formateur.record.blocs import Bloc
+from formateur.record.chambers import UPPER, build_composition
+from formateur.record.commitment_terms import Commitment
+from formateur.record.event import Entry, Subject, sort_entries
+from formateur.record.fates import Gravity
+from formateur.record.gaps import NO_GAP, RecordGap
+from formateur.record.library import is_library_polity
 from formateur.record.merged_events import MergedEvent
-from formateur.record.schema import FORMAT, HeadOfState, Party, Person
-from formateur.record.situation import Situation
-from formateur.voting.scalars import Day, FileId, FrozenModel, Id, Int, Source, Text
+from formateur.record.party_names import PartyNames
+from formateur.record.polity_files import (
+    PolityFile,
+)
+from formateur.record.ranges import DayRange
+from formateur.record.schema import (
+    FormationFile,
+    Membership,
+    OverlayFile,
+    Party,
+    Patron,
+    Person,
+)
+from formateur.record.situation_parts import (
+    ActiveCommitment,
+    AwaitedElection,
+    Cabinet,
+    DisputeSpan,
+    ForbiddenEvent,
+    Government,
+    RecordedBallot,
+    Setback,
+    Sitting,
+    Withdrawal,
+    steps_deciding_on,
+)
+from formateur.record.yaml_document import Document
+from formateur.voting.chamber import Composition
+from formateur.voting.scalars import Source, parse_date
 
-ONE_DAY = timedelta(days=1)
-
-
-class FormerTitle(FrozenModel):
-    """What an office was called up to a day."""
-
-    until: Day
-    title: Text
-
-
-class HeadOfGovernmentOffice(FrozenModel):
-    """The office that leads the government."""
-
-    title: Text = "Head of government"
-    former_titles: tuple[FormerTitle, ...] = ()
-    """Oldest first."""
-    collegium: Text | None = None
-    """A council of equals that they only chair, and no vote can remove: the Federal Council."""
-
-    def title_on(self, day: date) -> str:
-        """Return the office's title on a day."""
-        titles = (former.title for former in self.former_titles if day <= former.until)
-        return next(titles, self.title)
-
-
-class PolityFile(FrozenModel):
-    """What is undated about a polity: its names, offices, electoral system, parties and people."""
-
-    format: Int = FORMAT
-    polity: FileId
-    name: Text
-    """As it stands in a sentence: the Netherlands."""
-    code: Text
-    """ISO 3166: three letters, or a subdivision such as GB-NIR; EUU is the European Union."""
-    aliases: tuple[Text, ...] = ()
-    system: Text | None = None
-    """parliamentary, semi-presidential, presidential, monarchy, one-party, transitional or
-    supranational."""
-    as_of: Day
-    """The day up to which sources were read."""
-    leaders_only_until: Day | None = None
-    """The last day for which the history has only who led."""
-    chambers: dict[Literal["lower", "upper"], Text] = {}
-    """The names of its chambers; lower is also the only one."""
-    term_years: Int | None = None
-    """The most years between two elections."""
-    head_of_government: HeadOfGovernmentOffice = HeadOfGovernmentOffice.model_construct()
-    head_of_state: HeadOfState | None = None
-    """Not given where one person is both."""
-    poll_article: Text | None = None
-    """The title of the English Wikipedia's article on polls for the next election."""
-    electoral_system: ElectoralSystem | None = None
-    note: Text | None = None
-    """Only what holds on every day of the record."""
-    parties: dict[Id, Party] = {}
-    people: dict[Id, Person] = {}
+MAX_SITUATIONS = 64  # kept for each period
 
 
-class HistoryFile(FrozenModel):
-    """A polity's elections, seat counts, governments and dates to come."""
-
-    format: Int = FORMAT
-    history: FileId
-    events: tuple[Event, ...] = ()
-    sources: dict[FileId, Source] = {}
-
-    @field_validator("events", mode="before")
-    @classmethod
-    def _allow_empty(cls, events: Any) -> Any:
-        return () if events is None else events
-
-
-@frozen_dataclass(slots=True)
-class DayRange:
-    """The name and the days of a formation.
-
-    Attributes
-    ----------
-    id
-        Such as ``iraq-2021``.
-    begins, until
-        The first and the last day; ``until`` is None for the range that reaches the present.
-    is_day_by_day
-        True if a file follows its commitments, ballots and rulings.
-    """
-
-    id: str
-    begins: date
-    until: date | None = None
-    is_day_by_day: bool = False
-
-    def __contains__(self, day: date) -> bool:
-        return self.begins <= day <= (self.until or date.max)
-
-
-def cut_into_ranges(
-    polity: PolityFile,
-    history: Iterable[Entry],
-    followed: Iterable[DayRange],
-    reserved_ids: Iterable[str] = (),
-) -> tuple[DayRange, ...]:
-    """Cut a polity's log into consecutive ranges of days.
-
-    Besides the ``followed`` ranges, one begins with the first election or government, at every
-    election outside them, on the day after each ends or after ``leaders_only_until``, and where the
-    head of government's title changes. A range that begins with an election is called after its
-    year, or its month if that id is taken, and any other after its first day.
-
-    Returns
-    -------
-    tuple of DayRange
-        Oldest first, without gaps or overlaps.
-    """
-    followed = tuple(followed)
-    days_by_kind: dict[str, list[date]] = {"election": [], "government": []}
-    for entry in history:
-        days_by_kind.get(entry.event.kind, []).append(entry.day)
-    elections = days_by_kind["election"]
-    first_days = [days.begins for days in followed]
-    candidates = {
-        min([*elections, *days_by_kind["government"], *first_days], default=polity.as_of),
-        *elections,
-        *(days.until + ONE_DAY for days in followed if days.until),
-        *(former.until + ONE_DAY for former in polity.head_of_government.former_titles),
-    }
-    if polity.leaders_only_until:
-        candidates.add(polity.leaders_only_until + ONE_DAY)
-    cuts = {day: day in elections for day in candidates if day <= polity.as_of}
-    return split_ranges(polity.polity, followed, cuts, reserved_ids)
-
-
-def split_ranges(
-    polity_id: str,
-    ranges: Iterable[DayRange],
-    cuts: Mapping[date, bool],
-    reserved_ids: Iterable[str] = (),
-) -> tuple[DayRange, ...]:
-    """Begin a range on each day of ``cuts`` that is not followed; True there means an election."""
-    starts = {days.begins: days for days in ranges}
-    taken = {*reserved_ids, *(days.id for days in starts.values())}
-    for day in sorted(cuts):
-        is_followed = any(days.is_day_by_day and day in days for days in starts.values())
-        if is_followed or day in starts:
-            continue
-        lengths = (4, 7, 10) if cuts[day] else (10,)
-        names = [f"{polity_id}-{day.isoformat()[:length]}" for length in lengths]
-        name = next((name for name in names if name not in taken), names[-1])
-        taken.add(name)
-        starts[day] = DayRange(name, day)
-    first_days = sorted(starts)
-    last_days = [*(day - ONE_DAY for day in first_days[1:]), None]
-    return tuple(
-        DayRange(starts[first].id, first, last, starts[first].is_day_by_day)
-        for first, last in zip(first_days, last_days, strict=True)
-    )
+def parse_day_argument(day: date | str) -> date:
+    """Return a date given as such or as ``YYYY-MM-DD``; raise `FormateurError` if it is none."""
+    try:
+        return parse_date(day)
+    except ValueError as error:
+        raise FormateurError(f"--date: {error}") from None
 
 
 @dataclass(frozen=True, eq=False, repr=False)
 class Polity:
     """A country, or a part of one with its own government, with everything on record about it.
+
+    A self-contained file is a polity with one formation and no ``history``.
 
     Attributes
     ----------
@@ -191,8 +89,8 @@ class Polity:
         The sources that the history cites.
     ranges
         The consecutive ranges of days into which its log is cut.
-    read_formation
-        Builds the formation of a range, with the events of its file and of any overlays. It is
+    read_period
+        Builds the period of a range, with the events of its file and of any overlays. It is
         called when the range is first asked for.
     added
         The events of users that count, in order.
@@ -200,8 +98,8 @@ class Polity:
         What became of each event in the users' files: its ``status`` is ``kept``, ``paired``, …
     own_party_ids
         The id here of each party that the user's own record defines, by its id there.
-    is_single_file
-        True for a self-contained file, which has one range and no history.
+    named_day
+        The day that its name stood for in `load`: the last of ``iraq-2021``. None for ``Iraq``.
 
     Examples
     --------
@@ -216,17 +114,17 @@ class Polity:
     history: tuple[Entry, ...]
     sources: Mapping[str, Source]
     ranges: tuple[DayRange, ...]
-    read_formation: Callable[["Polity", DayRange], Formation] = field(kw_only=True)
+    read_period: Callable[["Polity", DayRange], "Period"] = field(kw_only=True)
     added: tuple[Entry, ...] = ()
     merged: tuple[MergedEvent, ...] = ()
-    is_single_file: bool = False
+    named_day: date | None = None
     own_party_ids: Mapping[str, str] = field(default_factory=dict)
 
     def __repr__(self) -> str:
         return f"<Polity {self.id}: on record from {self.begins}>"
 
     def __getstate__(self) -> dict[str, Any]:
-        # The formations that were built, with their cached answers, do not travel to a worker.
+        # The periods that were built, with their cached answers, do not travel to a worker.
         return {attribute.name: getattr(self, attribute.name) for attribute in fields(self)}
 
     @property
@@ -247,7 +145,17 @@ class Polity:
     @property
     def ends(self) -> date:
         """The day up to which the record is kept."""
-        return self.formation_on(date.max).ends
+        return self.period_on(date.max).ends
+
+    @property
+    def is_single_file(self) -> bool:
+        """True if it was read from a formation's file, and so has no ``polity.yaml``."""
+        return not self.file.code
+
+    @property
+    def is_in_library(self) -> bool:
+        """True for a polity of the library, and False for a place of the user's own."""
+        return not self.is_single_file and is_library_polity(self.id)
 
     @cached_property
     def log(self) -> tuple[Entry, ...]:
@@ -258,14 +166,14 @@ class Polity:
         """Return whether the record for a day has only the leader, without seats or cabinet."""
         return day <= (self.file.leaders_only_until or date.min)
 
-    def on(self, day: date | str, *, known: date | str | None = None) -> Situation:
+    def on(self, day: date | str | None = None, *, known: date | str | None = None) -> "Situation":
         """Return the situation at the end of a day.
 
         Parameters
         ----------
         day
             A date, or text such as ``"2022-02-06"``. For a day after `ends`, the result is the
-            situation then, with ``requested_day`` set.
+            situation then, with ``requested_day`` set. By default ``named_day``, or else `ends`.
         known
             Only events that were public by then count; by default ``day``.
 
@@ -274,37 +182,846 @@ class Polity:
         FormateurError
             If the day cannot be read, or lies before the record begins.
         """
-        return self.formation_on(parse_day_argument(day)).on(day, known=known)
+        if day is None:
+            day = self.named_day or self.ends
+        return self.period_on(parse_day_argument(day)).on(day, known=known)
 
     def range_on(self, day: date) -> DayRange:
         """Return the range that holds a day; raise `FormateurError` if the record begins later."""
         index = bisect_right(self.ranges, day, key=lambda days: days.begins)
         if not index:
+            record = self.id if self.is_single_file else f"the record of {self.name}"
             raise FormateurError(
-                f"the record of {self.name} begins on {format_date(self.begins)}; "
-                "name that day or a later one"
+                f"{record} begins on {format_date(self.begins)}; name that day or a later one"
             )
         return self.ranges[index - 1]
 
-    def formation_on(self, day: date) -> Formation:
-        """Return the formation whose range holds a day, with the errors of `range_on`."""
-        return self.formation(self.range_on(day).id)
+    def formation(self, formation_id: str) -> "Formation":
+        """Return the formation with an id; raise `UnknownNameError` if none is followed."""
+        followed = [days.id for days in self.ranges if days.is_day_by_day]
+        if formation_id not in followed:
+            raise UnknownNameError("formation", formation_id, followed)
+        return cast("Formation", self.period(formation_id))
 
-    def formation(self, formation_id: str) -> Formation:
-        """Return the formation with an id; raise `UnknownNameError` if there is none."""
-        if formation_id not in self._formations:
-            ranges = {days.id: days for days in self.ranges}
-            if formation_id not in ranges:
-                raise UnknownNameError("formation", formation_id, ranges)
-            self._formations[formation_id] = self.read_formation(self, ranges[formation_id])
-        return self._formations[formation_id]
+    def formation_on(self, day: date) -> "Formation | None":
+        """Return the formation that is followed on a day, or None; see `range_on` for errors."""
+        days = self.range_on(day)
+        return self.formation(days.id) if days.is_day_by_day else None
 
-    def formations(self, first: date = date.min, last: date = date.max) -> Iterator[Formation]:
+    def formations(self, first: date = date.min, last: date = date.max) -> Iterator["Formation"]:
         """Yield the formations that have a day from ``first`` to ``last``, oldest first."""
         for days in self.ranges:
-            if days.begins <= last and first <= (days.until or date.max):
+            if days.is_day_by_day and days.overlaps(first, last):
                 yield self.formation(days.id)
 
+    def period(self, period_id: str) -> "Period":
+        """Return the period with an id; raise `UnknownNameError` if there is none.
+
+        :meta private:
+        """
+        if period_id not in self._periods:
+            ranges = {days.id: days for days in self.ranges}
+            if period_id not in ranges:
+                raise UnknownNameError("period", period_id, ranges)
+            self._periods[period_id] = self.read_period(self, ranges[period_id])
+        return self._periods[period_id]
+
+    def period_on(self, day: date) -> "Period":
+        """Return the period that holds a day, with the errors of `range_on`.
+
+        :meta private:
+        """
+        return self.period(self.range_on(day).id)
+
+    def periods(self, first: date = date.min, last: date = date.max) -> Iterator["Period"]:
+        """Yield the periods that have a day from ``first`` to ``last``, oldest first.
+
+        :meta private:
+        """
+        for days in self.ranges:
+            if days.overlaps(first, last):
+                yield self.period(days.id)
+
     @cached_property
-    def _formations(self) -> dict[str, Formation]:
+    def _periods(self) -> dict[str, "Period"]:
         return {}
+
+
+@frozen_dataclass(eq=False)
+class Period:
+    """One of the ranges of days into which a polity's log is cut: how it opens, and its events.
+
+    This class is internal. Most periods have only elections, seats and governments on record;
+    one that is followed day by day is a `Formation`, which describes the attributes.
+    """
+
+    file: FormationFile
+    constitution: Constitution = field(repr=False)
+    entries: tuple[Entry, ...] = field(repr=False)
+    sources: Mapping[str, Source] = field(repr=False)
+    people: Mapping[str, Person] = field(repr=False)
+    patrons: Mapping[str, Patron] = field(repr=False)
+    documents: Mapping[str, Document] = field(default_factory=dict, repr=False)
+    overlays: Mapping[str, OverlayFile] = field(default_factory=dict, repr=False)
+    polity: Polity = field(repr=False, kw_only=True)
+    # Gives the situation of a day, as known on another. The builder stands above this module.
+    replay: Callable[["Period", date, date], "Situation"] = field(repr=False, kw_only=True)
+    gap: RecordGap = field(default=NO_GAP, repr=False, kw_only=True)
+    is_day_by_day: ClassVar[bool] = False
+
+    def __repr__(self) -> str:
+        overlays = f" with {', '.join(self.overlays)}" if self.overlays else ""
+        return f"<{type(self).__name__} {self.id}: {self.file.title}{overlays}>"
+
+    def __eq__(self, other: object) -> bool:
+        return (
+            isinstance(other, Period) and self.file == other.file and self.entries == other.entries
+        )
+
+    def __hash__(self) -> int:
+        return hash((self.id, len(self.entries)))
+
+    @property
+    def id(self) -> str:
+        """Its id, such as ``iraq-2021``."""
+        return self.file.formation
+
+    @cached_property
+    def earlier(self) -> tuple[Entry, ...]:
+        """The events before its own on which its header rests, or which still hold."""
+        entries = []
+        for index, event in enumerate(self.file.earlier, start=1):
+            overlay = event.overlay if event.overlay in self.overlays else ""
+            known = event.known or event.day
+            entries.append(Entry(-index, event, known, overlay or "", is_history=True))
+        return tuple(entries)
+
+    @property
+    def begins(self) -> date:
+        """Its first day."""
+        return self.file.first_day
+
+    @cached_property
+    def ends(self) -> date:
+        """The last day of the record: that of the last event, or up to which sources were read."""
+        days = (entry.day for entry in self.entries if not self.is_own_note(entry))
+        return self.file.until or max(self.file.as_of or self.begins, *days, self.begins)
+
+    def is_own_note(self, entry: Entry) -> bool:
+        """True for a user's note, which makes the record no newer.
+
+        :meta private:
+        """
+        return entry.is_note and entry.overlay in self.overlays
+
+    @property
+    def kept_until(self) -> date:
+        """The day up to which its polity's record is kept."""
+        return max(self.polity.file.as_of, self.gap.until) if self.file.until else self.ends
+
+    @cached_property
+    def known(self) -> date:
+        """The day on which the last of its events became public."""
+        return max((entry.known for entry in self.entries), default=self.ends)
+
+    @cached_property
+    def known_parties(self) -> Mapping[str, Party]:
+        """The parties that an event may bring in: all of the polity, and those of overlays."""
+        parties = dict(self.polity.file.parties)
+        for overlay in self.overlays.values():
+            parties |= overlay.parties
+        return parties
+
+    @property
+    def known_people(self) -> Mapping[str, Person]:
+        """Its people and all others of the polity, by id."""
+        return {**self.polity.file.people, **self.people}
+
+    @cached_property
+    def communities(self) -> list[str]:
+        """The ids of the communities to which its parties and people belong, sorted."""
+        everybody: list[Person | Party] = [*self.people.values(), *self.file.parties.values()]
+        return sorted({actor.community for actor in everybody if actor.community})
+
+    @cached_property
+    def answers(self) -> dict[object, Any]:
+        """A cache that ``analysis`` fills with results for its days; it lives as long as this."""
+        return {}
+
+    def extend_to(self, day: date) -> Self:
+        """Return a copy that lasts at least until ``day``, so that an event can be added then."""
+        ends = {"as_of": self.file.as_of, "until": self.file.until}
+        update = {key: day for key, end in ends.items() if end and end < day}
+        return replace(self, file=self.file.model_copy(update=update)) if update else self
+
+    def open_until(self, day: date) -> Self:
+        """Return a copy that lasts until ``day``, where the added days are unknown and not calm.
+
+        :meta private:
+        """
+        gap = replace(self.gap, until=max(self.gap.until, day))
+        return replace(self.extend_to(day), gap=gap)
+
+    def on(self, day: date | str, *, known: date | str | None = None) -> "Situation":
+        """Return the situation at the end of a day.
+
+        Parameters
+        ----------
+        day
+            A date, or text such as ``"2022-02-06"``. A day outside its range is passed on to
+            `Polity.on`.
+        known
+            Only what was known by then counts; default ``day``. A later date gives the view with
+            hindsight.
+
+        Raises
+        ------
+        FormateurError
+            If the day lies before the record begins, or cannot be read.
+        """
+        day = parse_day_argument(day)
+        known = parse_day_argument(known) if known else None
+        is_within = self.begins <= day <= (self.file.until or date.max)
+        if not is_within and self.polity.range_on(day).id != self.id:
+            return self.polity.on(day, known=known)
+        if self.file.as_of and day > self.ends:  # nobody knows yet what came after
+            return replace(self._situation(self.ends, known or day), requested_day=day)
+        return self._situation(day, known or day)
+
+    def _situation(self, day: date, known: date) -> "Situation":
+        """Replay the events up to a day, with a least-recently-used cache."""
+        kept = self._situations
+        situation = kept.pop((day, known), None)  # and put back as the latest
+        situation = situation or self.replay(self, day, known)
+        kept[day, known] = situation
+        if len(kept) > MAX_SITUATIONS:
+            kept.pop(next(iter(kept)), None)
+        return situation
+
+    @cached_property
+    def _situations(self) -> dict[tuple[date, date], "Situation"]:
+        return {}
+
+
+class Formation(Period):
+    """One formation of a government that is followed day by day: pledges, ballots and rulings.
+
+    Get one from `Polity.formation` or `Situation.formation`.
+
+    Attributes
+    ----------
+    file
+        The parsed file: parties, seats and office holders on the first day, and the events.
+    constitution
+        The rules, with their amendments.
+    entries
+        All events in order, including those from the polity's history and from overlays.
+    sources, people, patrons
+        Those that the header and the events refer to, by id.
+    documents
+        The files as read, with line numbers, by `Entry.origin`.
+    overlays
+        The user's files that add events, by id.
+    polity
+        The polity that it belongs to.
+    gap
+        The days after the library's record ends, of which only users' events are known.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> iraq = fm.load("Iraq").formation("iraq-2021")
+    >>> str(iraq.begins), iraq.on("2022-02-06").stage
+    ('2021-10-10', 'president')
+    """
+
+    is_day_by_day: ClassVar[bool] = True
+
+
+def named_period(record: Polity | Period | None) -> Period:
+    """Return the period that a polity's name stood for in `load`; a period as it is.
+
+    Raises
+    ------
+    FormateurError
+        If the name was that of a whole polity; or for None, which `Situation.formation` may be.
+    """
+    if record is None:
+        raise FormateurError("no formation is followed on that day; load the country with a year")
+    if isinstance(record, Period):
+        return record
+    if record.named_day is None:
+        raise FormateurError(
+            f"this needs one formation, and {record.name} is a whole polity; "
+            "choose one with its formation_on(day), or load one by its id"
+        )
+    return record.period_on(record.named_day)
+
+
+@frozen_dataclass(eq=False)
+class Situation:
+    """The state of a polity at the end of a day, from the events that were public by then.
+
+    Get one from `Polity.on` or `Formation.on`. Annulled events stay in ``entries`` and ``ballots``,
+    marked as such, and have no effect on any other attribute.
+
+    Attributes
+    ----------
+    period
+        The internal range of days that it belongs to; see `polity` and `formation`.
+    day
+        The day at whose end it holds.
+    known
+        Only events that were public by this day count; a later day than ``day`` gives hindsight.
+    constitution, procedure
+        The rules over time, and those in force on ``day``.
+    rulings
+        The rules that a court has set for this period alone, oldest first.
+    state
+        The state of the procedure: pending steps, office holders, mandates and attempts.
+    parties, blocs
+        By id, with the names and members of the day.
+    seats
+        By party id, then by group or chamber; the key is ``""`` for an undivided first chamber.
+    vacant
+        The vacant seats, by the same inner keys.
+    commitments
+        Those in force, by id.
+    candidates
+        By step id, then by person id: the event that nominated them.
+    withdrawn
+        The event of each withdrawal, by (person, step); the step is None for all steps.
+    barred
+        The ruling that bars somebody, by (person, office); the office is ``""`` for all offices.
+    suspended
+        The ruling that suspends somebody, by person id.
+    sittings
+        Those called for ``day`` or later, and not yet held.
+    ballots
+        The ballots and inquorate sittings of this period so far, oldest first.
+    contests
+        The challenges that are still before a court.
+    cabinet, incoming
+        The cabinet in office, and one that is named or agreed but not yet in office.
+    entries
+        The events of this period so far, oldest first.
+    forbidden
+        The events that the constitution did not allow, each with the reason.
+    commitment_versions
+        The terms of a commitment after each event about it, by `Entry.key`.
+    head_of_state
+        A person's id; None if it is not on record.
+    basis
+        The latest event on which each fact rests, such as the seats or the cabinet.
+    schedule
+        The events that set dates to come.
+    setback
+        The gravest ``fate`` of the cabinet in office, such as ``lost vote``, with its ``entry``;
+        None if none is on record.
+    requested_day
+        The day that was asked for, if the record ends before it; otherwise None.
+    gap
+        The days of which only a user's events are known: ``after`` one day, ``until`` another.
+    unreported_sittings
+        Those that were called for a past day of the gap, and have no outcome on record.
+    disputes
+        Those of this period, oldest first: each ``dispute`` with its ``entry``, and the day
+        ``until`` which it lasted, which is None while it is open.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> eve = fm.load("Iraq").on("2022-02-06")
+    >>> eve.stage, eve.composition().whole.members, eve.name(eve.resolve_name("KDP"))
+    ('president', 329, 'KDP')
+    """
+
+    period: Period = field(repr=False)
+    day: date
+    known: date
+    constitution: Constitution = field(repr=False)
+    procedure: Procedure = field(repr=False)
+    rulings: tuple[Amendment, ...] = field(repr=False)
+    state: State = field(repr=False)
+    parties: Mapping[str, Party] = field(repr=False)
+    seats: Mapping[str, Mapping[str, int]] = field(repr=False)
+    vacant: Mapping[str, int] = field(repr=False)
+    blocs: Mapping[str, Bloc] = field(repr=False)
+    commitments: Mapping[str, ActiveCommitment] = field(repr=False)
+    candidates: Mapping[str, Mapping[str, Entry]] = field(repr=False)
+    withdrawn: Mapping[Withdrawal, Entry] = field(repr=False)
+    barred: Mapping[tuple[str, str], Entry] = field(repr=False)
+    suspended: Mapping[str, Entry] = field(repr=False)
+    sittings: tuple[Sitting, ...] = field(repr=False)
+    ballots: tuple[RecordedBallot, ...] = field(repr=False)
+    contests: tuple[Entry, ...] = field(repr=False)
+    cabinet: Cabinet = field(repr=False)
+    incoming: Cabinet = field(repr=False)
+    entries: tuple[Entry, ...] = field(repr=False)
+    forbidden: tuple[ForbiddenEvent, ...] = field(repr=False)
+    commitment_versions: Mapping[tuple[str, int], Commitment] = field(repr=False)
+    head_of_state: str | None = field(repr=False)
+    basis: Mapping[Subject, Entry] = field(repr=False)
+    schedule: tuple[Entry, ...] = field(repr=False)
+    setback: Setback | None = field(default=None, repr=False)
+    requested_day: date | None = field(default=None, repr=False)
+    gap: RecordGap = field(default=NO_GAP, repr=False)
+    unreported_sittings: tuple[Sitting, ...] = field(default=(), repr=False)
+    disputes: tuple[DisputeSpan, ...] = field(default=(), repr=False)
+
+    def __repr__(self) -> str:
+        return f"<Situation of {self.period.id} on {self.day}: {self.stage or 'nothing pending'}>"
+
+    @property
+    def polity(self) -> Polity:
+        """The polity that it belongs to."""
+        return self.period.polity
+
+    @property
+    def formation(self) -> Formation | None:
+        """The formation of a government that is followed on this day; None if none is."""
+        return self.period if isinstance(self.period, Formation) else None
+
+    def on(self, day: date | str, *, known: date | str | None = None) -> "Situation":
+        """Return the situation of the same polity on another day; see `Formation.on`."""
+        return self.period.on(day, known=known)
+
+    def procedure_on(self, day: date, without: Collection[str] = ()) -> Procedure:
+        """Return the procedure in force on a day, as far as it is known in this situation.
+
+        ``without`` has the ids of amendments or rulings to leave out.
+        """
+        return self.constitution.on(day, known=self.known, without=without, rulings=self.rulings)
+
+    def rules_on(self, day: date) -> tuple[Amendment, ...]:
+        """Return the amendments in force on a day, those for this formation alone last."""
+        return (*self.period.constitution.amendments_on(day, self.known), *self.rulings)
+
+    @property
+    def track(self) -> Track | None:
+        """The track that leads to a government; failing that, the first one pending."""
+        return self.state.government_track(self.procedure) or next(iter(self.state.tracks), None)
+
+    @property
+    def ballots_today(self) -> list[RecordedBallot]:
+        """The ballots and inquorate sittings of ``day`` itself, in order."""
+        return [ballot for ballot in self.ballots if ballot.day == self.day]
+
+    @property
+    def is_formed_today(self) -> bool:
+        """True if a formation came to its end that day, with a government."""
+        return self.state.government_since == self.day and self.state.formation_start is not None
+
+    @cached_property
+    def eve(self) -> "Situation":
+        """The situation on the day before; on the first day of a period, on that day itself."""
+        return self.on(max(self.day - timedelta(days=1), self.period.begins))
+
+    @property
+    def stage(self) -> str | None:
+        """Id of the step that is pending on the way to a government; None if none is."""
+        return self.track.step if self.track else None
+
+    @property
+    def government(self) -> Government:
+        """The head of government and the cabinet; during a formation, the outgoing ones.
+
+        Examples
+        --------
+        Iraq had an outgoing government for more than a year:
+
+        >>> import formateur as fm
+        >>> government = fm.load("iraq-2021").on("2022-02-06").government
+        >>> government.head, government.since, government.acting
+        ('kadhimi', datetime.date(2020, 5, 7), True)
+        """
+        return _government_of(self)
+
+    def has_suffered(self, gravity: Gravity) -> bool:
+        """True if the cabinet's ``setback`` is at least so grave.
+
+        :meta private:
+        """
+        return self.setback is not None and self.setback.fate.gravity >= gravity
+
+    @property
+    def is_past(self) -> bool:
+        """True if the polity's record is kept beyond this day."""
+        # A single file does not claim to reach the present.
+        return not self.polity.is_single_file and self.day < self.period.kept_until
+
+    @property
+    def has_only_leader(self) -> bool:
+        """True if who led is all that the polity's record has for this day."""
+        return self.polity.has_only_leader(self.day)
+
+    @property
+    def collegium(self) -> str | None:
+        """The name of the executive, if it is a council of equals that no vote can remove."""
+        return self.polity.file.head_of_government.collegium
+
+    @property
+    def is_led_by_head_of_state(self) -> bool:
+        """True if the head of state rules over the head of government."""
+        office = self.period.file.head_of_state
+        return office is not None and office.leads and not self.leader_title
+
+    @property
+    def leader_title(self) -> str | None:
+        """The leader's title if their office is not today's head of government; else None."""
+        entry = self.basis.get(Subject.GOVERNMENT)
+        return getattr(entry and entry.what, "title", None)
+
+    @property
+    def state_name(self) -> str:
+        """The polity's name as it stands in a sentence, or its predecessor's: the Soviet Union."""
+        entry = self.state.government_since and self.basis.get(Subject.GOVERNMENT)
+        return getattr(entry and entry.what, "state", None) or self.procedure.country
+
+    @property
+    def is_presidential(self) -> bool:
+        """True if the people elect the head of government, and no motion can remove them."""
+        return not self.procedure.formation_motions and "the_people" in self.procedure.steps
+
+    @property
+    def are_steps_unknown(self) -> bool:
+        """True if a government is awaited, and the steps towards it are not on record."""
+        state = self.state
+        is_idle = not (state.government_since or state.tracks or state.dissolution)
+        return is_idle and not self.period.is_day_by_day
+
+    @property
+    def may_skip_steps(self) -> bool:
+        """True if a user may record an outcome on this day without the steps that lead to it."""
+        return may_skip_steps(self.period, self.day, self.state, self.setback)
+
+    @property
+    def missed_election(self) -> date | None:
+        """The past day by which an election was to be held, if its result is not on record."""
+        election = awaited_election(self)
+        return election.day if election and election.day < self.day else None
+
+    @property
+    def added_entries(self) -> tuple[Entry, ...]:
+        """The events of users and the assumptions that it rests on, oldest first."""
+        return tuple(entry for entry in (*self.period.earlier, *self.entries) if entry.overlay)
+
+    @property
+    def days_since_election(self) -> int:
+        """Days since the election, or since the record began if none is known; that day is 0."""
+        return (self.day - (self.state.election_day or self.period.begins)).days
+
+    @property
+    def valid_entries(self) -> tuple[Entry, ...]:
+        """The ``entries`` that no court has annulled, oldest first."""
+        return tuple(entry for entry in self.entries if not entry.annulled)
+
+    @property
+    def deadlines(self) -> tuple[StartedDeadline, ...]:
+        """Deadlines that have started in this formation, by due day."""
+        return tuple(
+            replace(deadline, is_unseen=True) if self.gap.hides(deadline) else deadline
+            for deadline in started_deadlines(self.state, self.procedure)
+        )
+
+    @property
+    def options(self) -> tuple[Option, ...]:
+        """What may happen next, by whom, until when, under which article."""
+        return available_options(self.state, self.procedure)
+
+    def composition(
+        self, step: str | None = None, procedure: Procedure | None = None
+    ) -> Composition:
+        """Return the size, groups and seats by party of the chamber that votes at a step.
+
+        Parameters
+        ----------
+        step
+            A step's id or ``motions.ID``; by default the first chamber is returned.
+        procedure
+            The rules that define the chamber; by default those of ``day``.
+
+        Raises
+        ------
+        KeyError
+            If the procedure has no such step or motion.
+        """
+        procedure = procedure or self.procedure
+        chamber = (
+            procedure.chamber_of(procedure.elements[step])
+            if step
+            else next(iter(procedure.chambers))
+        )
+        if procedure is self.procedure:
+            return self.chamber(chamber)
+        return build_composition(procedure, chamber, self.parties, self.seats, self.vacant)
+
+    def chamber(self, name: str) -> Composition:
+        """Return a chamber by its id; it has no parties if its seats are not on record."""
+        return self._chambers[name]
+
+    @cached_property
+    def _chambers(self) -> Mapping[str, Composition]:
+        return {
+            name: build_composition(self.procedure, name, self.parties, self.seats, self.vacant)
+            for name in self.procedure.chambers
+        }
+
+    def seats_of(self, party: str) -> int:
+        """Return a party's seats, summed over all chambers; 0 for an unknown id."""
+        return sum(self.seats.get(party, {}).values())
+
+    def lower_seats_of(self, party: str) -> int:
+        """Return a party's seats without those in a second chamber that forms no government."""
+        return self.seats_of(party) - self.seats.get(party, {}).get(UPPER, 0)
+
+    def bloc_seats(self, bloc: str) -> int:
+        """Return the seats of a bloc's parties and independents, counted as `lower_seats_of`."""
+        return sum(
+            self.lower_seats_of(party)
+            if number is None
+            else min(number, self.lower_seats_of(party))
+            for party, number in self.blocs[bloc].members.items()
+        )
+
+    def seats_in(self, composition: Composition, actor: str) -> int:
+        """Return the seats of a party or bloc in one chamber only."""
+        return sum(
+            composition.parties.get(party, 0)
+            if number is None
+            else min(number, composition.parties.get(party, 0))
+            for party, number in self.members_of(actor).items()
+        )
+
+    def members_of(self, actor: str) -> Membership:
+        """Return a bloc's members, or a party itself: None for a whole party, else a number."""
+        return self.blocs[actor].members if actor in self.blocs else {actor: None}
+
+    def parties_of(self, actors: Iterable[str]) -> tuple[str, ...]:
+        """Return the ids of some parties and blocs with each bloc expanded, without repeats."""
+        return tuple(dict.fromkeys(party for actor in actors for party in self.members_of(actor)))
+
+    def side_of(self, party: str) -> str | None:
+        """Return ``"cabinet"`` or ``"support"`` for a party of the government, else None."""
+        sides = {"cabinet": self.cabinet.parties, "support": self.cabinet.support}
+        return next(
+            (side for side, actors in sides.items() if party in self.parties_of(actors)), None
+        )
+
+    def cabinet_for(self, actors: Iterable[str]) -> Cabinet:
+        """Return the cabinet to which it applies if some parties join or leave.
+
+        That is the incoming one, unless they belong only to the one in office.
+        """
+        if self.state.government_since and self.incoming.agreed:
+            return self.cabinet
+        parties = {*self.parties_of(actors)}
+        in_office, in_incoming = (
+            parties & {*self.parties_of(cabinet.parties + cabinet.support)}
+            for cabinet in (self.cabinet, self.incoming)
+        )
+        return (
+            self.incoming
+            if self.incoming.parties and (in_incoming or not in_office)
+            else self.cabinet
+        )
+
+    def name(self, actor: str) -> str:
+        """Return the display name for the id of a bloc, party, person or office.
+
+        Any other id is returned with spaces for its underscores.
+        """
+        if actor in self.blocs:
+            return self.blocs[actor].name
+        if actor in self.parties:
+            return self.parties[actor].label
+        if actor in self.period.people:
+            return self.period.people[actor].name
+        if actor in self.procedure.offices:
+            return self.procedure.offices[actor].name
+        return actor.replace("_", " ")
+
+    def resolve_name(self, text: str) -> str:
+        """Return the id of the party, bloc or person with a name or alias; else ``text`` itself.
+
+        Capitals, diacritics, punctuation and a leading "the" are ignored.
+
+        Raises
+        ------
+        ModelError
+            If the name fits two of them equally well; the message has both.
+        """
+        return self.party_names.resolve(text)
+
+    @cached_property
+    def party_names(self) -> PartyNames:
+        """The index of the day's party names, which is internal.
+
+        :meta private:
+        """
+        return PartyNames(self)
+
+    def name_with_article(self, actor: str) -> str:
+        """Return an actor's name as it stands in a sentence, with its article if it has one."""
+        definition = self.blocs.get(actor) or self.parties.get(actor)
+        return (
+            f"{definition.article} {self.name(actor)}"
+            if definition and definition.article
+            else self.name(actor)
+        )
+
+    def members_in(self, party: str, composition: Composition) -> frozenset[int]:
+        """Return the numbers of a party's members in a chamber, from 1 over all chambers."""
+        first = next(iter(self.procedure.chambers)) in (composition.chamber, *composition.groups)
+        members, last = set[int](), 0
+        for key, number in self.seats.get(party, {}).items():
+            if key == composition.chamber or key in composition.groups or (key == "" and first):
+                members.update(range(last + 1, last + number + 1))
+            last += number
+        return frozenset(members)
+
+    def is_vacant(self, office: str) -> bool:
+        """Return whether an office is known to be vacant; False if the record never names it."""
+        return office in self.state.holders and self.state.holders[office] is None
+
+    def disqualifying_entry(self, person: str, office: str | None) -> Entry | None:
+        """Return the event since which somebody cannot get an office (None: lead a cabinet).
+
+        That is a ruling which bars them, their withdrawal, or the last vote on them that the law
+        allows. None if they still can be elected.
+        """
+        office = office or self.procedure.leading_office
+        steps = steps_deciding_on(self.procedure, office)
+        bars = (self.barred.get((person, key)) for key in (office or "", ""))
+        withdrawals = (self.withdrawn.get((person, step)) for step in (None, *steps))
+        entry = next(filter(None, (*bars, *withdrawals)), None)
+        return entry or _last_allowed_vote(self, person, steps)
+
+    def nominees_at(self, step: str) -> Mapping[str, Entry]:
+        """Return the nominating event of each candidate at a step, by person id.
+
+        A nomination without a step counts at every vote on a person or for an office.
+        """
+        own, definition = self.candidates.get(step, {}), self.procedure.steps.get(step)
+        is_vote = definition is not None and definition.kind == "ballots"
+        if (
+            definition is None
+            or not is_vote
+            or (definition.fills is None and definition.votes_on not in ("nominee", "candidates"))
+        ):
+            return own
+        return {**self.candidates.get("", {}), **own}
+
+    def nominees_in_question(self, step: str | None = None) -> tuple[str, ...]:
+        """Return who is up for a vote that is called or pending; with ``step``, only at that one.
+
+        A nominee counts for any step until a sitting is called, since the vote may be steps away.
+        """
+        called = [
+            sitting.candidate
+            for sitting in self.sittings
+            if sitting.step in self.procedure.steps and step in (None, sitting.step)
+        ]
+        pending = [track.nominee for track in self.state.tracks]
+        return tuple(dict.fromkeys(filter(None, [*called, *pending])))
+
+    def candidates_at(self, step: str) -> tuple[str, ...]:
+        """Return the ids of a step's candidates, without those barred, withdrawn or eliminated."""
+        office = self.procedure.steps[step].fills if step in self.procedure.steps else None
+        return tuple(
+            person
+            for person in _qualified_candidates(self, step) or self.nominees_at(step)
+            if self.barred.keys().isdisjoint({(person, office or ""), (person, "")})
+            and self.withdrawn.keys().isdisjoint({(person, step), (person, None)})
+        )
+
+
+def _government_of(situation: Situation) -> Government:
+    last = situation.state.heads[-1] if situation.state.heads else HeadOfGovernment(None)
+    appointed = (
+        last.since is not None
+        and last.since >= (situation.state.formation_start or last.since)
+        and not last.acting
+    )
+    who = last.who if last.who in situation.period.people else None
+    tenures = takewhile(lambda head: who and head.who == who, reversed(situation.state.heads))
+    first = [last, *tenures][-1]
+    is_acting = situation.state.government_since is None and not appointed
+    if situation.has_suffered(Gravity.GONE):
+        return Government(None, None, None, acting=True, cabinet=situation.cabinet)
+    is_acting = is_acting or situation.has_suffered(Gravity.FALLEN)
+    return Government(who, first.since, last.since, is_acting, situation.cabinet)
+
+
+def _last_allowed_vote(situation: Situation, person: str, steps: Iterable[str]) -> Entry | None:
+    """Return the last vote on somebody, if the law allows no more on them at these steps."""
+    definitions, state = situation.procedure.steps, situation.state
+    limited = [name for name in steps if (tries := definitions[name].tries) and tries.per_candidate]
+    if not all(state.is_candidate_exhausted(definitions[name], name, person) for name in limited):
+        return None
+    held = [
+        ballot
+        for ballot in reversed(situation.ballots)
+        if ballot.step in limited and not ballot.annulled
+    ]
+    # The latest ballot that names them; failing that, the latest that was held at all.
+    held.sort(key=lambda ballot: (not ballot.has_candidate(person), not ballot.held))
+    return held[0].entry if held else None
+
+
+def _qualified_candidates(situation: Situation, step: str) -> tuple[str, ...]:
+    """Return who may stand at the ballot that is due, if the one before has decided that.
+
+    These are the same as before, the first two, or all but the last, with everybody who is tied
+    for the last place that is let through: two who share the fewest votes both stay.
+    """
+    track, definition = situation.state.track_at(step), situation.procedure.steps.get(step)
+    if (
+        track is None
+        or definition is None
+        or not definition.ballots
+        or definition.each_sitting == "restart"
+    ):
+        return ()
+    previous, due = (
+        track.candidates,
+        definition.ballots[track.ballot_index(definition)],
+    )
+    if due.candidates == "open" or not previous:
+        return ()
+    held = (
+        ballot.tally.votes
+        for ballot in reversed(situation.ballots)
+        if ballot.held and ballot.step == step and not ballot.annulled
+    )
+    votes = {name: figure.used or 0 for name, figure in next(held, {}).items()}
+    min_votes = min(votes.get(name, 0) for name in previous[: due.candidate_limit(len(previous))])
+    return tuple(name for name in previous if votes.get(name, 0) >= min_votes)
+
+
+def awaited_election(situation: Situation) -> AwaitedElection | None:
+    """Return the election that has been set or must follow a dissolution, and has no result yet."""
+    for entry in situation.schedule:
+        if day := entry.what.polling_day:
+            return AwaitedElection(day, entry)
+    dissolution = situation.state.dissolution
+    if dissolution and dissolution.election_due:
+        return AwaitedElection(dissolution.election_due, None)
+    return None
+
+
+def may_skip_steps(period: Period, day: date, state: State, setback: Setback | None) -> bool:
+    """True in the gap, and between two governments where the steps are not followed."""
+    if day in period.gap:
+        return True
+    has_fallen = setback is not None and setback.fate.gravity >= Gravity.FALLEN
+    return not period.is_day_by_day and (has_fallen or not state.government_since)
+
+
+def require_situation(value: object) -> None:
+    """Raise ``TypeError``, with the remedy, if a public function is given no `Situation`."""
+    if not isinstance(value, Situation):
+        remedy = "call .on(day) on what load() returns, as in load('Iraq').on('2022-02-06')"
+        if hasattr(value, "after"):
+            remedy = "pass the scenario's .after"
+        raise TypeError(f"a Situation is needed, not a {type(value).__name__}; {remedy}")

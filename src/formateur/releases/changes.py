@@ -73,7 +73,7 @@ def _events(polity: Polity) -> Events:
     entries = list(polity.history)
     for days in polity.ranges:
         if days.is_day_by_day:
-            entries += polity.formation(days.id).entries
+            entries += polity.period(days.id).entries
     entries.sort(key=lambda entry: entry.order)
     return {(entry.day, repr(entry.what)): entry for entry in entries}
 

@@ -34,9 +34,9 @@ def fill_shared() -> None:
 def _fill_with_timelines(polity_id: str) -> None:
     gc.set_threshold(500_000)  # as the command line does
     fill_polity(polity_id)
-    for formation in library_polity(polity_id).formations():
-        if formation.is_day_by_day:
-            timeline_report(formation, use_cache=True)
+    for period in library_polity(polity_id).periods():
+        if period.is_day_by_day:
+            timeline_report(period, use_cache=True)
 
 
 def fill_all() -> None:

@@ -39,7 +39,7 @@ from formateur.releases.prefill import fill_polity, fill_shared
 from formateur.report.answers.brief import brief
 from formateur.storage.archive import Archive
 from formateur.storage.file_checks import check_file
-from formateur.storage.files import load_formation
+from formateur.storage.files import load_period
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.polities import library_polity
 from formateur.storage.poll_files import LICENCES, shipped_averages, shipped_polls
@@ -164,7 +164,7 @@ def _shared_problems() -> Iterator[str]:
     if lead["formation"] not in library_formations():
         yield "front.yaml names a formation that the record does not have"
         return
-    load_formation(lead["formation"]).on(str(lead["date"]))
+    load_period(lead["formation"]).on(str(lead["date"]))
 
 
 def _try(polity_id: str, files: Sequence[str], old: Path) -> None:

@@ -30,10 +30,10 @@ from formateur.record.contradictions import covers, is_breach, superseded_commit
 from formateur.record.descriptions import describe_authors, describe_event, describe_terms
 from formateur.record.event import Entry, sort_entries
 from formateur.record.events import Commit, Ruling
-from formateur.record.formation import Formation, parse_day_argument
+from formateur.record.polity import Period, Situation, parse_day_argument
 from formateur.record.polls import list_members
 from formateur.record.schema import Membership
-from formateur.record.situation import ActiveCommitment, Situation
+from formateur.record.situation_parts import ActiveCommitment
 from formateur.record.yaml_document import Document
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import add_event_defaults, checked_event_data, unique_name
@@ -425,7 +425,7 @@ def _advance_to(situation: Situation, day: date) -> Situation:
     """Return the situation on a later day, assuming that no event happens in between."""
     if day <= situation.day:
         return situation
-    advanced: Situation = _apply_events(situation, ()).formation.extend_to(day).on(day)
+    advanced: Situation = _apply_events(situation, ()).period.extend_to(day).on(day)
     return advanced
 
 
@@ -515,18 +515,16 @@ def _defied_commitments(
 
 def _apply_events(situation: Situation, events: Iterable[Data]) -> Situation:
     """Return the situation with hypothetical events added on its day, and later events dropped."""
-    formation = situation.formation.extend_to(situation.day)
-    entries = [entry for entry in formation.entries if entry.known <= situation.day]
+    period = situation.period.extend_to(situation.day)
+    entries = [entry for entry in period.entries if entry.known <= situation.day]
     used_ids = {entry.id for entry in entries}
     for data in events:
         event = build_event(add_event_defaults(data, used_ids), situation.day, WHAT_IF)
         entries.append(Entry(len(entries), event, situation.day, WHAT_IF))
-    sources = {**formation.sources, WHAT_IF: Source(title="an assumption")}
-    documents = {**formation.documents, WHAT_IF: Document(WHAT_IF, "", {})}
-    formation = replace(
-        formation, entries=sort_entries(entries), sources=sources, documents=documents
-    )
-    updated: Situation = formation.on(situation.day)
+    sources = {**period.sources, WHAT_IF: Source(title="an assumption")}
+    documents = {**period.documents, WHAT_IF: Document(WHAT_IF, "", {})}
+    period = replace(period, entries=sort_entries(entries), sources=sources, documents=documents)
+    updated: Situation = period.on(situation.day)
     return updated
 
 
@@ -534,7 +532,7 @@ def _require_valid_events(text: str, situation: Situation, after: Situation) -> 
     """Raise ``SentenceError`` if the events added between two situations fail validation."""
     new_paths = tuple(f"events[{entry.index}]" for entry in after.entries[len(situation.entries) :])
     messages = [violation.message for violation in after.forbidden[len(situation.forbidden) :]]
-    problems = record_problems(after.formation, header=False)
+    problems = record_problems(after.period, header=False)
     messages += [
         problem.message
         for problem in problems
@@ -554,13 +552,13 @@ def _apply_assumption(scenario: Scenario, parsed: ParsedSentence) -> Scenario:
     if "without" in assumption:
         return _assume_removed(scenario, assumption["without"], parsed.describe(situation))
     if "rules" in assumption:
-        amendments = situation.formation.constitution.raw.get("amendments", ())
-        formation = _replace_amendments(
-            situation.formation, [*amendments, _build_reform(situation, assumption)]
+        amendments = situation.period.constitution.raw.get("amendments", ())
+        period = _replace_amendments(
+            situation.period, [*amendments, _build_reform(situation, assumption)]
         )
         return replace(
             scenario,
-            after=formation.on(situation.day),
+            after=period.on(situation.day),
             assumptions=(*scenario.assumptions, parsed.describe(situation)),
         )
     return _assume_election(scenario, assumption["seats"])
@@ -569,7 +567,7 @@ def _apply_assumption(scenario: Scenario, parsed: ParsedSentence) -> Scenario:
 def _build_reform(situation: Situation, assumption: Mapping[str, Any]) -> Data:
     """Return assumed rule changes as the data of a constitutional amendment in force from today."""
     rules = {**assumption.get("implied", {}), **assumption["rules"]}
-    name = f"{WHAT_IF}-{len(situation.formation.constitution.base.amendments)}"
+    name = f"{WHAT_IF}-{len(situation.period.constitution.base.amendments)}"
     return {
         "id": name,
         "from": situation.day.isoformat(),
@@ -579,7 +577,7 @@ def _build_reform(situation: Situation, assumption: Mapping[str, Any]) -> Data:
     }
 
 
-def _replace_amendments(record: Formation, amendments: list[Any]) -> Formation:
+def _replace_amendments(record: Period, amendments: list[Any]) -> Period:
     """Return a copy of a record whose constitution has this list of amendments."""
     raw = {**record.constitution.raw, "amendments": amendments}
     return replace(record, constitution=Constitution(raw, Procedure.model_validate(raw)))
@@ -588,7 +586,7 @@ def _replace_amendments(record: Formation, amendments: list[Any]) -> Formation:
 def _assume_removed(scenario: Scenario, rule_id: str, description: str) -> Scenario:
     """Return the scenario without the commitment, custom, ruling or amendment of a given id."""
     situation = scenario.after
-    formation = situation.formation
+    period = situation.period
     if rule_id in situation.commitments:
         after = _apply_events(situation, [{"lifts": {"id": rule_id}}])
         description = describe_event(after.entries[-1], after)
@@ -599,8 +597,8 @@ def _assume_removed(scenario: Scenario, rule_id: str, description: str) -> Scena
             broken=_add_broken(scenario, [rule_id]),
         )
     rules = (
-        *formation.file.customs,
-        *formation.constitution.base.amendments,
+        *period.file.customs,
+        *period.constitution.base.amendments,
         *situation.barred.values(),
         *situation.rulings,
     )
@@ -610,18 +608,18 @@ def _assume_removed(scenario: Scenario, rule_id: str, description: str) -> Scena
         raise UnknownNameError(kinds, rule_id, [*situation.commitments, *rule_ids])
     amendments = [
         amendment
-        for amendment in formation.constitution.raw.get("amendments", ())
+        for amendment in period.constitution.raw.get("amendments", ())
         if amendment["id"] != rule_id
     ]
-    customs = tuple(custom for custom in formation.file.customs if custom.id != rule_id)
-    formation = replace(
-        _replace_amendments(formation, amendments),
-        file=formation.file.model_copy(update={"customs": customs}),
-        entries=tuple(entry for entry in formation.entries if not _is_ruling_for(entry, rule_id)),
+    customs = tuple(custom for custom in period.file.customs if custom.id != rule_id)
+    period = replace(
+        _replace_amendments(period, amendments),
+        file=period.file.model_copy(update={"customs": customs}),
+        entries=tuple(entry for entry in period.entries if not _is_ruling_for(entry, rule_id)),
     )
     return replace(
         scenario,
-        after=formation.on(situation.day),
+        after=period.on(situation.day),
         assumptions=(*scenario.assumptions, description),
     )
 
@@ -663,7 +661,7 @@ def _assume_poll(scenario: Scenario, text: str | PartyFigures) -> Scenario:
         raise SentenceError(str(text), str(error)) from None
     seats_by_list = {_parties_on_list(key, situation): won for key, won in seats.items()}
     parties = known_parties(situation) | dict(poll.new_parties)
-    recorded = {*situation.parties, *situation.formation.known_parties}
+    recorded = {*situation.parties, *situation.period.known_parties}
     new_parties = {key: parties[key].name for key in chain(*seats_by_list) if key not in recorded}
     notes = [*poll.notes, method]
     notes += [f"{party.name} has no position on record." for party in poll.new_parties.values()]

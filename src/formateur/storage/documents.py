@@ -1,4 +1,4 @@
-"""Validate a YAML document's version and schema, and build a formation from it."""
+"""Validate a YAML document's version and schema, and build a period from it."""
 
 from functools import partial
 from typing import TypeVar
@@ -10,10 +10,12 @@ from formateur.constitution.constitution import Constitution
 from formateur.constitution.step_text import country_label
 from formateur.errors import Problem, RecordError
 from formateur.formatting import with_article
+from formateur.record.builder import replay_period
 from formateur.record.event import entries_of, sort_entries
-from formateur.record.formation import Formation
 from formateur.record.opening import history_within
-from formateur.record.polity import DayRange, Polity, PolityFile
+from formateur.record.polity import Formation, Period, Polity
+from formateur.record.polity_files import PolityFile
+from formateur.record.ranges import DayRange
 from formateur.record.schema import FormationFile
 from formateur.record.yaml_document import Document
 from formateur.storage.formats.versions import check_format, require_keys
@@ -33,23 +35,26 @@ def build_formation(
         polity=file.formation,
         name=country_label(constitution.base),
         code="",
+        system="parliamentary",  # each of its elections is followed by a formation
+        chambers={"lower": next(iter(constitution.base.chambers.values())).name},
         as_of=file.until or file.as_of or file.first_day,
     )
     days = DayRange(file.formation, file.first_day, is_day_by_day=True)
-    read = partial(assemble_formation, file, constitution, document)
-    polity = Polity(identity, (), {}, (days,), read_formation=read, is_single_file=True)
+    read = partial(assemble_period, file, constitution, document)
+    polity = Polity(identity, (), {}, (days,), read_period=read)
     return polity.formation(days.id)
 
 
-def assemble_formation(
+def assemble_period(
     file: FormationFile,
     constitution: Constitution,
     document: Document | None,
     polity: Polity,
     days: DayRange,
-) -> Formation:
-    """Construct the formation of a polity's range, with the events of its file and the history."""
-    return Formation(
+) -> Period:
+    """Construct the period of a polity's range, with the events of its file and the history."""
+    kind = Formation if days.is_day_by_day else Period
+    return kind(
         file,
         constitution,
         sort_entries([*entries_of(file.events), *history_within(polity, days)]),
@@ -57,8 +62,8 @@ def assemble_formation(
         file.people,
         file.patrons,
         {"": document} if document else {},
-        record=polity,
-        is_day_by_day=days.is_day_by_day,
+        polity=polity,
+        replay=replay_period,
     )
 
 

@@ -127,10 +127,10 @@ def _procedural_acts(polity: Polity) -> Iterator[Ending]:
     for days in polity.ranges:
         if not (days.is_day_by_day or any(entry.day in days for entry in steps)):
             continue
-        formation = polity.formation(days.id)
-        annulled = {entry.what.annulled_id for entry in formation.entries}
-        for entry in formation.entries:
-            cause = _cause_of(entry, polity) or _cause_in(entry, formation.constitution.base)
+        period = polity.period(days.id)
+        annulled = {entry.what.annulled_id for entry in period.entries}
+        for entry in period.entries:
+            cause = _cause_of(entry, polity) or _cause_in(entry, period.constitution.base)
             if cause and entry.id not in annulled and (not entry.origin or entry in steps):
                 yield Ending(cause, entry)
 

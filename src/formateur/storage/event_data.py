@@ -12,7 +12,7 @@ from formateur.errors import SentenceError, UnknownNameError
 from formateur.formatting import make_id
 from formateur.record.commitments import KINDS as COMMITMENTS
 from formateur.record.event import Event
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.storage.formats.schema_errors import schema_violations
 from formateur.voting.references import ReferenceKind, find_references
 

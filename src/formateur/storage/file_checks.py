@@ -26,7 +26,7 @@ from formateur.storage.files import (
     read_examples,
 )
 from formateur.storage.formats.yaml_reader import read_yaml
-from formateur.storage.lookup import find_formation
+from formateur.storage.lookup import find_period
 from formateur.storage.overlays.overlay import read_overlay
 from formateur.storage.polities import library_polity
 from formateur.storage.polity_checks import polity_problems
@@ -99,7 +99,7 @@ def _check_overlay(document: Document, search_paths: Iterable[Path]) -> list[Pro
     name = read_overlay(document).polity
     user_file = _find_own_record(name, search_paths)
     try:
-        formation = load_unchecked(user_file or name, overlays=[document])
+        period = load_unchecked(user_file or name, overlays=[document])
     except UnknownNameError as error:
         raise _unknown_polity(document, error) from None
     except RecordError as error:
@@ -112,10 +112,10 @@ def _check_overlay(document: Document, search_paths: Iterable[Path]) -> list[Pro
             )
             for problem in error.problems
         ]
-    polity = formation.record
+    polity = period.polity
     events = [event for event in polity.merged if event.file == document.name]
-    formations = {polity.formation_on(max(event.day, polity.begins)) for event in events}
-    warnings = chain.from_iterable(map(record_problems, formations or [formation]))
+    periods = {polity.period_on(max(event.day, polity.begins)) for event in events}
+    warnings = chain.from_iterable(map(record_problems, periods or [period]))
     problems = [problem for problem in warnings if problem.warning]
     problems += [problem for event in events for problem in event.problems]
     return sorted({problem for problem in problems if problem.file == document.name})
@@ -133,9 +133,9 @@ def base_of_overlay(document: Document, other_files: Iterable[Path]) -> Polity:
     """
     name = read_overlay(document).polity
     if user_file := _find_own_record(name, (*other_files, Path(document.name).parent)):
-        return load_unchecked(user_file).record
+        return load_unchecked(user_file).polity
     try:
-        return library_polity(polity_id_of(find_formation(name)[0]))
+        return library_polity(polity_id_of(find_period(name)[0]))
     except UnknownNameError as error:
         raise _unknown_polity(document, error) from None
 

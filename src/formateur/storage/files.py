@@ -22,7 +22,6 @@ from formateur.errors import (
     nearest,
 )
 from formateur.record.cache import cached_for_user
-from formateur.record.formation import Formation
 from formateur.record.library import (
     EXAMPLES,
     LIBRARY,
@@ -33,7 +32,8 @@ from formateur.record.library import (
     polity_id_of,
     user_record,
 )
-from formateur.record.polity import DayRange, Polity
+from formateur.record.polity import Formation, Period, Polity
+from formateur.record.ranges import DayRange
 from formateur.record.schema import FormationFile
 from formateur.record.yaml_document import Document
 from formateur.storage.documents import (
@@ -47,32 +47,33 @@ from formateur.storage.lookup import (
     YAML_SUFFIXES,
     YEAR,
     as_path,
-    find_formation,
+    find_period,
     find_polity,
-    is_formation_id,
+    is_period_id,
 )
 from formateur.storage.polities import library_polity, read_polity
 
 Overlays = Iterable[str | Path | Document]
 
 
-def load(name: str | Path, *, overlays: Overlays = ()) -> Polity | Formation:
-    """Load and validate a polity, or one of its formations, from the library or from files.
+def load(name: str | Path, *, overlays: Overlays = ()) -> Polity:
+    """Load and validate a polity, from the library or from files.
 
     Parameters
     ----------
     name
-        For a `Polity`: a country in any spelling, or the path of a polity's folder. For a
-        `Formation`: an id such as ``"iraq-2021"``, a country with a year, or the path of a file.
+        A country in any spelling, also with a year; a formation's id such as ``"iraq-2021"``; or
+        the path of a formation's file or of a polity's folder.
     overlays
         Files with your own or colleagues' events. They are merged with the library's and with those
         that ``add`` and ``update`` keep for you (see `Polity.merged`), and marked in every output.
 
     Returns
     -------
-    Polity or Formation
-        The whole record of a polity, or one named range of its days. On both, ``on(day)`` gives the
-        `Situation` that the analysis and the reports take.
+    Polity
+        The whole record. Its ``on(day)`` gives the `Situation` that the analysis and the reports
+        take. If ``name`` is a formation's, its last day is the default, and `timeline` and `tables`
+        are about that formation.
 
     Raises
     ------
@@ -81,17 +82,35 @@ def load(name: str | Path, *, overlays: Overlays = ()) -> Polity | Formation:
     RecordError
         If a file has problems. It lists all those of the first stage that failed.
 
+    Warns
+    -----
+    UserWarning
+        If your own record is left out, because it has sentences.
+
     Examples
     --------
-    >>> load("Iraq"), load("iraq-2021").begins
-    (<Polity iraq: on record from ...>, datetime.date(2021, 10, 10))
+    >>> load("Iraq"), load("germany-2017").on().day
+    (<Polity iraq: on record from ...>, datetime.date(2018, 3, 14))
     """
     path = as_path(name)
     is_file = path.suffix in YAML_SUFFIXES or path.is_file()
     is_country = isinstance(name, str) and not (YEAR.search(name) or is_file)
     if is_country or (path / POLITY_FILE).is_file():
         return load_polity(name, overlays=overlays)
-    return load_formation(name, overlays=overlays)
+    period = load_period(name, overlays=overlays)
+    day = find_period(name)[1] if isinstance(name, str) else None
+    # The copy shares the periods of the original, and so their cached answers.
+    read = partial(_read_shared, period.polity)
+    return replace(period.polity, named_day=day or period.ends, read_period=read)
+
+
+def _read_shared(original: Polity, _copy: Polity, days: DayRange) -> Period:
+    return original.period(days.id)
+
+
+def load_formation(formation_id: str) -> Formation:
+    """Load one of the `library_formations`, with the user's events and the errors of `load`."""
+    return load_polity(polity_id_of(formation_id)).formation(formation_id)
 
 
 def load_polity(name: str | Path, *, overlays: Overlays = (), validate: bool = True) -> Polity:
@@ -106,7 +125,7 @@ def load_polity(name: str | Path, *, overlays: Overlays = (), validate: bool = T
         polity = (read_checked_polity if validate else read_polity)(Path(name))
         if files or not validate:
             return _with_overlays(polity, files)
-        return replace(polity, read_formation=partial(_read_valid, polity))
+        return replace(polity, read_period=partial(_read_valid, polity))
     polity = library_polity(find_polity(str(name)))
     try:
         return _with_own_record(polity, files)
@@ -182,48 +201,46 @@ def _with_cached_overlays(polity: Polity, paths: list[Path]) -> Polity:
     return restore_merged(polity, data)
 
 
-def _read_valid(base: Polity, polity: Polity, days: DayRange) -> Formation:
-    return _require_valid(replace(base.formation(days.id), record=polity))
+def _read_valid(base: Polity, polity: Polity, days: DayRange) -> Period:
+    return _require_valid(replace(base.period(days.id), polity=polity))
 
 
-def load_formation(name: str | Path | Document, *, overlays: Overlays = ()) -> Formation:
-    """Load and validate a formation; a country alone means its latest one. See `load`."""
-    return _load_formation(name, overlays, validate=True)
+def load_period(name: str | Path | Document, *, overlays: Overlays = ()) -> Period:
+    """Load and validate a period; a country alone means its latest one. See `load`."""
+    return _load_period(name, overlays, validate=True)
 
 
-def load_unchecked(name: str | Path | Document, *, overlays: Overlays = ()) -> Formation:
-    """Load a formation like `load_formation`, but check only syntax and schema."""
-    return _load_formation(name, overlays, validate=False)
+def load_unchecked(name: str | Path | Document, *, overlays: Overlays = ()) -> Period:
+    """Load a period like `load_period`, but check only syntax and schema."""
+    return _load_period(name, overlays, validate=False)
 
 
-def _load_formation(
-    name: str | Path | Document, overlays: Overlays, *, validate: bool
-) -> Formation:
-    """Load a formation by id, file or document; a polity's name or folder means its latest."""
-    if isinstance(name, str) and is_formation_id(name := find_formation(name)[0]):
+def _load_period(name: str | Path | Document, overlays: Overlays, *, validate: bool) -> Period:
+    """Load a period by id, file or document; a polity's name or folder means its latest."""
+    if isinstance(name, str) and is_period_id(name := find_period(name)[0]):
         polity = load_polity(polity_id_of(name), overlays=overlays, validate=validate)
         # The library's last range reaches the present, also past an election that a user added.
         is_latest = name == library_polity(polity.id).ranges[-1].id
-        return polity.formation_on(date.max) if is_latest else polity.formation(name)
+        return polity.period_on(date.max) if is_latest else polity.period(name)
     if not isinstance(name, Document):
         path = as_path(name)
         if (path / POLITY_FILE).is_file():
-            return load_polity(path, overlays=overlays, validate=validate).formation_on(date.max)
+            return load_polity(path, overlays=overlays, validate=validate).period_on(date.max)
         if (path.parent / POLITY_FILE).is_file() and path in formation_files(path.parent).values():
             polity = load_polity(path.parent, overlays=overlays, validate=validate)
-            return polity.formation(f"{path.resolve().parent.name}-{path.stem}")
-    formation = _read_formation(read_document(name))
-    formation = _require_valid(formation) if validate else formation
-    return _with_overlays(formation.record, overlays).formation(formation.id)
+            return polity.period(f"{path.resolve().parent.name}-{path.stem}")
+    period: Period = _read_formation(read_document(name))
+    period = _require_valid(period) if validate else period
+    return _with_overlays(period.polity, overlays).period(period.id)
 
 
-def _require_valid(formation: Formation) -> Formation:
-    """Return the formation, or raise if it is inconsistent; library files are trusted."""
-    if not all(document.shipped for document in formation.documents.values()):
+def _require_valid(period: Period) -> Period:
+    """Return the period, or raise if it is inconsistent; library files are trusted."""
+    if not all(document.shipped for document in period.documents.values()):
         from formateur.storage.checks.validation import raise_on_errors, record_problems
 
-        raise_on_errors(record_problems(formation))
-    return formation
+        raise_on_errors(record_problems(period))
+    return period
 
 
 def _read_formation(document: Document) -> Formation:

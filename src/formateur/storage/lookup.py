@@ -53,18 +53,18 @@ def as_path(name: str | Path) -> Path:
     return Path(name)
 
 
-def find_formation(text: str, day: date | None = None) -> tuple[str, date | None]:
-    """Return the id or path of the formation that a text names, and the day if it implies one.
+def find_period(text: str, day: date | None = None) -> tuple[str, date | None]:
+    """Return the id or path of the period that a text names, and the day if it implies one.
 
     Parameters
     ----------
     text
-        The id of a formation or the path of a file or folder, which is returned as it is. Or a
+        The id of a period or the path of a file or folder, which is returned as it is. Or a
         country in any spelling or script, or the beginning of its name. A country alone means its
-        latest formation. With a year it means the last formation of that year that is followed day
+        latest period. With a year it means the last formation of that year that is followed day
         by day, and else the year's last evening.
     day
-        The day that is asked for. The formation returned is the one of the polity that holds it.
+        The day that is asked for. The period returned is the one of the polity that holds it.
 
     Raises
     ------
@@ -73,14 +73,14 @@ def find_formation(text: str, day: date | None = None) -> tuple[str, date | None
 
     Examples
     --------
-    >>> find_formation("Israel 2019-04"), find_formation("العراق", date(2022, 2, 6))
+    >>> find_period("Israel 2019-04"), find_period("العراق", date(2022, 2, 6))
     (('israel-2019-04', None), ('iraq-2021', datetime.date(2022, 2, 6)))
-    >>> find_formation("Belgium 2011"), find_formation("Denmark 1975")
+    >>> find_period("Belgium 2011"), find_period("Denmark 1975")
     (('belgium-2010', datetime.date(2011, 12, 10)), ('denmark-1975', datetime.date(1975, 12, 31)))
     """
     path, as_id = as_path(text), re.sub(r"\W+", "-", text.strip().lower())
     as_id = FORMER_IDS.get(as_id, as_id)
-    if is_formation_id(as_id) and not re.search(r" \d{4}$", text.strip()):
+    if is_period_id(as_id) and not re.search(r" \d{4}$", text.strip()):
         return library_polity(polity_id_of(as_id)).range_on(day).id if day else as_id, day
     if (path.exists() and not path.is_dir()) or (path / POLITY_FILE).is_file():
         return text, day
@@ -124,8 +124,8 @@ def _successor_of(text: str, day: date | None) -> Polity | None:
     return polity if polity.begins <= day and polity.on(day).state_name == place.name else None
 
 
-def is_formation_id(text: str) -> bool:
-    """Return whether a text is the id of a formation of the library."""
+def is_period_id(text: str) -> bool:
+    """Return whether a text is the id of a period of the library."""
     polity_id = polity_id_of(text)
     return (
         polity_id != text
@@ -142,8 +142,8 @@ def find_formations(text: str) -> tuple[str, ...]:
     >>> find_formations("Greece"), find_formations("Greece 2012")
     (('greece-2012', 'greece-2014', 'greece-2020', 'greece-2025'), ('greece-2012',))
     """
-    name, _ = find_formation(text)
-    if re.search(r"\d", text) or not is_formation_id(name):
+    name, _ = find_period(text)
+    if re.search(r"\d", text) or not is_period_id(name):
         return (name,)
     return tuple(formation_files(LIBRARY / polity_id_of(name))) or (name,)
 

@@ -1,6 +1,6 @@
-"""Read a polity's folder, and build the formation of each of its ranges of days.
+"""Read a polity's folder, and build the period of each of its ranges of days.
 
-A range's header is derived from the formation before it (``record/opening.py``). For the library
+A range's header is derived from the period before it (``record/opening.py``). For the library
 the result is cached, so a command reads one polity and builds one range.
 """
 
@@ -17,10 +17,10 @@ from formateur.constitution.procedure import Procedure
 from formateur.errors import RecordError, suggest
 from formateur.formatting import capitalize, iso_date
 from formateur.frozen import frozen_dataclass
+from formateur.record.builder import replay_period
 from formateur.record.cache import cached, files_in
 from formateur.record.chambers import UPPER, chamber_sizes, describe_ungrouped_seats
 from formateur.record.event import HISTORY, entries_of, sort_entries
-from formateur.record.formation import Formation
 from formateur.record.library import (
     HISTORY_FILE,
     LIBRARY,
@@ -35,12 +35,13 @@ from formateur.record.opening import (
     header_of,
     opening_situation,
 )
-from formateur.record.polity import DayRange, HistoryFile, Polity, PolityFile, cut_into_ranges
+from formateur.record.polity import Period, Polity
+from formateur.record.polity_files import HistoryFile, PolityFile
+from formateur.record.ranges import DayRange, cut_into_ranges
 from formateur.record.schema import FormationFile, Party, split_of
 from formateur.record.yaml_document import Document
 from formateur.storage.documents import (
-    assemble_formation,
-    build_formation,
+    assemble_period,
     validate_file,
     validate_schema,
 )
@@ -88,7 +89,7 @@ class PolityFolder:
         return {}
 
     def polity(self) -> Polity:
-        """Return the polity; its formations are built when they are asked for."""
+        """Return the polity; its periods are built when they are asked for."""
         file = validate_file(self.document(POLITY_FILE), PolityFile, "polity")
         history = validate_file(self.document(HISTORY_FILE), HistoryFile, "history")
         entries = sort_entries(entries_of(history.events, is_history=True))
@@ -97,7 +98,7 @@ class PolityFolder:
             for name, begins, until in self._cached("ranges", self._formation_dates)
         ]
         ranges = cut_into_ranges(file, entries, followed, constitution_files(self.path))
-        return Polity(file, entries, history.sources, ranges, read_formation=self)
+        return Polity(file, entries, history.sources, ranges, read_period=self)
 
     def _formation_dates(self) -> list[tuple[str, str, str | None]]:
         """Return the id, the first and the last day of each formation that has a file."""
@@ -196,19 +197,19 @@ class PolityFolder:
         }
         return constitution.resized(sizes, days.begins)
 
-    # --- formations
+    # --- periods
 
-    def __call__(self, polity: Polity, days: DayRange) -> Formation:
-        """Build the formation of one of the polity's ranges."""
+    def __call__(self, polity: Polity, days: DayRange) -> Period:
+        """Build the period of one of the polity's ranges."""
         document = self._cached_document(days.id, partial(self.derive_document, polity, days))
         return self.build(polity, days, document)
 
-    def build(self, polity: Polity, days: DayRange, document: Document) -> Formation:
-        """Build the formation of a range from the result of `derive_document`."""
+    def build(self, polity: Polity, days: DayRange, document: Document) -> Period:
+        """Build the period of a range from the result of `derive_document`."""
         file = validate_file(document, FormationFile, "formation")
         constitution = self._constitution(polity, days, document.data)
-        formation = assemble_formation(file, constitution, document, polity, days)
-        return replace(formation, documents={"": document, HISTORY: self.document(HISTORY_FILE)})
+        period = assemble_period(file, constitution, document, polity, days)
+        return replace(period, documents={"": document, HISTORY: self.document(HISTORY_FILE)})
 
     def _own_document(self, days: DayRange) -> Document:
         """Return the file that follows a range, which is empty if there is none."""
@@ -226,9 +227,7 @@ class PolityFolder:
         document = document or self._own_document(days)
         index = polity.ranges.index(days)
         previous = (
-            polity.formation(polity.ranges[index - 1].id)
-            if index
-            else self._empty_formation(polity)
+            polity.period(polity.ranges[index - 1].id) if index else self._empty_period(polity)
         )
         situation = opening_situation(polity, days, previous)
         is_new_chamber = situation.state.election_day == days.begins
@@ -249,8 +248,8 @@ class PolityFolder:
             validate_file(derived, FormationFile, "formation")
         return derived
 
-    def _empty_formation(self, polity: Polity) -> Formation:
-        """Return an empty formation, from which the first range is derived."""
+    def _empty_period(self, polity: Polity) -> Period:
+        """Return an empty period, from which the first range is derived."""
         days = DayRange(polity.id, min([polity.begins, *(entry.day for entry in polity.history)]))
         header = {
             "formation": polity.id,
@@ -260,8 +259,8 @@ class PolityFolder:
             "parties": {},
         }
         constitution = self._constitution(polity, replace(days, begins=polity.begins), header)
-        formation = build_formation(FormationFile.model_validate(header), constitution)
-        return replace(formation, record=polity, is_day_by_day=False)
+        file = FormationFile.model_validate(header)
+        return Period(file, constitution, (), {}, {}, {}, polity=polity, replay=replay_period)
 
 
 @cache

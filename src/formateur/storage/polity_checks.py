@@ -9,9 +9,8 @@ from formateur.constitution.checks.cross_references import check_keys, check_nam
 from formateur.constitution.outline import expand_outline
 from formateur.constitution.procedure import Procedure
 from formateur.errors import Problem, suggest
-from formateur.record.formation import Formation
 from formateur.record.library import HISTORY_FILE, OUTLINE_FILE, POLITY_FILE
-from formateur.record.polity import Polity
+from formateur.record.polity import Period, Polity
 from formateur.record.yaml_document import Document
 from formateur.storage.checks.header_checks import RESERVED_IDS
 from formateur.storage.checks.validation import raise_on_errors, record_problems
@@ -39,9 +38,9 @@ def polity_problems(path: Path) -> list[Problem]:
         *_outline_problems(polity, folder),
     ]
     if all(problem.warning for problem in problems):
-        for formation in polity.formations():
-            problems += record_problems(formation)
-            problems += _source_problems(polity, formation)
+        for period in polity.periods():
+            problems += record_problems(period)
+            problems += _source_problems(polity, period)
     return sorted(set(problems))
 
 
@@ -135,11 +134,11 @@ def _history_problems(polity: Polity, document: Document) -> Iterator[Problem]:
         yield document.problem(("sources", name), message, key=True, warning=True)
 
 
-def _source_problems(polity: Polity, formation: Formation) -> Iterator[Problem]:
+def _source_problems(polity: Polity, period: Period) -> Iterator[Problem]:
     """Yield the sources of a formation's file whose id means another source in the history."""
-    for name, source in formation.file.sources.items():
-        if formation.is_day_by_day and polity.sources.get(name, source) != source:
+    for name, source in period.file.sources.items():
+        if period.is_day_by_day and polity.sources.get(name, source) != source:
             message = (
                 f"{HISTORY_FILE} has another source of this id; rename one, or make them alike"
             )
-            yield formation.documents[""].problem(("sources", name), message, key=True)
+            yield period.documents[""].problem(("sources", name), message, key=True)

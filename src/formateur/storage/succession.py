@@ -26,9 +26,8 @@ from formateur.record.events import (
     SeatsHeld,
 )
 from formateur.record.library import LIBRARY, constitution_files, library_polities
-from formateur.record.polity import Polity
+from formateur.record.polity import Polity, Situation
 from formateur.record.schema import Party, Person, split_of
-from formateur.record.situation import Situation
 from formateur.storage.files import load_constitution
 from formateur.storage.overlays.log import OverlayReader
 from formateur.storage.polities import library_polity
@@ -145,7 +144,7 @@ def polities() -> Iterator[Polity]:
 def first_chamber_of(polity: Polity, result: Election | SeatsHeld) -> ChamberSeats:
     """Return the seats that an election or a count lists, without those of a second chamber."""
     other_chambers = _other_chambers(polity.id) if result.members is None else ()
-    parties = polity.formation_on(date.max).known_parties if polity.added else polity.file.parties
+    parties = polity.period_on(date.max).known_parties if polity.added else polity.file.parties
     seats: Counter[str] = Counter()
     for party, split in result.seats.items():
         for key, number in split_of(split).items():
@@ -165,11 +164,11 @@ def _other_chambers(polity_id: str) -> tuple[str, ...]:
 def eventful_days(polity: Polity, since: date = date.min) -> Iterator[Situation]:
     """Yield the situation on each day on which anything happened, with all that is known now."""
     sittings = {result.first_sitting for _, result in elections_of(polity)}
-    for formation in polity.formations(since):
-        builder = StateBuilder(formation, formation.known)
-        days = {formation.begins, *(entry.day for entry in formation.entries), *sittings}
+    for period in polity.periods(since):
+        builder = StateBuilder(period, period.known)
+        days = {period.begins, *(entry.day for entry in period.entries), *sittings}
         for day in sorted(filter(None, days)):
-            if max(since, formation.begins) <= day <= formation.ends:
+            if max(since, period.begins) <= day <= period.ends:
                 yield builder.apply_until(day).situation()
 
 
@@ -182,7 +181,7 @@ def person_of(polity: Polity, spell: CabinetSpell) -> Person | None:
     """Return the head of a government, who may be named only in a formation's or a user's file."""
     if spell.head is None:
         return None
-    return polity.file.people.get(spell.head) or polity.formation_on(spell.began).people[spell.head]
+    return polity.file.people.get(spell.head) or polity.period_on(spell.began).people[spell.head]
 
 
 def source_ids(polity: Polity, entry: Entry) -> tuple[str, ...]:
@@ -193,9 +192,9 @@ def source_ids(polity: Polity, entry: Entry) -> tuple[str, ...]:
 
 @lru_cache(maxsize=32)
 def _spells(polity: Polity) -> tuple[CabinetSpell, ...]:
-    if isinstance(polity.read_formation, OverlayReader):  # users' events change no earlier day
+    if isinstance(polity.read_period, OverlayReader):  # users' events change no earlier day
         since = polity.added[0].day if polity.added else date.max
-        earlier = [spell for spell in _spells(polity.read_formation.base) if spell.began < since]
+        earlier = [spell for spell in _spells(polity.read_period.base) if spell.began < since]
         return tuple(_find_spells(polity, since, earlier))
     if polity.id not in library_polities() or polity is not library_polity(polity.id):
         return tuple(_find_spells(polity))
@@ -242,7 +241,7 @@ def _restates(situation: Situation, entry: Entry, previous: CabinetSpell) -> boo
     """True if a source only saw the same head still in office, and no formation lies between."""
     if not entry.event.observed or situation.government.head != previous.head:
         return False
-    had_only_leader = situation.formation.record.has_only_leader(previous.began)
+    had_only_leader = situation.polity.has_only_leader(previous.began)
     return not situation.is_formed_today and had_only_leader == situation.has_only_leader
 
 
@@ -279,7 +278,7 @@ def _spell(situation: Situation, entry: Entry, previous: CabinetSpell | None) ->
         is_observed=entry.event.observed,
         is_unchecked=entry.event.unchecked,
         is_own=bool(entry.overlay),
-        sources=source_ids(situation.formation.record, entry),
+        sources=source_ids(situation.polity, entry),
     )
 
 
@@ -296,7 +295,7 @@ def _chamber(situation: Situation) -> ChamberSeats | None:
 def _implied_government(situation: Situation, previous: CabinetSpell | None) -> GovernmentChange:
     """Return the head's party, status and title on a day on which no event states them."""
     government = situation.government
-    person = situation.formation.people.get(government.head or "")
+    person = situation.period.people.get(government.head or "")
     party, status = person.party if person else None, government.cabinet.status
     if previous and previous.head == government.head:
         status = status or ("caretaker" if government.acting else None)

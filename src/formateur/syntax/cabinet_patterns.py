@@ -6,7 +6,7 @@ from formateur.record.commitments import Backs
 from formateur.record.descriptions import describe_office
 from formateur.record.event import Subject
 from formateur.record.party_names import name_words
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.syntax.commitment_patterns import infer_office, interpret_commitment
 from formateur.syntax.grammar import Data, Interpretations, TokenizedSentence, sentence_pattern
 from formateur.syntax.name_slots import person_name
@@ -87,7 +87,7 @@ def _interpret_cabinet_entry(sentence: TokenizedSentence, slots: Data) -> Interp
 def _excludes_head(sentence: TokenizedSentence, slots: Data) -> bool:
     """Return whether the head of government's party is known, and not among the parties named."""
     situation = sentence.situation
-    head = situation.formation.people.get(situation.government.head or "")
+    head = situation.period.people.get(situation.government.head or "")
     return bool(head and head.party and head.party not in situation.parties_of(slots["parties"]))
 
 
@@ -99,7 +99,7 @@ def _excludes_head(sentence: TokenizedSentence, slots: Data) -> bool:
 def _interpret_change_of_sides(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the events for parties that go over to a head of government or to a candidate."""
     situation, person = sentence.situation, slots["who"]
-    if person not in situation.formation.people:
+    if person not in situation.period.people:
         return
     if situation.state.government_since and person == situation.government.head:
         yield {"cabinet": {"parties": slots["parties"], "do": "join"}}
@@ -224,7 +224,7 @@ def _interpret_support_withdrawal(sentence: TokenizedSentence, slots: Data) -> I
 )
 def _interpret_minister_exit(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the events for ministers who resign or are dismissed, if they hold no other office."""
-    if slots.pop("untitled", None) and slots["who"] not in sentence.situation.formation.people:
+    if slots.pop("untitled", None) and slots["who"] not in sentence.situation.period.people:
         return  # an unknown name may as well be a party
     ministers = [{**minister, **slots} for minister in slots.pop("ministers", [{}])]
     is_identified = "who" in ministers[0] or _has_portfolio(ministers[0]["title"])
@@ -272,7 +272,7 @@ def interpret_resignation(sentence: TokenizedSentence, slots: Data) -> Interpret
     for office in occupied:
         if office == leading_office and deciding_steps:
             yield {"act": {"step": deciding_steps[0], "choice": "resigns"}}
-        elif (holders.get(office) or "") in situation.formation.people:
+        elif (holders.get(office) or "") in situation.period.people:
             yield {"resigns": {"who": holders[office], "offices": {office: "vacant"}}}
         else:
             yield {"office": {office: "vacant"}}
@@ -289,14 +289,13 @@ def _describe_missing_holder(sentence: TokenizedSentence, slots: Data) -> str:
     if holder is None:
         since = situation.state.latest_milestones.get(f"vacancy of {office}")
         return (
-            f"the record has had no {title} since "
-            f"{format_date(since or situation.formation.begins)}"
+            f"the record has had no {title} since {format_date(since or situation.period.begins)}"
         )
     actual = f"the {title} is {situation.name(holder)}"
     if office == situation.procedure.leading_office and situation.government.since:
         actual += f", since {format_date(situation.government.since)}"
         if (entry := situation.basis.get(Subject.GOVERNMENT)) and entry.event.sources:
-            actual += f" ({situation.formation.sources[entry.event.sources[0]].describe()})"
+            actual += f" ({situation.period.sources[entry.event.sources[0]].describe()})"
     name = person_name(slots["who"], sentence)
     advice = f"of a minister say '{name} resigns as minister'"
     return f"{name} holds no such office on record: {actual}; {advice}"

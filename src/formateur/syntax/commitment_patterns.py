@@ -16,7 +16,7 @@ from formateur.formatting import format_date, join_list
 from formateur.record.commitment_terms import Candidacy, Commitment, Holding
 from formateur.record.commitments import KINDS, Votes
 from formateur.record.descriptions import describe_commitment, describe_names
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.syntax.grammar import (
     SENTENCE_PATTERNS,
     Data,

@@ -10,7 +10,7 @@ from formateur.record.descriptions import conjugate
 from formateur.record.events import Contact
 from formateur.record.events.disputes import stance_of
 from formateur.record.person_names import is_same_person
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.syntax.grammar import (
     SENTENCE_PATTERNS,
     Data,
@@ -235,10 +235,10 @@ def match_proper_name(sentence: TokenizedSentence, position: int) -> Iterator[Ma
 )
 def _interpret_contact(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield a visit or a meeting, with the envoy's full name and patron if the record has them."""
-    formation = sentence.situation.formation
+    period = sentence.situation.period
     if sentence.match_slot("known_actor", sentence.skip_fillers(0)):
         return  # parties that meet have talks
-    for entry in reversed(formation.entries):
+    for entry in reversed(period.entries):
         if isinstance(entry.what, Contact) and is_same_person(slots["who"], entry.what.who):
             slots |= {"who": entry.what.who, "patron": entry.what.patron}
             break

@@ -21,8 +21,8 @@ from formateur.record.party_names import (
     recorded_names,
 )
 from formateur.record.person_names import GENERATIONAL_SUFFIX
+from formateur.record.polity import Situation
 from formateur.record.schema import Person
-from formateur.record.situation import Situation
 from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
 from formateur.syntax.vocabulary import (
     CHAMBER_PATTERN,
@@ -68,7 +68,7 @@ PARTY_TITLES = ("leader", "chief", "lawmaker", "chairman", "founder")
 def _person_index(situation: Situation) -> NameIndex:
     """Return the ids of the people on record by the words of each of their names."""
     forms = (printed_names, recorded_names, _short_person_names)
-    return index_names(situation, situation.formation.people, forms)
+    return index_names(situation, situation.period.people, forms)
 
 
 def _short_person_names(person_id: str, person: Any) -> Iterable[str | None]:
@@ -260,7 +260,7 @@ def match_actor(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
         sentence.match_slot("known_person", start) for start in starts
     ):
         noun = sentence.skip_fillers(end)
-        party = sentence.situation.formation.people[person_id].party
+        party = sentence.situation.period.people[person_id].party
         if party and sentence.words[noun] in ("party", "bloc"):
             yield noun + 1, party
 
@@ -325,7 +325,7 @@ def match_signers(sentence: TokenizedSentence, position: int) -> Iterator[Match]
 
 def person_name(person_id: str, sentence: TokenizedSentence) -> str:
     """Return the name of a person who is on record or was newly introduced by the sentence."""
-    return {**sentence.situation.formation.people, **(sentence.new_people or {})}[person_id].name
+    return {**sentence.situation.period.people, **(sentence.new_people or {})}[person_id].name
 
 
 def _find_party_led_by(name: str, situation: Situation) -> str | None:
@@ -413,7 +413,7 @@ def is_name_part(sentence: TokenizedSentence, position: int) -> bool:
 
 def _find_variant_spelling(name: tuple[str, ...], situation: Situation) -> str | None:
     """Return the id of a person whose name differs only by extra words or spelling, or None."""
-    for person_id, person in situation.formation.people.items():
+    for person_id, person in situation.period.people.items():
         shorter, longer = sorted((name, name_words(person.name)), key=len)
         if len(shorter) > 1 and all(
             get_close_matches(word, longer, 1, MISSPELLING_SIMILARITY) for word in shorter

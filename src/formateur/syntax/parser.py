@@ -19,8 +19,8 @@ from formateur.record.commitment_terms import Commitment
 from formateur.record.commitments import commitment
 from formateur.record.descriptions import describe_office
 from formateur.record.event import Event
+from formateur.record.polity import Situation
 from formateur.record.schema import Party, Person
-from formateur.record.situation import Situation
 from formateur.syntax.grammar import SENTENCE_PATTERNS, Data, SentencePattern, TokenizedSentence
 from formateur.syntax.normalization import (
     DOUBT,
@@ -91,7 +91,7 @@ class ParsedSentence:
     def describe(self, situation: Situation) -> str:
         """Return the events as English sentences in their canonical wording."""
         situation = add_people(situation, self.people)
-        parties = {**situation.formation.known_parties, **situation.parties, **self.parties}
+        parties = {**situation.period.known_parties, **situation.parties, **self.parties}
         situation = replace(situation, parties=parties)
         descriptions = []
         for event in self.events:
@@ -110,7 +110,7 @@ def add_people(situation: Situation, people: Mapping[str, Person]) -> Situation:
         return situation
     return replace(
         situation,
-        formation=replace(situation.formation, people={**situation.formation.people, **people}),
+        period=replace(situation.period, people={**situation.period.people, **people}),
     )
 
 
@@ -347,7 +347,7 @@ def _parse_prefix(text: str, situation: Situation) -> tuple[TokenizedSentence, l
         if pattern.required_stems or has_number:  # a list of results accepts any name
             sentence.match(pattern.patterns, 0)
     actors = [*map(situation.name, (*situation.parties, *situation.blocs))]
-    people = [person.name for person in situation.formation.people.values()]
+    people = [person.name for person in situation.period.people.values()]
     names_by_slot = {
         "actor": actors,
         "speakers": actors,

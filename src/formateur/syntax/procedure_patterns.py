@@ -61,7 +61,7 @@ def _interpret_nomination(sentence: TokenizedSentence, slots: Data) -> Interpret
 def _interpret_candidate_withdrawal(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for a candidate withdrawing."""
     candidate = slots["candidate"]
-    if candidate not in sentence.situation.formation.people:
+    if candidate not in sentence.situation.period.people:
         return
     steps = [
         step
@@ -330,7 +330,7 @@ def interpret_mandate_outcome(sentence: TokenizedSentence, slots: Data) -> Inter
         return
     if not running and not granting_steps:
         raise ModelError(f"nobody holds a mandate: {describe_procedure_state(situation)}")
-    person = situation.formation.people.get(holder or "")
+    person = situation.period.people.get(holder or "")
     party = person.party if person else None
     if "party" in slots and slots.pop("party") not in (holder, party):
         return
@@ -485,7 +485,7 @@ def _interpret_election_to_office(sentence: TokenizedSentence, slots: Data) -> I
     office = slots.get("office") or (None if "who" in slots else procedure.leading_office)
     elected = "who" in slots and "outcome" not in slots
     is_unfollowed = (
-        not sentence.situation.formation.is_day_by_day and not sentence.situation.state.tracks
+        not sentence.situation.period.is_day_by_day and not sentence.situation.state.tracks
     )
     has_tally = "ayes" in slots or "counts" in slots
     is_unfollowed = is_unfollowed and not (has_tally and may_skip(sentence))

@@ -12,7 +12,8 @@ from formateur.record.descriptions import (
     describe_terms,
     fill_template,
 )
-from formateur.record.situation import ActiveCommitment, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import ActiveCommitment
 from formateur.syntax.vocabulary import FILLERS, tokenize
 
 

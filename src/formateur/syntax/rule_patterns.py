@@ -15,7 +15,7 @@ from formateur.errors import ModelError
 from formateur.formatting import format_date, join_list
 from formateur.record.descriptions import fill_template
 from formateur.record.party_names import name_words
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.syntax.grammar import (
     Data,
     Interpretations,
@@ -293,6 +293,6 @@ def describe_revocable_rules(situation: Situation) -> dict[str, str]:
     }
     descriptions |= {
         custom.id: f"the {fill_template(custom.obstacle_template, custom, situation)}"
-        for custom in situation.formation.file.customs
+        for custom in situation.period.file.customs
     }
     return descriptions

@@ -12,7 +12,7 @@ from formateur.errors import ModelError
 from formateur.formatting import format_date, join_list
 from formateur.record.descriptions import describe_last_step
 from formateur.record.party_names import name_words
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
 from formateur.syntax.name_slots import is_name_part, skip_country
 from formateur.syntax.vocabulary import CHAMBER_PATTERN
@@ -259,7 +259,7 @@ def match_authority(sentence: TokenizedSentence, position: int) -> Iterator[Matc
         name_end for end in ends for name_end in _name_ends(sentence, sentence.skip_fillers(end))
     }
     for end, person_id in sentence.match_slot("person", position):  # "Macron appoints"
-        person = {**situation.formation.people, **(sentence.new_people or {})}[person_id]
+        person = {**situation.period.people, **(sentence.new_people or {})}[person_id]
         if not person.party or person_id in (*situation.state.holders.values(), "president"):
             ends.add(end)
     for end in ends | {end for end, _ in sentence.match_slot("parliament", position)}:

@@ -4,8 +4,8 @@ import re
 from datetime import date, timedelta
 
 from formateur.record.events import HeldBallot, LostSitting
-from formateur.record.formation import Formation
 from formateur.record.library import is_library_polity, library_formations
+from formateur.record.polity import Period
 
 DAY_PAGE = re.compile(r"(.+)-(\d{4}-\d\d-\d\d)")
 POLL_SUFFIX = "-poll"
@@ -28,9 +28,9 @@ RELEASED_DAYS = {
 }
 
 
-def place_of(formation: Formation) -> str:
-    """Return the id of a formation's polity; its own id for a user's file that has no polity."""
-    return formation.record.id
+def place_of(period: Period) -> str:
+    """Return the id of a period's polity."""
+    return period.polity.id
 
 
 def day_page(place: str, day: date) -> str:
@@ -59,27 +59,25 @@ def parse_day_page(name: str) -> tuple[str, date] | None:
         return None
 
 
-def published_days(formation: Formation) -> list[date]:
+def published_days(period: Period) -> list[date]:
     """Return the days that have a page in the static site, in order.
 
     They are those on which something became known, the evening before every vote, the last,
-    and any `RELEASED_DAYS`. A formation that is not followed day by day has none.
+    and any `RELEASED_DAYS`. A period that is not followed day by day has none.
     """
-    if not formation.is_day_by_day:
+    if not period.is_day_by_day:
         return []
-    days = {formation.ends, *(max(entry.day, entry.known) for entry in formation.entries)}
-    votes = (
-        entry for entry in formation.entries if isinstance(entry.what, HeldBallot | LostSitting)
-    )
+    days = {period.ends, *(max(entry.day, entry.known) for entry in period.entries)}
+    votes = (entry for entry in period.entries if isinstance(entry.what, HeldBallot | LostSitting))
     days |= {entry.day - timedelta(days=1) for entry in votes}
-    days.update(map(date.fromisoformat, RELEASED_DAYS.get(place_of(formation), ())))
-    return sorted(day for day in days if formation.begins <= day <= formation.ends)
+    days.update(map(date.fromisoformat, RELEASED_DAYS.get(place_of(period), ())))
+    return sorted(day for day in days if period.begins <= day <= period.ends)
 
 
-def day_address(formation: Formation, day: date) -> str:
+def day_address(period: Period, day: date) -> str:
     """Return the address of a day's page if the static site has one, or else of the polity's."""
-    place = place_of(formation)
-    return f"{day_page(place, day) if day in published_days(formation) else place}.html"
+    place = place_of(period)
+    return f"{day_page(place, day) if day in published_days(period) else place}.html"
 
 
 def year_address(polity_id: str, year: int) -> str:

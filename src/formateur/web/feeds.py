@@ -12,7 +12,7 @@ from feedgenerator import Atom1Feed
 from icalendar import Calendar, Event, Timezone, TimezoneStandard
 
 from formateur.frozen import frozen_dataclass
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.messages import format_day, join, phrase
 from formateur.report.document.sections import Sentence
 from formateur.report.parts.upcoming import UpcomingDate
@@ -48,7 +48,7 @@ class NewsItem:
     @property
     def address(self) -> str:
         """Where the static site shows it."""
-        return day_address(self.evening.formation, self.evening.day)
+        return day_address(self.evening.period, self.evening.day)
 
 
 def latest_news(followed: Sequence[FollowedCountry]) -> Iterator[NewsItem]:
@@ -61,7 +61,7 @@ def latest_news(followed: Sequence[FollowedCountry]) -> Iterator[NewsItem]:
 
 
 def _evenings_backwards(country: FollowedCountry) -> Iterator[NewsItem]:
-    for evening in evenings_backwards(country.latest.formation.record, country.until):
+    for evening in evenings_backwards(country.latest.period.polity, country.until):
         yield NewsItem(country, evening)
 
 
@@ -121,8 +121,7 @@ def atom(
 
 def _has_own_events(situation: Situation) -> bool:
     """True if the user has added to the record; any later count or deadline may rest on that."""
-    is_own_file = situation.formation.polity is None
-    return is_own_file or bool(situation.added_entries)
+    return not situation.polity.is_in_library or bool(situation.added_entries)
 
 
 def _own_note(situation: Situation) -> str:
@@ -166,7 +165,7 @@ def _utc() -> Timezone:
 
 def _event(country: FollowedCountry, due: UpcomingDate) -> Event:
     situation, sentence = country.latest.situation, due.sentence
-    urls = [url for name in sentence.sources if (url := situation.formation.sources[name].url)]
+    urls = [url for name in sentence.sources if (url := situation.period.sources[name].url)]
     summary = _headline(country, sentence, situation)
     if due.precision != "day":  # a calendar needs a day, which must not pass for the real one
         summary = phrase("feed-period", text=summary.rstrip("."), when=due.to_line().when)

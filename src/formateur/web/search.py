@@ -19,7 +19,7 @@ from formateur.record.library import (
     polity_id_of,
     user_record,
 )
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.wording.naming import Names
 from formateur.storage.files import load_or_library
 from formateur.storage.lookup import formation_headers
@@ -249,7 +249,7 @@ def added_entries() -> Iterator[SearchEntry]:
     """Yield the people and parties that only the user's own records have."""
     for polity_id in (name for name in library_polities() if user_record(name).is_file()):
         polity = load_or_library(polity_id)
-        for overlay in polity.on(polity.ends).formation.overlays.values():
+        for overlay in polity.on(polity.ends).period.overlays.values():
             names = {key: item.name for key, item in (overlay.people | overlay.parties).items()}
             for key in sorted(
                 names.keys() - polity.file.people.keys() - polity.file.parties.keys()

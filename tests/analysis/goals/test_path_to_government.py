@@ -8,7 +8,7 @@ import formateur as fm
 from formateur.analysis.goals.candidates import UnnamedCandidate
 from formateur.analysis.results import Analysis, Verdict
 from formateur.constitution.constitution import Constitution
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from small import situation_on, small_constitution
 
 PEOPLE = {

@@ -10,6 +10,7 @@ from formateur.analysis.goals.required_votes import FormationPath, formation_pat
 from formateur.record.library import library_constitutions
 from formateur.report.listings.formations import formation_waits, longest_wait_row
 from formateur.report.parts.constitution_report import constitution_data, last_amendment_date
+from formateur.storage.files import load_period
 
 CONSTITUTION = """
     offices: {{speaker: {{name: Speaker, term: chamber}}, prime_minister: {{name: Prime Minister, until_filled: caretaker}}}}
@@ -135,20 +136,20 @@ def test_quotas_and_blocking_minorities_are_as_published(
 def test_days_from_election_to_government_are_as_published(
     name: str, waited_for: str, days: int
 ) -> None:
-    longest = longest_wait_row(formation_waits(fm.load(name)))
+    longest = longest_wait_row(formation_waits(load_period(name)))
     assert longest is not None
     assert (longest["waited_for"], longest["days"]) == (waited_for, days)
 
 
 def test_a_repeated_election_is_one_wait() -> None:
-    first = formation_waits(fm.load("spain-2019"))[0]
+    first = formation_waits(load_period("spain-2019"))[0]
     assert (first["from"], first["to"]) == ("2019-04-28", "2020-01-07")
 
 
 def test_an_office_vacant_in_mid_term_is_a_wait_of_its_own() -> None:
     waits = [
         wait
-        for wait in formation_waits(fm.load("iraq-2021"))
+        for wait in formation_waits(load_period("iraq-2021"))
         if wait["waited_for"] == "first_deputy"
     ]
     assert [(wait["from"], wait["to"], wait["ballots"]) for wait in waits] == [

@@ -4,11 +4,12 @@ from functools import cache
 
 import formateur as fm
 from formateur.report.listings.replay import Replay, library_report, replay
+from formateur.storage.files import load_period
 
 
 @cache
 def library_replays() -> tuple[Replay, ...]:
-    return tuple(map(replay, map(fm.load, fm.library_formations())))
+    return tuple(map(replay, map(load_period, fm.library_formations())))
 
 
 def test_the_record_agrees_with_the_rules() -> None:

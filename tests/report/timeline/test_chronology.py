@@ -13,29 +13,29 @@ from icalendar import Calendar
 import formateur as fm
 from formateur.cli import run
 from formateur.errors import FormateurError
-from formateur.record.formation import Formation
 from formateur.record.library import LIBRARY, RECORD_DATE, library_formations
+from formateur.record.polity import Period, Polity
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Chronology, DatedLine
 from formateur.report.parts.news import Weight
 from formateur.report.parts.upcoming import upcoming_dates
 from formateur.report.timeline.chronology import news_report, timeline_report, upcoming_report
 from formateur.report.timeline.follow import FollowedCountry, follow, follow_all
-from formateur.storage.files import load
+from formateur.storage.files import load, load_period
 from formateur.web.feeds import ics
 from small import SPANISH, load_text
 
 
 @cache
-def iraq() -> Formation:
-    return load("iraq-2021")
+def iraq() -> Period:
+    return load_period("iraq-2021")
 
 
-def between(place: Formation | str, since: str, until: str) -> FollowedCountry:
+def between(place: Polity | str, since: str, until: str) -> FollowedCountry:
     return follow(place, date.fromisoformat(since), date.fromisoformat(until))
 
 
-def news(place: Formation | str, since: str, until: str) -> Report:
+def news(place: Polity | str, since: str, until: str) -> Report:
     return news_report([between(place, since, until)])
 
 
@@ -48,7 +48,7 @@ def keys(report: Report) -> list[str]:
 
 
 def test_a_boycott_comes_with_what_it_changed() -> None:
-    report = news(iraq(), "2022-02-05", "2022-02-06")
+    report = news(iraq().polity, "2022-02-05", "2022-02-06")
     (line,) = [line for line in lines(report) if len(line.sentences) > 1]
     assert [item.key for item in line.sentences] == ["pledge-stated", "timeline-count-quorum"]
     assert all(number in line.sentences[1].text for number in ("175", "257", "220"))
@@ -64,7 +64,7 @@ def test_the_table_of_days_has_the_answer_of_each_evening() -> None:
 
 
 def test_a_period_without_news_is_called_quiet() -> None:
-    report = news(iraq(), "2021-10-19", "2021-10-21")
+    report = news(iraq().polity, "2021-10-19", "2021-10-21")
     assert (report.lead[0].key, lines(report)) == ("timeline-quiet", [])
 
 
@@ -79,7 +79,9 @@ def test_a_sitting_that_is_no_longer_called_is_no_longer_to_come(tmp_path: Path)
 
 
 def test_many_seats_that_fall_vacant_are_news_and_their_pledges_are_not() -> None:
-    first, *others = (line.sentences[0] for line in lines(news(iraq(), "2022-06-11", "2022-06-12")))
+    first, *others = (
+        line.sentences[0] for line in lines(news(iraq().polity, "2022-06-11", "2022-06-12"))
+    )
     assert (first.key, "73" in first.text) == ("news-vacated", True)
     assert not any(other.text.startswith("The Sadrists") for other in others)
 
@@ -91,7 +93,7 @@ def test_a_prime_minister_who_is_only_not_blocked_has_not_won_by_fewer_votes() -
 
 
 def test_nobody_drops_their_opposition_to_a_candidate_who_is_barred() -> None:
-    assert keys(news(iraq(), "2022-02-12", "2022-02-13")) == ["news-barred", "news-marked"]
+    assert keys(news(iraq().polity, "2022-02-12", "2022-02-13")) == ["news-barred", "news-marked"]
 
 
 def test_a_consultation_is_no_vote_of_parliament() -> None:
@@ -112,7 +114,7 @@ KEPT_QUIET = """\
 
 
 def test_an_event_is_news_on_the_day_it_becomes_known() -> None:
-    (line,) = lines(news(load_text(SPANISH + KEPT_QUIET), "2024-03-06", "2024-03-10"))
+    (line,) = lines(news(load_text(SPANISH + KEPT_QUIET).polity, "2024-03-06", "2024-03-10"))
     assert (line.date, "5 March" in line.sentences[0].text) == (date(2024, 3, 9), True)
 
 
@@ -162,7 +164,7 @@ def test_every_source_that_is_cited_is_listed_once() -> None:
 )
 def test_days_that_make_no_sense_are_refused(since: str, until: str, message: str) -> None:
     with pytest.raises(FormateurError, match=message):
-        news(iraq(), since, until)
+        news(iraq().polity, since, until)
 
 
 def test_a_country_is_followed_from_one_range_of_days_to_the_next() -> None:
@@ -238,7 +240,7 @@ def test_a_statement_is_no_event_of_the_timeline() -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("name", library_formations())
 def test_no_day_of_a_timeline_says_anything_twice(name: str) -> None:
-    dated_lines = lines(timeline_report(load(name)))
+    dated_lines = lines(timeline_report(load_period(name)))
     assert len({(line.date, line.sentences[0].text) for line in dated_lines}) == len(dated_lines)
 
 

@@ -7,12 +7,12 @@ import pytest
 
 from formateur.constitution.constitution import Constitution
 from formateur.errors import Problem, RecordError
-from formateur.record.formation import Formation
+from formateur.record.polity import Period
 from formateur.record.schema import FormationFile
 from formateur.storage.checks.validation import raise_on_errors, record_problems
 from formateur.storage.documents import build_formation
 from formateur.storage.file_checks import check_file
-from formateur.storage.files import load, load_constitution
+from formateur.storage.files import load_constitution, load_period
 from formateur.storage.formats.yaml_reader import parse_yaml
 from small import as_own_file, load_text
 from sweeps import FORMATIONS
@@ -38,7 +38,7 @@ def tiny() -> Constitution:
     return load_constitution(FOLDER / "tiny.yaml")
 
 
-def load_events(*events: str, header: str = HEADER) -> Formation:
+def load_events(*events: str, header: str = HEADER) -> Period:
     """Load and validate a formation with these events."""
     lines = "".join(f"  - {{{event}, sources: [daily]}}\n" for event in events)
     return load_text(f"{header}events:\n{lines or '  []'}", BESIDE_TINY)
@@ -139,7 +139,7 @@ def overlay_problems(tmp_path: Path, text: str) -> list[Problem]:
     path = tmp_path / "mine.yaml"
     path.write_text(text, encoding="utf-8")
     try:
-        load(FOLDER / "sound.yaml", overlays=[path])
+        load_period(FOLDER / "sound.yaml", overlays=[path])
     except RecordError as error:
         return list(error.problems)
     return []
@@ -166,7 +166,7 @@ def test_problems_of_an_overlay_are_at_their_place_in_it(tmp_path: Path) -> None
 
 
 def test_an_overlay_is_checked_against_the_formation_in_its_folder(tmp_path: Path) -> None:
-    own = as_own_file("arcadia", load("sweden-2018"))
+    own = as_own_file("arcadia", load_period("sweden-2018"))
     (tmp_path / "arcadia.yaml").write_text(own, encoding="utf-8")
     (tmp_path / "mine.yaml").write_text("overlay: mine\npolity: arcadia\n", encoding="utf-8")
     assert check_file(tmp_path / "mine.yaml") == []
@@ -212,7 +212,7 @@ def test_an_unconstitutional_event_is_reported_in_its_overlay(tmp_path: Path) ->
 
 @pytest.mark.parametrize("name", FORMATIONS)
 def test_each_formation_of_the_library_is_valid(name: str) -> None:
-    assert record_problems(load(name)) == []
+    assert record_problems(load_period(name)) == []
 
 
 @pytest.mark.slow

@@ -16,7 +16,7 @@ from formateur.record.library import library_path
 from formateur.storage.checks.name_checks import check_names
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.file_checks import check_file
-from formateur.storage.files import load, load_unchecked
+from formateur.storage.files import load_period, load_unchecked
 from formateur.storage.formats.yaml_reader import MAX_BYTES, parse_yaml, read_yaml
 from formateur.voting.references import Reference, ReferenceKind
 from small import as_own_file, load_text
@@ -68,7 +68,7 @@ def test_every_kind_of_reference_is_checked() -> None:
 def test_ten_mistakes_get_ten_messages_in_one_run(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(FOLDER)
     with pytest.raises(RecordError) as caught:
-        load("ten-mistakes.yaml")
+        load_period("ten-mistakes.yaml")
     assert len(caught.value.problems) == 10
 
 

@@ -8,9 +8,9 @@ import pytest
 from coloraide import Color
 
 from formateur.record.library import library_polities
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.parts.counts import chamber_count
-from formateur.storage.files import load
+from formateur.storage.files import load, load_period
 from formateur.web.figures.colors import NEUTRAL, ThemeColor, assign_colors
 from formateur.web.figures.seating import KeyEntry, Seating
 
@@ -44,12 +44,12 @@ def groups_on(situation: Situation) -> list[KeyEntry]:
 
 
 def palettes(polities: Iterable[str]) -> dict[tuple[ThemeColor, ...], str]:
-    formations = (formation for name in polities for formation in load(name).formations())
+    formations = (formation for name in polities for formation in load(name).periods())
     days = (
         formation.on(day) for formation in formations for day in (formation.begins, formation.ends)
     )
     return {
-        tuple(group.color for group in groups_on(day)): day.formation.id
+        tuple(group.color for group in groups_on(day)): day.period.id
         for day in days
         if day.composition().parties
     }
@@ -97,7 +97,7 @@ def test_all_groups_of_every_chamber_are_visible_and_distinguishable(
     ],
 )
 def test_a_party_is_known_by_its_colour(name: str, party: str, nearest: str, theme: str) -> None:
-    formation = load(name)
+    formation = load_period(name)
     situation = formation.on(formation.begins)
     (assigned,) = (group.color for group in groups_on(situation) if group.party.name == party)
     named = (

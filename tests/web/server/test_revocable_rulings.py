@@ -3,12 +3,13 @@
 import pytest
 
 import formateur as fm
+from formateur.storage.files import load_period
 from formateur.web.server.tools import revocable_rulings
 
 
 @pytest.mark.parametrize("name", ["iraq-2021", "lebanon-2022", "bosnia-2018"])
 def test_every_ruling_that_is_offered_can_be_switched_off(name: str) -> None:
-    formation = fm.load(name)
+    formation = load_period(name)
     situation = formation.on(formation.ends)
     rulings = revocable_rulings(situation)
     assert rulings

@@ -13,6 +13,7 @@ from server_load import running
 
 import formateur as fm
 from formateur.cli import run
+from formateur.storage.files import load_period
 from formateur.web.server.routing import today
 from formateur.web.server.tools import polled_parties
 from formateur.web.views.polity_page import PolityPage
@@ -27,7 +28,7 @@ POLL = {"CDU/CSU": "26", "AfD": "25", "SPD": "14", "Greens": "12", "Left": "10.5
 @pytest.fixture(scope="module")
 def mine(tmp_path_factory: pytest.TempPathFactory) -> Path:
     path = tmp_path_factory.mktemp("home") / "mine.yaml"
-    path.write_text(as_own_file("mine", fm.load("germany-2025")), encoding="utf-8")
+    path.write_text(as_own_file("mine", load_period("germany-2025")), encoding="utf-8")
     return path
 
 

@@ -13,7 +13,7 @@ from typer.testing import CliRunner
 
 from formateur.cli.commands import app
 from formateur.record.library import RECORD_DATE, library_formations, library_polities
-from formateur.storage.files import load_formation
+from formateur.storage.files import load_period
 from formateur.web.addresses import day_page, place_of, published_days
 from formateur.web.site.pages import pages
 from formateur.web.views.follow_page import feed_links, polity_feeds
@@ -44,7 +44,7 @@ def events(text: str) -> Any:
 @pytest.mark.slow
 def test_every_feed_can_be_read_has_entries_and_leads_to_a_page() -> None:
     addresses = {f"{polity_id}.html" for polity_id in library_polities()}
-    for formation in map(load_formation, library_formations()):
+    for formation in map(load_period, library_formations()):
         days = published_days(formation)
         addresses |= {f"{day_page(place_of(formation), day)}.html" for day in days}
     for name, text in files().items():

@@ -13,7 +13,7 @@ from formateur.record.library import RECORD_DATE
 from formateur.report.answers.brief import brief
 from formateur.report.document.sections import SeatCount
 from formateur.storage.files import load
-from formateur.storage.lookup import find_formation
+from formateur.storage.lookup import find_period
 from formateur.web.render import FONT, STATIC
 from formateur.web.views.home_page import home_data, home_page
 from formateur.web.views.tiles import world_tiles
@@ -33,7 +33,7 @@ def past_html() -> str:
 
 def test_the_state_of_each_country_is_that_of_its_brief() -> None:
     for row in home_data(world_tiles(TODAY)):
-        report = brief(load(find_formation(row["name"])[0]).on(row["as_of"]))
+        report = brief(load(find_period(row["name"])[0]).on(row["as_of"]))
         assert row["headline"] == report.headline
         bars = [count for count in report.find(SeatCount) if count.topic == "government"]
         if row["state"] in ("majority", "minority") and bars:

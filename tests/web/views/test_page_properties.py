@@ -12,10 +12,11 @@ import formateur as fm
 from formateur.analysis.counts.choices import IN_FAVOR, Choice, truth_under
 from formateur.analysis.stability import assess_stability
 from formateur.record.library import RECORD_DATE
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.sections import SeatCount
 from formateur.report.lead.outlook import Outlook
 from formateur.report.polity.coalition_builder import CoalitionBuilder, create_builder
+from formateur.storage.files import load_period
 from formateur.web.addresses import POLL_SUFFIX, day_page, place_of, published_days
 from formateur.web.figures.seating import Seating
 from formateur.web.site.pages import pages
@@ -136,7 +137,7 @@ def assert_numbers(page: PolityPage) -> None:
 def site_pages() -> frozenset[str]:
     """The names of the static site's pages, but for those of polls."""
     names = {name for name in pages(TODAY) if not name.startswith("follow-")}
-    for formation in map(fm.load, fm.library_formations()):
+    for formation in map(load_period, fm.library_formations()):
         names |= {day_page(place_of(formation), day) for day in published_days(formation)}
     return frozenset(names)
 
@@ -144,7 +145,7 @@ def site_pages() -> frozenset[str]:
 def assert_links(html: BeautifulSoup, situation: Situation) -> None:
     ids = Counter(str(element["id"]) for element in html.select("[id]"))
     assert [name for name, number in ids.items() if number > 1] == []
-    polls = {place_of(situation.formation) + POLL_SUFFIX} if takes_polls(situation) else set()
+    polls = {place_of(situation.period) + POLL_SUFFIX} if takes_polls(situation) else set()
     for link in html.select("a[href]:not(.preset, [href^='http'])"):
         file, _, anchor = str(link["href"]).partition("#")
         assert file.removesuffix(".html") in site_pages() | polls if file else anchor in ids, link
@@ -200,6 +201,6 @@ def test_the_page_of_every_polity_is_consistent(place: str) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("name", fm.library_formations())
 def test_the_page_of_every_published_day_is_consistent(name: str) -> None:
-    formation = fm.load(name)
+    formation = load_period(name)
     for day in published_days(formation):
         assert_page(formation.on(day))

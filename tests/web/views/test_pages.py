@@ -15,6 +15,7 @@ import formateur as fm
 from formateur.report.document.sections import Chronology, SeatCount
 from formateur.report.polity.polity_history import MAX_EVENTS
 from formateur.report.timeline.chronology import timeline_report
+from formateur.storage.files import load_period
 from formateur.web.figures.colors import assign_colors
 from formateur.web.figures.hemicycle import Slice, View, draw
 from formateur.web.figures.seating import SIDES, Seating
@@ -117,7 +118,7 @@ def test_a_route_by_abstention_has_a_lower_line_than_one_by_majority() -> None:
 
 
 def test_a_page_has_the_latest_lines_of_the_timeline() -> None:
-    formation = fm.load("germany-2017")
+    formation = load_period("germany-2017")
     html = PolityPage(formation.on(formation.ends)).html()
     lines = [line for year in timeline_report(formation).find(Chronology) for line in year.lines]
     # The news of the last day is the headline's to tell.
@@ -135,7 +136,7 @@ def test_a_vote_that_abstentions_secure_is_not_drawn_as_short() -> None:
 
 @pytest.mark.slow
 def test_page_and_json_have_the_headline_and_count_of_the_brief_on_every_day() -> None:
-    formation = fm.load("sweden-2018")
+    formation = load_period("sweden-2018")
     files = dict(pages(date.fromisoformat(TODAY))["sweden-2018"].files())
     days = json.loads(files["sweden-2018.json"])["days"]
     assert len(days) > 10
@@ -244,7 +245,7 @@ def test_a_failed_ballot_is_drawn_beside_the_one_that_passed_that_day() -> None:
 def test_title_and_picture_say_when_the_facts_are_not_the_librarys() -> None:
     germany = fm.load("Germany").on("2025-11-15")
     rebels = fm.assume(germany, "5 members of the SPD vote against the government").after
-    invented = fm.load(next((Path(__file__).parents[2] / "data" / "invented").glob("*-*.yaml")))
+    invented = load_period(next((Path(__file__).parents[2] / "data" / "invented").glob("*-*.yaml")))
     openings = {
         "Friedrich Merz leads": germany,
         "Assumed: Friedrich Merz leads": rebels,

@@ -16,7 +16,7 @@ from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.question import Question
 from formateur.frozen import frozen_dataclass
 from formateur.record.commitment_terms import Fact
-from formateur.record.situation import ActiveCommitment
+from formateur.record.situation_parts import ActiveCommitment
 from formateur.voting.tally import Action
 
 

@@ -42,7 +42,7 @@ from formateur.record.commitments import NeverWith, NotRelyingOn
 from formateur.record.event import Subject
 from formateur.record.fates import Gravity
 from formateur.record.party_sizes import largest_parties
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.voting.tally import Action
 
 FEW_DEFECTORS = 0.15  # of the chamber: a revolt of more is not worth a thought
@@ -294,7 +294,7 @@ def _why_uncounted(situation: Situation) -> str | None:
     if state.dissolution:
         return "dissolved"
     if situation.is_led_by_head_of_state:
-        return "one-party" if situation.formation.record.file.system == "one-party" else "ruled"
+        return "one-party" if situation.polity.file.system == "one-party" else "ruled"
     if state.government_since and not procedure.motions_of_kind("censure"):
         is_presidential = "the_people" in procedure.steps or procedure.decision("impeachment")
         return "no-censure" if is_presidential else "no-rules"

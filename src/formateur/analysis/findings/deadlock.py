@@ -16,7 +16,8 @@ from formateur.constitution.step_text import is_deputy_step
 from formateur.record import events
 from formateur.record.event import Entry, EventBody
 from formateur.record.fates import Fate
-from formateur.record.situation import DisputeSpan, RecordedBallot, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import DisputeSpan, RecordedBallot
 
 SILENT_DAYS = 45  # without an event, after which an answer says so
 NEWS_DAYS = 14  # for which marked news helps to explain a wait
@@ -37,7 +38,7 @@ def is_waiting(situation: Situation) -> bool:
         return False
     if situation.state.government_since is None:
         return True
-    return awaited_office(situation) is not None and situation.day <= situation.formation.ends
+    return awaited_office(situation) is not None and situation.day <= situation.period.ends
 
 
 def pending_step(situation: Situation) -> str | None:
@@ -388,7 +389,7 @@ class RecordSilence(Finding):
 
 def find_silence(situation: Situation, *, has_reason: bool) -> RecordSilence | None:
     """Return the day of the last event, if it is over 45 days ago or nothing explains the wait."""
-    last = max((entry.day for entry in situation.entries), default=situation.formation.begins)
+    last = max((entry.day for entry in situation.entries), default=situation.period.begins)
     if has_reason and (situation.day - last).days <= SILENT_DAYS:
         return None
     return RecordSilence(last, has_reason)

@@ -22,7 +22,8 @@ from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import is_deputy_step
 from formateur.record.commitment_terms import Firmness
 from formateur.record.events import Act
-from formateur.record.situation import RecordedBallot, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import RecordedBallot
 
 
 class FailedVote(NamedTuple):
@@ -79,7 +80,7 @@ def decisive_ballot(ballots: Sequence[RecordedBallot], procedure: Procedure) -> 
 
 def _vote_on_eve(situation: Situation, ballot: RecordedBallot, level: Firmness) -> KeyVote | None:
     """Return how a ballot of today stood the evening before; None if it was not the next vote."""
-    if situation.day == situation.formation.begins:
+    if situation.day == situation.period.begins:
         return None
     analysis = analyze(situation.eve, "sitting", level=level)
     return KeyVote(analysis) if analysis and analysis.vote.step == ballot.step else None
@@ -234,7 +235,7 @@ def find_fall(situation: Situation) -> FallenGovernment | None:
     ballot, head = lost_confidence(situation), situation.government.head
     if ballot is None or head is None:
         return None
-    eve = situation.on(max(ballot.day - timedelta(days=1), situation.formation.begins))
+    eve = situation.on(max(ballot.day - timedelta(days=1), situation.period.begins))
     if eve.government.head != head or (eve.government.acting and eve.day < ballot.day):
         return None  # the vote was on a government that was not yet in office
     return FallenGovernment(head, ballot.day, evidence=(ballot.entry,))

@@ -8,7 +8,7 @@ from formateur.record import events
 from formateur.record.commitment_terms import Firmness
 from formateur.record.event import Entry
 from formateur.record.party_sizes import largest_parties, sort_by_size
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 
 
 class LargestBloc(Finding):
@@ -99,7 +99,7 @@ def find_customs(situation: Situation) -> OfficeCustoms | None:
         offices |= {procedure.leading_office, *(procedure.steps[name].fills for name in principal)}
     customs = tuple(
         custom.id
-        for custom in situation.formation.file.customs
+        for custom in situation.period.file.customs
         if custom.custom.office in offices and custom.level >= Firmness.PLEDGE
         if (custom.since or situation.day) <= situation.day
     )

@@ -26,7 +26,8 @@ from formateur.record.event import Subject
 from formateur.record.events import GovernmentChange
 from formateur.record.fates import Fate, Gravity
 from formateur.record.party_sizes import is_chamber_pending
-from formateur.record.situation import Setback, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import Setback
 from formateur.voting.tally import Action
 
 # --- who governs ----------------------------------------------------------------------------------
@@ -155,7 +156,7 @@ def find_last_count(stability: Stability) -> LastCount | None:
 
 
 def _find_ruler(situation: Situation) -> Ruler | None:
-    office, person = situation.formation.file.head_of_state, situation.head_of_state
+    office, person = situation.period.file.head_of_state, situation.head_of_state
     if office is None or not situation.is_led_by_head_of_state:
         return None
     if person and person == situation.government.head:

@@ -26,7 +26,7 @@ from formateur.analysis.stability import leading_parties
 from formateur.analysis.vote_arithmetic import RuleKind, candidate_at_vote, rule_kind, votes_needed
 from formateur.constitution.occasions import Occasion, occasion_of
 from formateur.frozen import frozen_dataclass
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.voting.tally import Action
 
 ABSENT = frozenset({Action.STAYS_AWAY, Action.NO_SUPPORT})

@@ -21,7 +21,7 @@ from formateur.analysis.findings.obstacles import NeededAllies
 from formateur.analysis.goals.candidates import party_of
 from formateur.analysis.routing.route_costs import DEFAULT_COSTS, spectrum
 from formateur.analysis.stability import leading_parties
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.voting.chamber import Composition
 from formateur.voting.tally import Action
 

@@ -26,8 +26,9 @@ from formateur.record.party_sizes import (
     largest_parties,
     merge_blocs,
 )
+from formateur.record.polity import Situation
 from formateur.record.schema import split_of
-from formateur.record.situation import ActiveCommitment, Situation
+from formateur.record.situation_parts import ActiveCommitment
 
 FRESH_DAYS = 14  # for which the result of an election is the news
 TALK_STAGES = {"begin": "talking", "conclude": "concluded"}
@@ -116,7 +117,7 @@ def find_election_lead(situation: Situation) -> ElectionLead | None:
     if day is None:
         return None
     won, members = _seats_won(situation, entry)
-    parties = {**situation.formation.known_parties, **situation.parties}
+    parties = {**situation.period.known_parties, **situation.parties}
     seats = {party: number for party, number in won.items() if not parties[party].independents}
     most = max(seats.values(), default=0)
     largest = tuple(party for party in seats if seats[party] == most)

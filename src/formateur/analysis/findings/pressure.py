@@ -5,8 +5,8 @@ from datetime import date
 from formateur.analysis.findings.finding import Finding
 from formateur.analysis.routing.patrons import known_pressure
 from formateur.record.event import earliest_source_date
+from formateur.record.polity import Situation
 from formateur.record.schema import Leverage
-from formateur.record.situation import Situation
 
 
 class PatronAim(Finding):
@@ -44,7 +44,7 @@ def find_patron_aims(situation: Situation) -> tuple[PatronAim, ...]:
 
 def aim_of(patron: str, claim: Leverage, situation: Situation) -> PatronAim:
     """Return a claim of `known_pressure` without anything that became public after the day."""
-    sources = situation.formation.sources
+    sources = situation.period.sources
     timely = [name for name in claim.sources if (sources[name].date or date.max) <= situation.known]
     outcome = claim.outcome_on(situation.day)
     return PatronAim(

@@ -46,7 +46,7 @@ from formateur.analysis.findings.negotiations import (
 from formateur.analysis.findings.obstacles import Boycott, UndeclaredParties, Veto
 from formateur.analysis.goals.candidates import mandate_holders
 from formateur.frozen import frozen_dataclass
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 
 # Causes that only say what the record or the count lacks.
 ABSENCES = (NotOnRecord, NothingToCount, OpenRace)
@@ -123,7 +123,7 @@ class WaitReasons:
         appointed = self.situation.government.appointed
         if not isinstance(reason, AppointedHead) or appointed is None:
             return None
-        eve = self.situation.on(max(appointed - timedelta(days=1), self.situation.formation.begins))
+        eve = self.situation.on(max(appointed - timedelta(days=1), self.situation.period.begins))
         fall = find_fall(eve)
         return fall if fall and (self.situation.day - fall.day).days <= RECENT_DAYS else None
 

@@ -14,7 +14,7 @@ from formateur.constitution.procedure import Procedure
 from formateur.constitution.steps import GOVERNMENT_VOTES
 from formateur.record.commitment_terms import Candidacy, Commitment, Holding
 from formateur.record.events import Act
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -31,7 +31,7 @@ def party_of(situation: Situation, candidate: Candidate | None) -> str | None:
     """Return the party of a candidate; None if they have none, or it is not on record."""
     if isinstance(candidate, UnnamedCandidate):
         return candidate.party
-    person = situation.formation.people.get(candidate or "")
+    person = situation.period.people.get(candidate or "")
     return person.party if person else None
 
 
@@ -109,8 +109,7 @@ def eligible_leaders(
 def is_still_eligible(situation: Situation, office: str | None, person: str) -> bool:
     """True if somebody is not barred, withdrawn, or voted on as often as the law allows."""
     return (
-        person in situation.formation.people
-        and situation.disqualifying_entry(person, office) is None
+        person in situation.period.people and situation.disqualifying_entry(person, office) is None
     )
 
 
@@ -221,7 +220,7 @@ def nominated_leaders(
     """
     steps = [name for name, step in procedure.steps.items() if step.kind == "act"]
     steps += [vote.step for vote in votes if vote.is_nomination]
-    start = situation.state.formation_start or situation.formation.begins
+    start = situation.state.formation_start or situation.period.begins
     acts = (
         entry.what
         for entry in situation.valid_entries
@@ -305,7 +304,7 @@ def _entitled_parties(situation: Situation, procedure: Procedure, parties: list[
 
 def named_person(situation: Situation, candidate: Candidate | None) -> str | None:
     """Return a candidate's id if the record has their name; None for a placeholder."""
-    people = situation.formation.known_people
+    people = situation.period.known_people
     if not isinstance(candidate, str) or candidate not in people:
         return None
     name = people[candidate].name

@@ -11,7 +11,7 @@ from formateur.constitution.decisions import DecisionKind
 from formateur.record.commitment_terms import Candidacy, Commitment
 from formateur.record.commitments import Backs, Refuses, Together, Votes
 from formateur.record.events.offices import Candidature
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 
 # The prefixes of their ids.
 OWN_CANDIDATE, CABINET, DELEGATION = "own-candidate-", "cabinet-", "delegation-"

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from formateur.record.commitment_terms import Candidacy, Commitment, Promise
 from formateur.record.commitments import Votes
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.voting.chamber import Composition
 
 Members = Mapping[str, frozenset[int]]

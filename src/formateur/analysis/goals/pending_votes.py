@@ -23,7 +23,8 @@ from formateur.constitution.steps import (
     motion_key,
 )
 from formateur.frozen import frozen_dataclass
-from formateur.record.situation import Sitting, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import Sitting
 from formateur.voting.chamber import Composition
 from formateur.voting.rules import Bound, Rule, VoteThreshold
 
@@ -173,7 +174,7 @@ def _is_repeated(situation: Situation, procedure: Procedure, name: str) -> bool:
     alike = {
         key for key, other in procedure.steps.items() if step.fills and other.fills == step.fills
     }
-    start = situation.state.formation_start or situation.formation.begins
+    start = situation.state.formation_start or situation.period.begins
     lately = [ballot for ballot in situation.ballots if ballot.day >= start]
     outcomes = [ballot.recorded for ballot in lately if ballot.step in {name, *alike}]
     counted = [outcome for outcome in outcomes if outcome not in ("void", "no_quorum")]

@@ -45,7 +45,7 @@ from formateur.errors import UnknownNameError
 from formateur.frozen import frozen_dataclass
 from formateur.record.commitment_terms import Candidacy, Commitment, Firmness, Holding, Promise
 from formateur.record.commitments import Attends, Opposition, StaysAway, Votes
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.voting.chamber import Composition
 from formateur.voting.rules import MostVotes
 
@@ -275,7 +275,7 @@ class Question:
         holders = situation.state.holders if is_on_holder else {}
         offices = [subject.office] if subject.office else list(self.candidates)
         return not any(
-            person not in situation.formation.people
+            person not in situation.period.people
             or person == holders.get(office)
             or is_still_eligible(situation, office, person)
             for office in offices
@@ -398,8 +398,8 @@ def build_question(
     goal = parse_goal(situation, goal)
     if goal.decision:
         return next(iter(decision_questions(situation, goal.decision, level=level)), None)
-    if isinstance(under, str) and under not in situation.formation.people:
-        raise UnknownNameError("person", under, situation.formation.people)
+    if isinstance(under, str) and under not in situation.period.people:
+        raise UnknownNameError("person", under, situation.period.people)
     day, procedure, votes, leading = _pending_votes(situation, goal)
     if not votes:
         return None
@@ -492,7 +492,7 @@ def _commitments_in_force(situation: Situation, day: date, level: Firmness) -> l
     on_record = (active.commitment for active in situation.commitments.values())
     in_force = (
         commitment
-        for commitment in (*situation.formation.file.customs, *on_record)
+        for commitment in (*situation.period.file.customs, *on_record)
         if commitment.level >= level and (commitment.until or day) >= day
     )
     return sorted(in_force, key=lambda commitment: commitment.id)

@@ -33,7 +33,7 @@ from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import fold_text, format_date
 from formateur.frozen import frozen_dataclass
 from formateur.record.descriptions import describe_chamber
-from formateur.record.situation import Situation, require_situation
+from formateur.record.polity import Situation, require_situation
 from formateur.voting.chamber import Composition
 from formateur.voting.inequality import inequality
 from formateur.voting.rules import (

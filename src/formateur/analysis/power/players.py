@@ -7,7 +7,7 @@ from enum import StrEnum
 
 from formateur.errors import ModelError
 from formateur.frozen import frozen_dataclass
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.voting.chamber import Composition
 
 

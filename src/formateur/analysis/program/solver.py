@@ -37,7 +37,7 @@ class Solver:
     @classmethod
     def of(cls, question: Question) -> "Solver":
         """Return the solver of a question; days with an equal ``cache_key`` share one."""
-        solvers = question.situation.formation.answers
+        solvers = question.situation.period.answers
         solver: Solver = solvers.setdefault(question.cache_key, cls(question))
         if len(solvers) > MAX_SOLVERS:
             solvers.pop(next(iter(solvers)), None)

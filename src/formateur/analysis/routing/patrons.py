@@ -5,8 +5,8 @@ from datetime import date
 
 from formateur.analysis.routing.routes import Route
 from formateur.record.event import earliest_source_date
+from formateur.record.polity import Situation
 from formateur.record.schema import Leverage
-from formateur.record.situation import Situation
 
 
 def known_pressure(situation: Situation) -> Iterator[tuple[str, Leverage]]:
@@ -14,10 +14,10 @@ def known_pressure(situation: Situation) -> Iterator[tuple[str, Leverage]]:
 
     Doubtful claims, and mere alignment, are left out.
     """
-    formation, day = situation.formation, situation.day
-    for name, patron in formation.patrons.items():
+    period, day = situation.period, situation.day
+    for name, patron in period.patrons.items():
         for claim in patron.leverage:
-            published = earliest_source_date(claim.sources, formation.sources) or date.max
+            published = earliest_source_date(claim.sources, period.sources) or date.max
             is_known = published <= situation.known and (claim.since or day) <= day
             exists = claim.over in situation.blocs or claim.over in situation.parties
             if is_known and exists and claim.kind != "aligned" and claim.confidence != "low":

@@ -118,7 +118,7 @@ def is_far_from_leader(pricing: Pricing, party: str, anchor: str) -> bool:
     """True for a distant party, unless the seating order, which knows more, has it next door."""
     if pricing.gap(party, anchor) < pricing.costs.far_from_leader:
         return False
-    seating = pricing.situation.parties_of(pricing.situation.formation.file.seating)
+    seating = pricing.situation.parties_of(pricing.situation.period.file.seating)
     return {party, anchor} not in map(set, pairwise(seating))
 
 

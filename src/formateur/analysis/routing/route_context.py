@@ -17,7 +17,7 @@ from formateur.frozen import frozen_dataclass
 from formateur.record.bargaining import alliances, collapsed_talks, current_talks, recent_leavers
 from formateur.record.commitments import NeverWith, NotRelyingOn, Refuses
 from formateur.record.events import Act
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 
 LEADING_PARTIES = 3  # where no candidate is named, so many of the largest parties may lead
 NEAR = 2.5  # points of ten from left to right, within which two parties are neighbours
@@ -116,7 +116,7 @@ class RouteContext:
         if not isinstance(leader, UnnamedCandidate):
             return False
         party = self.situation.parties.get(leader.party or "")
-        customs = (custom.custom for custom in self.situation.formation.file.customs)
+        customs = (custom.custom for custom in self.situation.period.file.customs)
         wanted = {
             holding.community for holding in customs if holding.office == self.question.leading
         }
@@ -221,7 +221,7 @@ class RouteContext:
 
     def skipped_share(self, route: Route) -> float:
         """Return the share of the chamber that sits between a route's ends, and is not in it."""
-        if self.situation.formation.communities:  # as in Iraq: the seating order is no scale
+        if self.situation.period.communities:  # as in Iraq: the seating order is no scale
             return 0
         places, coalition = spectrum(self.situation), {*route.supporters, *route.parties}
         placed = places.keys() & self.seats.keys()
@@ -237,7 +237,7 @@ class RouteContext:
 
 def _failed_candidates(situation: Situation) -> set[str]:
     """Return who was voted down or gave up a mandate in this formation, and is not named again."""
-    start = situation.state.formation_start or situation.formation.begins
+    start = situation.state.formation_start or situation.period.begins
     failed = {
         ballot.candidate
         for ballot in situation.ballots

@@ -20,7 +20,7 @@ from formateur.frozen import frozen_dataclass
 from formateur.record.commitment_terms import Candidacy, Commitment, Firmness, Holding
 from formateur.record.commitments import Custom, NeverWith, StaysAway
 from formateur.record.party_classes import modelled_family
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.voting.tally import Action
 
 COST_UNIT = 10_000
@@ -127,7 +127,7 @@ def spectrum(situation: Situation) -> dict[str, float]:
     """
     seats = situation.composition().parties
     order = [
-        party for party in situation.parties_of(situation.formation.file.seating) if party in seats
+        party for party in situation.parties_of(situation.period.file.seating) if party in seats
     ]
     if not order:
         positions = (
@@ -230,7 +230,7 @@ class Pricing:
 
     def crosses_cordon(self, party: str) -> bool:
         """True if a party is radical right and the anchor not on the right, or the reverse."""
-        polity, parties = self.situation.formation.record, self.situation.parties
+        polity, parties = self.situation.polity, self.situation.parties
         families = {
             modelled_family(polity, name, parties[name].family, self.situation.day)
             for name in parties.keys() & {party, self.anchor}
@@ -244,8 +244,7 @@ class Pricing:
     def is_joint_group(self, commitment: Commitment) -> bool:
         """True for the unity of a bloc that was there before the formation, like the CDU/CSU."""
         return (
-            commitment.kind == "together"
-            and commitment.by[0] in self.situation.formation.file.blocs
+            commitment.kind == "together" and commitment.by[0] in self.situation.period.file.blocs
         )
 
     def drops_own_candidate(self, commitment: Commitment) -> bool:
@@ -364,7 +363,7 @@ class Pricing:
         if (
             first in self._places
             and second in self._places
-            and not self.situation.formation.communities
+            and not self.situation.period.communities
         ):
             return abs(self._places[first] - self._places[second]) * SEATING_POINTS
         return unknown

@@ -28,7 +28,7 @@ from formateur.frozen import frozen_dataclass
 from formateur.processes import WorkerContext
 from formateur.record.chambers import UPPER, house_ids
 from formateur.record.countries import code_of, country
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 
 Parsed = TypeVar("Parsed")
 SITE = "https://en.wikipedia.org"

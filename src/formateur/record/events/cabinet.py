@@ -22,7 +22,8 @@ from formateur.record.descriptions import (
 )
 from formateur.record.event import Entry, EventBody, Subject, kind
 from formateur.record.fates import Fate
-from formateur.record.situation import ActiveCommitment, Cabinet, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import ActiveCommitment, Cabinet
 from formateur.voting.references import (
     PersonId,
 )
@@ -353,7 +354,7 @@ class EarlyElection(EventBody):
             raise ModelError(
                 f"the election of {format_date(self.election)} would be before the dissolution"
             )
-        if builder.formation.record.has_only_leader(entry.day):
+        if builder.period.polity.has_only_leader(entry.day):
             return  # no election is on record that would end the dissolution
         builder.state = engine.dissolve(builder.state, builder.context(entry.day), self.election)
         builder.sittings = []

@@ -12,7 +12,7 @@ from formateur.formatting import format_date
 from formateur.record.builder import StateBuilder
 from formateur.record.descriptions import describe_office
 from formateur.record.event import Entry, EventBody, kind
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.voting.references import (
     OfficeId,
     PersonId,
@@ -122,7 +122,7 @@ class Ruling(EventBody):
         from formateur.constitution.checks.soundness import check_procedure
 
         constitution, day, builder = (
-            inspection.formation.constitution,
+            inspection.period.constitution,
             inspection.day,
             inspection.builder,
         )

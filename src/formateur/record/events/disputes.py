@@ -7,7 +7,8 @@ from formateur.record.builder import StateBuilder
 from formateur.record.descriptions import conjugate, with_reason
 from formateur.record.dispute_terms import DisputeId, DisputeTerms
 from formateur.record.event import Entry, EventBody, kind
-from formateur.record.situation import DisputeSpan, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import DisputeSpan
 from formateur.voting.scalars import Text
 
 if TYPE_CHECKING:

@@ -17,8 +17,9 @@ from formateur.record.descriptions import conjugate, describe_names, describe_pe
 from formateur.record.event import Entry, EventBody, Subject, kind
 from formateur.record.events.cabinet import CabinetChange
 from formateur.record.fates import Gravity
+from formateur.record.polity import Situation
 from formateur.record.schema import CabinetStatus
-from formateur.record.situation import Cabinet, Setback, Situation
+from formateur.record.situation_parts import Cabinet, Setback
 from formateur.record.skipping import require_election, skip_to_government
 from formateur.voting.references import ActorId, PartyId, PersonId
 from formateur.voting.scalars import Bool, Day, FrozenModel, Id, Int, Text, TextValue, parse_date

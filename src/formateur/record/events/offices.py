@@ -11,7 +11,8 @@ from formateur.record.builder import StateBuilder
 from formateur.record.commitment_terms import Holders
 from formateur.record.descriptions import describe_names, describe_person, with_reason
 from formateur.record.event import Entry, EventBody, kind
-from formateur.record.situation import Cabinet, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import Cabinet
 from formateur.record.skipping import at_step, confirms_government, give_mandate
 from formateur.voting.references import (
     ActorId,

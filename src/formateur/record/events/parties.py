@@ -11,8 +11,9 @@ from formateur.record.commitment_terms import Parties
 from formateur.record.descriptions import conjugate, describe_person
 from formateur.record.event import Entry, EventBody, Subject, kind
 from formateur.record.events.seats import SeatMove
+from formateur.record.polity import Situation
 from formateur.record.schema import Party
-from formateur.record.situation import Cabinet, Situation
+from formateur.record.situation_parts import Cabinet
 from formateur.voting.references import (
     PartyId,
     PersonId,
@@ -155,7 +156,7 @@ class NewLeader(EventBody):
     """Who leads it."""
 
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
-        leader = builder.formation.people[self.who].name
+        leader = builder.period.people[self.who].name
         builder.parties[self.party] = builder.parties[self.party].model_copy(
             update={"leader": leader}
         )

@@ -23,6 +23,7 @@ from formateur.record.chambers import (
 from formateur.record.event import Entry, EventBody, Subject, kind
 from formateur.record.events.cabinet import CabinetChange, SideStated
 from formateur.record.library import is_library_polity
+from formateur.record.polity import Situation
 from formateur.record.schema import (
     Member,
     Membership,
@@ -34,7 +35,6 @@ from formateur.record.schema import (
     number_or_map,
     split_of,
 )
-from formateur.record.situation import Situation
 from formateur.voting.references import (
     ActorId,
     BlocId,
@@ -174,7 +174,7 @@ class SeatList(EventBody):
         if not inspection.are_names_valid or not self.seats:
             return
         procedure = inspection.builder.constitution.on(inspection.day, known=date.max)
-        parties = {**inspection.formation.known_parties, **inspection.builder.parties}
+        parties = {**inspection.period.known_parties, **inspection.builder.parties}
         seats, vacant = self._replace_seats(inspection.builder, "")
         for party in self.seats:
             if fault := describe_ungrouped_seats(procedure, parties[party], seats[party]):
@@ -308,13 +308,13 @@ class SeatsHeld(SeatList):
 
     def _check_sides(self, inspection: "Inspection") -> None:
         """Report each splinter of the governing side whose own side no event of the day states."""
-        formation, entry = inspection.formation, inspection.entry
-        today = [item.what for item in formation.entries if item.day == entry.day]
+        period, entry = inspection.period, inspection.entry
+        today = [item.what for item in period.entries if item.day == entry.day]
         if not inspection.are_names_valid or any(event.KEY == "government" for event in today):
             return
         sides = [event for event in today if isinstance(event, CabinetChange | SideStated)]
         stated = {party for event in sides for party in event.parties}
-        is_shipped = is_library_polity(formation.record.id) and not entry.overlay
+        is_shipped = is_library_polity(period.polity.id) and not entry.overlay
         for party in sorted({*self._splinters(inspection.builder.situation())} - stated):
             message = (
                 f"{party} is new, the governing parties lose seats, and its side is not stated; "
@@ -330,7 +330,7 @@ class SeatsHeld(SeatList):
         has_lost = any(held.get(party, 0) < before.lower_seats_of(party) for party in governing)
         if not (has_lost and before.state.government_since):
             return ()
-        parties = {**before.formation.known_parties, **before.parties}
+        parties = {**before.period.known_parties, **before.parties}
         stated = {*before.cabinet.opposition, *before.cabinet.unknown}
         new = (party for party in held if held[party] and not before.lower_seats_of(party))
         return tuple(

@@ -31,7 +31,8 @@ from formateur.record.descriptions import (
     describe_terms,
 )
 from formateur.record.event import Entry, EventBody, kind
-from formateur.record.situation import ActiveCommitment, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import ActiveCommitment
 from formateur.voting.references import (
     ReferenceKind,
 )
@@ -131,7 +132,7 @@ class CommitmentUpdate(EventBody):
         else:
             commitment_ids = [
                 entry.what.ref
-                for entry in inspection.formation.entries
+                for entry in inspection.period.entries
                 if isinstance(entry.what, Commit)
             ]
             message = (
@@ -343,10 +344,10 @@ class Contact(EventBody):
     """Where."""
 
     def describe(self, situation: Situation) -> str:
-        patron = situation.formation.patrons.get(self.patron or "")
+        patron = situation.period.patrons.get(self.patron or "")
         whose = f" (for {patron.name})" if patron else ""
         met = f" meets {describe_names(self.meets, situation)}" if self.meets else " pays a visit"
-        who = situation.name(self.who) if self.who in situation.formation.people else self.who
+        who = situation.name(self.who) if self.who in situation.period.people else self.who
         place = f" in {self.place}" if self.place else ""
         return f"{who}{whose}{met}{place}"
 

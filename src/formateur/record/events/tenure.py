@@ -16,7 +16,7 @@ from formateur.record.event import Entry, EventBody, Subject, kind
 from formateur.record.events.governments import GovernmentChange
 from formateur.record.events.offices import OfficeChange
 from formateur.record.fates import Fate, Gravity
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.voting.references import OfficeId, PersonId
 from formateur.voting.scalars import Bool, Day, Int, Text
 
@@ -74,8 +74,8 @@ class TenureEvent(EventBody):
         inspection.add("who", message=f"{fault}; {remedy}")
 
     def _next_start(self, inspection: "Inspection") -> Entry | None:
-        formation = inspection.formation
-        for entry in (*formation.record.history, *formation.entries):
+        period = inspection.period
+        for entry in (*period.polity.history, *period.entries):
             is_theirs = isinstance(entry.what, GovernmentChange) and entry.what.head == self.who
             if is_theirs and entry.day >= inspection.day:
                 return entry

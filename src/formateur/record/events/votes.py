@@ -19,7 +19,8 @@ from formateur.formatting import format_date, join_list, past_tense
 from formateur.record.builder import StateBuilder
 from formateur.record.descriptions import describe_person
 from formateur.record.event import Entry, EventBody, kind
-from formateur.record.situation import RecordedBallot, Sitting, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import RecordedBallot, Sitting
 from formateur.record.skipping import at_step, confirms_government, require_election
 from formateur.voting.chamber import RecordedTally
 from formateur.voting.evaluation import BallotOutcome, evaluate_condition
@@ -228,9 +229,7 @@ class HeldBallot(Tally, EventBody):
         procedure, numbers = situation.procedure, self.format_counts(situation)
         who = self.elected or self.candidate
         person = (
-            situation.name(who).split(" (")[0]
-            if who and who in situation.formation.people
-            else None
+            situation.name(who).split(" (")[0] if who and who in situation.period.people else None
         )
         replaced = self.elected and getattr(
             procedure.elements.get(self.step), "constructive", False

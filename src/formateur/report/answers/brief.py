@@ -16,7 +16,7 @@ from formateur.record import events
 from formateur.record.builder import StateBuilder
 from formateur.record.completeness import last_seen
 from formateur.record.event import Entry, Subject
-from formateur.record.situation import Situation, require_situation
+from formateur.record.polity import Situation, require_situation
 from formateur.report.document.messages import format_day, format_month, phrase, say
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Lead, Passage, Section, Sentence
@@ -107,9 +107,9 @@ def _favorite(assessment: Assessment) -> list[Draft]:
     if not assessment.is_forming or (pending and pending.is_secured):
         return []
     from formateur.forecasting.track_record import track_record
+    from formateur.polling.electoral_law import reference_polity
 
-    polity = situation.formation.polity
-    if polity and polity.id not in track_record()["polities"]:
+    if reference_polity(situation).id not in track_record()["polities"]:
         return []
     # Imported here: NumPy and the forecast take longer to load than most briefs to write.
     from formateur.report.answers.forecast_formation import forecast_for_brief
@@ -224,11 +224,11 @@ def describe_outcome(situation: Situation) -> Sentence | None:
 
     It is hindsight, and so no part of any report.
     """
-    formation, elected = situation.formation, situation.state.election_day
+    period, elected = situation.period, situation.state.election_day
     if situation.state.government_since or elected is None:
         return None
-    builder = StateBuilder(formation, formation.known)
-    for day in sorted({entry.day for entry in formation.entries if entry.day > situation.day}):
+    builder = StateBuilder(period, period.known)
+    for day in sorted({entry.day for entry in period.entries if entry.day > situation.day}):
         state = builder.apply_until(day).state
         if state.election_day != elected:
             break

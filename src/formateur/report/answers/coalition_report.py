@@ -14,7 +14,7 @@ from formateur.analysis.routing.route_search import ALL_ROUTES, LISTED
 from formateur.constitution.decisions import DecisionKind
 from formateur.constitution.step_text import step_label
 from formateur.errors import FormateurError
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.answers.decision_brief import decision_brief
 from formateur.report.document.messages import say
 from formateur.report.document.reports import Report

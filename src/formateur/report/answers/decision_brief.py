@@ -36,7 +36,7 @@ from formateur.formatting import join_list
 from formateur.record.commitment_terms import Firmness
 from formateur.record.event import Subject
 from formateur.record.party_sizes import is_chamber_pending
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.messages import as_heading, join, phrase, say
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Lead, Passage, SeatCount, Section, Sentence, Table

@@ -10,8 +10,8 @@ from formateur.forecasting.prediction import Prediction, Unavailable
 from formateur.formatting import sentence
 from formateur.polling.electoral_law import electoral_system_of
 from formateur.polling.typed_poll import PartyFigures, looks_like_poll, parse_poll
+from formateur.record.polity import Situation, require_situation
 from formateur.record.polls import Poll
-from formateur.record.situation import Situation, require_situation
 from formateur.report.answers.assumptions import assume
 from formateur.report.answers.forecast_formation import describe_precedents, plan_formation
 from formateur.report.answers.forecast_government import add_average, plan_government
@@ -245,7 +245,7 @@ def _plan_without_odds(
     plan.election += add_average(plan, prediction, has_remedy=with_context)
     if not with_context:
         return plan
-    if situation.formation.record.file.system == "supranational":
+    if situation.polity.file.system == "supranational":
         plan.news.insert(1, draft("forecast-members"))
     plan.tables.append(explained_routes(assess(situation).open_routes, names_leader=True))
     return plan

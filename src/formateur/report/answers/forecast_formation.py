@@ -17,7 +17,7 @@ from formateur.forecasting.talks import OWN_WAITS, own_waits
 from formateur.forecasting.track_record import track_record
 from formateur.record.bargaining import current_talks
 from formateur.record.party_sizes import has_majority
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.answers import forecast_tables as tables
 from formateur.report.answers.forecast_plan import (
     CLEAR_FAVORITE,

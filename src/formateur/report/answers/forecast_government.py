@@ -11,8 +11,8 @@ from formateur.forecasting.track_record import track_record
 from formateur.polling.electoral_law import electoral_system_of
 from formateur.polling.seat_allocation import describe_count
 from formateur.record.completeness import is_count_current
+from formateur.record.polity import Situation
 from formateur.record.polls import PollAverage, list_members
-from formateur.record.situation import Situation
 from formateur.report.answers import forecast_tables as tables
 from formateur.report.answers.forecast_plan import (
     ForecastPlan,

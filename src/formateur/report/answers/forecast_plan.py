@@ -9,7 +9,7 @@ from formateur.forecasting.prediction import Prediction, Unavailable
 from formateur.forecasting.record_features import Statements
 from formateur.forecasting.simulation import ElectionForecast
 from formateur.polling.electoral_law import electoral_system_of
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.answers import forecast_tables as tables
 from formateur.report.document.messages import format_day, format_month, join, phrase, say
 from formateur.report.document.sections import Section, Sentence
@@ -68,7 +68,7 @@ def describe_unavailable(
         f"forecast-{reason.replace('_', '-')}",
         why=system.why_no_seats if system and not situation.is_past else None,
         place=polled_place(situation),
-        id=situation.formation.record.id,
+        id=situation.polity.id,
         has_remedy=has_remedy,
         date=format_day(election, situation.day) if election else None,
     )
@@ -76,8 +76,8 @@ def describe_unavailable(
 
 def polled_place(situation: Situation) -> str | None:
     """Return the polity's id if ``update --from polls`` could fetch polls for this day."""
-    polity = situation.formation.polity
-    return polity.id if polity and not situation.is_past and public_source(polity) else None
+    polity = situation.polity
+    return polity.id if not situation.is_past and public_source(polity) else None
 
 
 def describe_cabinets(cabinets: CabinetForecast, when: str | None = None) -> list[Draft]:

@@ -19,8 +19,9 @@ from formateur.forecasting.simulation import ElectionForecast, horizon, without_
 from formateur.polling.electoral_law import electoral_system_of, known_parties
 from formateur.polling.list_names import list_label
 from formateur.record.commitments import NotRelyingOn
+from formateur.record.polity import Situation
 from formateur.record.polls import PollAverage, list_members
-from formateur.record.situation import ActiveCommitment, Situation
+from formateur.record.situation_parts import ActiveCommitment
 from formateur.report.document.messages import Name, format_month, join, phrase
 from formateur.report.document.sections import Row, Table
 from formateur.report.wording.chances import EDGE, chance_table

@@ -13,7 +13,7 @@ from formateur.analysis.power.game import PROCEDURE, VotingGame
 from formateur.analysis.power.players import Player
 from formateur.constitution.step_text import step_label
 from formateur.formatting import format_decimal, format_exact, format_large, percent, sentence
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.messages import join, phrase, say
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Row, Sentence, Table
@@ -70,7 +70,7 @@ def _game_report(
     if situation is None:
         return report
     title = phrase("power-dateline", dateline=dateline(situation), title=title)
-    place = situation.formation.record.id
+    place = situation.polity.id
     return replace(report, title=title, place=place, date=situation.day)
 
 

@@ -28,7 +28,7 @@ from formateur.record.events import Agreement, CabinetChange, ConfidenceVote, El
 from formateur.record.events.disputes import Dispute
 from formateur.record.fates import Gravity
 from formateur.record.party_sizes import largest_parties
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.answers.assumptions import RouteScenario
 from formateur.report.answers.decision_brief import (
     chamber_bar,
@@ -338,13 +338,13 @@ class Difference:
 
         def ids(situation: Situation) -> list[str]:
             rules = [rule.id for rule in situation.rules_on(self.old.day)]
-            return rules + [custom.id for custom in situation.formation.file.customs]
+            return rules + [custom.id for custom in situation.period.file.customs]
 
         return [key for key in ids(self.old) if key not in ids(self.new)]
 
     @cached_property
     def _is_election(self) -> bool:
-        is_new_range = self.new.formation.id != self.old.formation.id
+        is_new_range = self.new.period.id != self.old.period.id
         return is_new_range or any(isinstance(event, Election) for event in self.events)
 
     @cached_property

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Iterator
 from formateur.analysis.assessment import Assessment
 from formateur.analysis.findings.finding import Finding
 from formateur.analysis.findings.pressure import PatronAim
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.messages import phrase, say
 from formateur.report.document.sections import (
     Chronology,

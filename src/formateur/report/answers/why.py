@@ -24,7 +24,7 @@ from formateur.errors import SolverLimitError
 from formateur.record.commitment_terms import Firmness
 from formateur.record.descriptions import describe_commitment
 from formateur.record.event import Subject
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.answers.decision_brief import decision_why
 from formateur.report.answers.wait_background import context_section
 from formateur.report.document.messages import join, phrase, say

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from formateur.analysis.findings.finding import RECENT_DAYS
 from formateur.record import events
 from formateur.record.fates import Gravity
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.parts.news import News, Weight, select_news
 
 MAX_CRISIS_NEWS = 3
@@ -45,7 +45,7 @@ def with_recent_crisis(today: Sequence[News], situation: Situation) -> list[News
 
 
 def _eventful_days(situation: Situation) -> list[date]:
-    polity = situation.formation.record
+    polity = situation.polity
     since = max(
         situation.day - timedelta(days=RECENT_DAYS),
         situation.state.election_day or date.min,

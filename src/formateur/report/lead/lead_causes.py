@@ -303,7 +303,7 @@ def _office(office: OfficeNotAtStake, words: CauseWords) -> Sentence:
 
 @word_cause.register
 def _nothing(nothing: NothingToCount, words: CauseWords) -> Sentence:
-    situation, ruler = words.situation, words.situation.formation.file.head_of_state
+    situation, ruler = words.situation, words.situation.period.file.head_of_state
     return say(
         f"why-{nothing.reason}",
         government=name_government(words),

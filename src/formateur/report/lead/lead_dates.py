@@ -16,7 +16,7 @@ from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import step_label
 from formateur.constitution.steps import NO_CONSEQUENCE
 from formateur.record import events
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.sections import Tag
 from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.parts.news import describe_visit, vote_arguments

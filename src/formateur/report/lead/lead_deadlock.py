@@ -18,7 +18,7 @@ from formateur.analysis.findings.finding import Finding
 from formateur.analysis.findings.pressure import PatronAim
 from formateur.constitution.step_text import step_label
 from formateur.record import events
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.messages import Argument, join, phrase
 from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.parts.news import (
@@ -151,7 +151,7 @@ def _largest_bloc(largest: LargestBloc, words: Words) -> Draft:
 
 @word_finding.register
 def _customs(found: OfficeCustoms, words: Words) -> Draft:
-    customs = [item for item in words.situation.formation.file.customs if item.id in found.customs]
+    customs = [item for item in words.situation.period.file.customs if item.id in found.customs]
     clauses = (
         custom.says or phrase("deadlock-custom", **describe_subject(custom, words))
         for custom in customs

@@ -24,7 +24,7 @@ from formateur.analysis.stability import CabinetType
 from formateur.formatting import title_in_sentence
 from formateur.record.fates import Gravity
 from formateur.record.party_sizes import is_chamber_pending, merge_blocs
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.messages import Name, format_day, format_month, phrase
 from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.parts.crises import describe_crisis
@@ -99,7 +99,7 @@ def _has_changed_title(situation: Situation) -> bool:
 
     A president who takes over the government from a prime minister may have been president before.
     """
-    polity, since = situation.formation.record, situation.government.since
+    polity, since = situation.polity, situation.government.since
     if since is None:
         return False
     office = polity.file.head_of_government

@@ -20,7 +20,7 @@ from formateur.analysis.findings.negotiations import (
 from formateur.constitution.step_text import verb_phrase
 from formateur.formatting import sentence
 from formateur.record.event import Subject
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.parts.news import actor_name
 from formateur.report.wording.assemble import date_count

@@ -58,7 +58,8 @@ from formateur.record.events import (
 )
 from formateur.record.events.offices import Withdrawn
 from formateur.record.party_sizes import is_chamber_pending
-from formateur.record.situation import RecordedBallot, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import RecordedBallot
 from formateur.report.document.messages import phrase
 from formateur.report.document.sections import SeatCount, Sentence
 from formateur.report.lead import lead_dates, lead_government, lead_talks
@@ -332,7 +333,7 @@ class Outlook:
     @cached_property
     def lost_ballot(self) -> RecordedBallot | None:
         """The vote that failed today, if that is the news and its goal is still to be reached."""
-        if not self.assessment.is_forming or self.situation.day <= self.situation.formation.begins:
+        if not self.assessment.is_forming or self.situation.day <= self.situation.period.begins:
             return None
         ballot = self._news[0].ballot if self._news else None
         return ballot if ballot and ballot.recorded != "passed" else None
@@ -444,7 +445,7 @@ def _news_of_government(news: list[News]) -> list[News]:
 
 
 def _entries_of_week(situation: Situation) -> list[Entry]:
-    since = max(situation.day - timedelta(days=RECENT_DAYS), situation.formation.begins)
+    since = max(situation.day - timedelta(days=RECENT_DAYS), situation.period.begins)
     return [entry for entry in situation.valid_entries if since <= entry.day != situation.day]
 
 

@@ -32,9 +32,9 @@ def _cited_events(polity: Polity) -> Iterator[tuple[Event, list[Source]]]:
         yield entry.event, [polity.sources[name] for name in entry.event.sources]
     for days in polity.ranges:
         if days.is_day_by_day:
-            formation = polity.formation(days.id)
-            for event in formation.file.events:
-                yield event, [formation.sources[name] for name in event.sources]
+            period = polity.period(days.id)
+            for event in period.file.events:
+                yield event, [period.sources[name] for name in event.sources]
 
 
 def _first_days(polity: Polity) -> Row:

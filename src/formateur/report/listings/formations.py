@@ -8,9 +8,9 @@ from formateur.constitution.procedure import Procedure
 from formateur.formatting import iso_date
 from formateur.record.builder import StateBuilder
 from formateur.record.events import OfficeChange
-from formateur.record.formation import Formation
 from formateur.record.library import polity_id_of
-from formateur.record.situation import RecordedBallot
+from formateur.record.polity import Period
+from formateur.record.situation_parts import RecordedBallot
 from formateur.report.document.messages import phrase, say
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Passage, Row, Section, Sentence
@@ -20,39 +20,39 @@ from formateur.report.parts.constitution_report import constitution_data
 GOVERNMENT = "government"
 
 
-def formations_report(formations: Sequence[Formation]) -> Report:
-    """Return a row for each formation and, if all are of one polity, its latest rules."""
+def formations_report(periods: Sequence[Period]) -> Report:
+    """Return a row for each period and, if all are of one polity, its latest rules."""
     rows = [
         {
-            "formation": formation.id,
-            **formation.file.model_dump(include={"title", "grade", "constitution"}),
-            "begins": formation.begins.isoformat(),
-            "ends": formation.ends.isoformat(),
-            "is_day_by_day": formation.is_day_by_day,
-            "parties": len(formation.file.parties),
-            "events": len(formation.entries),
-            "sources": len(formation.sources),
+            "formation": period.id,
+            **period.file.model_dump(include={"title", "grade", "constitution"}),
+            "begins": period.begins.isoformat(),
+            "ends": period.ends.isoformat(),
+            "is_day_by_day": period.is_day_by_day,
+            "parties": len(period.file.parties),
+            "events": len(period.entries),
+            "sources": len(period.sources),
         }
-        for formation in formations
+        for period in periods
     ]
     shown = [
         row | {"coverage": phrase("list-coverage", is_day_by_day=row["is_day_by_day"])}
         for row in rows
     ]
     names = ("formation", "begins", "ends", "coverage", "title")
-    followed = [formation for formation in formations if formation.is_day_by_day]
+    followed = [period for period in periods if period.is_day_by_day]
     is_all = len(followed) == len(rows)
     lead = say("list-formations", number=len(rows), followed=len(followed), is_all=is_all)
     sections: list[Section] = [build_table("formations", rows, names, "", shown)]
-    if len({polity_id_of(formation.id) for formation in formations}) == 1:
-        sections.append(_rules((followed or formations)[-1]))
+    if len({polity_id_of(period.id) for period in periods}) == 1:
+        sections.append(_rules((followed or periods)[-1]))
     return table_report("formations", phrase("list-formations-title"), [lead], sections)
 
 
-def _rules(formation: Formation) -> Passage:
+def _rules(period: Period) -> Passage:
     """Say by which rules a government is formed there, step by step, and how it may fall."""
-    data = constitution_data(formation.constitution)
-    steps = data["steps"] if formation.is_day_by_day else []  # an outline's are only a sketch
+    data = constitution_data(period.constitution)
+    steps = data["steps"] if period.is_day_by_day else []  # an outline's are only a sketch
     rules = [*steps, *data["decisions"]]
     if ban := data["no_dissolution"]:
         rules.append(ban | {"title": phrase("list-early-elections"), "lines": [ban["note"]]})
@@ -71,23 +71,23 @@ def longest_wait_row(rows: Sequence[Row]) -> Row | None:
     return max(rows, key=lambda row: (row["days"], row["waited_for"] == GOVERNMENT), default=None)
 
 
-def formation_waits(formation: Formation) -> list[Row]:
+def formation_waits(period: Period) -> list[Row]:
     """Return every wait for a government or an office, in the order in which they began.
 
     ``to`` is None if it goes on. ``ballots`` were held meanwhile, ``failed`` of them without
     success, and ``lost`` are sittings that found no quorum; for an office only those at the steps
     that fill it count.
     """
-    builder = StateBuilder(formation, formation.known)
+    builder = StateBuilder(period, period.known)
     spans: list[tuple[date, str, date | None]] = []
     running: dict[str, date] = {}
-    days = {formation.begins, *(max(entry.day, formation.begins) for entry in formation.entries)}
+    days = {period.begins, *(max(entry.day, period.begins) for entry in period.entries)}
     for day in sorted(days):
         state = builder.apply_until(day).state
-        filled = {*state.filled, *_filled_offices(formation, builder, day)}
+        filled = {*state.filled, *_filled_offices(period, builder, day)}
         ended = [office for office in running if office in filled and running[office] < day]
         spans += [(running.pop(office), office, day) for office in ended]
-        for office in {*_vacated_offices(formation, day)} - filled:
+        for office in {*_vacated_offices(period, day)} - filled:
             running.setdefault(office, day)
         if state.government_since and GOVERNMENT in running:
             spans.append((running.pop(GOVERNMENT), GOVERNMENT, state.government_since))
@@ -96,25 +96,25 @@ def formation_waits(formation: Formation) -> list[Row]:
     for waited_for, began in running.items():
         # An office with which a government fell is filled with the next one, not on its own.
         if waited_for == GOVERNMENT or not _leads_to_government(
-            formation.constitution.base, waited_for
+            period.constitution.base, waited_for
         ):
             spans.append((began, waited_for, None))
     spans.sort(key=lambda span: span[:2])
-    return [_wait(formation, builder.situation().ballots, *span) for span in spans]
+    return [_wait(period, builder.situation().ballots, *span) for span in spans]
 
 
-def _vacated_offices(formation: Formation, day: date) -> Iterator[str]:
-    for entry in formation.entries:
+def _vacated_offices(period: Period, day: date) -> Iterator[str]:
+    for entry in period.entries:
         if entry.day == day and isinstance(entry.what, OfficeChange):
             changes = entry.what.offices.items()
             yield from (office for office, holder in changes if holder in ("vacant", "expires"))
 
 
-def _filled_offices(formation: Formation, builder: StateBuilder, day: date) -> Iterator[str]:
-    """Yield the offices that a vote of this day filled, even if it opens a new formation."""
+def _filled_offices(period: Period, builder: StateBuilder, day: date) -> Iterator[str]:
+    """Yield the offices that a vote of this day filled, even if it opens a new period."""
     for ballot in builder.ballots:
         if ballot.day == day and ballot.recorded == "passed":
-            step = formation.constitution.on(day, known=date.max).steps.get(ballot.step)
+            step = period.constitution.on(day, known=date.max).steps.get(ballot.step)
             if step and step.fills:
                 yield step.fills
 
@@ -128,16 +128,16 @@ def _leads_to_government(procedure: Procedure, office: str) -> bool:
 
 
 def _wait(
-    formation: Formation,
+    period: Period,
     recorded: Sequence[RecordedBallot],
     began: date,
     waited_for: str,
     ended: date | None,
 ) -> Row:
     """Return one wait as a row: its days, and the ballots and lost sittings within it."""
-    until = ended or formation.ends
+    until = ended or period.ends
     steps = {
-        name for name, step in formation.constitution.base.steps.items() if step.fills == waited_for
+        name for name, step in period.constitution.base.steps.items() if step.fills == waited_for
     }
     outcomes = Counter(
         ballot.recorded

@@ -8,13 +8,13 @@ from typing import Any
 from formateur.formatting import iso_date
 from formateur.frozen import frozen_dataclass
 from formateur.parallel import JobRunner
-from formateur.record.formation import Formation
-from formateur.record.situation import RecordedBallot, Situation
+from formateur.record.polity import Period, Situation
+from formateur.record.situation_parts import RecordedBallot
 from formateur.report.document.messages import phrase, say
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Row, Sentence
 from formateur.report.document.tables import build_table, table_report
-from formateur.storage.files import load_formation
+from formateur.storage.files import load_period
 from formateur.voting.tally import Figure
 
 COUNTS = ("ballots", "determined", "undetermined", "conflicts", "differ", "refused")
@@ -55,39 +55,39 @@ class Replay:
         }
 
 
-def final_situation(formation: Formation) -> Situation:
-    """Return the situation at the end of a formation, with all that is known of it today."""
-    return formation.on(formation.ends, known=max(formation.known, formation.ends))
+def final_situation(period: Period) -> Situation:
+    """Return the situation at the end of a period, with all that is known of it today."""
+    return period.on(period.ends, known=max(period.known, period.ends))
 
 
-def replay(formation: Formation | str) -> Replay:
-    """Step a formation, or the library's by its id, through its constitution with hindsight.
+def replay(period: Period | str) -> Replay:
+    """Step a period, or the library's by its id, through its constitution with hindsight.
 
     Examples
     --------
     >>> replay("iraq-2021").faults
     []
     """
-    formation = load_formation(formation) if isinstance(formation, str) else formation
-    file, end = formation.file, final_situation(formation)
+    period = load_period(period) if isinstance(period, str) else period
+    file, end = period.file, final_situation(period)
     line = {"formation": file.formation, "constitution": file.constitution, "grade": file.grade}
     return Replay(
         file.title,
-        formation.constitution.base.grade,
+        period.constitution.base.grade,
         line | {"outcome": _describe_end(end)},
         [ballot_row(ballot) for ballot in end.ballots],
         [f"{item.entry.day} {item.entry.event.kind}: {item.message}" for item in end.forbidden],
     )
 
 
-def replay_all(formations: Iterable[Formation | str], runner: JobRunner) -> list[Replay]:
-    """Replay some formations in parallel."""
-    jobs = [(formation,) for formation in formations]
+def replay_all(periods: Iterable[Period | str], runner: JobRunner) -> list[Replay]:
+    """Replay some periods in parallel."""
+    jobs = [(period,) for period in periods]
     return [Replay(**data) for data in runner.map(_replay_data, jobs)]
 
 
-def _replay_data(formation: Formation | str) -> dict[str, Any]:
-    return asdict(replay(formation))  # a worker answers in JSON
+def _replay_data(period: Period | str) -> dict[str, Any]:
+    return asdict(replay(period))  # a worker answers in JSON
 
 
 def _describe_end(end: Situation) -> str:

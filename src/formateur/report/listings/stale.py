@@ -8,8 +8,7 @@ from formateur.formatting import capitalize
 from formateur.record.completeness import unconfirmed_since
 from formateur.record.event import Entry
 from formateur.record.events import Election, GovernmentChange, HeldBallot, Scheduled, SeatsHeld
-from formateur.record.polity import Polity
-from formateur.record.situation import Situation
+from formateur.record.polity import Polity, Situation
 from formateur.report.document.messages import format_day, phrase, say
 from formateur.report.document.reports import Report
 from formateur.report.document.tables import build_table, table_report
@@ -47,7 +46,7 @@ def open_formations(latest: Situation, today: date) -> Tasks:
 
 def old_counts(latest: Situation, today: date) -> Tasks:  # noqa: ARG001 - as the others
     """Yield each chamber whose seat count is missing, or older than the latest event."""
-    polity = latest.formation.record
+    polity = latest.period.polity
     entries = {entry.key: entry for entry in (*polity.log, *latest.entries)}
     by_chamber: dict[str, Entry] = {}
     for entry in sorted(entries.values(), key=lambda entry: entry.day):

@@ -5,7 +5,8 @@ from functools import cache
 from operator import attrgetter
 
 from formateur.record.countries import country, country_of
-from formateur.record.situation import RecordedBallot, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import RecordedBallot
 from formateur.report.document.messages import say
 from formateur.report.document.sections import Sentence
 from formateur.report.listings.formations import formation_waits
@@ -32,7 +33,7 @@ def is_awaiting_government(situation: Situation) -> bool:
         after_election
         and not state.government_since
         and not dissolved
-        and situation.day <= situation.formation.ends
+        and situation.day <= situation.period.ends
     )
 
 
@@ -41,7 +42,7 @@ def longest_wait(situation: Situation) -> Sentence | None:
     days = situation.days_since_election
     if not is_awaiting_government(situation) or days < LONG_WAIT:
         return None
-    code = country_of(situation.formation.file.constitution)
+    code = country_of(situation.period.file.constitution)
     recorded = library_waits(country(code).slug) if code else ()
     own = [wait for wait in recorded if wait.is_precedent and wait.end_day <= situation.day]
     longest = max((wait for wait in own if wait.is_governed), key=attrgetter("days"), default=None)
@@ -67,7 +68,7 @@ def _elects_president(situation: Situation, step_id: str) -> bool:
 def last_presidential_wait(situation: Situation) -> Sentence | None:
     """Say how long the country last took to elect a president, if one is awaited."""
     is_awaited = any(_elects_president(situation, track.step) for track in situation.state.tracks)
-    if not is_awaited or not (code := country_of(situation.formation.file.constitution)):
+    if not is_awaited or not (code := country_of(situation.period.file.constitution)):
         return None
     polity = library_polity(country(code).slug)
     for days in reversed(polity.ranges):
@@ -84,7 +85,7 @@ def _describe_presidential_wait(ballot: RecordedBallot, situation: Situation) ->
     """Count from the day on which the office fell open, else from the general election."""
     lengths = (
         vacancy["days"]
-        for vacancy in formation_waits(situation.formation)
+        for vacancy in formation_waits(situation.period)
         if (vacancy["waited_for"], vacancy["to"]) == ("president", ballot.day.isoformat())
     )
     days = next(lengths, situation.days_since_election)

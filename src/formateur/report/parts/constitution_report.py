@@ -27,7 +27,7 @@ from formateur.constitution.steps import (
     motion_key,
 )
 from formateur.formatting import capitalize, iso_date, sentence
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.messages import phrase, say
 from formateur.report.parts.next_steps import describe_threshold
 from formateur.voting.chamber import Composition

@@ -25,7 +25,8 @@ from formateur.analysis.vote_arithmetic import (
     votes_needed,
 )
 from formateur.record.party_sizes import is_chamber_pending, largest_parties, merge_blocs
-from formateur.record.situation import RecordedBallot, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import RecordedBallot
 from formateur.report.document.layout import ASSUMED
 from formateur.report.document.messages import as_heading, format_month, phrase, say
 from formateur.report.document.sections import (

@@ -5,7 +5,7 @@ from datetime import timedelta
 from formateur.formatting import title_in_sentence
 from formateur.record.event import Entry
 from formateur.record.events import CabinetChange, ConfidenceVote, Notice, TenureChange, TenureEvent
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.messages import Argument, join
 from formateur.report.wording.drafts import Draft
 from formateur.report.wording.naming import Names
@@ -36,7 +36,7 @@ def describe_crisis(entry: Entry, situation: Situation) -> Draft:
 
 def _before(entry: Entry, situation: Situation) -> Situation:
     """Return the eve of an event: by its evening a successor may have another title or state."""
-    record = situation.formation.record
+    record = situation.polity
     return situation.on(max(entry.day - timedelta(days=1), record.begins))
 
 
@@ -52,7 +52,7 @@ def _choose_message(event: TenureEvent, situation: Situation) -> tuple[str, dict
 
 
 def _vote_arguments(vote: ConfidenceVote, situation: Situation) -> dict[str, Argument]:
-    ayes, noes, polity = vote.for_government, vote.against_government, situation.formation.record
+    ayes, noes, polity = vote.for_government, vote.against_government, situation.polity
     winners, losers = (ayes, noes) if vote.outcome == "won" else (noes, ayes)
     has_two_houses = "upper" in polity.file.chambers
     return {

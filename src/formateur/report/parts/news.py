@@ -27,8 +27,9 @@ from formateur.record.events.disputes import stance_of
 from formateur.record.events.votes import Announcement
 from formateur.record.fates import Fate, Gravity
 from formateur.record.party_sizes import sort_by_size
+from formateur.record.polity import Situation
 from formateur.record.schema import split_of
-from formateur.record.situation import RecordedBallot, Situation
+from formateur.record.situation_parts import RecordedBallot
 from formateur.report.document.messages import Argument, Name, join, phrase
 from formateur.report.document.sections import Sentence, Tag
 from formateur.report.parts.crises import describe_crisis
@@ -145,8 +146,8 @@ def court_name(court: str) -> Name:
 
 def day_before(situation: Situation) -> Situation:
     """Return the evening before, also where it belongs to the formation before."""
-    polity = situation.formation.record
-    if polity.begins < situation.day <= situation.formation.begins:
+    polity = situation.polity
+    if polity.begins < situation.day <= situation.period.begins:
         return polity.on(situation.day - timedelta(days=1))
     return situation.eve
 
@@ -284,7 +285,7 @@ def _government_at(ballot: RecordedBallot, situation: Situation) -> str | None:
     occasion = occasion_of(situation.procedure, ballot.step)
     if occasion in ("office", "motion"):
         return None
-    eve = situation.on(max(ballot.day - timedelta(days=1), situation.formation.begins))
+    eve = situation.on(max(ballot.day - timedelta(days=1), situation.period.begins))
     if occasion == "censure" or ballot.step not in situation.procedure.steps:
         return eve.government.head
     for entry in reversed(situation.valid_entries):
@@ -326,12 +327,12 @@ def describe_visit(entry: Entry, situation: Situation) -> Draft | None:
         isinstance(contact, events.Contact) and contact.patron and entry.event.confidence != "low"
     ):
         return None
-    known = {*situation.parties, *situation.blocs, *situation.formation.people}
+    known = {*situation.parties, *situation.blocs, *situation.period.people}
     return draft(
         "next-pressure",
         entry,
         envoy=contact.who,
-        patron=situation.formation.patrons[contact.patron].name,
+        patron=situation.period.patrons[contact.patron].name,
         hosts=join(names.party(host) if host in known else host for host in contact.meets) or None,
         place=contact.place,
         date=names.day(entry.day),
@@ -353,7 +354,7 @@ def describe_pressure(aim: PatronAim, names: Names) -> Draft:
     """Report what a patron wanted, who says so, and what came of it."""
     message = draft(
         "deadlock-pressure",
-        patron=names.situation.formation.patrons[aim.patron].name,
+        patron=names.situation.period.patrons[aim.patron].name,
         party=names.party(aim.party),
         wants=aim.wants,
         source=aim.according_to,
@@ -459,7 +460,7 @@ class EventReader:
             case events.Ruling() if not event.dismisses:
                 yield from self._ruling(event)
             case events.HeadOfStateChange() if self.eve.head_of_state != event.who:
-                office = self.situation.formation.file.head_of_state
+                office = self.situation.period.file.head_of_state
                 title = title_in_sentence(office.title) if office else phrase("news-head-of-state")
                 yield _news(
                     Weight.OFFICE, "took-office", who=names.person(event.who), office=title

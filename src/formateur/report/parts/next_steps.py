@@ -21,7 +21,7 @@ from formateur.constitution.step_text import (
     verb_phrase,
 )
 from formateur.constitution.steps import NO_CONSEQUENCE, End, Motion, Step, motion_key
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.messages import join, phrase, say
 from formateur.report.document.sections import Passage, Sentence, Tag
 from formateur.report.parts.upcoming import describe_deadline, format_period, implied_dates

@@ -15,7 +15,7 @@ from formateur.constitution.steps import NO_CONSEQUENCE, RequiredAct
 from formateur.record.completeness import unconfirmed_since
 from formateur.record.event import Subject
 from formateur.record.events import ConfidenceVote, Election, Scheduled
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.messages import (
     Argument,
     format_due,

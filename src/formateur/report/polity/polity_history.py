@@ -9,10 +9,9 @@ from formateur.constitution.step_text import step_label
 from formateur.formatting import title_in_sentence
 from formateur.record.event import Subject
 from formateur.record.fates import Fate
-from formateur.record.formation import Formation
-from formateur.record.polity import Polity
+from formateur.record.polity import Period, Polity, Situation
 from formateur.record.schema import Person
-from formateur.record.situation import RecordedBallot, Situation
+from formateur.record.situation_parts import RecordedBallot
 from formateur.report.document.messages import as_heading, format_day, format_month, phrase, say
 from formateur.report.document.sections import Chronology, DatedLine, Row, Section, Sentence, Table
 from formateur.report.parts.counts import ballot_count
@@ -67,17 +66,17 @@ def _plain(row: Row) -> Row:
     return {key: cell.text if isinstance(cell, Sentence) else cell for key, cell in row.items()}
 
 
-def _evenings(formation: Formation) -> tuple[Evening, ...]:
-    """Return a formation's days with events, cached, since the pages of all its days share them."""
-    if evenings_of not in formation.answers:
-        formation.answers[evenings_of] = tuple(evenings_of(formation))
-    evenings: tuple[Evening, ...] = formation.answers[evenings_of]
+def _evenings(period: Period) -> tuple[Evening, ...]:
+    """Return a period's days with events, cached, since the pages of all its days share them."""
+    if evenings_of not in period.answers:
+        period.answers[evenings_of] = tuple(evenings_of(period))
+    evenings: tuple[Evening, ...] = period.answers[evenings_of]
     return evenings
 
 
 def _events(situation: Situation, is_told: Callable[[EventLine], bool]) -> Iterator[DatedLine]:
     """Yield the lines of ``timeline``, the latest first."""
-    past = [evening for evening in _evenings(situation.formation) if evening.day <= situation.day]
+    past = [evening for evening in _evenings(situation.period) if evening.day <= situation.day]
     for evening in reversed(past):
         is_fresh = (situation.day - evening.day).days <= 1
         for line in reversed(evening.lines):
@@ -125,7 +124,7 @@ def _ballot(ballot: RecordedBallot, situation: Situation) -> Row:
 
 def _seat_changes(situation: Situation) -> Iterator[Row]:
     """Yield each list's seats before the election and now, where both are on record."""
-    parties = situation.formation.file.parties
+    parties = situation.period.file.parties
     for key in sorted(parties, key=lambda key: -situation.lower_seats_of(key)):
         before, seats = parties[key].before, situation.lower_seats_of(key)
         if before is not None:
@@ -148,12 +147,11 @@ def governments(situation: Situation) -> list[Row]:
     >>> str(last["head"]), last["parties"], last["wait"], last["last_day"]
     ('Olaf Scholz', 'SPD, Greens, FDP', 73, None)
     """
-    polity = situation.formation.record
-    endings = [] if polity.is_single_file else cabinet_endings(polity, situation.day)
+    polity = situation.polity
+    endings = cabinet_endings(polity, situation.day) if polity.history else []
     cabinets = [cabinet for cabinet, _ in endings]
     rows: list[Row] = [
-        {**_government(cabinet, situation.formation), **_end(end, polity)}
-        for cabinet, end in endings
+        {**_government(cabinet, situation.period), **_end(end, polity)} for cabinet, end in endings
     ]
     if cabinets and cabinets[-1].head != situation.government.head:
         rows += _unlisted_government(situation, cabinets[-1].began)
@@ -165,15 +163,15 @@ def governments(situation: Situation) -> list[Row]:
     ]
 
 
-def _government(cabinet: CabinetSpell, formation: Formation) -> Row:
+def _government(cabinet: CabinetSpell, period: Period) -> Row:
     """Return a cabinet as a row of `governments`."""
-    parties, person = formation.known_parties, person_of(formation.record, cabinet)
+    parties, person = period.known_parties, person_of(period.polity, cabinet)
     party = parties.get(cabinet.party or (person and person.party) or "")
     labels = (parties[key].on(cabinet.began).label for key in cabinet.parties if key in parties)
     return {
         "first_day": cabinet.began,
         "since": _describe_beginning(cabinet),
-        "head": _describe_head(cabinet, person, formation),
+        "head": _describe_head(cabinet, person, period),
         "surname": person and (person.surname or person.name.split(" (")[0].split()[-1]),
         "parties": ", ".join(labels),
         "color": party and color_of(party),
@@ -187,7 +185,7 @@ def _describe_beginning(cabinet: CabinetSpell) -> str:
     return format_day(cabinet.began)
 
 
-def _describe_head(cabinet: CabinetSpell, person: Person | None, formation: Formation) -> Sentence:
+def _describe_head(cabinet: CabinetSpell, person: Person | None, period: Period) -> Sentence:
     text = phrase(
         "page-head",
         who=person.name.split(" (")[0] if person else None,
@@ -195,9 +193,9 @@ def _describe_head(cabinet: CabinetSpell, person: Person | None, formation: Form
         status=cabinet.status,
         is_unchecked=cabinet.is_unchecked,
     )
-    polity = formation.record
-    cited = (name.removeprefix(f"{formation.id}/") for name in cabinet.sources)
-    sources = tuple(name for name in cited if name in polity.sources or name in formation.sources)
+    polity = period.polity
+    cited = (name.removeprefix(f"{period.id}/") for name in cabinet.sources)
+    sources = tuple(name for name in cited if name in polity.sources or name in period.sources)
     return Sentence(text, "page-head", sources, cabinet.is_own)
 
 

@@ -7,7 +7,7 @@ from functools import partial
 from formateur.analysis.agenda import Phase
 from formateur.analysis.decision_votes import DecisionOutlook
 from formateur.record.event import Subject
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.answers.brief import background_sentences
 from formateur.report.answers.decision_brief import chamber_bar
 from formateur.report.answers.wait_background import context_section
@@ -125,7 +125,7 @@ def _government_counts(situation: Situation, chambers: list[str]) -> list[SeatCo
 def _head_of_state(situation: Situation) -> Iterator[Sentence]:
     """Name the head of state, unless the lead does."""
     office, entry = (
-        situation.formation.file.head_of_state,
+        situation.period.file.head_of_state,
         situation.basis.get(Subject.HEAD_OF_STATE),
     )
     who = Names(situation).known_person(situation.head_of_state)

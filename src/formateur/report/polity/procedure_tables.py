@@ -14,7 +14,8 @@ from formateur.constitution.steps import Motion
 from formateur.formatting import capitalize
 from formateur.record.completeness import is_count_current
 from formateur.record.library import LIBRARY, library_constitutions
-from formateur.record.situation import Situation, decides_on
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import decides_on
 from formateur.report.document.messages import format_day, phrase
 from formateur.report.document.sections import Row, Table
 from formateur.report.parts.constitution_report import (
@@ -94,22 +95,22 @@ def _describe_kind(procedure: Procedure) -> str:
 
 def _rules(situation: Situation) -> Iterator[Row]:
     """Yield the general rules of formation: election, main steps, and what a deadlock brings."""
-    procedure, polity = situation.procedure, situation.formation.polity
-    is_whole = polity is None or procedure.constitution in library_constitutions()
-    folder = PolityFolder(LIBRARY / polity.id, is_cached=True) if polity else None
-    outline = folder.outline(polity, situation.day) if folder and polity else None
-    if not (is_whole or (outline and outline.way)):
+    procedure, polity = situation.procedure, situation.polity
+    is_whole = situation.period.is_day_by_day or procedure.constitution in library_constitutions()
+    folder = PolityFolder(LIBRARY / polity.id, is_cached=True)
+    outline = folder.outline(polity, situation.day)
+    if not (is_whole or outline.way):
         return
-    if polity and (years := polity.file.term_years):
+    if years := polity.file.term_years:
         yield _row(phrase("page-law-election"), phrase("page-law-term", years=years), "rule")
     yield from (_step_row(situation, step, "rule") for step in _main_steps(procedure))
-    deadlock = outline.says if outline else None
+    deadlock = outline.says
     if not deadlock and is_whole:
         path = formation_path(procedure)
         deadlock = (
             describe_investiture(path)[1] if path.deadline_consequence != "another step" else None
         )
-    elif not deadlock and outline and outline.then == "dissolved":
+    elif not deadlock and outline.then == "dissolved":
         deadlock = phrase("page-law-new-election")
     if deadlock:
         yield _row(phrase("page-law-deadlock"), deadlock, "ahead")

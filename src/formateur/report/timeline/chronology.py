@@ -13,7 +13,7 @@ from formateur.formatting import capitalize
 from formateur.parallel import JobRunner
 from formateur.record.cache import cached_row
 from formateur.record.events import Election
-from formateur.record.formation import Formation
+from formateur.record.polity import Period
 from formateur.report.document.messages import format_day, format_short_day, join, phrase, say
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import (
@@ -45,14 +45,14 @@ WEEK = timedelta(days=7)
 
 
 def timeline_report(
-    formation: Formation,
+    period: Period,
     until: date | None = None,
     *,
     with_answers: bool = False,
     executor: Executor | JobRunner | None = None,
     use_cache: bool = False,
 ) -> Report:
-    """Return one line for each event of a formation that mattered, and what it changed.
+    """Return one line for each event of a period that mattered, and what it changed.
 
     Parameters
     ----------
@@ -61,26 +61,26 @@ def timeline_report(
     with_answers
         Add the table ``days``, for programs: the answer on the next vote after each day's events.
     use_cache
-        Only for a whole formation of the library, in English, without answers or own events.
+        Only for a whole period of the library, without answers or own events.
 
     Examples
     --------
     >>> import formateur as fm
-    >>> report = timeline_report(fm.load("germany-2025"))
+    >>> report = timeline_report(fm.load("Germany").formation("germany-2025"))
     >>> print(report.find(Chronology)[0].lines[-2].sentences[0])
     Parliament elected Friedrich Merz chancellor at a repeat ballot, by 325 votes to 289.
     """
-    last = Evening(formation, max(min(until or formation.ends, formation.ends), formation.begins))
-    days = [item.day for item in evenings_of(formation) if item.day <= (until or date.max)]
-    bare = replace(formation)  # its cached answers do not travel
+    last = Evening(period, max(min(until or period.ends, period.ends), period.begins))
+    days = [item.day for item in evenings_of(period) if item.day <= (until or date.max)]
+    bare = replace(period)  # its cached answers do not travel
     starts = range(0, len(days), DAYS_PER_JOB)
     jobs = [(bare, days[start : start + DAYS_PER_JOB], with_answers) for start in starts]
 
     def compute() -> list[Row]:
         return list(chain.from_iterable(JobRunner.wrap(executor).map(_timeline_job, jobs)))
 
-    if use_cache and formation.polity:
-        results = cached_row(f"{formation.id}.timeline", formation.polity.id, compute)
+    if use_cache:
+        results = cached_row(f"{period.id}.timeline", period.polity.id, compute)
     else:
         results = compute()
     lines = [_load_line(line) for result in results for line in result["lines"]]
@@ -96,10 +96,10 @@ def timeline_report(
     )
 
 
-def _timeline_job(formation: Formation, days: Sequence[date], with_answers: bool) -> list[Row]:
+def _timeline_job(period: Period, days: Sequence[date], with_answers: bool) -> list[Row]:
     """Return the timeline's lines for some days as plain data; one parallel job."""
     results: list[Row] = []
-    for evening in evenings_of(replace(formation)):
+    for evening in evenings_of(replace(period)):
         if evening.day in days:
             shown = filter(_is_on_timeline, evening.lines)
             lines = [[str(evening.day), *map(asdict, line.sentences)] for line in shown]
@@ -237,7 +237,7 @@ class NewsDigest:
         for sentence in line.sentences:
             ids = []
             for source in cite(situation, [Passage("", "", (sentence,))]):
-                ids.append(f"{situation.formation.id}/{source.id}")
+                ids.append(f"{situation.period.id}/{source.id}")
                 self.sources.setdefault(ids[-1], replace(source, id=ids[-1]))
             sentences.append(replace(sentence, sources=tuple(ids)))
         place = country.title if len(self.followed) > 1 else None

@@ -17,7 +17,8 @@ from formateur.record.descriptions import describe_conditions
 from formateur.record.event import Entry, EventBody
 from formateur.record.fates import Gravity
 from formateur.record.party_sizes import merge_blocs
-from formateur.record.situation import RecordedBallot, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import RecordedBallot
 from formateur.report.document.messages import format_due, join, phrase, say
 from formateur.report.document.sections import SeatCount, Sentence, Threshold
 from formateur.report.lead.lead_talks import election_result

@@ -11,10 +11,8 @@ from formateur.formatting import format_date
 from formateur.frozen import frozen_dataclass
 from formateur.record.countries import countries, country
 from formateur.record.event import Entry
-from formateur.record.formation import Formation
 from formateur.record.library import RECORD_DATE
-from formateur.record.polity import Polity
-from formateur.record.situation import Situation
+from formateur.record.polity import Period, Polity, Situation
 from formateur.report.document.messages import as_heading
 from formateur.report.document.sections import Sentence
 from formateur.report.lead.outlook import Outlook
@@ -30,14 +28,14 @@ from formateur.storage.polity_cache import cached_for_polity
 class Evening:
     """A day of a record with the events that became known on it; nothing is computed until used."""
 
-    formation: Formation
+    period: Period
     day: date
     entries: tuple[Entry, ...] = ()
 
     @cached_property
     def situation(self) -> Situation:
         """The situation at the end of that day."""
-        return self.formation.on(self.day)
+        return self.period.on(self.day)
 
     @cached_property
     def lines(self) -> list[EventLine]:
@@ -75,14 +73,14 @@ class FollowedCountry:
     index: NewsIndex | None = None
 
     @cached_property
-    def records(self) -> tuple[Formation, ...]:
-        """The formations that cover those days."""
-        return tuple(self.load().formations(self.since, self.until))
+    def records(self) -> tuple[Period, ...]:
+        """The periods that cover those days."""
+        return tuple(self.load().periods(self.since, self.until))
 
     @property
     def is_day_by_day(self) -> bool:
         """True if the last of them is followed day by day."""
-        return (self.index or self.latest.formation).is_day_by_day
+        return (self.index or self.latest.period).is_day_by_day
 
     @property
     def title(self) -> str:
@@ -97,7 +95,7 @@ class FollowedCountry:
     @property
     def last_covered_day(self) -> date:
         """The last day of the period that the record covers."""
-        return min((self.index or self.latest.formation).kept_until, self.until)
+        return min((self.index or self.latest.period).kept_until, self.until)
 
     @cached_property
     def evenings(self) -> tuple[Evening, ...]:
@@ -131,18 +129,18 @@ class FollowedCountry:
         return [due for due in self.dates_by(self.until) if due.day < self.until]
 
 
-def evenings_of(formation: Formation) -> Iterator[Evening]:
+def evenings_of(period: Period) -> Iterator[Evening]:
     """Yield the days on which an event became known, the opening election included."""
-    opening = (entry for entry in formation.earlier if entry.day == formation.begins)
+    opening = (entry for entry in period.earlier if entry.day == period.begins)
     days: dict[date, list[Entry]] = {}
-    for entry in (*opening, *formation.entries):
-        day = min(max(entry.day, entry.known, formation.begins), formation.file.until or date.max)
+    for entry in (*opening, *period.entries):
+        day = min(max(entry.day, entry.known, period.begins), period.file.until or date.max)
         days.setdefault(day, []).append(entry)
-    return (Evening(formation, day, tuple(days[day])) for day in sorted(days))
+    return (Evening(period, day, tuple(days[day])) for day in sorted(days))
 
 
-def follow(place: str | Polity | Formation, since: date, until: date) -> FollowedCountry:
-    """Select the record of a country, polity or formation between two days, for its news.
+def follow(place: str | Polity, since: date, until: date) -> FollowedCountry:
+    """Select the record of a country or polity between two days, for its news.
 
     What was known on the evening of ``since`` is not new.
 
@@ -152,8 +150,6 @@ def follow(place: str | Polity | Formation, since: date, until: date) -> Followe
         If the days are not in order, or no record had begun.
     """
     _require_order(since, until)
-    if isinstance(place, Formation):
-        place = place.record  # the news does not end with a range of days
     polity = place if isinstance(place, Polity) else load_or_library(country(place).slug)
     polity.range_on(until)  # raises if the record begins later
     return FollowedCountry(polity.id, polity.name, since, until, lambda: polity)
@@ -165,10 +161,10 @@ def _require_order(since: date, until: date) -> None:
 
 
 def evenings_backwards(polity: Polity, until: date = date.max) -> Iterator[Evening]:
-    """Yield a polity's evenings up to a day, the latest first; formations are built on the way."""
+    """Yield a polity's evenings up to a day, the latest first; periods are built on the way."""
     for days in reversed(polity.ranges):
         if days.begins <= until:
-            evenings = reversed([*evenings_of(polity.formation(days.id))])
+            evenings = reversed([*evenings_of(polity.period(days.id))])
             yield from (evening for evening in evenings if evening.day <= until)
 
 
@@ -180,16 +176,16 @@ def news_index(polity_id: str, *, with_own: bool = True) -> NewsIndex:
 
 
 def _index(polity: Polity) -> NewsIndex:
-    formation = polity.formation_on(date.max)
+    period = polity.period_on(date.max)
     news = (evening.day for evening in evenings_backwards(polity) if evening.lines)
-    latest = formation.on(max(formation.ends, formation.known))
+    latest = period.on(max(period.ends, period.known))
     dates = (due.day for due in upcoming_dates(latest))
     return NewsIndex(
         polity.begins,
-        formation.kept_until,
+        period.kept_until,
         next(news, date.min),
         next(dates, date.max),
-        formation.is_day_by_day,
+        period.is_day_by_day,
     )
 
 

@@ -22,9 +22,9 @@ from formateur.record.completeness import (
 )
 from formateur.record.event import Entry, Subject
 from formateur.record.events.seats import Election, SeatsHeld
-from formateur.record.library import is_library_polity, user_record
+from formateur.record.library import user_record
 from formateur.record.merged_events import MergeStatus
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.messages import (
     as_heading,
     format_day,
@@ -89,12 +89,12 @@ def build_report(
     notes += _describe_gaps(situation) if kind in BRIEFS else ()  # the others lead with a gap
     notes += _describe_additions(situation)
     kept.append(RecordNote(tuple(notes)))
-    formation = situation.formation
+    period = situation.period
     return Report(
         kind,
         dateline(situation, is_scenario=kind == "scenario"),
         tuple(kept),
-        formation.record.id,
+        period.polity.id,
         situation.day,
         _answer(assessment or assess(situation), analysis),
         cite(situation, kept),
@@ -169,17 +169,15 @@ def _evidence(situation: Situation, entry: Entry) -> EvidenceItem:
 
 def has_own_events(situation: Situation) -> bool:
     """True if an event of the user's own, other than a mere note, has taken effect."""
-    own = (
-        entry for entry in situation.added_entries if entry.overlay in situation.formation.overlays
-    )
+    own = (entry for entry in situation.added_entries if entry.overlay in situation.period.overlays)
     return any(not entry.is_note for entry in own)
 
 
 def cites_own_source(situation: Situation, sources: Iterable[str]) -> bool:
     """True if what is no event, such as a profile, rests on a source that only a user has."""
-    formation = situation.formation
-    foreign = {*sources} - formation.file.sources.keys() - formation.record.sources.keys()
-    return any(foreign & overlay.sources.keys() for overlay in formation.overlays.values())
+    period = situation.period
+    foreign = {*sources} - period.file.sources.keys() - period.polity.sources.keys()
+    return any(foreign & overlay.sources.keys() for overlay in period.overlays.values())
 
 
 def mark_if_own(headline: Sentence, situation: Situation) -> Sentence:
@@ -212,11 +210,11 @@ def dateline(situation: Situation, *, is_scenario: bool = False) -> str:
 
 def basis_of(situation: Situation) -> Literal["record", "latest", "own", "scenario"]:
     """Return what a situation rests on: the record, its last day, own events, or a scenario."""
-    is_note = situation.formation.is_own_note
+    is_note = situation.period.is_own_note
     overlays = {entry.overlay for entry in situation.added_entries if not is_note(entry)}
     if overlays:
-        return "scenario" if overlays - {*situation.formation.overlays} else "own"
-    is_last = situation.day == situation.formation.ends and not situation.is_past
+        return "scenario" if overlays - {*situation.period.overlays} else "own"
+    is_last = situation.day == situation.period.ends and not situation.is_past
     return "latest" if situation.requested_day or is_last else "record"
 
 
@@ -229,10 +227,10 @@ def marks_of(situation: Situation, *, is_scenario: bool = False) -> Marks:
 
 def provenance_of(situation: Situation) -> Literal["record", "file", "own", "scenario"]:
     """Return whose facts a situation has: the library's, or a user's file, events or scenario."""
-    basis, polity = basis_of(situation), situation.formation.polity
+    basis, polity = basis_of(situation), situation.polity
     if basis in ("own", "scenario"):
         return "own" if basis == "own" else "scenario"
-    return "record" if polity and is_library_polity(polity.id) else "file"
+    return "record" if polity.is_in_library else "file"
 
 
 def cite(situation: Situation, sections: Iterable[Section]) -> tuple[Citation, ...]:
@@ -242,8 +240,8 @@ def cite(situation: Situation, sections: Iterable[Section]) -> tuple[Citation, .
 
 
 def _citations(situation: Situation, cited: Iterable[str]) -> tuple[Citation, ...]:
-    history = situation.formation.record.sources
-    sources = {**history, **situation.formation.sources, **_rule_sources(situation)}
+    history = situation.polity.sources
+    sources = {**history, **situation.period.sources, **_rule_sources(situation)}
     return tuple(
         Citation(
             name,
@@ -276,9 +274,9 @@ def warn_unchecked(situation: Situation) -> Sentence:
 
 def sources_of(situation: Situation, *entries: Entry) -> tuple[str, ...]:
     """Return the ids of some events' sources; later ones only where none is contemporary."""
-    sources, cited = situation.formation.sources, []
+    sources, cited = situation.period.sources, []
     for entry in entries:
-        if entry.overlay and entry.overlay not in situation.formation.overlays:
+        if entry.overlay and entry.overlay not in situation.period.overlays:
             continue  # an assumption has no source
         names = [name for name in entry.event.all_sources if name in sources]
         timely = [name for name in names if (sources[name].date or entry.day) <= situation.known]
@@ -346,7 +344,7 @@ def _describe_record(
         )
     if is_counted and situation.state.government_since and not is_count_current(situation):
         yield say("record-incomplete")
-    overlays = situation.formation.overlays
+    overlays = situation.period.overlays
     if own := {key: entry for key, entry in basis.items() if entry.overlay in overlays}:
         subjects = [phrase("record-subject", subject=key.name.lower()) for key in sorted(own)]
         sources = sources_of(situation, *own.values())
@@ -359,7 +357,7 @@ def _describe_record(
 
 def _describe_gaps(situation: Situation) -> Iterator[Sentence]:
     """Say what the record lacks on this day: seats, cabinet parties, or steps of the formation."""
-    polity, cabinet = situation.formation.polity, situation.cabinet
+    polity, cabinet = situation.polity, situation.cabinet
     is_partisan = not (cabinet.status or situation.is_led_by_head_of_state)
     is_known = governing_parties(situation) or len(situation.composition().parties) == 1
     head = situation.government.head
@@ -368,7 +366,7 @@ def _describe_gaps(situation: Situation) -> Iterator[Sentence]:
     if situation.has_only_leader:
         yield say("record-leader-only")
     elif not situation.composition().parties:
-        if polity is None or polity.file.chambers:
+        if polity.file.chambers:
             yield say("record-no-seats")
     elif situation.are_steps_unknown:
         yield say("record-not-followed")
@@ -378,7 +376,7 @@ def _describe_gaps(situation: Situation) -> Iterator[Sentence]:
 
 def _describe_additions(situation: Situation) -> Iterator[Sentence]:
     """Say where the user's events leave a gap, and which of them do not count as written."""
-    gap, polity, names = situation.gap, situation.formation.record, Names(situation)
+    gap, polity, names = situation.gap, situation.polity, Names(situation)
     if gap.has_begun_by(situation.day):
         yield say("record-gap", date=names.day(gap.after), has_skipped=gap.has_skipped_steps)
     last_day = situation.day if situation.is_past else date.max

@@ -9,7 +9,7 @@ from typing import TypeGuard
 
 from formateur.frozen import frozen_dataclass
 from formateur.record.event import Entry
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.messages import Argument, Name, phrase, say
 from formateur.report.document.sections import Sentence, Tag
 from formateur.report.wording.assemble import cites_own_source, date_standing, sources_of

@@ -6,8 +6,8 @@ from dataclasses import replace
 
 from formateur.record.blocs import Bloc
 from formateur.record.party_sizes import sort_by_size
+from formateur.record.polity import Situation
 from formateur.record.schema import Party, Profile
-from formateur.record.situation import Situation
 from formateur.report.document.messages import phrase
 from formateur.report.document.sections import Sentence
 from formateur.report.wording.naming import Names

@@ -14,8 +14,8 @@ from formateur.record.descriptions import (
     describe_person,
 )
 from formateur.record.party_sizes import merge_blocs, sort_by_size
+from formateur.record.polity import Situation
 from formateur.record.schema import Party
-from formateur.record.situation import Situation
 from formateur.report.document.messages import Name, format_day, join, phrase
 
 MAX_PARTIES = 5
@@ -63,7 +63,7 @@ class Names:
 
     def party(self, actor: str) -> Name:
         """Return a party or bloc, with its article; any other actor as the record calls it."""
-        if actor not in self.situation.parties and actor in self.situation.formation.people:
+        if actor not in self.situation.parties and actor in self.situation.period.people:
             return self.person(actor)
         name, party = describe_actor(actor, self.situation), self.situation.parties.get(actor)
         is_plural = party.plural if party and party.plural is not None else PLURAL.search(name)
@@ -91,7 +91,7 @@ class Names:
 
     def person(self, person: str) -> Name:
         """Return a person, with surname and pronoun."""
-        known = self.situation.formation.known_people.get(person)
+        known = self.situation.period.known_people.get(person)
         if known is None:
             return Name(describe_person(person, self.situation))
         name = known.name.split(" (")[0]

@@ -9,7 +9,8 @@ from formateur.record.commitment_terms import Candidacy, Commitment, Firmness, H
 from formateur.record.commitments import Custom, NeverWith, OnlyWith, Opposition, Together, Votes
 from formateur.record.descriptions import describe_conditions
 from formateur.record.event import earliest_source_date
-from formateur.record.situation import ActiveCommitment, Situation
+from formateur.record.polity import Situation
+from formateur.record.situation_parts import ActiveCommitment
 from formateur.report.document.messages import Argument, Name, join, phrase, say
 from formateur.report.document.sections import Obstacle, Obstacles
 from formateur.report.wording.assemble import sources_of
@@ -83,7 +84,7 @@ def _kind_of(commitment: Commitment, situation: Situation) -> str:
     if isinstance(commitment, Votes):
         is_loyalty = is_implied(commitment.id, situation) and commitment.id.startswith(CABINET)
         return "cabinet" if is_loyalty else f"votes_{commitment.votes}"
-    if isinstance(subject, Holding) and not situation.formation.people.keys() & {*subject.in_}:
+    if isinstance(subject, Holding) and not situation.period.people.keys() & {*subject.in_}:
         return "claims_post" if subject.in_ == commitment.by else "demands_post"
     variants = {
         "no_cabinet_with": isinstance(commitment, NeverWith) and commitment.cabinet_only,
@@ -125,18 +126,18 @@ def list_obstacles(title: str, keys: Iterable[str], situation: Situation) -> Obs
         obstacles[MAX_OBSTACLES:] = [Obstacle(say("pledge-more", number=len(rest)), rest)]
     rules = situation.rules_on(situation.day)
     obstacles += [_rule_obstacle(rule, names) for rule in rules if rule.id in keys]
-    customs = situation.formation.file.customs
+    customs = situation.period.file.customs
     obstacles += [_custom_obstacle(custom, names) for custom in customs if custom.id in keys]
     return Obstacles(title, tuple(obstacles))
 
 
 def _basis(group: list[ActiveCommitment], situation: Situation) -> str:
     """Return how some like commitments are known, which selects their message."""
-    formation, first = situation.formation, group[0]
+    period, first = situation.period, group[0]
     if overlay := first.latest.overlay:
-        return "own" if overlay in formation.overlays else "assumed"
+        return "own" if overlay in period.overlays else "assumed"
     for entry in (active.latest for active in group if active.commitment.basis == "stated"):
-        published = earliest_source_date(entry.event.sources, formation.sources) or entry.day
+        published = earliest_source_date(entry.event.sources, period.sources) or entry.day
         is_election = entry.day == situation.state.election_day
         if (
             is_election
@@ -145,7 +146,7 @@ def _basis(group: list[ActiveCommitment], situation: Situation) -> str:
         ):
             return "campaign"
         # What was said before a record begins is entered on its first day.
-        if entry.event.observed or entry.day == formation.begins or published < entry.day:
+        if entry.event.observed or entry.day == period.begins or published < entry.day:
             return "earlier"
     return first.commitment.basis
 

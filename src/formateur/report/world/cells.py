@@ -11,9 +11,8 @@ from formateur.record.event import Subject
 from formateur.record.fates import Gravity
 from formateur.record.party_classes import CLASSES, Judgement, classify
 from formateur.record.party_sizes import largest_parties, sort_by_size
-from formateur.record.polity import Polity
+from formateur.record.polity import Polity, Situation
 from formateur.record.schema import Party, Person
-from formateur.record.situation import Situation
 from formateur.report.document.messages import as_heading
 from formateur.report.world.rows import NOT_APPLICABLE, Cells
 from formateur.storage.succession import CabinetSpell, person_of
@@ -49,7 +48,7 @@ def place_cells(polity: Polity) -> Cells:
 
 def parties_by_id(polity: Polity) -> Mapping[str, Party]:
     """Return the parties of a polity, with those that a user has added."""
-    return polity.formation_on(date.max).known_parties
+    return polity.period_on(date.max).known_parties
 
 
 def leader_cells(polity: Polity, spell: CabinetSpell) -> Cells:
@@ -117,7 +116,7 @@ def _labels(situation: Situation, actors: Sequence[str]) -> list[str]:
 
 def _class_cells(situation: Situation, parties: Sequence[str], party_class: str) -> Cells:
     """One clear case makes it true; it is false only if every party is clearly none."""
-    polity = situation.formation.record
+    polity = situation.polity
     judged = {party: classify(polity, party, party_class, situation.day) for party in parties}
     members = [party for party in parties if judged[party] is Judgement.YES]
     if members or {*judged.values()} <= {Judgement.NO}:

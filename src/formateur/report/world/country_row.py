@@ -12,7 +12,7 @@ from formateur.forecasting.prediction import Prediction, Unavailable
 from formateur.forecasting.survival import band_of
 from formateur.record.completeness import unconfirmed_since
 from formateur.record.events import EarlyElection
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.parts.upcoming import upcoming_dates
 from formateur.report.wording.naming import Names
 from formateur.report.world.cells import cabinet_cells, fragmentation, is_woman, leader_cells
@@ -54,7 +54,7 @@ def state_of(situation: Situation) -> str:
 
 def name_leader(situation: Situation) -> str | None:
     """Name who leads: a head of state who rules over the government, or else its head."""
-    office, names = situation.formation.file.head_of_state, Names(situation)
+    office, names = situation.period.file.head_of_state, Names(situation)
     if office and situation.is_led_by_head_of_state:
         return str(names.known_person(situation.head_of_state) or office.title)
     return names.head and str(names.head)
@@ -62,7 +62,7 @@ def name_leader(situation: Situation) -> str | None:
 
 def country_cells(situation: Situation) -> Cells:
     """Return a polity's row for a day, without the cells that `place_cells` has."""
-    polity, state = situation.formation.record, state_of(situation)
+    polity, state = situation.polity, state_of(situation)
     return {
         "polity": polity.id,
         "name_in_sentence": polity.name,
@@ -70,7 +70,7 @@ def country_cells(situation: Situation) -> Cells:
         "system": polity.file.system,
         "begins": polity.begins,
         "as_of": unconfirmed_since(situation) or situation.day,
-        "is_day_by_day": situation.formation.is_day_by_day,
+        "is_day_by_day": situation.period.is_day_by_day,
         "is_assumed": bool(polity.added),
         "days_waited": _days_waited(situation) if state == "forming" else NOT_APPLICABLE,
         "fragmentation": fragmentation(situation.composition().parties, situation.parties),
@@ -97,10 +97,10 @@ def _risk(situation: Situation) -> str | None:
 
 
 def _head_cells(situation: Situation) -> Cells:
-    polity, government = situation.formation.record, situation.government
+    polity, government = situation.polity, situation.government
     cells: Cells = {"leader": name_leader(situation)}
     if situation.is_led_by_head_of_state and situation.head_of_state != government.head:
-        ruler = situation.formation.people.get(situation.head_of_state or "")
+        ruler = situation.period.people.get(situation.head_of_state or "")
         return cells | {"woman": is_woman(ruler)}
     own = [spell for spell in cabinets(polity) if spell.head == government.head]
     if begun := [spell for spell in own if spell.began <= situation.day]:
@@ -145,14 +145,14 @@ def _is_dissolvable(situation: Situation) -> bool | None:
     """False if the rules forbid a dissolution; True if they, or the latest years, show one."""
     if situation.procedure.no_dissolution:
         return False
-    history = situation.formation.record.history
+    history = situation.polity.history
     days = (entry.day for entry in history if isinstance(entry.what, EarlyElection))
     has_been = any(situation.day - LATEST_YEARS <= day <= situation.day for day in days)
     return True if has_been or situation.procedure.decision("dissolution") else None
 
 
 def _rule_cells(situation: Situation) -> Cells:
-    rules, file = FormationRules.of(situation.procedure), situation.formation.record.file
+    rules, file = FormationRules.of(situation.procedure), situation.polity.file
     cells: Cells = {
         "investiture": rules.investiture,
         "rules_unchecked": rules.is_unchecked,

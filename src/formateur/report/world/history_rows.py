@@ -9,10 +9,8 @@ from itertools import zip_longest
 from formateur.forecasting.precedents import EARLY_YEARS, years_between
 from formateur.record.countries import normalize_name
 from formateur.record.events import CabinetChange, EarlyElection, Election
-from formateur.record.formation import Formation
-from formateur.record.polity import Polity
+from formateur.record.polity import Period, Polity, Situation
 from formateur.record.schema import membership
-from formateur.record.situation import Situation
 from formateur.report.world.cells import cabinet_cells, fragmentation, leader_cells, parties_by_id
 from formateur.report.world.rows import NOT_APPLICABLE, WITHOUT_GOVERNMENT, Cells, WorldRow
 from formateur.storage.endings import Ending, cabinet_endings, lost_votes
@@ -271,12 +269,12 @@ def _swing_cells(polity: Polity, before: ChamberSeats, after: ChamberSeats, day:
     return cells
 
 
-def _joint_lists(formation: Formation) -> dict[str, str]:
+def _joint_lists(period: Period) -> dict[str, str]:
     """Return each party's permanent bloc, if that is one party in other years: CDU/CSU."""
-    parties = formation.record.file.parties
+    parties = period.polity.file.parties
     ids = {party.label: name for name, party in parties.items() if not party.follows}
     lists: dict[str, str] = {}
-    for bloc in formation.file.blocs.values():
+    for bloc in period.file.blocs.values():
         if "/" in bloc.name and bloc.name in ids:
             lists |= dict.fromkeys(membership(bloc.members), ids[bloc.name])
     return lists
@@ -285,7 +283,7 @@ def _joint_lists(formation: Formation) -> dict[str, str]:
 def _elected_chamber(polity: Polity, result: Election, day: date) -> ChamberSeats:
     """Return an election's seats by list, so that they compare with those of other years."""
     chamber, seats = first_chamber_of(polity, result), Counter[str]()
-    lists = _joint_lists(polity.formation_on(day))
+    lists = _joint_lists(polity.period_on(day))
     for party, number in chamber.seats.items():
         seats[lists.get(party, party)] += number
     return ChamberSeats.of(seats, chamber.members, parties_by_id(polity))
@@ -335,7 +333,7 @@ def _is_new_leader(cabinet: CabinetSpell, election: date, days: Sequence[Situati
 
 def _government_cells(polity: Polity, cabinet: CabinetSpell, chamber: ChamberSeats) -> Cells:
     leader, largest = leader_cells(polity, cabinet), _largest(polity, chamber)
-    lists = _joint_lists(polity.formation_on(cabinet.began))
+    lists = _joint_lists(polity.period_on(cabinet.began))
     largest += [party for party, joint in lists.items() if joint in largest]
     cells = {
         "outcome": "government",
@@ -356,7 +354,7 @@ def _days_to_confidence(election: date, days: Sequence[Situation]) -> int | None
     for situation in days:
         state = situation.state
         if state.election_day == election and state.government_since:
-            is_followed = situation.formation.is_day_by_day
+            is_followed = situation.period.is_day_by_day
             return (state.government_since - election).days if is_followed else None
     return None
 
@@ -380,7 +378,7 @@ def party_spellings(polity: Polity) -> dict[str, list[str]]:
         for part in spellings.keys() & re.split(r"\s*[/+–-]\s*", label):
             joined[label] |= spellings[part]
     parties = polity.file.parties
-    for lists in map(_joint_lists, polity.formations()):
+    for lists in map(_joint_lists, polity.periods()):
         for member, joint in lists.items():
             joined[parties[member].label].add(normalize_name(parties[joint].label))
     return {label: sorted(names) for label, names in joined.items()}

@@ -10,8 +10,8 @@ from formateur.constitution.procedure import Procedure
 from formateur.errors import suggest
 from formateur.record.chambers import describe_ungrouped_seats, seat_keys, seat_problems
 from formateur.record.commitments import POLITY
-from formateur.record.formation import Formation
 from formateur.record.inspection import Findings, Inspection
+from formateur.record.polity import Period
 from formateur.record.schema import membership_problems, split_of
 from formateur.storage.checks.name_checks import check_names
 from formateur.voting.references import Reference, ReferenceKind, find_references
@@ -33,7 +33,7 @@ def check_header(inspection: Inspection) -> None:
 
     This covers dates, ids, parties, seat totals, blocs, patrons, customs and unused sources.
     """
-    record, findings = inspection.formation, inspection.findings
+    record, findings = inspection.period, inspection.findings
     begins, election = record.file.begins, record.file.election
     if begins and election and begins < election:
         place = findings.documents[""].describe_place(("election",))
@@ -58,14 +58,14 @@ def check_header(inspection: Inspection) -> None:
     _check_sources(record, chain(*mentions_by_file.values()), findings)
 
 
-def _sections_by_file(record: Formation, section: str) -> Iterator[tuple[str, Mapping[str, Any]]]:
+def _sections_by_file(record: Period, section: str) -> Iterator[tuple[str, Mapping[str, Any]]]:
     """Yield (overlay id, section) for the formation's file, whose id is empty, and each overlay."""
     yield "", getattr(record.file, section)
     for name, file in record.overlays.items():
         yield name, getattr(file, section)
 
 
-def _check_ids(record: Formation, findings: Findings) -> None:
+def _check_ids(record: Period, findings: Findings) -> None:
     """Report ids of parties, blocs and patrons that are reserved words or are used twice."""
     nouns = {"parties": "party", "blocs": "bloc", "patrons": "patron"}
     first_section: dict[str, str] = {}  # the section in which each id stood first
@@ -86,7 +86,7 @@ def _check_ids(record: Formation, findings: Findings) -> None:
             first_section.setdefault(name, section)
 
 
-def _check_parties(record: Formation, procedure: Procedure, findings: Findings) -> None:
+def _check_parties(record: Period, procedure: Procedure, findings: Findings) -> None:
     """Report parties with an invalid colour, seats in no group, or an unknown party to follow."""
     for name, party in record.file.parties.items():
         path: KeyPath = ("parties", name)
@@ -106,7 +106,7 @@ def _check_parties(record: Formation, procedure: Procedure, findings: Findings) 
             )
 
 
-def _check_seats(record: Formation, procedure: Procedure, findings: Findings) -> None:
+def _check_seats(record: Period, procedure: Procedure, findings: Findings) -> None:
     """Report chambers and groups whose seats do not add up to their size."""
     seats = {name: split_of(party.seats) for name, party in record.file.parties.items()}
     if set().union(*seats.values()) - {"", *seat_keys(procedure)}:
@@ -119,7 +119,7 @@ def _check_seats(record: Formation, procedure: Procedure, findings: Findings) ->
         findings.add(("parties",), message, key=True)
 
 
-def _check_seating(record: Formation, findings: Findings) -> None:
+def _check_seating(record: Period, findings: Findings) -> None:
     """Warn if there is neither a seating order nor left-right positions to draw the chamber by."""
     parties = record.file.parties.values()
     has_positions = any("left_right" in party.positions for party in parties)
@@ -134,7 +134,7 @@ def _check_seating(record: Formation, findings: Findings) -> None:
 
 def _check_blocs(inspection: Inspection) -> None:
     """Report blocs whose membership is inconsistent with the parties and their seats."""
-    for name, bloc in inspection.formation.file.blocs.items():
+    for name, bloc in inspection.period.file.blocs.items():
         problems = membership_problems(
             bloc.members, inspection.builder.parties, inspection.seats_of
         )
@@ -142,7 +142,7 @@ def _check_blocs(inspection: Inspection) -> None:
             inspection.findings.add(("blocs", name, "members", *path), message)
 
 
-def _check_patrons(record: Formation, findings: Findings) -> None:
+def _check_patrons(record: Period, findings: Findings) -> None:
     """Report a patron's leverage that ends before it begins."""
     for overlay, patrons in _sections_by_file(record, "patrons"):
         for name, patron in patrons.items():
@@ -153,7 +153,7 @@ def _check_patrons(record: Formation, findings: Findings) -> None:
                     findings.add(path, message, overlay=overlay)
 
 
-def _check_customs(record: Formation, findings: Findings) -> None:
+def _check_customs(record: Period, findings: Findings) -> None:
     """Report customs whose author is not ``polity``."""
     for index, custom in enumerate(record.file.customs):
         if custom.by != (POLITY,):
@@ -161,8 +161,8 @@ def _check_customs(record: Formation, findings: Findings) -> None:
             findings.add(("customs", index, "by"), message)
 
 
-def _check_parties_in_constitution(record: Formation, findings: Findings) -> None:
-    """Report parties that the constitution's rules name but the formation does not list."""
+def _check_parties_in_constitution(record: Period, findings: Findings) -> None:
+    """Report parties that the constitution's rules name but the period does not list."""
     procedure = record.constitution.base
     required_parties = []
     for use in condition_uses(procedure):
@@ -180,9 +180,7 @@ def _check_parties_in_constitution(record: Formation, findings: Findings) -> Non
             findings.add(("constitution",), f"{message}; {suggest(party, record.file.parties)}")
 
 
-def _check_sources(
-    record: Formation, all_mentions: Iterable[Reference], findings: Findings
-) -> None:
+def _check_sources(record: Period, all_mentions: Iterable[Reference], findings: Findings) -> None:
     """Warn of sources that are listed but never cited."""
     used = {mention.name for mention in all_mentions if mention.kind is ReferenceKind.SOURCE}
     history_events = (entry.event for entry in record.entries if entry.is_history)

@@ -86,7 +86,7 @@ def _describe_problem(
 
 def _valid_names(mention: Reference, inspection: Inspection, overlay: str) -> Collection[str]:
     """Return the ids that are valid for this kind of mention on the day being inspected."""
-    record, builder, procedure = inspection.formation, inspection.builder, inspection.procedure
+    record, builder, procedure = inspection.period, inspection.builder, inspection.procedure
     future_parties = inspection.forming if mention.path[0] in UNDATED_SECTIONS else ()
     # A history or an overlay brings in a party by naming it.
     is_derived = overlay or mention.path[0] in ("earlier", "people")
@@ -138,7 +138,7 @@ def _describe_anachronism(name: str, inspection: Inspection) -> str | None:
     forming = inspection.forming.get(name)
     if (
         forming is None
-        or name in inspection.formation.file.parties
+        or name in inspection.period.file.parties
         or name in inspection.builder.blocs
     ):
         return None
@@ -183,7 +183,7 @@ def _describe_unknown_person(mention: Reference, valid_names: Collection[str]) -
 def _is_warning_only(mention: Reference, inspection: Inspection) -> bool:
     """Return whether an unknown id may be right: a community, or a new name on a ballot paper."""
     if mention.kind is ReferenceKind.VOTED_FOR:
-        return not _find_intended_name(mention.name, inspection.formation.people)
+        return not _find_intended_name(mention.name, inspection.period.people)
     return mention.kind is ReferenceKind.COMMUNITY
 
 

@@ -19,9 +19,9 @@ from formateur.record.countries import code_of
 from formateur.record.event import Entry, earliest_source_date
 from formateur.record.events import Act, Call, HeldBallot, OfficeChange, PutForward
 from formateur.record.events.statements import promises_named_candidate
-from formateur.record.formation import Formation
 from formateur.record.inspection import Findings, Inspection
-from formateur.record.situation import ActiveCommitment, RecordedBallot, Situation
+from formateur.record.polity import Period, Situation
+from formateur.record.situation_parts import ActiveCommitment, RecordedBallot
 from formateur.record.yaml_document import Document
 from formateur.storage.checks.header_checks import check_header
 from formateur.storage.checks.name_checks import check_names
@@ -80,13 +80,13 @@ def _explain_schema_error(
     ]
 
 
-def record_problems(record: Formation, *, header: bool = True) -> list[Problem]:
+def record_problems(record: Period, *, header: bool = True) -> list[Problem]:
     """Check a record's consistency, and return its errors and warnings sorted by position.
 
     Parameters
     ----------
     record
-        A formation with any overlays.
+        A period with any overlays.
     header
         Whether to check the parties, seats, sources and so on as well as the events.
 
@@ -155,14 +155,14 @@ def raise_on_errors(problems: Iterable[Problem]) -> None:
 
 def _check_dates(inspection: Inspection) -> None:
     """Report an event dated before the record begins, or known before its date or its sources."""
-    entry, record = inspection.entry, inspection.formation
+    entry, record = inspection.entry, inspection.period
     path = ("events", entry.index)
     if entry.day < record.begins:
         key = "begins" if record.file.begins else "election"
         start = "the formation begins" if record.file.begins else "the election"
         place = inspection.findings.documents[""].describe_place((key,))
         message = f"{entry.day} is before {start} on {record.begins} ({place}); correct the date"
-        if record.polity:  # its header is derived, and has no place
+        if record.polity.history:  # its header is derived, and has no place
             message = (
                 f"{entry.day} is before {record.id} begins on {record.begins}; correct the date"
             )
@@ -264,7 +264,7 @@ def _describe_outcome_mismatch(ballot: RecordedBallot) -> str | None:
 def _check_ineffective_commitments(final_situation: Situation, findings: Findings) -> None:
     """Warn of commitments to tolerate a candidate whom nobody has nominated or backed."""
     contenders = {
-        *final_situation.formation.file.holders.values(),
+        *final_situation.period.file.holders.values(),
         *_holders_and_candidates(final_situation),
     }
     for entry in final_situation.entries:
@@ -286,7 +286,7 @@ def _check_ineffective_commitments(final_situation: Situation, findings: Finding
 
 def _holders_and_candidates(final_situation: Situation) -> Iterator[str | None]:
     """Yield everybody in a record who holds an office, or is nominated or backed for one."""
-    for entry in final_situation.formation.entries:
+    for entry in final_situation.period.entries:
         match entry.what:
             case PutForward(candidate=candidate) | Call(candidate=candidate):
                 yield candidate

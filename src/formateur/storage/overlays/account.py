@@ -11,8 +11,8 @@ from formateur.formatting import format_date, sentence
 from formateur.record.descriptions import describe_event
 from formateur.record.event import Entry
 from formateur.record.merged_events import MergedEvent
-from formateur.record.polity import DayRange, Polity
-from formateur.record.situation import Situation
+from formateur.record.polity import Polity, Situation
+from formateur.record.ranges import DayRange
 from formateur.storage.formats.yaml_edit import to_yaml_line
 from formateur.storage.overlays.identities import Identities
 from formateur.storage.overlays.overlay import PendingEvent
@@ -25,9 +25,9 @@ def describe_events(
 
     @cache
     def at_end_of(days: DayRange) -> Situation:
-        formation = polity.formation(days.id)
-        formation = replace(formation, people=known.people, sources=known.sources)
-        situation = formation.on(formation.ends, known=date.max)
+        period = polity.period(days.id)
+        period = replace(period, people=known.people, sources=known.sources)
+        situation = period.on(period.ends, known=date.max)
         return replace(situation, parties={**known.parties, **situation.parties})
 
     for pending in events:
@@ -61,9 +61,9 @@ def _quote(entry: Entry | None, situation: Situation) -> str:
     """Say what the library or another file has; briefly, since a brief repeats it."""
     if entry is None:
         return ""
-    formation, text = situation.formation, _describe(entry, situation).removesuffix(".")
-    file = Path(formation.documents[entry.overlay].name).name if entry.overlay else None
-    sources = filter(None, map(formation.sources.get, entry.event.sources))
+    period, text = situation.period, _describe(entry, situation).removesuffix(".")
+    file = Path(period.documents[entry.overlay].name).name if entry.overlay else None
+    sources = filter(None, map(period.sources.get, entry.event.sources))
     cited = next((source.publisher or source.title for source in sources), "unchecked")
     holder = f"The file {file}" if file else "The library"
     return f"{holder} has for {format_date(entry.day)}: {text} ({cited})."

@@ -12,9 +12,8 @@ from formateur.formatting import fold_text
 from formateur.record.event import Event
 from formateur.record.events import Act, GovernmentChange
 from formateur.record.events.parties import PartySwitch
-from formateur.record.formation import Formation
 from formateur.record.person_names import find_person, is_same_person
-from formateur.record.polity import Polity
+from formateur.record.polity import Period, Polity
 from formateur.record.schema import OverlayFile, Party, Person
 from formateur.storage.event_data import COMMITMENT_EVENTS, unique_name
 from formateur.voting.references import Reference, ReferenceKind, find_references
@@ -74,18 +73,18 @@ def _depth(reference: Reference) -> tuple[int, bool]:
 
 
 class Identities:
-    """The people, parties and sources of a polity and some of its formations, and then of files."""
+    """The people, parties and sources of a polity and some of its periods, and then of files."""
 
-    def __init__(self, polity: Polity, formations: Iterable[Formation], seen: date) -> None:
+    def __init__(self, polity: Polity, periods: Iterable[Period], seen: date) -> None:
         # Whoever defined a namesake of a party that they had ``seen`` in parliament meant another.
         lists = (getattr(entry.what, "seats", ()) for entry in polity.history if entry.day <= seen)
         self.established = set[str]().union(*lists)
         self.parties, self.sources = dict(polity.file.parties), dict(polity.sources)
         self.contemporaries: dict[str, Person] = {}
-        for formation in formations:
-            self.parties = formation.file.parties | self.parties
-            self.sources |= formation.sources
-            self.contemporaries |= formation.people
+        for period in periods:
+            self.parties = period.file.parties | self.parties
+            self.sources |= period.sources
+            self.contemporaries |= period.people
         self.people = polity.file.people | self.contemporaries
         self.founded = _founded_by(entry.event for entry in polity.history)
 

@@ -7,11 +7,11 @@ from typing import Any, cast
 
 from formateur.frozen import frozen_dataclass
 from formateur.record.event import Entry, Event, sort_entries
-from formateur.record.formation import Formation
 from formateur.record.gaps import NO_GAP, RecordGap
 from formateur.record.merged_events import MergedEvent
 from formateur.record.opening import is_opening_event
-from formateur.record.polity import ONE_DAY, DayRange, Polity, split_ranges
+from formateur.record.polity import Period, Polity
+from formateur.record.ranges import ONE_DAY, DayRange, split_ranges
 from formateur.record.schema import FormationFile, OverlayFile, Person
 from formateur.record.yaml_document import Document
 from formateur.storage.polities import PolityFolder
@@ -21,7 +21,7 @@ Data = dict[str, Any]
 
 @frozen_dataclass()
 class OverlayReader:
-    """Builds the formations of a polity with users' events.
+    """Builds the periods of a polity with users' events.
 
     Attributes
     ----------
@@ -43,15 +43,13 @@ class OverlayReader:
         base, entries = self.base, sort_entries(added)
         elections = {entry.day: True for entry in entries if entry.event.kind == "election"}
         ranges = split_ranges(base.id, base.ranges, elections)
-        return replace(
-            base, ranges=ranges, read_formation=self, added=entries, merged=tuple(merged)
-        )
+        return replace(base, ranges=ranges, read_period=self, added=entries, merged=tuple(merged))
 
-    def __call__(self, polity: Polity, days: DayRange) -> Formation:
-        """Return the formation of a range, with the users' events of its days."""
-        formation = self._open(polity, days)
+    def __call__(self, polity: Polity, days: DayRange) -> Period:
+        """Return the period of a range, with the users' events of its days."""
+        period = self._open(polity, days)
         people: dict[str, Person] = {}
-        sources, patrons = dict(formation.sources), dict(formation.patrons)
+        sources, patrons = dict(period.sources), dict(period.patrons)
         for overlay in self.overlays.values():
             people |= overlay.people
             sources |= overlay.sources
@@ -60,45 +58,45 @@ class OverlayReader:
         if days != polity.ranges[0]:
             added = [entry for entry in added if not is_opening_event(entry, days)]
         return replace(
-            formation,
-            entries=sort_entries([*formation.entries, *added]),
+            period,
+            entries=sort_entries([*period.entries, *added]),
             sources=sources,
-            people={**formation.people, **people, **formation.people},
+            people={**period.people, **people, **period.people},
             patrons=patrons,
-            documents={**formation.documents, **self.documents},
+            documents={**period.documents, **self.documents},
             overlays=self.overlays,
-            record=polity,
+            polity=polity,
             gap=self._gap(polity, days),
         )
 
-    def _open(self, polity: Polity, days: DayRange) -> Formation:
+    def _open(self, polity: Polity, days: DayRange) -> Period:
         """Return a range with only the library's events, opened as the whole log has it."""
-        folder = self.base.read_formation
+        folder = self.base.read_period
         if not isinstance(folder, PolityFolder):
-            return self.base.formation(days.id)
+            return self.base.period(days.id)
         if days.id not in self.derived:
             self.derived[days.id] = self._derive(folder, polity, days)
         document = self.derived[days.id]
-        return folder.build(polity, days, document) if document else self.base.formation(days.id)
+        return folder.build(polity, days, document) if document else self.base.period(days.id)
 
     def _derive(self, folder: PolityFolder, polity: Polity, days: DayRange) -> Document | None:
         if days not in self.base.ranges:
             return folder.derive_document(polity, days)
         if not self._may_open_otherwise(polity, days):
             return None
-        original = self.base.formation(days.id)
+        original = self.base.period(days.id)
         document = folder.derive_document(polity, days)
         return None if FormationFile.model_validate(document.data) == original.file else document
 
     def _may_open_otherwise(self, polity: Polity, days: DayRange) -> bool:
         if days == polity.ranges[0] or all(entry.day > days.begins for entry in polity.added):
             return False
-        previous = polity.formation_on(days.begins - ONE_DAY)
+        previous = polity.period_on(days.begins - ONE_DAY)
         is_touched = any(previous.begins <= entry.day <= days.begins for entry in polity.added)
         return is_touched or self.derived[previous.id] is not None
 
     def _gap(self, polity: Polity, days: DayRange) -> RecordGap:
-        if not self.base.formation_on(date.max).file.as_of:
+        if not self.base.period_on(date.max).file.as_of:
             return NO_GAP  # a self-contained file that claims to be whole
         declared = [entry.day for entry in polity.added if entry.event.kind == "complete"]
         after = max([self.base.ends, *(day for day in declared if day < days.begins)])
@@ -108,7 +106,7 @@ class OverlayReader:
 
 def dump_merged(polity: Polity) -> Data:
     """Return what merging has made of a polity, as plain data for the cache."""
-    reader = cast("OverlayReader", polity.read_formation)
+    reader = cast("OverlayReader", polity.read_period)
     options: Data = {"mode": "json", "by_alias": True, "exclude_unset": True, "exclude": {"events"}}
     return {
         "overlays": {name: file.model_dump(**options) for name, file in reader.overlays.items()},

@@ -93,15 +93,15 @@ class OverlayMerge:
         seen = min((event.seen or default_seen(base.ends) for event in written), default=base.ends)
         near = {day + shift for day in days for shift in (-WINDOW, timedelta(), WINDOW)}
         ranges = dict.fromkeys(base.range_on(max(day, base.begins)) for day in sorted(near))
-        formations = [base.formation(item.id) for item in ranges or base.ranges[-1:]]
-        entries = chain.from_iterable(formation.entries for formation in formations)
+        periods = [base.period(item.id) for item in ranges or base.ranges[-1:]]
+        entries = chain.from_iterable(period.entries for period in periods)
         followed = [entry for entry in entries if not entry.origin]
         self.base, self.unfit, self.is_strict = base, unfit, is_strict
-        self.censures = formations[-1].constitution.base.motions_of_kind("censure")
-        self.identities = Identities(base, formations, seen)
+        self.censures = periods[-1].constitution.base.motions_of_kind("censure")
+        self.identities = Identities(base, periods, seen)
         self.recorded = sort_entries([*base.history, *followed])
         self.used_ids = {entry.id for entry in self.recorded}
-        self.used_ids |= {entry.id for item in formations for entry in item.earlier}
+        self.used_ids |= {entry.id for item in periods for entry in item.earlier}
         self.overlays: dict[str, Overlay] = {}
         self.events: list[PendingEvent] = []
 
@@ -131,7 +131,7 @@ class OverlayMerge:
         polity = self.without_misfits(is_strict=self.is_strict)
         merged = describe_events(self.events, polity, self.identities)
         own = self.overlays.get(OWN_RECORD)
-        polity = cast("OverlayReader", polity.read_formation).polity(polity.added, merged)
+        polity = cast("OverlayReader", polity.read_period).polity(polity.added, merged)
         return replace(polity, own_party_ids=own.renaming.parties if own else {})
 
     def lost_twins(self) -> set[tuple[str, int]]:

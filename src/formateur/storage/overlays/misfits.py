@@ -7,10 +7,10 @@ from itertools import zip_longest
 
 from formateur.errors import Problem, RecordError
 from formateur.record.event import Entry, Subject
-from formateur.record.formation import Formation
 from formateur.record.merged_events import MergeStatus
 from formateur.record.opening import is_opening_event
-from formateur.record.polity import ONE_DAY, Polity
+from formateur.record.polity import Period, Polity
+from formateur.record.ranges import ONE_DAY
 from formateur.storage.checks.validation import raise_on_errors, record_problems
 from formateur.storage.overlays.overlay import PendingEvent
 from formateur.voting.references import find_references
@@ -27,18 +27,18 @@ def reject_misfit(
         If the record has errors for which no such event is to blame; if it ``is_strict``, any.
     """
     definitions: list[set[Problem]] = []
-    for formation in _changed_formations(polity, base):
-        errors = [problem for problem in record_problems(formation) if not problem.warning]
-        for entry in formation.entries:
-            if problems := _problems_of(entry, errors, formation):
+    for period in _changed_periods(polity, base):
+        errors = [problem for problem in record_problems(period) if not problem.warning]
+        for entry in period.entries:
+            if problems := _problems_of(entry, errors, period):
                 raise_on_errors(errors if is_strict else ())
                 _blame(entry, problems, counted)
                 return True
-        names = {formation.documents[name].name for name in formation.overlays}
+        names = {period.documents[name].name for name in period.overlays}
         if broken := [problem for problem in errors if problem.file not in names]:
-            _last_before(formation.ends, counted, broken).reject(broken[0].message)
+            _last_before(period.ends, counted, broken).reject(broken[0].message)
             return True
-        if _reject_other_head(formation, base, counted) or _reject_fatal_doubt(formation, counted):
+        if _reject_other_head(period, base, counted) or _reject_fatal_doubt(period, counted):
             return True
         definitions.append({*errors})
     # A person's party need not exist in every range.
@@ -46,24 +46,24 @@ def reject_misfit(
     return False
 
 
-def _changed_formations(polity: Polity, base: Polity) -> Iterator[Formation]:
+def _changed_periods(polity: Polity, base: Polity) -> Iterator[Period]:
     """Yield each range that the users' events change, with the election that opens the next."""
     first_day = polity.added[0].day - ONE_DAY if polity.added else date.max
     for days, following in zip_longest(polity.ranges, polity.ranges[1:]):
         if (days.until or date.max) < first_day:
             continue
-        formation = polity.formation(days.id)
+        period = polity.period(days.id)
         elections = [
             item for item in polity.added if following and is_opening_event(item, following)
         ]
-        formation = replace(formation, entries=(*formation.entries, *elections))
-        is_trusted = days in base.ranges and formation.documents[""].shipped
-        if not (is_trusted and formation == base.formation(days.id)):
-            yield formation
+        period = replace(period, entries=(*period.entries, *elections))
+        is_trusted = days in base.ranges and period.documents[""].shipped
+        if not (is_trusted and period == base.period(days.id)):
+            yield period
 
 
-def _problems_of(entry: Entry, errors: Sequence[Problem], formation: Formation) -> list[Problem]:
-    file, path = formation.documents[entry.origin].name, f"events[{entry.index}]"
+def _problems_of(entry: Entry, errors: Sequence[Problem], period: Period) -> list[Problem]:
+    file, path = period.documents[entry.origin].name, f"events[{entry.index}]"
     return [error for error in errors if error.file == file and error.where.startswith(path)]
 
 
@@ -103,13 +103,13 @@ def _last_before(
     return (acts or earlier)[-1]
 
 
-def _reject_other_head(formation: Formation, base: Polity, counted: Sequence[PendingEvent]) -> bool:
+def _reject_other_head(period: Period, base: Polity, counted: Sequence[PendingEvent]) -> bool:
     """Reject a step that installs a head of government whom the newer library does not know."""
-    day = min(formation.ends, base.ends)
-    covered = [item for item in counted if formation.begins <= item.entry.day <= day]
+    day = min(period.ends, base.ends)
+    covered = [item for item in counted if period.begins <= item.entry.day <= day]
     if not covered:
         return False
-    recorded, merged = base.on(day, known=date.max), formation.on(day, known=date.max)
+    recorded, merged = base.on(day, known=date.max), period.on(day, known=date.max)
     if merged.government.head in (None, recorded.government.head):
         return False
     for item in reversed(covered):
@@ -121,13 +121,13 @@ def _reject_other_head(formation: Formation, base: Polity, counted: Sequence[Pen
     return False
 
 
-def _reject_fatal_doubt(formation: Formation, counted: Sequence[PendingEvent]) -> bool:
+def _reject_fatal_doubt(period: Period, counted: Sequence[PendingEvent]) -> bool:
     """Set aside a vote that may be no further one, if counting it would dissolve parliament."""
     for item in (item for item in counted if item.status is MergeStatus.IN_DOUBT):
-        others = tuple(entry for entry in formation.entries if entry is not item.entry)
+        others = tuple(entry for entry in period.entries if entry is not item.entry)
         with_it, without = (
-            record.on(formation.ends, known=date.max).state.dissolution
-            for record in (formation, replace(formation, entries=others))
+            record.on(period.ends, known=date.max).state.dissolution
+            for record in (period, replace(period, entries=others))
         )
         if with_it and not without:
             reason = "it may be the vote on record; as a further one, it would force an election"

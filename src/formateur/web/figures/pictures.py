@@ -17,7 +17,7 @@ from markupsafe import Markup
 from formateur.frozen import frozen_dataclass
 from formateur.record.completeness import count_date
 from formateur.record.library import cache_folder
-from formateur.record.situation import Situation, require_situation
+from formateur.record.polity import Situation, require_situation
 from formateur.report.answers.brief import brief
 from formateur.report.document.messages import phrase
 from formateur.report.document.reports import Report

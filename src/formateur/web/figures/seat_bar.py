@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.wording.naming import color_of
 from formateur.web.figures.colors import assign_colors
 

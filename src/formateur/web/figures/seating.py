@@ -8,7 +8,7 @@ from math import inf, isfinite
 from formateur.formatting import join_list
 from formateur.frozen import frozen_dataclass
 from formateur.record.completeness import count_date, is_count_current
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.messages import format_month, format_short_day, phrase
 from formateur.report.document.sections import Answer, PartySeats, SeatCount, SeatRow, Side
 from formateur.report.polity.coalition_builder import CoalitionBuilder
@@ -194,7 +194,7 @@ class Seating:
         situation, party = self.situation, max(entry.parties, key=entry.parties.__getitem__)
         if entry.id is None:
             return inf
-        if seating := situation.formation.file.seating:
+        if seating := situation.period.file.seating:
             blocs = (bloc.id for bloc in situation.blocs.values() if party in bloc.members)
             actors = (actor for actor in (entry.id, party, *blocs) if actor in seating)
             return next(map(seating.index, actors), len(seating) / 2)

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 
 from formateur.frozen import frozen_dataclass
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.document.layout import legible_color
 from formateur.report.document.sections import Row
 from formateur.report.polity.polity_history import END_OF_WAR
@@ -79,7 +79,7 @@ class DayStrip:
 
 def day_strip(situation: Situation) -> DayStrip | None:
     """Return the strip of a formation that is followed day by day; it shows no later day."""
-    days, place = published_days(situation.formation), place_of(situation.formation)
+    days, place = published_days(situation.period), place_of(situation.period)
     if len(days) < 2:
         return None
     before = [day for day in days if day < situation.day]
@@ -95,4 +95,4 @@ def _marks(situation: Situation, days: Sequence[date]) -> Iterator[DayMark]:
     tones = {held.day: "go" if held.recorded == "passed" else "stop" for held in situation.ballots}
     for day in days:
         place = (day - days[0]) / (situation.day - days[0])
-        yield DayMark(day, day_page(place_of(situation.formation), day), place, tones.get(day, ""))
+        yield DayMark(day, day_page(place_of(situation.period), day), place, tones.get(day, ""))

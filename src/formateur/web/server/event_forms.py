@@ -15,7 +15,7 @@ from formateur.errors import FormateurError
 from formateur.formatting import capitalize
 from formateur.frozen import frozen_dataclass
 from formateur.record.events import Commit
-from formateur.record.situation import Situation
+from formateur.record.polity import Situation
 from formateur.report.parts.upcoming import is_mandate, scheduled_dates
 from formateur.syntax.dispute_patterns import open_disputes
 from formateur.syntax.step_slots import voting_steps_for_office
@@ -198,7 +198,7 @@ class EventForm:
                 key: CHOICE_LABELS.get(key, capitalize(key.replace("_", " "))) for key in values
             }
         if name in PERSON_FIELDS:
-            people = [person.name for person in self.situation.formation.people.values()]
+            people = [person.name for person in self.situation.period.people.values()]
             leaders = filter(None, (self.situation.parties[key].leader for key in self.parties))
             return {person: person for person in sorted({*people, *leaders})}
         if name == "to":

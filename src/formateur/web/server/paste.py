@@ -7,8 +7,8 @@ from formateur.errors import FormateurError
 from formateur.news.article import parse_article
 from formateur.news.reading import read_article
 from formateur.record.countries import normalize_name
-from formateur.storage.files import load_formation
-from formateur.storage.lookup import find_formation
+from formateur.storage.files import load_period
+from formateur.storage.lookup import find_period
 from formateur.web.render import render, templates
 from formateur.web.views.report_page import report_page
 
@@ -34,14 +34,12 @@ def reading_page(text: str, file: bytes | None, day: date | None, country: str, 
     content, label = (text.encode(), "the text") if file is None else (file, "the file")
     try:
         article = parse_article(content, label)
-        formation = (
-            load_formation(find_formation(normalize_name(country), day or article.day)[0])
+        period = (
+            load_period(find_period(normalize_name(country), day or article.day)[0])
             if country
             else None
         )
-        return report_page(
-            read_article(article, formation=formation, day=day, today=today), in_site=True
-        )
+        return report_page(read_article(article, period=period, day=day, today=today), in_site=True)
     except FormateurError as error:
         refusal = re.sub(r"add --place.*", "give its country and day below", str(error))
         refusal = refusal.partition(", or write:")[0]

@@ -9,7 +9,7 @@ import uvicorn
 
 from formateur.errors import FormateurError
 from formateur.record.library import library_formations, polity_id_of, same_record_in_workers
-from formateur.storage.lookup import find_formation, is_formation_id
+from formateur.storage.lookup import find_period, is_period_id
 from formateur.storage.polities import library_polity
 from formateur.web.addresses import day_page
 from formateur.web.server import LOOPBACK, PORT
@@ -71,8 +71,8 @@ def first_page(place: str, day: date | None) -> tuple[str, UserFile | None]:
     >>> [first_page(place, None)[0] for place in ("Israel", "iraq-2021", "Denmark 1975")]
     ['israel', 'iraq-2021', 'denmark-1975-12-31']
     """
-    name, day = find_formation(place, day)
-    file = None if is_formation_id(name) else UserFile.at(Path(name))
+    name, day = find_period(place, day)
+    file = None if is_period_id(name) else UserFile.at(Path(name))
     page = file.place if file else polity_id_of(name)
     if not (day or file) and name == place:  # a range of days, named by its id
         if name in library_formations():

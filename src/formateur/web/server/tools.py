@@ -12,10 +12,10 @@ from formateur.errors import RecordError, SentenceError
 from formateur.forecasting.poll_average import average_on
 from formateur.formatting import format_date, sentence
 from formateur.frozen import frozen_dataclass
-from formateur.polling.electoral_law import electoral_system_of, known_parties, polity_of
+from formateur.polling.electoral_law import electoral_system_of, known_parties, reference_polity
 from formateur.polling.list_names import list_label
+from formateur.record.polity import Situation
 from formateur.record.polls import list_members
-from formateur.record.situation import Situation
 from formateur.report.answers.scenario_report import describe_effect
 from formateur.syntax.normalization import extract_date
 from formateur.web.server.event_forms import FORMS, EventForm
@@ -152,9 +152,9 @@ def polled_parties(situation: Situation) -> list[str]:
     >>> "CDU/CSU" in parties, "CSU" in parties, "FDP" in parties
     (True, False, True)
     """
-    parties, polity = known_parties(situation), polity_of(situation)
+    parties, polity = known_parties(situation), reference_polity(situation)
     day = situation.requested_day or situation.day
-    average = polity and average_on(polity, day, situation.state.election_day)
+    average = average_on(polity, day, situation.state.election_day)
     seated = {party: situation.lower_seats_of(party) for party in situation.seats}
     system = electoral_system_of(situation)
     seats = system.merge_polled_together(seated) if system else seated

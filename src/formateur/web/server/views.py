@@ -13,10 +13,8 @@ from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import format_date
 from formateur.frozen import frozen_dataclass
 from formateur.polling.typed_poll import looks_like_poll
-from formateur.record.formation import Formation
 from formateur.record.library import library_polities, user_record
-from formateur.record.polity import Polity
-from formateur.record.situation import Situation
+from formateur.record.polity import Period, Polity, Situation
 from formateur.report.answers.assumptions import assume
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.files import load_polity, load_tolerantly
@@ -130,10 +128,10 @@ class PlaceView:
     def _situation(self, record: Polity) -> Situation:
         if self.target.day:
             return record.on(self.target.day)
-        if record.is_single_file:
+        if not self.target.file.is_overlay:
             return record.on(record.ends)
         if self.target.formation:
-            return record.on(record.formation(self.target.formation).ends)
+            return record.on(record.period(self.target.formation).ends)
         return record.on(self.today)
 
     def _render(self, situation: Situation, tools: Tools) -> Reply:
@@ -158,7 +156,7 @@ class PlaceView:
         """Set the day, the warnings and the form, and preview an event that was typed."""
         if self._is_past:
             tools.day = self.target.day or situation.day
-        tools.problems = tools.problems or _warnings(situation.formation, self.target.file.path)
+        tools.problems = tools.problems or _warnings(situation.period, self.target.file.path)
         tools.form = self._form(situation)
         if self.query.event or (tools.form and self.query.source):
             self._preview_event(tools)
@@ -250,7 +248,7 @@ def keep_event(target: Target, form: NewEvent, today: date) -> Reply:
     except (FormateurError, OSError) as error:
         return _refusal("The event was not added.", error, target.name)
     place, after = target.file.place, proposal.situation_after
-    is_latest = after.day >= min(after.formation.kept_until, after.formation.gap.after)
+    is_latest = after.day >= min(after.period.kept_until, after.period.gap.after)
     return redirect(page_address(place if is_latest else day_page(place, after.day)))
 
 
@@ -281,7 +279,7 @@ def _refusal(title: str, error: Exception, page: str) -> Reply:
 
 
 def _too_early(record: Polity, place: str) -> Reply:
-    name, first_day = record.id if record.is_single_file else record.name, record.begins
+    name, first_day = record.name if record.is_in_library else record.id, record.begins
     exits = {
         page_address(day_page(place, first_day)): "Its first day",
         page_address(place): "Its latest day",
@@ -290,10 +288,10 @@ def _too_early(record: Polity, place: str) -> Reply:
     return notice(HTTPStatus.NOT_FOUND, title, "There is no page for an earlier day.", exits=exits)
 
 
-def _warnings(formation: Formation, path: Path) -> list[str]:
-    if all(document.name != str(path) for document in formation.documents.values()):
+def _warnings(period: Period, path: Path) -> list[str]:
+    if all(document.name != str(path) for document in period.documents.values()):
         return []
-    problems = record_problems(formation)
+    problems = record_problems(period)
     return [_describe_problem(problem) for problem in problems if problem.file == str(path)]
 
 

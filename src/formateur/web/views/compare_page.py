@@ -9,8 +9,8 @@ from urllib.parse import urlencode
 from formateur.constitution.step_text import country_label
 from formateur.formatting import ASCII_LETTERS, format_date
 from formateur.record.countries import country, eu_memberships, normalize_name
-from formateur.record.formation import Formation
 from formateur.record.library import polity_id_of
+from formateur.record.polity import Period
 from formateur.report.document.codebook import Column
 from formateur.report.document.messages import phrase
 from formateur.report.listings.formations import GOVERNMENT, formation_waits, longest_wait_row
@@ -91,7 +91,7 @@ QUESTIONS: Mapping[str, Mapping[str, str]] = {
 }
 
 
-def compare_page(table: str, formations: Iterable[Formation], lead: PolityPage, today: date) -> str:
+def compare_page(table: str, formations: Iterable[Period], lead: PolityPage, today: date) -> str:
     """Render the page, which opens with a ``table``; ``lead`` is a day that is drawn in full."""
     return render(
         "compare.html.j2",
@@ -110,13 +110,13 @@ def compare_page(table: str, formations: Iterable[Formation], lead: PolityPage, 
         questions={text: urlencode(view) for text, view in QUESTIONS.items()},
         formations=formations,
         lead=lead,
-        lead_address=day_address(lead.situation.formation, lead.situation.day),
+        lead_address=day_address(lead.situation.period, lead.situation.day),
         where=f"{country_label(lead.situation.procedure)}, {format_date(lead.situation.day)}",
         box=BOX,
     )
 
 
-def table_scripts(formations: Sequence[Formation], today: date) -> Iterator[tuple[str, str]]:
+def table_scripts(formations: Sequence[Period], today: date) -> Iterator[tuple[str, str]]:
     """Yield each table as a script, by the ending of its name: a page on a disk reads no JSON."""
     polities = world_tables()
     for table in TABLES:
@@ -185,7 +185,7 @@ def _place(
     }
 
 
-def _wait_rows(formation: Formation, name: str) -> Iterator[WorldRow]:
+def _wait_rows(formation: Period, name: str) -> Iterator[WorldRow]:
     """Yield a formation's longest wait, if it had one."""
     wait = longest_wait_row(formation_waits(formation))
     if wait is None:
@@ -210,7 +210,7 @@ def _wait_rows(formation: Formation, name: str) -> Iterator[WorldRow]:
     yield WorldRow(cells, wait["from"], last_day)
 
 
-def formation_row(formation: Formation) -> dict[str, Any] | None:
+def formation_row(formation: Period) -> dict[str, Any] | None:
     """Return a row of ``formations.json``: the longest wait, the failed votes, the parties."""
     wait = longest_wait_row(formation_waits(formation))
     if wait is None:

@@ -10,8 +10,8 @@ from formateur.formatting import capitalize
 from formateur.frozen import frozen_dataclass
 from formateur.record.event import Subject
 from formateur.record.events import SeatsHeld
-from formateur.record.library import is_library_polity, library_constitutions
-from formateur.record.situation import Situation
+from formateur.record.library import library_constitutions
+from formateur.record.polity import Situation
 from formateur.report.answers.assumptions import assume
 from formateur.report.answers.forecast import Forecast, forecast
 from formateur.report.answers.scenario_report import what_if
@@ -154,12 +154,12 @@ class PolityPage:
     @property
     def place(self) -> str:
         """The name of the polity's own page."""
-        return place_of(self.situation.formation)
+        return place_of(self.situation.period)
 
     @property
     def is_latest(self) -> bool:
         """True if the record goes no further."""
-        return not self.situation.is_past and self.situation.day >= self.situation.formation.ends
+        return not self.situation.is_past and self.situation.day >= self.situation.period.ends
 
     @property
     def dateline(self) -> str:
@@ -301,8 +301,8 @@ class PolityPage:
     @property
     def formations(self) -> dict[str, str]:
         """The pages of the polity's formations that had begun, with when; the latest first."""
-        polity = self.situation.formation.polity
-        ranges = polity.ranges if polity and is_library_polity(polity.id) else ()
+        polity = self.situation.polity
+        ranges = polity.ranges if polity.is_in_library else ()
         begun = (days for days in reversed(ranges) if days.begins <= self.situation.day)
         return {
             days.id: format_month(days.begins, is_short=True)
@@ -317,7 +317,7 @@ class PolityPage:
 
     @cached_property
     def _published_days(self) -> frozenset[date]:
-        return frozenset(published_days(self.situation.formation))
+        return frozenset(published_days(self.situation.period))
 
     # --- sources ----------------------------------------------------------------------------------
 

@@ -12,8 +12,8 @@ from urllib.parse import quote_plus, urlencode
 from formateur.analysis.goals.question import build_question
 from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import chamber_size, electoral_system_of
+from formateur.record.polity import Situation
 from formateur.record.schema import Party
-from formateur.record.situation import Situation
 from formateur.report.answers.assumptions import assume
 from formateur.report.answers.forecast import Forecast, forecast
 from formateur.report.document.messages import phrase, say
@@ -56,7 +56,7 @@ def poll_address(situation: Situation, poll: str) -> str:
     'seats=spd:315,fdp:189,volt:126:Volt'
     """
     fragment = urlencode({"seats": _list_seats(situation, poll)}, safe=":,")
-    return f"{place_of(situation.formation)}{POLL_SUFFIX}.html?if={quote_plus(poll)}#{fragment}"
+    return f"{place_of(situation.period)}{POLL_SUFFIX}.html?if={quote_plus(poll)}#{fragment}"
 
 
 def _list_seats(situation: Situation, poll: str) -> str:
@@ -151,7 +151,7 @@ def _with_every_party(situation: Situation) -> Situation:
     """Seat today's parties, those that have lost their seats, and spare ones, in that order."""
     today, members = situation.composition(), chamber_size(situation, situation.day)
     if members != today.whole.members:  # a poll gives no overhang seats
-        resized = situation.formation.constitution.resized({today.chamber: members}, situation.day)
+        resized = situation.period.constitution.resized({today.chamber: members}, situation.day)
         situation = replace(situation, procedure=resized.on(situation.day))
     parties = {
         **{key: party for key, party in situation.parties.items() if not party.follows},

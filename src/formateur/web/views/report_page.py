@@ -8,7 +8,7 @@ from formateur.analysis.queries import analyze
 from formateur.constitution.step_text import country_label
 from formateur.formatting import format_date
 from formateur.news.reading import Reading
-from formateur.record.formation import Formation
+from formateur.record.polity import Period
 from formateur.report.document.messages import phrase
 from formateur.report.document.sections import SeatCount
 from formateur.web.addresses import day_address
@@ -38,21 +38,19 @@ def report_page(reading: Reading, *, in_site: bool = False) -> str:
         seating=seating,
         picture=draw(seating.view) if seating else "",
         source_line=phrase("page-source", publishers="; ".join(publishers) or None),
-        day_address=day_address(situation.formation, situation.day),
-        evenings=[*_evenings(situation.formation, situation.day)][-MAX_EVENINGS:],
+        day_address=day_address(situation.period, situation.day),
+        evenings=[*_evenings(situation.period, situation.day)][-MAX_EVENINGS:],
     )
 
 
-def _evenings(formation: Formation, day: date) -> Iterator[dict[str, Any]]:
+def _evenings(period: Period, day: date) -> Iterator[dict[str, Any]]:
     """Yield the best possible count on each evening before a vote, and the attendance."""
     last: dict[str, Any] = {}
     evenings = {
-        max(entry.day, entry.known, formation.begins)
-        for entry in formation.entries
-        if entry.known < day
+        max(entry.day, entry.known, period.begins) for entry in period.entries if entry.known < day
     }
     for evening in sorted(evenings):
-        analysis = analyze(formation.on(evening), "sitting")
+        analysis = analyze(period.on(evening), "sitting")
         threshold = analysis.threshold if analysis and analysis.question.day == day else None
         if (
             analysis is None
@@ -71,7 +69,7 @@ def _evenings(formation: Formation, day: date) -> Iterator[dict[str, Any]]:
             yield last
     present = [
         ballot.present.used
-        for ballot in formation.on(day).ballots
+        for ballot in period.on(day).ballots
         if ballot.day == day and ballot.present
     ]
     if last and present and present[-1] is not None:

@@ -6,8 +6,7 @@ from typing import Any
 from pydantic import BaseModel
 
 from formateur.record.countries import country
-from formateur.record.polity import Polity
-from formateur.record.situation import Situation
+from formateur.record.polity import Polity, Situation
 from formateur.report.document.messages import format_day
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.upcoming import UpcomingDate, upcoming_dates
@@ -87,7 +86,7 @@ def world_tiles(today: date) -> list[Tile]:
 
 
 def _tile(situation: Situation) -> Tile:
-    polity = situation.formation.record
+    polity = situation.polity
     cells = plain_cells(place_cells(polity) | country_cells(situation))
     dates = {due: _due(due, polity) for due in upcoming_dates(situation)}
     return Tile(
@@ -120,11 +119,11 @@ def _falls(polity: Polity, day: date) -> list[Item]:
     for _, ending in cabinet_endings(polity, day):
         if not (ending and ending.is_fall and day - ending.entry.day <= RECENT):
             continue
-        for evening in evenings_of(polity.formation_on(ending.entry.day)):
+        for evening in evenings_of(polity.period_on(ending.entry.day)):
             if evening.day == max(ending.entry.day, ending.entry.known) and evening.lines:
                 own = (line for line in evening.lines if line.entry.event == ending.entry.event)
                 sentence = next(own, evening.lines[-1]).sentences[0]
-                address = day_address(evening.formation, evening.day)
+                address = day_address(evening.period, evening.day)
                 falls.append(
                     Item(
                         day=evening.day,
