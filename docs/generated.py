@@ -18,7 +18,7 @@ from formateur.cli import run
 from formateur.cli.commands import app
 from formateur.export.data_package import render_codebook
 from formateur.formatting import with_article
-from formateur.record.release import PACKAGED
+from formateur.record.catalog.release import PACKAGED
 from formateur.report.document.codebook import load_codebook
 from formateur.report.document.layout import Typesetter
 from formateur.report.document.markdown import escape_markdown

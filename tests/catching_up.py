@@ -15,13 +15,13 @@ from typing import Any, NamedTuple
 import formateur as fm
 from formateur.editing.conversion import OverlayConverter
 from formateur.errors import FormateurError
-from formateur.record.builder import StateBuilder
-from formateur.record.completeness import set_after_gap
-from formateur.record.event import Entry, Event
+from formateur.record.derived.completeness import set_after_gap
 from formateur.record.events import Act, GovernmentChange, HeldBallot
-from formateur.record.merged_events import MergeStatus
-from formateur.record.ranges import ONE_DAY, DayRange
-from formateur.record.yaml_document import Document
+from formateur.record.model.event import Entry, Event
+from formateur.record.model.merged_events import MergeStatus
+from formateur.record.model.ranges import ONE_DAY, DayRange
+from formateur.record.model.yaml_document import Document
+from formateur.record.replay.builder import StateBuilder
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.files import load_period
 from formateur.storage.formats.versions import sentence_keys

@@ -12,7 +12,7 @@ import pytest
 from hypothesis import HealthCheck, Phase, settings
 
 from formateur.cli import STARTUP_ENVIRONMENT
-from formateur.record.release import PACKAGED
+from formateur.record.catalog.release import PACKAGED
 from past_record import past_record, use_record
 from services import Service
 

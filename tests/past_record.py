@@ -20,11 +20,17 @@ from typing import Any
 import yaml
 
 from formateur.cli import options
-from formateur.record import library
-from formateur.record.cache import digest, files_in
-from formateur.record.library import HISTORY_FILE, POLITY_FILE, formation_files, read_data
-from formateur.record.polls import Poll
-from formateur.record.release import MANIFEST, OVERRIDE, PACKAGED, RECORD_FORMAT, read_release
+from formateur.record.catalog import library
+from formateur.record.catalog.cache import digest, files_in
+from formateur.record.catalog.library import HISTORY_FILE, POLITY_FILE, formation_files, read_data
+from formateur.record.catalog.release import (
+    MANIFEST,
+    OVERRIDE,
+    PACKAGED,
+    RECORD_FORMAT,
+    read_release,
+)
+from formateur.record.model.polls import Poll
 from formateur.storage.formats.yaml_edit import append_events
 from formateur.storage.poll_files import POLLSTERS_CREDIT, format_polls
 

@@ -30,10 +30,10 @@ from formateur.analysis.program.solver import Solver
 from formateur.analysis.queries import next_election
 from formateur.analysis.results import Analysis, Verdict
 from formateur.analysis.routing.routes import Route
-from formateur.record.commitments import commitment
 from formateur.record.events import Act, Election, HeldBallot
+from formateur.record.model.commitments import commitment
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import ActiveCommitment
+from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.report.parts.route_list import RouteText, explained_routes
 from formateur.storage.files import load_period
 from formations import random_situation

@@ -17,9 +17,9 @@ import formateur as fm
 from formateur.mcp import build_server
 from formateur.mcp.assistant import Assistant
 from formateur.mcp.server import SCHEMA_URI
-from formateur.record.commitments import KINDS as COMMITMENTS
-from formateur.record.event import KINDS
-from formateur.record.library import RECORD_DATE
+from formateur.record.catalog.library import RECORD_DATE
+from formateur.record.model.commitments import KINDS as COMMITMENTS
+from formateur.record.model.event import KINDS
 from formateur.storage.files import load_period
 from formateur.web.addresses import day_page, place_of, published_days
 from formateur.web.site.pages import pages

@@ -12,7 +12,7 @@ from mcp import Client, StdioServerParameters
 
 import formateur as fm
 from formateur.mcp import build_server
-from formateur.record.library import user_record
+from formateur.record.catalog.library import user_record
 from invented_news import NEWS, SOURCE, assert_right_before_and_after_a_release
 
 pytestmark = pytest.mark.past_record

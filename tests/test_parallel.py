@@ -25,8 +25,8 @@ from formateur.cli import run
 from formateur.errors import WorkerError
 from formateur.parallel import JobRunner
 from formateur.processes import WorkerContext
-from formateur.record.cache import CacheKey, cache_key
-from formateur.record.library import LIBRARY, RECORD_DATE
+from formateur.record.catalog.cache import CacheKey, cache_key
+from formateur.record.catalog.library import LIBRARY, RECORD_DATE
 from formateur.web.site.build import write_pages
 from formateur.web.site.pages import pages
 

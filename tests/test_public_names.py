@@ -6,7 +6,7 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
-from formateur.record.commitment_terms import Firmness
+from formateur.record.model.commitment_terms import Firmness
 from formateur.storage.files import load_period
 
 

@@ -14,7 +14,7 @@ from datetime import date, timedelta
 from pathlib import Path
 
 import formateur as fm
-from formateur.record.event import Entry
+from formateur.record.model.event import Entry
 
 # The findings that name something in the way, if an event with a source is behind them.
 OBSTACLES = {

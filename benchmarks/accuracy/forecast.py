@@ -22,8 +22,8 @@ from pathlib import Path
 from backtest.list_scoring import score_list_election, summarize_lists
 from backtest.vote_scoring import score_votes, summarize_votes
 
-from formateur.record.library import library_formations
-from formateur.record.polls import Poll
+from formateur.record.catalog.library import library_formations
+from formateur.record.model.polls import Poll
 
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # the workers are the parallelism
 

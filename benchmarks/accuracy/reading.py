@@ -17,7 +17,7 @@ import yaml
 from formateur.errors import NoFormationError
 from formateur.news.language import detect_language
 from formateur.news.subject import find_subject
-from formateur.record.library import library_formations
+from formateur.record.catalog.library import library_formations
 
 REPORTS = Path(__file__).parent / "reports"
 

@@ -38,7 +38,7 @@ from scored_cases import Case, fixed_cases
 
 import formateur as fm
 from formateur.analysis.timeline import timeline_days
-from formateur.record.commitment_terms import Candidacy, Commitment, Fact, Holding
+from formateur.record.model.commitment_terms import Candidacy, Commitment, Fact, Holding
 from formateur.storage.files import load_period
 
 OUTCOMES = Path(__file__).parent / "formation_outcomes.csv"

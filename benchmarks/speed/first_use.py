@@ -17,7 +17,7 @@ from statistics import median
 from tempfile import TemporaryDirectory, mkdtemp
 from urllib.request import urlopen
 
-from formateur.record.library import RECORD_DATE
+from formateur.record.catalog.library import RECORD_DATE
 
 ROOT = Path(__file__).resolve().parents[2]
 RUNS = 5

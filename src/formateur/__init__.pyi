@@ -21,9 +21,9 @@ from .errors import SolverLimitError as SolverLimitError
 from .errors import UnknownNameError as UnknownNameError
 from .export.dataset import tables as tables
 from .export.world import world_table as world_table
-from .record.library import library_constitutions as library_constitutions
-from .record.library import library_formations as library_formations
-from .record.library import library_polities as library_polities
+from .record.catalog.library import library_constitutions as library_constitutions
+from .record.catalog.library import library_formations as library_formations
+from .record.catalog.library import library_polities as library_polities
 from .record.polity import Formation as Formation
 from .record.polity import Polity as Polity
 from .record.polity import Situation as Situation

@@ -35,8 +35,8 @@ from formateur.errors import FormateurError, WorkerError
 from formateur.extras import requires_extra
 from formateur.frozen import frozen_dataclass
 from formateur.processes import WorkerContext
-from formateur.record.cache import CacheKey, cache_key
-from formateur.record.library import same_record_in_workers, user_folder
+from formateur.record.catalog.cache import CacheKey, cache_key
+from formateur.record.catalog.library import same_record_in_workers, user_folder
 
 Result = TypeVar("Result")
 Arguments = tuple[Any, ...]

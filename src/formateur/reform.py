@@ -26,9 +26,9 @@ from formateur.errors import FormateurError, SentenceError, UnknownNameError
 from formateur.formatting import capitalize
 from formateur.frozen import frozen_dataclass
 from formateur.parallel import JobRunner
-from formateur.record.library import library_constitutions
+from formateur.record.catalog.library import library_constitutions
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import RecordedBallot
+from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import format_day, phrase, say
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Passage, Sentence, Table

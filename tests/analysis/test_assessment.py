@@ -9,7 +9,7 @@ from datetime import date
 import pytest
 
 import formateur as fm
-from formateur.record.cache import PACKAGE
+from formateur.record.catalog.cache import PACKAGE
 from formateur.report.answers.coalition_report import routes_report
 from formateur.report.world.country_row import state_of
 from formateur.report.world.list_report import list_report

@@ -15,7 +15,7 @@ from formateur.analysis.election import analyze_election
 from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate
 from formateur.analysis.goals.question import build_question
 from formateur.analysis.results import Analysis
-from formateur.record.commitments import KINDS
+from formateur.record.model.commitments import KINDS
 from formations import build_situation, goals, random_formation
 from oracle import effects_table
 from oracle.enumeration import Question, ask

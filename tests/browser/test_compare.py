@@ -11,7 +11,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, expect
 
-from formateur.record.library import RECORD_DATE
+from formateur.record.catalog.library import RECORD_DATE
 from formateur.report.world.query import Query, select
 
 pytestmark = pytest.mark.browser

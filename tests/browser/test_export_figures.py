@@ -13,7 +13,7 @@ from playwright.sync_api import Browser, FrameLocator, Locator, Page, expect
 from resvg_py import svg_to_bytes
 
 import formateur as fm
-from formateur.record.library import RECORD_DATE
+from formateur.record.catalog.library import RECORD_DATE
 from formateur.web.render import FONT, HERE, STATIC
 from formateur.web.server.security import POLICY
 from formateur.web.views.polity_page import PolityPage

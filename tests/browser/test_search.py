@@ -12,8 +12,8 @@ from playwright.sync_api import Browser, Page, Route, expect
 
 import formateur as fm
 from formateur.formatting import fold_text
-from formateur.record.countries import countries
-from formateur.record.library import RECORD_DATE
+from formateur.record.catalog.countries import countries
+from formateur.record.catalog.library import RECORD_DATE
 from formateur.web.redirects import Redirects
 
 pytestmark = pytest.mark.browser

@@ -13,8 +13,8 @@ import pytest
 from schemas import schema_text
 
 from formateur.cli import run
-from formateur.record.event import Subject
-from formateur.record.library import user_record
+from formateur.record.catalog.library import user_record
+from formateur.record.model.event import Subject
 from formateur.storage.file_checks import check_file
 from formateur.storage.files import load, load_period
 from small import as_own_file

@@ -10,7 +10,7 @@ import pytest
 import formateur as fm
 from formateur.cli import run
 from formateur.editing.importers import http
-from formateur.record.library import user_record
+from formateur.record.catalog.library import user_record
 from formateur.record.polity import Situation
 from services import ITEM, UNKNOWN, Answer, Binding, Service, sparql, statement
 

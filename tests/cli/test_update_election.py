@@ -10,7 +10,7 @@ import formateur as fm
 from formateur.cli import run
 from formateur.editing.importers import wikipedia
 from formateur.editing.importers.wikitext import ElectionArticle
-from formateur.record.library import user_record
+from formateur.record.catalog.library import user_record
 from formateur.storage.party_aliases import alias_file, read_aliases, save_aliases
 from services import Answer, Service, article, revision
 from sweeps import sweep

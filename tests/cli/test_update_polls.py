@@ -11,8 +11,8 @@ from formateur.cli import run
 from formateur.cli.options import today
 from formateur.editing.importers.poll_reader import read_poll_file, read_polls
 from formateur.editing.importers.poll_table import PollChoices
-from formateur.record.library import user_folder
-from formateur.record.polls import Poll
+from formateur.record.catalog.library import user_folder
+from formateur.record.model.polls import Poll
 from formateur.storage.poll_files import (
     DAWUM_CREDIT,
     SWEDISH_POLLS_CREDIT,

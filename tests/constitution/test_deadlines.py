@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 import formateur as fm
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
-from formateur.record.schema import FormationFile
+from formateur.record.model.schema import FormationFile
 from formateur.storage.documents import build_formation
 
 ELECTION = date(2020, 1, 5)

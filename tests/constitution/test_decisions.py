@@ -10,7 +10,7 @@ from formateur.cli import run
 from formateur.constitution.decisions import COMMON_DECISIONS
 from formateur.constitution.steps import motion_key
 from formateur.errors import FormateurError
-from formateur.record.library import LIBRARY
+from formateur.record.catalog.library import LIBRARY
 from formateur.storage.polity_checks import polity_problems
 from formateur.voting.evaluation import evaluate_ballot
 from formateur.voting.tally import Tally

@@ -16,7 +16,7 @@ from formateur.constitution import ballots, engine
 from formateur.constitution.deadlines import started_deadlines
 from formateur.constitution.state import Context, State
 from formateur.errors import ProcedureError
-from formateur.record.builder import StateBuilder
+from formateur.record.replay.builder import StateBuilder
 from formateur.voting.chamber import Composition, Size
 from formateur.voting.evaluation import BallotOutcome
 from small import constitution_from_data, formation_from_events

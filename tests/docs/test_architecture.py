@@ -11,8 +11,8 @@ from types import CodeType
 import pytest
 
 import formateur as fm
-from formateur.record.cache import PACKAGE
-from formateur.record.library import LIBRARY
+from formateur.record.catalog.cache import PACKAGE
+from formateur.record.catalog.library import LIBRARY
 
 ROOT = Path(__file__).parents[2]
 PAGE = (ROOT / "docs" / "contributing" / "architecture.md").read_text(encoding="utf-8")

@@ -7,8 +7,8 @@ from generated import fill
 
 import formateur as fm
 from formateur.extras import EXTRAS
-from formateur.record.commitments import KINDS as COMMITMENTS
-from formateur.record.event import KINDS as EVENTS
+from formateur.record.model.commitments import KINDS as COMMITMENTS
+from formateur.record.model.event import KINDS as EVENTS
 from formateur.syntax.grammar import SENTENCE_PATTERNS
 
 ROOT = Path(__file__).parents[2]

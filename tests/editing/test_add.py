@@ -12,7 +12,7 @@ import pytest
 
 from formateur.editing.add import Proposal, propose_event
 from formateur.errors import FormateurError, RecordError
-from formateur.record.library import LIBRARY
+from formateur.record.catalog.library import LIBRARY
 from formateur.storage.files import load, load_period
 from formateur.storage.formats.atomic_write import save
 from formateur.storage.formats.yaml_edit import append_events

@@ -13,7 +13,7 @@ from formateur.cli import run
 from formateur.editing.importers.poll_reader import read_polls
 from formateur.mcp.inputs import SourcedEvent
 from formateur.mcp.keeper import Keeper
-from formateur.record.polls import Poll
+from formateur.record.model.polls import Poll
 from formateur.storage.formats.yaml_edit import replace_scalar
 
 SOURCE = "https://example.org/report"

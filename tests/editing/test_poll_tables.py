@@ -11,7 +11,7 @@ from formateur.editing.importers.poll_table import PollChoices, read_poll_tables
 from formateur.editing.importers.wikitext_polls import wikitext_poll_tables
 from formateur.polling.seat_allocation import seats_from_poll
 from formateur.polling.typed_poll import parse_poll
-from formateur.record.polls import Poll
+from formateur.record.model.polls import Poll
 
 DAY = date(2024, 5, 13)
 SHARES = {"ko": 50, "pis": 37.5, "pl2050+psl": 12.5}

@@ -13,7 +13,7 @@ import formateur as fm
 from formateur.cli import run
 from formateur.editing.template import Template, new_constitution, new_formation
 from formateur.errors import FormateurError
-from formateur.record.countries import code_of
+from formateur.record.catalog.countries import code_of
 from formateur.storage.file_checks import check_file
 from formateur.storage.files import load_period
 from formateur.storage.formats.atomic_write import save, save_new

@@ -9,7 +9,7 @@ from formateur.editing.add import propose_event
 from formateur.editing.undo import UserEvent, delete_events, user_events
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
-from formateur.record.library import LIBRARY
+from formateur.record.catalog.library import LIBRARY
 
 pytestmark = pytest.mark.past_record
 

@@ -12,7 +12,7 @@ import pytest
 
 from formateur import version
 from formateur.export import dataset, world
-from formateur.record.library import library_formations
+from formateur.record.catalog.library import library_formations
 from formateur.report.answers.brief import brief
 from formateur.report.document.sections import SeatCount
 from formateur.storage.files import load, load_period

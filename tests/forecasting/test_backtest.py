@@ -21,7 +21,7 @@ from formateur.forecasting.talks import TalksForecast, log_days
 from formateur.forecasting.track_record import track_record
 from formateur.forecasting.weights import FOLDER, shipped_weights
 from formateur.parallel import JobRunner
-from formateur.record.polls import Poll
+from formateur.record.model.polls import Poll
 from past_record import ENDS, cut_polity
 
 

@@ -12,9 +12,9 @@ import formateur as fm
 from formateur.editing.importers.poll_reader import read_polls
 from formateur.errors import RecordError
 from formateur.forecasting.poll_average import average_on, average_polls, last_election
-from formateur.record.cache import cache_key
-from formateur.record.library import user_poll_file
-from formateur.record.polls import Poll, PollAverage, list_members
+from formateur.record.catalog.cache import cache_key
+from formateur.record.catalog.library import user_poll_file
+from formateur.record.model.polls import Poll, PollAverage, list_members
 from formateur.storage import poll_files
 from formateur.storage.polities import library_polity
 from formateur.storage.poll_files import SHIPPED_POLLS, add_user_polls, shipped_polls, user_polls

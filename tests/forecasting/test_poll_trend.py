@@ -9,7 +9,7 @@ import pytest
 import formateur as fm
 from formateur.forecasting.poll_trend import earlier_averages, vote_quantiles
 from formateur.forecasting.simulation import concentration, expected_shares
-from formateur.record.polls import Poll, PollAverage
+from formateur.record.model.polls import Poll, PollAverage
 from formateur.storage.poll_files import add_user_polls
 
 DAY = date(2025, 2, 20)

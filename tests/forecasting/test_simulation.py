@@ -10,8 +10,8 @@ import votegames
 from formateur.forecasting.prediction import Prediction, Unavailable
 from formateur.forecasting.simulation import forecast_election
 from formateur.polling.seat_allocation import apportion
-from formateur.record.electoral_systems import ElectoralSystem
-from formateur.record.polls import PollAverage
+from formateur.record.model.electoral_systems import ElectoralSystem
+from formateur.record.model.polls import PollAverage
 from sweeps import sweep
 
 PARTIES = list("abcdefg")

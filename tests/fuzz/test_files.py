@@ -7,7 +7,7 @@ from shutil import copy, copytree
 import pytest
 from fuzzing import damage, encode, seeds, survive
 
-from formateur.record.library import LIBRARY
+from formateur.record.catalog.library import LIBRARY
 
 pytestmark = pytest.mark.slow
 

@@ -6,9 +6,9 @@ from datetime import timedelta
 import pytest
 
 import formateur as fm
+from formateur.record.catalog.library import library_polities
 from formateur.record.events import ConfidenceVote, GovernmentChange, TenureChange
-from formateur.record.fates import Gravity
-from formateur.record.library import library_polities
+from formateur.record.model.fates import Gravity
 from formateur.report.document.sections import Routes, SeatCount
 from formateur.report.lead.outlook import Outlook
 from formateur.storage.succession import polities

@@ -9,7 +9,7 @@ from formateur.errors import NoFormationError
 from formateur.news.article import Article
 from formateur.news.reading import Reading, read_article
 from formateur.news.topic import find_country
-from formateur.record.library import RECORD_DATE
+from formateur.record.catalog.library import RECORD_DATE
 from formateur.storage.files import load_period
 from formateur.web.views.report_page import report_page
 

@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from formateur.record.builder import StateBuilder
+from formateur.record.replay.builder import StateBuilder
 from formateur.storage.files import load_period
 from sweeps import FORMATIONS
 

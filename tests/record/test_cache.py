@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 import formateur as fm
-from formateur.record import cache
-from formateur.record.cache import cached, files_in
-from formateur.record.library import LIBRARY
+from formateur.record.catalog import cache
+from formateur.record.catalog.cache import cached, files_in
+from formateur.record.catalog.library import LIBRARY
 from formateur.report.timeline.chronology import timeline_report
 from formateur.storage.files import load_period
 from formateur.storage.polities import PolityFolder

@@ -9,7 +9,7 @@ import pytest
 
 import formateur as fm
 from formateur.analysis.results import Analysis
-from formateur.record.commitment_terms import Firmness
+from formateur.record.model.commitment_terms import Firmness
 from small import formation_from_events, small_constitution
 
 GOVERNMENT = small_constitution(

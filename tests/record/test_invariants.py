@@ -13,11 +13,16 @@ import yaml
 
 import formateur as fm
 from formateur.cli import run
-from formateur.record.chambers import first_chamber_seats
-from formateur.record.completeness import last_seen
-from formateur.record.event import Event, Subject
+from formateur.record.catalog.library import (
+    HISTORY_FILE,
+    LIBRARY,
+    formation_files,
+    library_polities,
+)
+from formateur.record.derived.completeness import last_seen
 from formateur.record.events import Election
-from formateur.record.library import HISTORY_FILE, LIBRARY, formation_files, library_polities
+from formateur.record.model.event import Event, Subject
+from formateur.record.state.chambers import first_chamber_seats
 from formateur.storage.files import load_period
 from formateur.syntax.parser import parse_free_text
 from formateur.voting.scalars import parse_date

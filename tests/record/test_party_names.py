@@ -10,7 +10,7 @@ import formateur as fm
 from formateur.cli import run
 from formateur.editing.importers.poll_reader import read_polls
 from formateur.polling.typed_poll import parse_poll
-from formateur.record.party_names import PartyNames
+from formateur.record.state.party_names import PartyNames
 from formateur.report.wording.naming import Names
 from sweeps import POLITIES
 

@@ -8,8 +8,8 @@ import pytest
 import formateur as fm
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
-from formateur.record.library import LIBRARY
-from formateur.record.schema import FormationFile
+from formateur.record.catalog.library import LIBRARY
+from formateur.record.model.schema import FormationFile
 from formateur.storage.documents import build_formation
 from formateur.storage.files import load_period
 from formateur.storage.formats.yaml_reader import read_yaml

@@ -10,8 +10,8 @@ from formateur.analysis.power.game import PROCEDURE, ballot_at
 from formateur.analysis.stability import CabinetType, assess_stability
 from formateur.cli import run
 from formateur.errors import FormateurError
-from formateur.record.event import Subject
-from formateur.record.library import RECORD_DATE, library_polities
+from formateur.record.catalog.library import RECORD_DATE, library_polities
+from formateur.record.model.event import Subject
 from formateur.report.parts.upcoming import upcoming_dates
 from formateur.storage.polity_checks import polity_problems
 from past_record import cut_polity, set_as_of

@@ -6,7 +6,7 @@ from shutil import copytree
 import pytest
 
 import formateur as fm
-from formateur.record.library import LIBRARY, POLITY_FILE, polity_id_of, read_data
+from formateur.record.catalog.library import LIBRARY, POLITY_FILE, polity_id_of, read_data
 from formateur.storage.formats.yaml_edit import to_flow_yaml
 from sweeps import sweep
 

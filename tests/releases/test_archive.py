@@ -13,8 +13,8 @@ import pytest
 
 from formateur.editing.importers.http import get_file
 from formateur.errors import FormateurError
-from formateur.record.cache import files_in
-from formateur.record.library import LIBRARY, RECORD_DATE
+from formateur.record.catalog.cache import files_in
+from formateur.record.catalog.library import LIBRARY, RECORD_DATE
 from formateur.storage.archive import (
     MAX_FILE_BYTES,
     MAX_FILES,

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from formateur.cli import run
-from formateur.record.library import LIBRARY, RECORD_DATE, releases_folder, user_record
+from formateur.record.catalog.library import LIBRARY, RECORD_DATE, releases_folder, user_record
 from formateur.storage.archive import Archive
 from formateur.storage.succession import polities
 from services import served

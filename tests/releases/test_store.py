@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from formateur.errors import FormateurError
-from formateur.record.library import RECORD_DATE, same_record_in_workers
-from formateur.record.release import PACKAGED, Release, choose_release, open_release
+from formateur.record.catalog.library import RECORD_DATE, same_record_in_workers
+from formateur.record.catalog.release import PACKAGED, Release, choose_release, open_release
 from formateur.releases.store import Store, open_store
 from formateur.storage.archive import Archive
 
@@ -39,7 +39,7 @@ for limit in itertools.count():
     if not os.WIFSIGNALED(os.wait()[1]):
         break
 """
-READER = "from formateur.record.library import LIBRARY; input('ready\\n'); print((LIBRARY / 'iraq/polity.yaml').read_text())"
+READER = "from formateur.record.catalog.library import LIBRARY; input('ready\\n'); print((LIBRARY / 'iraq/polity.yaml').read_text())"
 
 
 def archive(days: int) -> Archive:
@@ -62,7 +62,7 @@ def test_the_newer_record_counts(tmp_path: Path, days: int, counts: bool) -> Non
 
 def test_a_later_program_wins_a_tie(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     install(tmp_path, 0)
-    monkeypatch.setattr("formateur.record.release.__version__", "99")
+    monkeypatch.setattr("formateur.record.catalog.release.__version__", "99")
     assert choose_release(tmp_path).folder == PACKAGED
 
 

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from command_line import printed
-from formateur.record.library import version_note
-from formateur.record.release import PACKAGED
+from formateur.record.catalog.library import version_note
+from formateur.record.catalog.release import PACKAGED
 from past_record import past_record, use_record
 from small import ALLIES_VETO
 

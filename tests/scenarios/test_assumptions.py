@@ -7,8 +7,8 @@ import pytest
 
 import formateur as fm
 from formateur.errors import SentenceError
-from formateur.record.commitments import Votes
 from formateur.record.descriptions import describe_commitment
+from formateur.record.model.commitments import Votes
 
 PlaceAndDay = tuple[str, str]
 GERMANY, ISRAEL = ("Germany", "2025-11-01"), ("Israel", "2020-03-17")

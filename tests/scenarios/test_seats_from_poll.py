@@ -8,8 +8,8 @@ import pytest
 import formateur as fm
 from formateur.errors import FormateurError
 from formateur.polling.seat_allocation import seats_from_poll
-from formateur.record.countries import countries, country
-from formateur.record.electoral_systems import ElectoralSystem
+from formateur.record.catalog.countries import countries, country
+from formateur.record.model.electoral_systems import ElectoralSystem
 from formateur.storage.polities import library_polity
 
 with (Path(__file__).parents[1] / "data" / "results.csv").open(encoding="utf-8") as file:

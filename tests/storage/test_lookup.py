@@ -8,8 +8,8 @@ import pytest
 
 import formateur as fm
 from formateur.errors import FormateurError
-from formateur.record.countries import country_of
-from formateur.record.library import library_constitutions, library_formations
+from formateur.record.catalog.countries import country_of
+from formateur.record.catalog.library import library_constitutions, library_formations
 from formateur.storage.lookup import find_constitution, find_period
 from formateur.storage.polities import library_polity
 from small import ALLIES_VETO

@@ -9,8 +9,8 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
-from formateur.record.library import user_record
-from formateur.record.polls import Poll
+from formateur.record.catalog.library import user_record
+from formateur.record.model.polls import Poll
 from formateur.storage.poll_files import add_user_polls, user_polls
 from past_record import ENDS, past_record
 from small import with_keys

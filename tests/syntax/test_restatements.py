@@ -5,12 +5,12 @@ from collections.abc import Iterator
 import pytest
 
 import formateur as fm
-from formateur.record.commitment_terms import Commitment, Firmness
 from formateur.record.descriptions import (
     describe_authors,
     describe_terms,
 )
-from formateur.record.situation_parts import ActiveCommitment
+from formateur.record.model.commitment_terms import Commitment, Firmness
+from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.storage.files import load_period
 from formateur.syntax.parser import parse_assumption
 from sweeps import sweep

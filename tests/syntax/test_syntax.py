@@ -11,16 +11,16 @@ import pytest
 import formateur as fm
 from formateur.cli import run
 from formateur.editing.add import propose_event
-from formateur.record import commitments
-from formateur.record.commitment_terms import (
+from formateur.record.catalog.library import library_path
+from formateur.record.descriptions import describe_event
+from formateur.record.model import commitments
+from formateur.record.model.commitment_terms import (
     Actors,
     Clause,
     Commitment,
     IfInCabinet,
     StaysOutOfCabinet,
 )
-from formateur.record.descriptions import describe_event
-from formateur.record.library import library_path
 from formateur.storage.files import load_period
 from formateur.syntax import parser
 from formateur.syntax.commitment_patterns import commitment_pattern

@@ -11,8 +11,8 @@ from jsonschema import Draft202012Validator
 from schemas import EXACTLY_ONE, FOLDER, KINDS, file_name, schema, schema_text
 
 from formateur.editing.template import new_formation
-from formateur.record.commitments import KINDS as COMMITMENTS
-from formateur.record.library import LIBRARY
+from formateur.record.catalog.library import LIBRARY
+from formateur.record.model.commitments import KINDS as COMMITMENTS
 from formateur.storage.formats.yaml_reader import read_yaml
 from sweeps import sweep
 

@@ -3,7 +3,7 @@
 import pytest
 from bs4 import BeautifulSoup
 
-from formateur.record.library import RECORD_DATE, library_formations, library_polities
+from formateur.record.catalog.library import RECORD_DATE, library_formations, library_polities
 from formateur.storage.files import load_period
 from formateur.web.addresses import (
     day_page,

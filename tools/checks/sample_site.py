@@ -11,7 +11,7 @@ from pathlib import Path
 from formateur.news.article import open_article
 from formateur.news.reading import read_article
 from formateur.parallel import JobRunner, cpu_count
-from formateur.record.library import polity_id_of
+from formateur.record.catalog.library import polity_id_of
 from formateur.storage.files import load_period
 from formateur.web.addresses import day_page
 from formateur.web.redirects import Redirects

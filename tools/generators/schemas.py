@@ -22,15 +22,15 @@ from pydantic.json_schema import GenerateJsonSchema, JsonSchemaValue
 
 from formateur.constitution.outline import Outline
 from formateur.constitution.procedure import ExamplesFile, Procedure
-from formateur.record.commitment_terms import IdList
-from formateur.record.commitments import KINDS as COMMITMENTS
-from formateur.record.commitments import Custom
-from formateur.record.event import KINDS as EVENTS
+from formateur.record.catalog.release import PACKAGED
 from formateur.record.events.courts import VERBS
 from formateur.record.events.seats import BLOC_VERBS
-from formateur.record.polity_files import HistoryFile, PolityFile
-from formateur.record.release import PACKAGED
-from formateur.record.schema import FormationFile, OverlayFile
+from formateur.record.model.commitment_terms import IdList
+from formateur.record.model.commitments import KINDS as COMMITMENTS
+from formateur.record.model.commitments import Custom
+from formateur.record.model.event import KINDS as EVENTS
+from formateur.record.model.polity_files import HistoryFile, PolityFile
+from formateur.record.model.schema import FormationFile, OverlayFile
 from formateur.report.document.reports import Report
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.voting.scalars import FrozenModel, Id

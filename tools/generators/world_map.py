@@ -15,7 +15,7 @@ from math import asin, cos, dist, radians, sin, sqrt
 from pathlib import Path
 from typing import Any
 
-from formateur.record.countries import code_of, countries
+from formateur.record.catalog.countries import code_of, countries
 from formateur.web.views.home_page import MAP
 
 Point = tuple[float, float]

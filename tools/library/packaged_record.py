@@ -2,8 +2,14 @@
 
 import json
 
-from formateur.record.library import LIBRARY, POLITY_FILE, read_data
-from formateur.record.release import MANIFEST, OVERRIDE, PACKAGED, RECORD_FORMAT, read_release
+from formateur.record.catalog.library import LIBRARY, POLITY_FILE, read_data
+from formateur.record.catalog.release import (
+    MANIFEST,
+    OVERRIDE,
+    PACKAGED,
+    RECORD_FORMAT,
+    read_release,
+)
 
 
 def require_packaged() -> None:

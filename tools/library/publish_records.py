@@ -16,7 +16,7 @@ from typing import Any
 from packaged_record import require_packaged
 
 from formateur.errors import FormateurError, RecordError
-from formateur.record.library import (
+from formateur.record.catalog.library import (
     HISTORY_FILE,
     LIBRARY,
     POLITY_FILE,

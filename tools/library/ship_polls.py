@@ -12,9 +12,9 @@ from datetime import date, timedelta
 from packaged_record import require_packaged
 
 from formateur.forecasting.poll_average import average_polls, last_election, newest_polls
-from formateur.record.library import library_polities
+from formateur.record.catalog.library import library_polities
+from formateur.record.model.polls import Poll, PollAverage, list_members
 from formateur.record.polity import Polity
-from formateur.record.polls import Poll, PollAverage, list_members
 from formateur.storage import poll_files
 from formateur.storage.formats.atomic_write import save
 from formateur.storage.polities import library_polity

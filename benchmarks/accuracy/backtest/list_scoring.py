@@ -29,8 +29,8 @@ from formateur.forecasting.simulation import (
 )
 from formateur.forecasting.weights import Weights, weights_on
 from formateur.polling.electoral_law import known_parties
+from formateur.record.model.polls import Poll, PollAverage, list_members
 from formateur.record.polity import Situation
-from formateur.record.polls import Poll, PollAverage, list_members
 from formateur.storage.polities import library_polity
 
 SCORED_SHARE = 3  # per cent

@@ -34,9 +34,9 @@ from formateur.forecasting.weights import Weights, weights_on
 from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import chamber_size
 from formateur.polling.seat_allocation import apportion
-from formateur.record.electoral_systems import ElectoralSystem
+from formateur.record.model.electoral_systems import ElectoralSystem
+from formateur.record.model.polls import Poll, PollAverage
 from formateur.record.polity import Polity
-from formateur.record.polls import Poll, PollAverage
 from formateur.storage.polities import library_polity
 
 HORIZONS = (1, 30, 180)  # days before the election

@@ -19,7 +19,7 @@ from formateur.forecasting.record_features import PRIOR, Statements, formateur
 from formateur.forecasting.survival import LAST_STRETCH_YEARS
 from formateur.forecasting.talks import TalksForecast, own_waits
 from formateur.forecasting.weights import Weights, weights_on
-from formateur.record.commitment_terms import Firmness
+from formateur.record.model.commitment_terms import Firmness
 from formateur.storage.polities import library_polity
 from formateur.storage.waits import all_waits
 

@@ -54,10 +54,10 @@ from formateur.analysis.results import Analysis
 from formateur.analysis.stability import CabinetType, Stability, assess_stability
 from formateur.constitution.decisions import DecisionKind
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitment_terms import Firmness
-from formateur.record.completeness import is_count_current
-from formateur.record.fates import Gravity
-from formateur.record.party_sizes import has_majority, largest_parties
+from formateur.record.derived.completeness import is_count_current
+from formateur.record.derived.party_sizes import has_majority, largest_parties
+from formateur.record.model.commitment_terms import Firmness
+from formateur.record.model.fates import Gravity
 from formateur.record.polity import Situation, require_situation
 
 LEADING_SHARE = 0.4  # of the largest party's seats: a party with fewer is no likely leader

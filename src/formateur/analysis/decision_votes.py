@@ -9,8 +9,8 @@ from formateur.analysis.queries import analyze_paths, best_path
 from formateur.analysis.results import Analysis
 from formateur.constitution.decisions import Decision, DecisionKind, Path
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitment_terms import Firmness
-from formateur.record.fates import Gravity
+from formateur.record.model.commitment_terms import Firmness
+from formateur.record.model.fates import Gravity
 from formateur.record.polity import Situation
 from formateur.voting.tally import Action
 

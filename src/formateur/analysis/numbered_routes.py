@@ -19,7 +19,7 @@ from formateur.analysis.routing.route_rules import (
 from formateur.analysis.routing.route_search import ALL_ROUTES, RouteSearch
 from formateur.analysis.routing.routes import SHOWN, Route
 from formateur.frozen import frozen_dataclass
-from formateur.record.bargaining import current_talks
+from formateur.record.derived.bargaining import current_talks
 
 SAME_COST = 0.1  # a smaller difference is only a tie-break
 

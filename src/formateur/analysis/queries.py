@@ -19,9 +19,9 @@ from formateur.analysis.goals.question import Goal, build_question, decision_que
 from formateur.analysis.results import Analysis
 from formateur.analysis.routing.route_costs import DEFAULT_COSTS, RouteCosts
 from formateur.constitution.decisions import DecisionKind
-from formateur.record.commitment_terms import Firmness
+from formateur.record.model.commitment_terms import Firmness
 from formateur.record.polity import Situation, require_situation
-from formateur.record.situation_parts import ActiveCommitment
+from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.tally import Action
 
 

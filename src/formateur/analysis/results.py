@@ -25,7 +25,7 @@ from formateur.analysis.routing.routes import SHOWN, Route, RouteList
 from formateur.constitution.decisions import Prohibition
 from formateur.constitution.steps import End
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitment_terms import Commitment
+from formateur.record.model.commitment_terms import Commitment
 from formateur.record.polity import Situation
 
 __all__ = ["Analysis", "Exits", "Verdict"]

@@ -15,9 +15,9 @@ from formateur.analysis.goals.candidates import Candidate, party_of
 from formateur.analysis.goals.question import build_question, majority_question
 from formateur.analysis.results import Analysis
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitments import Opposition
-from formateur.record.completeness import is_count_current
-from formateur.record.fates import Fate
+from formateur.record.derived.completeness import is_count_current
+from formateur.record.model.commitments import Opposition
+from formateur.record.model.fates import Fate
 from formateur.record.polity import Situation
 from formateur.voting.chamber import Composition
 from formateur.voting.tally import Action

@@ -7,7 +7,7 @@ from formateur.analysis.goals.question import Goal
 from formateur.analysis.queries import analyze
 from formateur.analysis.results import Analysis
 from formateur.frozen import frozen_dataclass
-from formateur.record.event import Entry
+from formateur.record.model.event import Entry
 from formateur.record.polity import Period, Polity, Situation, named_period, parse_day_argument
 
 

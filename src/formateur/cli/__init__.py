@@ -102,7 +102,7 @@ def _print_warning(message: str) -> None:
 
 def _warn_of_outdated_files() -> None:
     """Say on stderr that the user's folder has facts in an older format, which no answer uses."""
-    from formateur.record.library import outdated_user_files
+    from formateur.record.catalog.library import outdated_user_files
 
     if paths := outdated_user_files():
         others = f" and {len(paths) - 1} more" if len(paths) > 1 else ""

@@ -185,7 +185,7 @@ def _write_parameters(command: Any, ctx: Any, formatter: Any) -> None:
 
 def _print_version(requested: bool) -> None:
     if requested:
-        from formateur.record.library import RECORD_DATE
+        from formateur.record.catalog.library import RECORD_DATE
 
         typer.echo(f"formateur {__version__} (record of {RECORD_DATE})")
         raise typer.Exit

@@ -106,7 +106,7 @@ def _export_world(output: Path | None, overlays: list[Path]) -> None:
     from formateur.errors import FormateurError
     from formateur.export import world
     from formateur.export.sqlite import SUFFIXES
-    from formateur.record.library import library_polities, user_record
+    from formateur.record.catalog.library import library_polities, user_record
     from formateur.report.world.polity_tables import world_tables
 
     if not output:

@@ -27,8 +27,8 @@ CLEAR_LINE = "\r\x1b[K"
 
 def complete_place(incomplete: str) -> list[str]:
     """Return the countries and formation ids that begin with what has been typed."""
-    from formateur.record.countries import known_names
-    from formateur.record.library import library_formations
+    from formateur.record.catalog.countries import known_names
+    from formateur.record.catalog.library import library_formations
 
     names = [*known_names(), *library_formations()]
     return [name for name in names if name.lower().startswith(incomplete.lower())]
@@ -252,7 +252,7 @@ def split_places(words: Sequence[str] | None) -> Iterator[str]:
 
 def formation_ids(words: Sequence[str] | None) -> tuple[str, ...]:
     """Return the ids of the formations named: all those of a country, or by default all."""
-    from formateur.record.library import library_formations
+    from formateur.record.catalog.library import library_formations
     from formateur.storage.lookup import find_formations
 
     ids = [name for place in split_places(words) for name in find_formations(place)]
@@ -362,7 +362,7 @@ def progress_bar() -> Iterator[Callable[[str, float], None]]:
 def job_runner(activity: str, workers: int | None, scheduler: str | None) -> "Iterator[JobRunner]":
     """Provide the runner for ``--workers`` and ``--scheduler``, with progress and checkpoints."""
     from formateur.parallel import JobRunner
-    from formateur.record.library import cache_folder
+    from formateur.record.catalog.library import cache_folder
 
     def warn(text: str) -> None:
         typer.echo(f"{CLEAR_LINE}{text}" if sys.stderr.isatty() else text, err=True)

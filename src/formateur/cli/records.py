@@ -272,7 +272,7 @@ def update(
     from formateur.editing.importers.poll_reader import is_poll_source
     from formateur.editing.importers.poll_table import PollChoices
     from formateur.editing.party_matching import match_parties, parse_choices
-    from formateur.record.library import polity_id_of
+    from formateur.record.catalog.library import polity_id_of
     from formateur.storage.lookup import resolve_country
 
     if is_release(source):
@@ -385,7 +385,7 @@ def _report_unread(imported: "Imported") -> None:
 
 
 def _report_skipped(code: str, reason: str) -> None:
-    from formateur.record.countries import country
+    from formateur.record.catalog.countries import country
 
     typer.echo(f"skipped for {country(code).name}: {reason}", err=True)
 
@@ -472,7 +472,7 @@ def check(
 
 def _list_stale(places: Sequence[str], output_format: str) -> None:
     """Print what is overdue or old in some polities, or in all, with the user's own events."""
-    from formateur.record.library import library_polities, polity_id_of
+    from formateur.record.catalog.library import library_polities, polity_id_of
     from formateur.report.listings.stale import stale_report
     from formateur.storage.files import load_or_library
     from formateur.storage.lookup import find_polity
@@ -487,7 +487,7 @@ def _convert(paths: list[Path]) -> None:
     """Convert the sentences in files, or in the user's folder; exit with 1 if any remain."""
     from formateur.editing.conversion import convert_file, files_with_sentences
     from formateur.errors import RecordError
-    from formateur.record.library import user_folder
+    from formateur.record.catalog.library import user_folder
 
     files = files_with_sentences(paths)
     if not (files or paths):
@@ -537,7 +537,7 @@ def _replay(
     scheduler: str | None,
 ) -> None:
     """Print each recorded ballot with its computed outcome; exit with 1 if they disagree."""
-    from formateur.record.library import library_formations
+    from formateur.record.catalog.library import library_formations
     from formateur.report.listings.replay import ballots_report, library_report, replay_all
 
     # Workers load the library's formations themselves; any other is loaded here and sent to them.

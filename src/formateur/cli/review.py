@@ -17,7 +17,7 @@ Records = dict[str, Sequence[Path]]  # by polity, the overlays beside the user's
 
 def records_to_review(words: Sequence[str], overlays: Sequence[Path]) -> Records:
     """Return the places that are named, or all with events of the user's; none if a file is."""
-    from formateur.record.library import library_polities, polity_id_of, user_record
+    from formateur.record.catalog.library import library_polities, polity_id_of, user_record
     from formateur.storage.lookup import as_path, find_period
 
     if any(as_path(word).suffix or Path(word).exists() for word in words):
@@ -54,7 +54,7 @@ def review(records: Records, output_format: str, *, keep: int | None, drop: int 
 
 def _load_all(name: str, overlays: Sequence[Path]) -> "Polity":
     """Load a polity; the user's own record is named, so that it cannot be left out."""
-    from formateur.record.library import user_record
+    from formateur.record.catalog.library import user_record
     from formateur.storage.files import load_polity
 
     own = [user_record(name)] if user_record(name).is_file() else []
@@ -77,7 +77,7 @@ def print_merge_of(path: Path) -> None:
     """Print each event of an overlay that is paired or set aside; nothing for another file."""
     from formateur.errors import FormateurError
     from formateur.formatting import quote_path
-    from formateur.record.library import polity_id_of
+    from formateur.record.catalog.library import polity_id_of
     from formateur.storage.files import load_polity
     from formateur.storage.overlays.overlay import read_overlay
 

@@ -24,7 +24,7 @@ from formateur.forecasting.poll_updates import (
     find_poll_updates,
 )
 from formateur.formatting import count
-from formateur.record.library import library_polities, polity_id_of
+from formateur.record.catalog.library import library_polities, polity_id_of
 from formateur.storage.lookup import find_polity
 from formateur.storage.polities import library_polity
 from formateur.storage.poll_files import public_source

@@ -10,7 +10,7 @@ import typer
 from formateur.cli.options import confirm, print_text, progress_bar, today
 
 if TYPE_CHECKING:
-    from formateur.record.release import Release
+    from formateur.record.catalog.release import Release
     from formateur.releases.store import Store
 
 EARLIER = ("packaged", "previous")
@@ -35,8 +35,8 @@ def update_release(source: str, *, yes: bool) -> None:
     """Show what another record changes, and switch to it if the user accepts."""
     from formateur.errors import FormateurError
     from formateur.formatting import format_date
-    from formateur.record.library import releases_folder
-    from formateur.record.release import OVERRIDE
+    from formateur.record.catalog.library import releases_folder
+    from formateur.record.catalog.release import OVERRIDE
     from formateur.releases.store import open_store
 
     if os.environ.get(OVERRIDE, "") not in ("", "installed"):
@@ -65,7 +65,7 @@ def update_release(source: str, *, yes: bool) -> None:
 
 def _install(store: "Store", source: str, ask: "Callable[[Release], None]") -> "Release":
     from formateur.errors import FormateurError
-    from formateur.record.library import user_record
+    from formateur.record.catalog.library import user_record
     from formateur.releases.installation import archive_address, fetch_archive, prepare
 
     if source.lower() == "record" and not (source := store.state().address):
@@ -92,7 +92,7 @@ def _install(store: "Store", source: str, ask: "Callable[[Release], None]") -> "
 
 
 def _go_back(store: "Store", source: str, ask: "Callable[[Release], None]") -> "Release":
-    from formateur.record.release import PACKAGED, read_release
+    from formateur.record.catalog.release import PACKAGED, read_release
 
     release = store.previous() if source.lower() == "previous" else read_release(PACKAGED)
     ask(release)

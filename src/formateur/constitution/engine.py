@@ -1,7 +1,7 @@
 """The state machine of a formation: elections, offices, official acts and missed deadlines.
 
-For each event, ``StateBuilder`` in ``record/builder.py`` calls one function here or, for votes,
-in ``ballots.py``. The function returns the new state, or raises ``ProcedureError`` with the
+For each event, ``StateBuilder`` in ``record/replay/builder.py`` calls one function here or, for
+votes, in ``ballots.py``. The function returns the new state, or raises ``ProcedureError`` with the
 relevant article if the constitution does not allow the event. Nothing here is specific to a
 country.
 """

@@ -21,9 +21,9 @@ from formateur.editing.writing import (
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import count, format_date
 from formateur.frozen import frozen_dataclass
-from formateur.record.contradictions import QUALIFIERS, superseded_commitments
+from formateur.record.derived.contradictions import QUALIFIERS, superseded_commitments
 from formateur.record.descriptions import describe_entry, describe_last_step
-from formateur.record.event import KINDS, entries_of
+from formateur.record.model.event import KINDS, entries_of
 from formateur.record.polity import Situation
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import validate_event

@@ -23,18 +23,18 @@ from typing import Any
 
 from formateur.editing.file_entries import merge_extra_keys
 from formateur.errors import Problem, RecordError, SentenceError
-from formateur.record.builder import StateBuilder
-from formateur.record.event import Entry, Event, Rank
-from formateur.record.library import (
+from formateur.record.catalog.library import (
     POLITY_FILE,
     formation_files,
     polity_id_of,
     user_folder,
     user_record,
 )
+from formateur.record.model.event import Entry, Event, Rank
+from formateur.record.model.schema import Person
+from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Period, Polity
-from formateur.record.schema import Person
-from formateur.record.yaml_document import Document
+from formateur.record.replay.builder import StateBuilder
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import add_event_defaults, unique_name, validate_event
 from formateur.storage.file_checks import base_of_overlay

@@ -9,10 +9,10 @@ from typing import Any
 from formateur.editing.table_rows import VACANT
 from formateur.errors import ModelError
 from formateur.formatting import join_list, make_id
-from formateur.record.chambers import house_ids
 from formateur.record.events import Election
+from formateur.record.model.schema import Party, split_of
 from formateur.record.polity import Situation
-from formateur.record.schema import Party, split_of
+from formateur.record.state.chambers import house_ids
 from formateur.storage.checks.header_checks import RESERVED_IDS
 from formateur.storage.event_data import unique_name, validate_event
 from formateur.syntax.parser import ASSUMPTION, ParsedSentence

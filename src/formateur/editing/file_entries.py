@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from formateur.errors import SentenceError
-from formateur.record.event import KINDS, Event
+from formateur.record.model.event import KINDS, Event
 from formateur.record.polity import Situation
 from formateur.storage.event_data import COMMITMENT_EVENTS, Data, add_event_defaults
 from formateur.syntax.parser import ASSUMPTION

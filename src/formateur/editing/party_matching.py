@@ -14,9 +14,9 @@ from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, suggest
 from formateur.formatting import join_list
 from formateur.frozen import frozen_dataclass
-from formateur.record.countries import normalize_name
-from formateur.record.party_names import PartyNames
+from formateur.record.catalog.countries import normalize_name
 from formateur.record.polity import Situation
+from formateur.record.state.party_names import PartyNames
 from formateur.storage.party_aliases import NEW_PARTY, alias_file, find_alias, read_aliases
 
 ALL_UNKNOWN = "*"  # in place of a name: all that resemble no party on record

@@ -8,9 +8,9 @@ from formateur.constitution.steps import Step, motion_key
 from formateur.editing.elections import new_id
 from formateur.errors import ModelError, UnknownNameError
 from formateur.formatting import fold_text
-from formateur.record.person_names import find_person, is_same_person
+from formateur.record.model.schema import Person
 from formateur.record.polity import Situation
-from formateur.record.schema import Person
+from formateur.record.state.person_names import find_person, is_same_person
 from formateur.syntax.cabinet_patterns import vote_without_rule
 from formateur.syntax.commitment_patterns import infer_office
 from formateur.syntax.grammar import Data, TokenizedSentence

@@ -12,10 +12,10 @@ from formateur.editing.writing import (
 )
 from formateur.errors import ModelError, RecordError, suggest
 from formateur.formatting import join_list
-from formateur.record.party_names import PartyNames
-from formateur.record.person_names import find_person
+from formateur.record.model.schema import Party, Person
 from formateur.record.polity import Situation
-from formateur.record.schema import Party, Person
+from formateur.record.state.party_names import PartyNames
+from formateur.record.state.person_names import find_person
 from formateur.storage.party_aliases import NEW_PARTY
 from formateur.storage.polities import library_polity
 

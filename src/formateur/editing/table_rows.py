@@ -7,7 +7,7 @@ from datetime import date
 from formateur.dates import parse_day
 from formateur.errors import Problem
 from formateur.frozen import frozen_dataclass
-from formateur.record.countries import code_of, countries, country, nearest_country
+from formateur.record.catalog.countries import code_of, countries, country, nearest_country
 
 Cells = Mapping[str, str]
 VACANT = "vacant"  # in place of a party's id

@@ -21,7 +21,7 @@ from formateur.editing.elections import (
 )
 from formateur.editing.resolution import NameResolver, in_round, only_event, vote_event
 from formateur.errors import FormateurError, SentenceError, UnknownNameError
-from formateur.record.dispute_terms import Matter
+from formateur.record.model.dispute_terms import Matter
 from formateur.record.polity import Situation
 from formateur.storage.event_data import checked_event_data
 from formateur.syntax.cabinet_patterns import interpret_resignation, outside_support

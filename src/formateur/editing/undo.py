@@ -9,7 +9,7 @@ from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, RecordError
 from formateur.frozen import frozen_dataclass
 from formateur.record.descriptions import describe_event
-from formateur.record.merged_events import MergedEvent, MergeStatus
+from formateur.record.model.merged_events import MergedEvent, MergeStatus
 from formateur.record.polity import Period
 from formateur.storage.checks.validation import raise_on_errors
 from formateur.storage.formats.yaml_edit import delete_entry, insert_before, replace_scalar

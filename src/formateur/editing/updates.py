@@ -20,14 +20,14 @@ from formateur.editing.writing import (
 )
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import capitalize, format_date, join_list
-from formateur.record.chambers import describe_ungrouped_seats, house_ids
-from formateur.record.event import Entry, Subject
 from formateur.record.events import Election
 from formateur.record.events.governments import DueDate, Scheduled
-from formateur.record.person_names import find_person
+from formateur.record.model.event import Entry, Subject
+from formateur.record.model.schema import Party
 from formateur.record.polity import Situation, awaited_election
-from formateur.record.schema import Party
-from formateur.record.situation_parts import AwaitedElection
+from formateur.record.state.chambers import describe_ungrouped_seats, house_ids
+from formateur.record.state.person_names import find_person
+from formateur.record.state.situation_parts import AwaitedElection
 from formateur.storage.event_data import unique_name
 from formateur.voting.scalars import WEB_URL
 

@@ -19,19 +19,19 @@ from urllib.parse import urlsplit
 from formateur.errors import FormateurError, Problem, suggest
 from formateur.formatting import format_date
 from formateur.frozen import frozen_dataclass
-from formateur.record.descriptions import describe_entry
-from formateur.record.event import Subject
-from formateur.record.library import (
+from formateur.record.catalog.library import (
     LIBRARY,
     OWN_RECORD,
     is_library_polity,
     polity_id_of,
     user_record,
 )
+from formateur.record.catalog.release import PACKAGED
+from formateur.record.descriptions import describe_entry
+from formateur.record.model.event import Subject
+from formateur.record.model.ranges import ONE_DAY
+from formateur.record.model.schema import FORMAT
 from formateur.record.polity import Polity, Situation
-from formateur.record.ranges import ONE_DAY
-from formateur.record.release import PACKAGED
-from formateur.record.schema import FORMAT
 from formateur.storage.checks.validation import raise_on_errors
 from formateur.storage.event_data import unique_name
 from formateur.storage.files import load_period, load_polity, read_document

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from formateur.errors import FormateurError
-from formateur.record.library import RECORD_DATE, version_note
+from formateur.record.catalog.library import RECORD_DATE, version_note
 from formateur.report.document.codebook import Codebook, columns_of
 from formateur.storage.formats.atomic_write import save, working_files
 from formateur.version import __version__

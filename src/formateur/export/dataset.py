@@ -14,13 +14,13 @@ from formateur.constitution.step_text import describe_consequence, step_label
 from formateur.errors import UnknownNameError
 from formateur.export.data_package import write_package
 from formateur.formatting import iso_date, join_list
-from formateur.record.builder import StateBuilder
-from formateur.record.commitment_terms import Commitment
-from formateur.record.countries import country_of
+from formateur.record.catalog.countries import country_of
 from formateur.record.descriptions import describe_authors, describe_event, describe_terms
-from formateur.record.event import Entry, earliest_source_date
 from formateur.record.events import DeadlineSet
+from formateur.record.model.commitment_terms import Commitment
+from formateur.record.model.event import Entry, earliest_source_date
 from formateur.record.polity import Period, Polity, Situation, named_period
+from formateur.record.replay.builder import StateBuilder
 from formateur.report.document.codebook import load_codebook
 from formateur.report.document.markdown import escape_markdown
 from formateur.report.document.reports import Report

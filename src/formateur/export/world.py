@@ -11,8 +11,9 @@ from formateur.constitution.procedure import Procedure
 from formateur.errors import UnknownNameError
 from formateur.export.data_package import write_package
 from formateur.export.sqlite import write_database
-from formateur.record.countries import eu_memberships
-from formateur.record.event import Event
+from formateur.record.catalog.countries import eu_memberships
+from formateur.record.catalog.library import LIBRARY, RECORD_DATE, constitution_files
+from formateur.record.derived.party_classes import classification
 from formateur.record.events import (
     EarlyElection,
     Election,
@@ -21,8 +22,7 @@ from formateur.record.events import (
     SeatsHeld,
     TenureEvent,
 )
-from formateur.record.library import LIBRARY, RECORD_DATE, constitution_files
-from formateur.record.party_classes import classification
+from formateur.record.model.event import Event
 from formateur.record.polity import Polity
 from formateur.report.document.codebook import WORLD, load_codebook
 from formateur.report.document.sections import Row, Table

@@ -16,11 +16,11 @@ from formateur.forecasting.precedents import Floats, Precedents
 from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import known_parties, reference_polity
 from formateur.polling.list_names import list_label
-from formateur.record.commitments import Together
-from formateur.record.countries import country, sovereign_of
-from formateur.record.party_classes import modelled_family
+from formateur.record.catalog.countries import country, sovereign_of
+from formateur.record.derived.party_classes import modelled_family
+from formateur.record.model.commitments import Together
+from formateur.record.model.polls import list_members
 from formateur.record.polity import Polity, Situation
-from formateur.record.polls import list_members
 from formateur.storage.polities import library_polity
 
 Bools = NDArray[np.bool_]

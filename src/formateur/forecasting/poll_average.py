@@ -6,8 +6,8 @@ from datetime import date, timedelta
 from itertools import chain
 from math import fsum, sqrt
 
+from formateur.record.model.polls import MAX_TOTAL, Poll, PollAverage, list_members
 from formateur.record.polity import Polity
-from formateur.record.polls import MAX_TOTAL, Poll, PollAverage, list_members
 from formateur.storage.poll_files import shipped_average, shipped_polls, user_polls
 
 HALF_LIFE_DAYS = 7

@@ -9,7 +9,7 @@ import numpy as np
 from formateur.forecasting.poll_average import average_with, first_counted_day
 from formateur.forecasting.precedents import Floats
 from formateur.forecasting.simulation import concentration, expected_shares
-from formateur.record.polls import PollAverage
+from formateur.record.model.polls import PollAverage
 from formateur.storage.poll_files import shipped_averages, user_polls
 
 SATURDAY = 5  # the day of the shipped averages

@@ -13,9 +13,9 @@ from formateur.forecasting.poll_average import average_with, last_election
 from formateur.formatting import capitalize, count, format_date
 from formateur.frozen import frozen_dataclass
 from formateur.polling.list_names import list_label
+from formateur.record.model.polls import Poll, PollAverage
+from formateur.record.model.schema import Party
 from formateur.record.polity import Polity
-from formateur.record.polls import Poll, PollAverage
-from formateur.record.schema import Party
 from formateur.storage.files import load_polity
 from formateur.storage.party_aliases import save_aliases
 from formateur.storage.poll_files import LICENCES, add_user_polls, shipped_polls, user_polls

@@ -37,10 +37,10 @@ from formateur.polling.electoral_law import (
     known_parties,
     reference_polity,
 )
-from formateur.record.completeness import is_count_current
+from formateur.record.derived.completeness import is_count_current
 from formateur.record.events import Scheduled
+from formateur.record.model.polls import MIN_TOTAL, Poll, PollAverage, list_members
 from formateur.record.polity import Situation
-from formateur.record.polls import MIN_TOTAL, Poll, PollAverage, list_members
 from formateur.storage.waits import SMALL_PARTY, Wait, all_waits
 
 IMMINENT_DAYS = 90  # so shortly before an election, it decides who governs next

@@ -17,12 +17,12 @@ from formateur.forecasting.features import Feature, pariahs
 from formateur.forecasting.opportunity import Bools, Opportunity
 from formateur.forecasting.precedents import HALF
 from formateur.frozen import frozen_dataclass
-from formateur.record import commitment_terms as terms
-from formateur.record.bargaining import collapsed_talks, current_talks, recent_leavers
-from formateur.record.commitment_terms import Candidacy, Commitment, Fact, Firmness
+from formateur.record.derived.bargaining import collapsed_talks, current_talks, recent_leavers
 from formateur.record.events import Agreement
+from formateur.record.model import commitment_terms as terms
+from formateur.record.model.commitment_terms import Candidacy, Commitment, Fact, Firmness
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import ActiveCommitment
+from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.tally import Action
 
 PRIOR = {

@@ -13,8 +13,8 @@ from formateur.forecasting.prediction import PollForecast, Prediction
 from formateur.forecasting.weights import FOLDER
 from formateur.frozen import frozen_dataclass
 from formateur.record.events import Election
+from formateur.record.model.polls import list_members
 from formateur.record.polity import Polity
-from formateur.record.polls import list_members
 
 SAVED_FILE = FOLDER / "saved.csv"
 UNCHANGED = "unchanged"  # in the place of a party, for the chance that a cabinet lasts

@@ -8,10 +8,10 @@ from formateur.forecasting.opportunity import Bools
 from formateur.forecasting.precedents import Floats
 from formateur.frozen import frozen_dataclass
 from formateur.polling.seat_allocation import SeatDraws, apportion
-from formateur.record.countries import sovereign_of
-from formateur.record.electoral_systems import ElectoralSystem
+from formateur.record.catalog.countries import sovereign_of
+from formateur.record.model.electoral_systems import ElectoralSystem
+from formateur.record.model.polls import PollAverage
 from formateur.record.polity import Polity
-from formateur.record.polls import PollAverage
 
 DRAWS = 10_000
 # Fitted on 78 German and Swedish elections of 1998 to 2016, and never since.

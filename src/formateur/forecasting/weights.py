@@ -8,7 +8,7 @@ from functools import cache
 from io import StringIO
 
 from formateur.frozen import frozen_dataclass
-from formateur.record.release import PACKAGED
+from formateur.record.catalog.release import PACKAGED
 
 FOLDER = PACKAGED / "forecast"
 WEIGHTS_FILE = FOLDER / "weights.csv"

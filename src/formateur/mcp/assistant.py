@@ -22,11 +22,11 @@ from formateur.formatting import sentence
 from formateur.frozen import frozen_dataclass
 from formateur.mcp.inputs import MAX_ASSUMPTIONS, Assumption, Assumptions, as_assumption
 from formateur.polling.typed_poll import PartyFigures, looks_like_poll
-from formateur.record.commitments import KINDS as COMMITMENTS
-from formateur.record.countries import normalize_name
+from formateur.record.catalog.countries import normalize_name
+from formateur.record.catalog.library import library_polities, polity_id_of
 from formateur.record.descriptions import describe_commitment, describe_event
-from formateur.record.event import KINDS
-from formateur.record.library import library_polities, polity_id_of
+from formateur.record.model.commitments import KINDS as COMMITMENTS
+from formateur.record.model.event import KINDS
 from formateur.record.polity import Situation
 from formateur.report.answers.assumptions import assume
 from formateur.report.answers.brief import brief

@@ -14,7 +14,7 @@ from pydantic import BaseModel
 from formateur.errors import FormateurError, redirect_warnings
 from formateur.mcp.assistant import Assistant
 from formateur.mcp.keeper import Keeper
-from formateur.record.release import PACKAGED
+from formateur.record.catalog.release import PACKAGED
 from formateur.version import __version__
 from formateur.web.server import LOOPBACK, PORT
 

@@ -20,10 +20,10 @@ from formateur.constitution.step_text import acting_body, step_label, verb_phras
 from formateur.frozen import frozen_dataclass
 from formateur.news.facts import CELLS, ballot_facts, deadline_arguments
 from formateur.news.text import ParsedText
-from formateur.record.commitment_terms import Commitment
 from formateur.record.descriptions import confidence_mark, describe_conditions
+from formateur.record.model.commitment_terms import Commitment
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import ActiveCommitment, RecordedBallot
+from formateur.record.state.situation_parts import ActiveCommitment, RecordedBallot
 from formateur.report.document.messages import Name, format_day, join, phrase, say
 from formateur.report.document.sections import Sentence, Tag
 from formateur.report.parts.news import describe_ballot

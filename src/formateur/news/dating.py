@@ -21,8 +21,8 @@ from formateur.news.quantities import find_quantities
 from formateur.news.text import ArticleSentence, parse_text
 from formateur.record.descriptions import describe_event
 from formateur.record.events import Call, HeldBallot, LostSitting
+from formateur.record.model.schema import split_of
 from formateur.record.polity import Period
-from formateur.record.schema import split_of
 from formateur.voting.references import find_references
 
 Certainty = Literal["certain", "likely", "unsure"]

@@ -12,12 +12,12 @@ from formateur.constitution.deadlines import StartedDeadline
 from formateur.constitution.step_text import step_label
 from formateur.frozen import frozen_dataclass
 from formateur.news.quantities import Unit
-from formateur.record.chambers import build_composition
 from formateur.record.descriptions import describe_event
 from formateur.record.events import Commit, Contact, EarlyElection
+from formateur.record.model.schema import split_of
 from formateur.record.polity import Situation
-from formateur.record.schema import split_of
-from formateur.record.situation_parts import RecordedBallot
+from formateur.record.state.chambers import build_composition
+from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import Argument, format_day, join, phrase
 from formateur.report.parts.upcoming import deadline_task
 from formateur.report.wording.naming import Names

@@ -20,7 +20,7 @@ from formateur.news.figures import FigureComparison, FigureStatus, compare_figur
 from formateur.news.language import detect_language
 from formateur.news.subject import ArticleSubject, find_subject
 from formateur.news.text import ParsedText, parse_text
-from formateur.record.countries import country_in_sentence, country_of
+from formateur.record.catalog.countries import country_in_sentence, country_of
 from formateur.record.polity import Period, Situation
 from formateur.report.answers.brief import brief
 from formateur.report.document.messages import format_day, phrase, say

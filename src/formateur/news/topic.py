@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import cache
 
 from formateur.news.names import WORD, index_library
-from formateur.record.countries import code_of, countries, country_of, sovereign_of
+from formateur.record.catalog.countries import code_of, countries, country_of, sovereign_of
 from formateur.storage.polities import library_polity
 
 POLITICS = re.compile(

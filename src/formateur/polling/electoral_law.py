@@ -2,11 +2,11 @@
 
 from datetime import date
 
-from formateur.record.countries import code_of, country
-from formateur.record.electoral_systems import ElectoralSystem
-from formateur.record.library import is_library_polity
+from formateur.record.catalog.countries import code_of, country
+from formateur.record.catalog.library import is_library_polity
+from formateur.record.model.electoral_systems import ElectoralSystem
+from formateur.record.model.schema import Party
 from formateur.record.polity import Polity, Situation
-from formateur.record.schema import Party
 from formateur.storage.polities import library_polity
 
 

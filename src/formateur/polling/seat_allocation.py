@@ -8,8 +8,8 @@ from numpy.typing import NDArray
 
 from formateur.errors import FormateurError
 from formateur.formatting import count, join_list, sentence
-from formateur.record.electoral_systems import ElectoralSystem
-from formateur.record.polls import list_members
+from formateur.record.model.electoral_systems import ElectoralSystem
+from formateur.record.model.polls import list_members
 
 Votes = NDArray[np.float64]
 SeatDraws = NDArray[np.int64]

@@ -7,8 +7,8 @@ from enum import StrEnum
 
 from formateur.errors import FormateurError
 from formateur.polling.poll_vocabulary import ColumnRole, PollFigure
-from formateur.record.electoral_systems import ElectoralSystem
-from formateur.record.polls import MAX_TOTAL, MIN_TOTAL, Poll, list_members
+from formateur.record.model.electoral_systems import ElectoralSystem
+from formateur.record.model.polls import MAX_TOTAL, MIN_TOTAL, Poll, list_members
 
 SEAT_TOLERANCE = 0.02  # of the chamber, by which the seats of a poll may miss its size
 SUBTOTAL_TOLERANCE = 1.5  # points

@@ -17,9 +17,9 @@ from formateur.formatting import (
     third_person,
     with_article,
 )
-from formateur.record.commitment_terms import Candidacy, Commitment, Fact, Holding
-from formateur.record.commitments import POLITY
-from formateur.record.event import Entry
+from formateur.record.model.commitment_terms import Candidacy, Commitment, Fact, Holding
+from formateur.record.model.commitments import POLITY
+from formateur.record.model.event import Entry
 from formateur.record.polity import Situation
 
 PLURAL = re.compile(r"^[a-z](?:(?! of | for ).)*[^sA-Z]s$")  # the Greens, independents; not Shas

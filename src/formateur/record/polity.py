@@ -24,20 +24,16 @@ from formateur.constitution.state import HeadOfGovernment, State, Track
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import format_date
 from formateur.frozen import frozen_dataclass
-from formateur.record.blocs import Bloc
-from formateur.record.chambers import UPPER, build_composition
-from formateur.record.commitment_terms import Commitment
-from formateur.record.event import Entry, Subject, sort_entries
-from formateur.record.fates import Gravity
-from formateur.record.gaps import NO_GAP, RecordGap
-from formateur.record.library import is_library_polity
-from formateur.record.merged_events import MergedEvent
-from formateur.record.party_names import PartyNames
-from formateur.record.polity_files import (
+from formateur.record.catalog.library import is_library_polity
+from formateur.record.model.commitment_terms import Commitment
+from formateur.record.model.event import Entry, Subject, sort_entries
+from formateur.record.model.fates import Gravity
+from formateur.record.model.merged_events import MergedEvent
+from formateur.record.model.polity_files import (
     PolityFile,
 )
-from formateur.record.ranges import DayRange
-from formateur.record.schema import (
+from formateur.record.model.ranges import DayRange
+from formateur.record.model.schema import (
     FormationFile,
     Membership,
     OverlayFile,
@@ -45,7 +41,12 @@ from formateur.record.schema import (
     Patron,
     Person,
 )
-from formateur.record.situation_parts import (
+from formateur.record.model.yaml_document import Document
+from formateur.record.state.blocs import Bloc
+from formateur.record.state.chambers import UPPER, build_composition
+from formateur.record.state.gaps import NO_GAP, RecordGap
+from formateur.record.state.party_names import PartyNames
+from formateur.record.state.situation_parts import (
     ActiveCommitment,
     AwaitedElection,
     Cabinet,
@@ -58,7 +59,6 @@ from formateur.record.situation_parts import (
     Withdrawal,
     steps_deciding_on,
 )
-from formateur.record.yaml_document import Document
 from formateur.voting.chamber import Composition
 from formateur.voting.scalars import Source, parse_date
 

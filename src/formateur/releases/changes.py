@@ -7,7 +7,7 @@ from pathlib import Path
 
 from formateur.formatting import capitalize, count, format_date, join_list
 from formateur.record.descriptions import describe_event
-from formateur.record.event import Entry
+from formateur.record.model.event import Entry
 from formateur.record.polity import Polity
 from formateur.storage.polities import read_polity
 

@@ -14,7 +14,7 @@ from formateur.editing.importers import printable
 from formateur.errors import MAX_NAMES_LISTED, FormateurError
 from formateur.formatting import format_date
 from formateur.frozen import frozen_dataclass
-from formateur.record.release import OVERRIDE, PACKAGED, Release, read_release
+from formateur.record.catalog.release import OVERRIDE, PACKAGED, Release, read_release
 from formateur.releases.store import Store
 from formateur.storage.archive import (
     ARCHIVE_NAME,

@@ -4,8 +4,8 @@ import gc
 import os
 from concurrent.futures import ProcessPoolExecutor
 
-from formateur.record.countries import places
-from formateur.record.library import RECORD_DATE, library_polities
+from formateur.record.catalog.countries import places
+from formateur.record.catalog.library import RECORD_DATE, library_polities
 from formateur.report.listings.coverage import coverage_report
 from formateur.report.timeline.chronology import timeline_report
 from formateur.report.timeline.follow import news_index

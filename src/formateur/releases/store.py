@@ -12,7 +12,7 @@ from portalocker import Lock, LockException
 
 from formateur.errors import FormateurError
 from formateur.frozen import frozen_dataclass
-from formateur.record.release import (
+from formateur.record.catalog.release import (
     FOLDER_NAME,
     MANIFEST,
     PACKAGED,

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Literal
 
 from formateur.errors import FormateurError
-from formateur.record.countries import (
+from formateur.record.catalog.countries import (
     PLACES,
     countries,
     country_groups,
@@ -24,7 +24,7 @@ from formateur.record.countries import (
     sovereign_of,
     world_regions,
 )
-from formateur.record.library import (
+from formateur.record.catalog.library import (
     LIBRARY,
     POLITY_FILE,
     constitution_files,
@@ -32,8 +32,8 @@ from formateur.record.library import (
     library_polities,
     read_data,
 )
-from formateur.record.party_classes import classification
-from formateur.record.polls import Poll, list_members
+from formateur.record.derived.party_classes import classification
+from formateur.record.model.polls import Poll, list_members
 from formateur.releases.changes import describe_polity, describe_shared
 from formateur.releases.prefill import fill_polity, fill_shared
 from formateur.report.answers.brief import brief

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from formateur.analysis.queries import violations
 from formateur.record.events import Agreement
-from formateur.record.situation_parts import ActiveCommitment
+from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.scenarios.scenario import Scenario
 
 

@@ -23,18 +23,18 @@ from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import chamber_size, electoral_system_of, known_parties
 from formateur.polling.seat_allocation import seats_from_poll
 from formateur.polling.typed_poll import PartyFigures, is_typed_poll, parse_poll
-from formateur.record.chambers import UPPER
-from formateur.record.commitment_terms import Commitment, Firmness
-from formateur.record.commitments import Together
-from formateur.record.contradictions import covers, is_breach, superseded_commitments
+from formateur.record.derived.contradictions import covers, is_breach, superseded_commitments
 from formateur.record.descriptions import describe_authors, describe_event, describe_terms
-from formateur.record.event import Entry, sort_entries
 from formateur.record.events import Commit, Ruling
+from formateur.record.model.commitment_terms import Commitment, Firmness
+from formateur.record.model.commitments import Together
+from formateur.record.model.event import Entry, sort_entries
+from formateur.record.model.polls import list_members
+from formateur.record.model.schema import Membership
+from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Period, Situation, parse_day_argument
-from formateur.record.polls import list_members
-from formateur.record.schema import Membership
-from formateur.record.situation_parts import ActiveCommitment
-from formateur.record.yaml_document import Document
+from formateur.record.state.chambers import UPPER
+from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import add_event_defaults, checked_event_data, unique_name
 from formateur.syntax.grammar import Data

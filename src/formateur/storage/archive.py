@@ -17,8 +17,8 @@ from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile, ZipInfo
 
 from formateur.errors import MAX_QUOTED, FormateurError
 from formateur.frozen import frozen_dataclass
-from formateur.record.cache import files_in
-from formateur.record.release import MANIFEST, RECORD_FORMAT, UNREADABLE, read_release
+from formateur.record.catalog.cache import files_in
+from formateur.record.catalog.release import MANIFEST, RECORD_FORMAT, UNREADABLE, read_release
 from formateur.storage.formats.atomic_write import save
 from formateur.storage.formats.yaml_reader import MAX_BYTES as MAX_FILE_BYTES
 
@@ -96,7 +96,7 @@ def write_archive(folder: Path, path: Path, day: date | None = None) -> None:
 
     Examples
     --------
-    >>> from formateur.record.library import LIBRARY
+    >>> from formateur.record.catalog.library import LIBRARY
     >>> path = getfixture("tmp_path") / "record.zip"
     >>> write_archive(LIBRARY, path)
     >>> "iraq/2021.yaml" in parse_archive(path.read_bytes()).files

@@ -10,14 +10,14 @@ from formateur.constitution.constitution import Constitution
 from formateur.constitution.step_text import country_label
 from formateur.errors import Problem, RecordError
 from formateur.formatting import with_article
-from formateur.record.builder import replay_period
-from formateur.record.event import entries_of, sort_entries
-from formateur.record.opening import history_within
+from formateur.record.derived.opening import history_within
+from formateur.record.model.event import entries_of, sort_entries
+from formateur.record.model.polity_files import PolityFile
+from formateur.record.model.ranges import DayRange
+from formateur.record.model.schema import FormationFile
+from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Formation, Period, Polity
-from formateur.record.polity_files import PolityFile
-from formateur.record.ranges import DayRange
-from formateur.record.schema import FormationFile
-from formateur.record.yaml_document import Document
+from formateur.record.replay.builder import replay_period
 from formateur.storage.formats.versions import check_format, require_keys
 from formateur.voting.scalars import FrozenModel
 

@@ -11,8 +11,8 @@ from typing import NamedTuple
 from formateur.constitution.occasions import occasion_of
 from formateur.constitution.procedure import Procedure
 from formateur.record import events
-from formateur.record.event import Entry
-from formateur.record.fates import Fate, Gravity
+from formateur.record.model.event import Entry
+from formateur.record.model.fates import Fate, Gravity
 from formateur.record.polity import Polity
 from formateur.storage.succession import CabinetSpell, cabinets
 

@@ -10,8 +10,8 @@ from pydantic import ValidationError
 
 from formateur.errors import SentenceError, UnknownNameError
 from formateur.formatting import make_id
-from formateur.record.commitments import KINDS as COMMITMENTS
-from formateur.record.event import Event
+from formateur.record.model.commitments import KINDS as COMMITMENTS
+from formateur.record.model.event import Event
 from formateur.record.polity import Situation
 from formateur.storage.formats.schema_errors import schema_violations
 from formateur.voting.references import ReferenceKind, find_references

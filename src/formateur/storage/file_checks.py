@@ -7,7 +7,7 @@ from itertools import chain
 from pathlib import Path
 
 from formateur.errors import Problem, RecordError, UnknownNameError
-from formateur.record.library import (
+from formateur.record.catalog.library import (
     EXAMPLES,
     LIBRARY,
     POLITY_FILE,
@@ -16,8 +16,8 @@ from formateur.record.library import (
     library_polities,
     polity_id_of,
 )
+from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Polity
-from formateur.record.yaml_document import Document
 from formateur.storage.checks.validation import constitution_problems, record_problems
 from formateur.storage.files import (
     load_unchecked,

@@ -21,8 +21,8 @@ from formateur.errors import (
     UnknownNameError,
     nearest,
 )
-from formateur.record.cache import cached_for_user
-from formateur.record.library import (
+from formateur.record.catalog.cache import cached_for_user
+from formateur.record.catalog.library import (
     EXAMPLES,
     LIBRARY,
     POLITY_FILE,
@@ -32,10 +32,10 @@ from formateur.record.library import (
     polity_id_of,
     user_record,
 )
+from formateur.record.model.ranges import DayRange
+from formateur.record.model.schema import FormationFile
+from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Formation, Period, Polity
-from formateur.record.ranges import DayRange
-from formateur.record.schema import FormationFile
-from formateur.record.yaml_document import Document
 from formateur.storage.documents import (
     build_formation,
     validate_file,

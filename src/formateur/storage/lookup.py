@@ -10,15 +10,15 @@ from typing import Any
 
 from formateur.errors import FormateurError, UnknownNameError, nearest
 from formateur.formatting import join_list
-from formateur.record.cache import cached, files_in
-from formateur.record.countries import (
+from formateur.record.catalog.cache import cached, files_in
+from formateur.record.catalog.countries import (
     country,
     describe_non_country,
     find_place,
     nearest_country,
     normalize_name,
 )
-from formateur.record.library import (
+from formateur.record.catalog.library import (
     HISTORY_FILE,
     LIBRARY,
     POLITY_FILE,

@@ -8,8 +8,8 @@ from collections.abc import Mapping
 from io import StringIO
 from pathlib import Path
 
-from formateur.record.library import user_folder
-from formateur.record.party_names import name_words
+from formateur.record.catalog.library import user_folder
+from formateur.record.state.party_names import name_words
 from formateur.storage.formats.atomic_write import save
 from formateur.storage.formats.csv_reader import file_error, read_csv_lines
 

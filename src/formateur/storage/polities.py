@@ -1,7 +1,7 @@
 """Read a polity's folder, and build the period of each of its ranges of days.
 
-A range's header is derived from the period before it (``record/opening.py``). For the library
-the result is cached, so a command reads one polity and builds one range.
+A range's header is derived from the period before it (``record/derived/opening.py``). For the
+library the result is cached, so a command reads one polity and builds one range.
 """
 
 from collections.abc import Callable, Mapping
@@ -17,11 +17,8 @@ from formateur.constitution.procedure import Procedure
 from formateur.errors import RecordError, suggest
 from formateur.formatting import capitalize, iso_date
 from formateur.frozen import frozen_dataclass
-from formateur.record.builder import replay_period
-from formateur.record.cache import cached, files_in
-from formateur.record.chambers import UPPER, chamber_sizes, describe_ungrouped_seats
-from formateur.record.event import HISTORY, entries_of, sort_entries
-from formateur.record.library import (
+from formateur.record.catalog.cache import cached, files_in
+from formateur.record.catalog.library import (
     HISTORY_FILE,
     LIBRARY,
     OUTLINE_FILE,
@@ -29,17 +26,20 @@ from formateur.record.library import (
     constitution_files,
     formation_files,
 )
-from formateur.record.opening import (
+from formateur.record.derived.opening import (
     Data,
     complete_header,
     header_of,
     opening_situation,
 )
+from formateur.record.model.event import HISTORY, entries_of, sort_entries
+from formateur.record.model.polity_files import HistoryFile, PolityFile
+from formateur.record.model.ranges import DayRange, cut_into_ranges
+from formateur.record.model.schema import FormationFile, Party, split_of
+from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Period, Polity
-from formateur.record.polity_files import HistoryFile, PolityFile
-from formateur.record.ranges import DayRange, cut_into_ranges
-from formateur.record.schema import FormationFile, Party, split_of
-from formateur.record.yaml_document import Document
+from formateur.record.replay.builder import replay_period
+from formateur.record.state.chambers import UPPER, chamber_sizes, describe_ungrouped_seats
 from formateur.storage.documents import (
     assemble_period,
     validate_file,

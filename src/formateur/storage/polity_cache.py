@@ -3,9 +3,9 @@
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
-from formateur.record.cache import cached_row
-from formateur.record.countries import country, country_of, sovereign_of
-from formateur.record.library import HISTORY_FILE, LIBRARY, user_record
+from formateur.record.catalog.cache import cached_row
+from formateur.record.catalog.countries import country, country_of, sovereign_of
+from formateur.record.catalog.library import HISTORY_FILE, LIBRARY, user_record
 
 if TYPE_CHECKING:
     from formateur.record.polity import Polity

@@ -9,9 +9,9 @@ from formateur.constitution.checks.cross_references import check_keys, check_nam
 from formateur.constitution.outline import expand_outline
 from formateur.constitution.procedure import Procedure
 from formateur.errors import Problem, suggest
-from formateur.record.library import HISTORY_FILE, OUTLINE_FILE, POLITY_FILE
+from formateur.record.catalog.library import HISTORY_FILE, OUTLINE_FILE, POLITY_FILE
+from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Period, Polity
-from formateur.record.yaml_document import Document
 from formateur.storage.checks.header_checks import RESERVED_IDS
 from formateur.storage.checks.validation import raise_on_errors, record_problems
 from formateur.storage.polities import PolityFolder

@@ -12,9 +12,9 @@ from io import StringIO
 from pathlib import Path
 
 from formateur.errors import Problem, RecordError
-from formateur.record.library import LIBRARY, user_poll_file, user_record
+from formateur.record.catalog.library import LIBRARY, user_poll_file, user_record
+from formateur.record.model.polls import ElectoralList, Poll, PollAverage, list_members
 from formateur.record.polity import Polity
-from formateur.record.polls import ElectoralList, Poll, PollAverage, list_members
 from formateur.storage.files import load_polity
 from formateur.storage.formats.atomic_write import save
 

@@ -13,9 +13,8 @@ from itertools import groupby, zip_longest
 from typing import Any
 
 from formateur.frozen import frozen_dataclass
-from formateur.record.builder import StateBuilder
-from formateur.record.cache import cached, files_in
-from formateur.record.event import Entry
+from formateur.record.catalog.cache import cached, files_in
+from formateur.record.catalog.library import LIBRARY, constitution_files, library_polities
 from formateur.record.events import (
     Act,
     CabinetChange,
@@ -25,9 +24,10 @@ from formateur.record.events import (
     OfficeChange,
     SeatsHeld,
 )
-from formateur.record.library import LIBRARY, constitution_files, library_polities
+from formateur.record.model.event import Entry
+from formateur.record.model.schema import Party, Person, split_of
 from formateur.record.polity import Polity, Situation
-from formateur.record.schema import Party, Person, split_of
+from formateur.record.replay.builder import StateBuilder
 from formateur.storage.files import load_constitution
 from formateur.storage.overlays.log import OverlayReader
 from formateur.storage.polities import library_polity

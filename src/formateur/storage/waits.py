@@ -8,9 +8,9 @@ from itertools import pairwise
 from typing import Any
 
 from formateur.frozen import frozen_dataclass
-from formateur.record.cache import cached, files_in
+from formateur.record.catalog.cache import cached, files_in
+from formateur.record.catalog.library import LIBRARY, library_polities
 from formateur.record.events import Election
-from formateur.record.library import LIBRARY, library_polities
 from formateur.record.polity import Polity
 from formateur.storage.endings import lost_votes
 from formateur.storage.polities import library_polity

@@ -2,11 +2,11 @@
 
 from formateur.errors import ModelError
 from formateur.formatting import format_date
-from formateur.record.commitments import Backs
 from formateur.record.descriptions import describe_office
-from formateur.record.event import Subject
-from formateur.record.party_names import name_words
+from formateur.record.model.commitments import Backs
+from formateur.record.model.event import Subject
 from formateur.record.polity import Situation
+from formateur.record.state.party_names import name_words
 from formateur.syntax.commitment_patterns import infer_office, interpret_commitment
 from formateur.syntax.grammar import Data, Interpretations, TokenizedSentence, sentence_pattern
 from formateur.syntax.name_slots import person_name

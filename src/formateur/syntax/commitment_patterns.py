@@ -1,8 +1,8 @@
 """Sentence patterns for making, changing and lifting commitments.
 
 There is one pattern for each kind of commitment, generated from the wordings that its class
-declares in ``record.commitments``. The *subject* of a commitment is what it is about: a candidate,
-a vote, other parties.
+declares in ``record.model.commitments``. The *subject* of a commitment is what it is about: a
+candidate, a vote, other parties.
 """
 
 import re
@@ -13,9 +13,9 @@ from typing import Any
 
 from formateur.errors import ModelError
 from formateur.formatting import format_date, join_list
-from formateur.record.commitment_terms import Candidacy, Commitment, Holding
-from formateur.record.commitments import KINDS, Votes
 from formateur.record.descriptions import describe_commitment, describe_names
+from formateur.record.model.commitment_terms import Candidacy, Commitment, Holding
+from formateur.record.model.commitments import KINDS, Votes
 from formateur.record.polity import Situation
 from formateur.syntax.grammar import (
     SENTENCE_PATTERNS,

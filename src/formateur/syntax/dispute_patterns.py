@@ -9,8 +9,8 @@ from formateur.formatting import capitalize
 from formateur.record.descriptions import conjugate
 from formateur.record.events import Contact
 from formateur.record.events.disputes import stance_of
-from formateur.record.person_names import is_same_person
 from formateur.record.polity import Situation
+from formateur.record.state.person_names import is_same_person
 from formateur.syntax.grammar import (
     SENTENCE_PATTERNS,
     Data,

@@ -22,8 +22,8 @@ from functools import cached_property, lru_cache
 from typing import Any, NamedTuple
 
 from formateur.frozen import frozen_dataclass
+from formateur.record.model.schema import Person
 from formateur.record.polity import Situation
-from formateur.record.schema import Person
 from formateur.syntax.vocabulary import FILLERS, SYNONYMS, Token, tokenize
 
 Data = dict[str, Any]

@@ -11,18 +11,18 @@ from difflib import get_close_matches
 from typing import Any
 
 from formateur.formatting import NUMBER_WORDS, make_id
-from formateur.record.countries import code_of
+from formateur.record.catalog.countries import code_of
 from formateur.record.descriptions import describe_office
-from formateur.record.party_names import (
+from formateur.record.model.schema import Person
+from formateur.record.polity import Situation
+from formateur.record.state.party_names import (
     NameIndex,
     index_names,
     name_words,
     printed_names,
     recorded_names,
 )
-from formateur.record.person_names import GENERATIONAL_SUFFIX
-from formateur.record.polity import Situation
-from formateur.record.schema import Person
+from formateur.record.state.person_names import GENERATIONAL_SUFFIX
 from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
 from formateur.syntax.vocabulary import (
     CHAMBER_PATTERN,

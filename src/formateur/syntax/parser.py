@@ -15,12 +15,12 @@ from formateur.errors import ModelError, SentenceError, suggest
 from formateur.formatting import capitalize
 from formateur.formatting import sentence as format_sentence
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitment_terms import Commitment
-from formateur.record.commitments import commitment
 from formateur.record.descriptions import describe_office
-from formateur.record.event import Event
+from formateur.record.model.commitment_terms import Commitment
+from formateur.record.model.commitments import commitment
+from formateur.record.model.event import Event
+from formateur.record.model.schema import Party, Person
 from formateur.record.polity import Situation
-from formateur.record.schema import Party, Person
 from formateur.syntax.grammar import SENTENCE_PATTERNS, Data, SentencePattern, TokenizedSentence
 from formateur.syntax.normalization import (
     DOUBT,

@@ -5,15 +5,15 @@ A sentence leaves out terms such as a commitment's firmness, so the two are comp
 
 from collections.abc import Iterator
 
-from formateur.record.commitment_terms import Commitment
 from formateur.record.descriptions import (
     describe_authors,
     describe_commitment,
     describe_terms,
     fill_template,
 )
+from formateur.record.model.commitment_terms import Commitment
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import ActiveCommitment
+from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.syntax.vocabulary import FILLERS, tokenize
 
 

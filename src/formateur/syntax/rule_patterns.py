@@ -14,8 +14,8 @@ from formateur.constitution.steps import Ballot
 from formateur.errors import ModelError
 from formateur.formatting import format_date, join_list
 from formateur.record.descriptions import fill_template
-from formateur.record.party_names import name_words
 from formateur.record.polity import Situation
+from formateur.record.state.party_names import name_words
 from formateur.syntax.grammar import (
     Data,
     Interpretations,

@@ -7,8 +7,8 @@ from fractions import Fraction
 
 from formateur.errors import ModelError
 from formateur.formatting import make_id
-from formateur.record.chambers import UPPER
 from formateur.record.polity import Situation
+from formateur.record.state.chambers import UPPER
 from formateur.syntax.grammar import (
     Data,
     Interpretations,

@@ -11,8 +11,8 @@ from formateur.constitution.steps import GOVERNMENT_VOTES
 from formateur.errors import ModelError
 from formateur.formatting import format_date, join_list
 from formateur.record.descriptions import describe_last_step
-from formateur.record.party_names import name_words
 from formateur.record.polity import Situation
+from formateur.record.state.party_names import name_words
 from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
 from formateur.syntax.name_slots import is_name_part, skip_country
 from formateur.syntax.vocabulary import CHAMBER_PATTERN

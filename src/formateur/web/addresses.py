@@ -3,8 +3,8 @@
 import re
 from datetime import date, timedelta
 
+from formateur.record.catalog.library import is_library_polity, library_formations
 from formateur.record.events import HeldBallot, LostSitting
-from formateur.record.library import is_library_polity, library_formations
 from formateur.record.polity import Period
 
 DAY_PAGE = re.compile(r"(.+)-(\d{4}-\d\d-\d\d)")

@@ -10,8 +10,8 @@ from functools import cache
 from hashlib import sha256
 from pathlib import Path
 
-from formateur.record.cache import digest, files_in, program_files
-from formateur.record.library import (
+from formateur.record.catalog.cache import digest, files_in, program_files
+from formateur.record.catalog.library import (
     EXAMPLES,
     HISTORY_FILE,
     LIBRARY,

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from formateur.record.library import library_polities
+from formateur.record.catalog.library import library_polities
 from formateur.storage.polities import library_polity
 from formateur.web.addresses import FEED_PREFIX, redirect_target, year_address
 from formateur.web.fingerprint import ALL

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from formateur.formatting import format_date, sentence
-from formateur.record.library import RECORD_DATE, version_note
+from formateur.record.catalog.library import RECORD_DATE, version_note
 
 if TYPE_CHECKING:
     from jinja2 import Environment

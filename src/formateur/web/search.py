@@ -11,8 +11,8 @@ from typing import Any
 
 from formateur.formatting import ASCII_LETTERS, capitalize
 from formateur.frozen import frozen_dataclass
-from formateur.record.countries import countries, country, places
-from formateur.record.library import (
+from formateur.record.catalog.countries import countries, country, places
+from formateur.record.catalog.library import (
     library_constitutions,
     library_formations,
     library_polities,

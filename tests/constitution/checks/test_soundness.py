@@ -11,7 +11,7 @@ from formateur.constitution.checks.examples import example_composition
 from formateur.constitution.checks.soundness import check_loops, reachable_targets
 from formateur.constitution.constitution import Constitution, resolve_path
 from formateur.constitution.procedure import Example, Procedure
-from formateur.record.library import library_constitutions
+from formateur.record.catalog.library import library_constitutions
 from formateur.storage.checks.validation import constitution_problems
 from formateur.storage.files import read_constitution, read_examples
 from formateur.storage.formats.yaml_reader import parse_yaml

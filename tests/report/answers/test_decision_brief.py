@@ -9,7 +9,7 @@ import formateur as fm
 from formateur.cli import run
 from formateur.constitution.decisions import DECISION_KINDS
 from formateur.errors import FormateurError, SentenceError
-from formateur.record.countries import known_names
+from formateur.record.catalog.countries import known_names
 from formateur.record.polity import Situation
 from formateur.report.answers.decision_brief import decision_brief, decision_why
 from formateur.report.answers.scenario_report import what_if

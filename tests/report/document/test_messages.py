@@ -10,8 +10,8 @@ import pytest
 from fluent.syntax import ast, parse
 
 import formateur as fm
-from formateur.record.cache import PACKAGE
-from formateur.record.commitments import KINDS
+from formateur.record.catalog.cache import PACKAGE
+from formateur.record.model.commitments import KINDS
 from formateur.report.document.messages import LOCALES, Name, join, phrase, say
 from small import vouched_for
 

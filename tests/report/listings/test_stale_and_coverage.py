@@ -8,7 +8,7 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
-from formateur.record.library import LIBRARY, RECORD_DATE, formation_files, library_polities
+from formateur.record.catalog.library import LIBRARY, RECORD_DATE, formation_files, library_polities
 from formateur.report.document.sections import Table
 from formateur.report.listings.coverage import coverage_report
 from formateur.report.listings.stale import stale_report

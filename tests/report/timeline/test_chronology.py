@@ -13,7 +13,7 @@ from icalendar import Calendar
 import formateur as fm
 from formateur.cli import run
 from formateur.errors import FormateurError
-from formateur.record.library import LIBRARY, RECORD_DATE, library_formations
+from formateur.record.catalog.library import LIBRARY, RECORD_DATE, library_formations
 from formateur.record.polity import Period, Polity
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Chronology, DatedLine

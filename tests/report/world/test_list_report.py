@@ -10,7 +10,7 @@ import pytest
 from formateur.cli import run
 from formateur.cli.listing import EXAMPLES
 from formateur.errors import FormateurError
-from formateur.record.library import RECORD_DATE, library_polities
+from formateur.record.catalog.library import RECORD_DATE, library_polities
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Table
 from formateur.report.world.conditions import Condition
@@ -73,7 +73,7 @@ def test_every_polity_lies_in_a_region_of_the_world() -> None:
     rows = ask().table("polities").rows
     assert not [row["polity"] for row in rows if not row["region"]], (
         "add a country's code to library/world-regions.yaml, "
-        "or the prefix of a region's code to SOVEREIGNS in record/countries.py"
+        "or the prefix of a region's code to SOVEREIGNS in record/catalog/countries.py"
     )
 
 

@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 
 import formateur as fm
-from formateur.record.library import library_polities
-from formateur.record.party_classes import classification
+from formateur.record.catalog.library import library_polities
+from formateur.record.derived.party_classes import classification
 from formateur.report.document.sections import Row, SeatCount
 from formateur.report.world.polity_tables import polity_tables
 from formateur.report.world.query import Query, select

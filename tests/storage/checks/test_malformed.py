@@ -10,9 +10,9 @@ from threading import Thread
 import pytest
 
 from formateur.errors import FormateurError, RecordError
-from formateur.record.event import KINDS as EVENT_KINDS
-from formateur.record.inspection import Findings, Inspection
-from formateur.record.library import library_path
+from formateur.record.catalog.library import library_path
+from formateur.record.model.event import KINDS as EVENT_KINDS
+from formateur.record.replay.inspection import Findings, Inspection
 from formateur.storage.checks.name_checks import check_names
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.file_checks import check_file

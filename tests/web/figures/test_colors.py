@@ -7,7 +7,7 @@ from itertools import combinations, pairwise
 import pytest
 from coloraide import Color
 
-from formateur.record.library import library_polities
+from formateur.record.catalog.library import library_polities
 from formateur.record.polity import Situation
 from formateur.report.parts.counts import chamber_count
 from formateur.storage.files import load, load_period

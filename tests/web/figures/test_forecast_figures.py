@@ -9,7 +9,7 @@ import pytest
 from bs4 import BeautifulSoup
 
 import formateur as fm
-from formateur.record.polls import Poll
+from formateur.record.model.polls import Poll
 from formateur.storage.poll_files import add_user_polls
 from formateur.web.figures.forecast_figures import forecast_html
 from formateur.web.views.poll_page import poll_page

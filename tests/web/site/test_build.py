@@ -10,7 +10,7 @@ from shutil import copytree
 import feedparser
 import pytest
 
-from formateur.record.library import LIBRARY, RECORD_DATE
+from formateur.record.catalog.library import LIBRARY, RECORD_DATE
 from formateur.web.fingerprint import ALL
 from formateur.web.site.build import MANIFEST, BuildCounts, Manifest, write_pages
 from formateur.web.site.pages import Files, Page, pages

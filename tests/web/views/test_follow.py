@@ -12,7 +12,7 @@ from bs4 import BeautifulSoup
 from typer.testing import CliRunner
 
 from formateur.cli.commands import app
-from formateur.record.library import RECORD_DATE, library_formations, library_polities
+from formateur.record.catalog.library import RECORD_DATE, library_formations, library_polities
 from formateur.storage.files import load_period
 from formateur.web.addresses import day_page, place_of, published_days
 from formateur.web.site.pages import pages

@@ -8,8 +8,8 @@ import pytest
 from bs4 import BeautifulSoup
 
 import past_record
-from formateur.record.countries import countries, country
-from formateur.record.library import RECORD_DATE
+from formateur.record.catalog.countries import countries, country
+from formateur.record.catalog.library import RECORD_DATE
 from formateur.report.answers.brief import brief
 from formateur.report.document.sections import SeatCount
 from formateur.storage.files import load

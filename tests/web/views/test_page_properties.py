@@ -11,7 +11,7 @@ from bs4 import BeautifulSoup
 import formateur as fm
 from formateur.analysis.counts.choices import IN_FAVOR, Choice, truth_under
 from formateur.analysis.stability import assess_stability
-from formateur.record.library import RECORD_DATE
+from formateur.record.catalog.library import RECORD_DATE
 from formateur.record.polity import Situation
 from formateur.report.document.sections import SeatCount
 from formateur.report.lead.outlook import Outlook

@@ -32,7 +32,7 @@ from formateur.analysis.goals.candidates import Candidate, party_of
 from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.winning_conditions import Requirement, WinningCondition
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitment_terms import Candidacy, Commitment, Holding
+from formateur.record.model.commitment_terms import Candidacy, Commitment, Holding
 from formateur.voting.tally import Action
 
 

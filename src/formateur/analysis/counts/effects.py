@@ -22,7 +22,7 @@ from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.question import Question
 from formateur.analysis.goals.winning_conditions import Requirement
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitments import Refuses
+from formateur.record.model.commitments import Refuses
 from formateur.voting.tally import SUPPORTIVE_ACTIONS, Action
 
 EVERY_ACTION = frozenset(SUPPORTIVE_ACTIONS)

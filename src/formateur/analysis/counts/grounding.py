@@ -1,6 +1,6 @@
 """The one reading of commitments: what each of them promises and rules out in a question.
 
-A commitment has clauses in general terms (``record/commitment_terms.py``). Here they are
+A commitment has clauses in general terms (``record/model/commitment_terms.py``). Here they are
 *grounded*: tied to the members, votes and candidates of one question, with their conditions as
 formulas.
 """
@@ -36,9 +36,9 @@ from formateur.analysis.goals.implied import (
 from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.pending_votes import Vote
 from formateur.analysis.goals.question import Question
-from formateur.record import commitment_terms as terms
-from formateur.record.commitment_terms import Candidacy, Commitment, Fact, Holding
-from formateur.record.commitments import StaysAway
+from formateur.record.model import commitment_terms as terms
+from formateur.record.model.commitment_terms import Candidacy, Commitment, Fact, Holding
+from formateur.record.model.commitments import StaysAway
 from formateur.voting.tally import SUPPORTIVE_ACTIONS, Action
 
 FOR, ABSTAINS, STAYS_AWAY, ATTENDS = SUPPORTIVE_ACTIONS

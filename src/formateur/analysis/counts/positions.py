@@ -15,8 +15,8 @@ from formateur.analysis.goals.implied import CABINET, OWN_CANDIDATE, incoming_pa
 from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.question import Question
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitment_terms import Fact
-from formateur.record.situation_parts import ActiveCommitment
+from formateur.record.model.commitment_terms import Fact
+from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.tally import Action
 
 

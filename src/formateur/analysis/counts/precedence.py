@@ -9,8 +9,8 @@ from formateur.analysis.goals.candidates import Candidate
 from formateur.analysis.goals.implied import is_implied
 from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.question import Question
-from formateur.record.commitment_terms import Commitment
-from formateur.record.commitments import Attends, Backs, SecondChoice, StaysAway, Votes
+from formateur.record.model.commitment_terms import Commitment
+from formateur.record.model.commitments import Attends, Backs, SecondChoice, StaysAway, Votes
 from formateur.voting.tally import SUPPORTIVE_ACTIONS, Action
 
 

@@ -38,10 +38,10 @@ from formateur.analysis.routing.routes import Route
 from formateur.analysis.stability import Stability, leading_parties
 from formateur.analysis.vote_arithmetic import defections_to_defeat, is_open_race, turns_on_quorum
 from formateur.constitution.occasions import last_chance_after
-from formateur.record.commitments import NeverWith, NotRelyingOn
-from formateur.record.event import Subject
-from formateur.record.fates import Gravity
-from formateur.record.party_sizes import largest_parties
+from formateur.record.derived.party_sizes import largest_parties
+from formateur.record.model.commitments import NeverWith, NotRelyingOn
+from formateur.record.model.event import Subject
+from formateur.record.model.fates import Gravity
 from formateur.record.polity import Situation
 from formateur.voting.tally import Action
 

@@ -14,10 +14,10 @@ from formateur.analysis.goals.pending_votes import called_vote, next_vote
 from formateur.constitution.occasions import is_formality
 from formateur.constitution.step_text import is_deputy_step
 from formateur.record import events
-from formateur.record.event import Entry, EventBody
-from formateur.record.fates import Fate
+from formateur.record.model.event import Entry, EventBody
+from formateur.record.model.fates import Fate
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import DisputeSpan, RecordedBallot
+from formateur.record.state.situation_parts import DisputeSpan, RecordedBallot
 
 SILENT_DAYS = 45  # without an event, after which an answer says so
 NEWS_DAYS = 14  # for which marked news helps to explain a wait

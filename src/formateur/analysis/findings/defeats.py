@@ -20,10 +20,10 @@ from formateur.analysis.queries import analyze, next_election
 from formateur.constitution.occasions import occasion_of
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import is_deputy_step
-from formateur.record.commitment_terms import Firmness
 from formateur.record.events import Act
+from formateur.record.model.commitment_terms import Firmness
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import RecordedBallot
+from formateur.record.state.situation_parts import RecordedBallot
 
 
 class FailedVote(NamedTuple):

@@ -5,9 +5,9 @@ from formateur.analysis.findings.finding import Finding, Parties
 from formateur.constitution.procedure import Amendment
 from formateur.constitution.step_text import is_deputy_step
 from formateur.record import events
-from formateur.record.commitment_terms import Firmness
-from formateur.record.event import Entry
-from formateur.record.party_sizes import largest_parties, sort_by_size
+from formateur.record.derived.party_sizes import largest_parties, sort_by_size
+from formateur.record.model.commitment_terms import Firmness
+from formateur.record.model.event import Entry
 from formateur.record.polity import Situation
 
 

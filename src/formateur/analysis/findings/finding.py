@@ -7,10 +7,10 @@ from threading import Lock
 from typing import Any, ClassVar, Self, TypeVar, dataclass_transform
 
 from formateur.analysis.counts.positions import MemberPosition, grounds_of
-from formateur.record.completeness import COUNT, LastSeen, last_seen
-from formateur.record.event import Entry, Subject
+from formateur.record.derived.completeness import COUNT, LastSeen, last_seen
+from formateur.record.model.event import Entry, Subject
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import ActiveCommitment
+from formateur.record.state.situation_parts import ActiveCommitment
 
 RECENT_DAYS = 7  # for which an event is news
 STALE_DAYS = 365  # after which a position is shown with its age, and makes no headline

@@ -15,19 +15,19 @@ from formateur.analysis.findings.finding import (
 from formateur.analysis.findings.negotiations import Caretaker
 from formateur.analysis.stability import CabinetType, Stability, assess_stability, leading_parties
 from formateur.constitution.steps import Motion
-from formateur.record.completeness import (
+from formateur.record.derived.completeness import (
     AGED_DAYS,
     COUNT,
     count_date,
     has_uncounted_exit,
     is_count_current,
 )
-from formateur.record.event import Subject
+from formateur.record.derived.party_sizes import is_chamber_pending
 from formateur.record.events import GovernmentChange
-from formateur.record.fates import Fate, Gravity
-from formateur.record.party_sizes import is_chamber_pending
+from formateur.record.model.event import Subject
+from formateur.record.model.fates import Fate, Gravity
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import Setback
+from formateur.record.state.situation_parts import Setback
 from formateur.voting.tally import Action
 
 # --- who governs ----------------------------------------------------------------------------------

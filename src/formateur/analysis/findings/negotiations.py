@@ -17,18 +17,18 @@ from formateur.analysis.findings.finding import (
 from formateur.analysis.goals.candidates import named_person
 from formateur.constitution.occasions import is_formality
 from formateur.record import events
-from formateur.record.bargaining import current_talks
-from formateur.record.commitment_terms import Firmness
-from formateur.record.event import Entry, Subject
-from formateur.record.party_sizes import (
+from formateur.record.derived.bargaining import current_talks
+from formateur.record.derived.party_sizes import (
     has_majority,
     is_chamber_pending,
     largest_parties,
     merge_blocs,
 )
+from formateur.record.model.commitment_terms import Firmness
+from formateur.record.model.event import Entry, Subject
+from formateur.record.model.schema import split_of
 from formateur.record.polity import Situation
-from formateur.record.schema import split_of
-from formateur.record.situation_parts import ActiveCommitment
+from formateur.record.state.situation_parts import ActiveCommitment
 
 FRESH_DAYS = 14  # for which the result of an election is the news
 TALK_STAGES = {"begin": "talking", "conclude": "concluded"}

@@ -24,9 +24,9 @@ from formateur.analysis.routing.moves import Move
 from formateur.analysis.routing.route_costs import CORDON, spectrum
 from formateur.analysis.routing.routes import Route
 from formateur.analysis.vote_arithmetic import threshold_group, votes_needed
-from formateur.record.party_sizes import merge_blocs, sort_by_size
+from formateur.record.derived.party_sizes import merge_blocs, sort_by_size
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import ActiveCommitment
+from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.tally import Action
 
 MAX_PIVOTS = 2

@@ -4,9 +4,9 @@ from datetime import date
 
 from formateur.analysis.findings.finding import Finding
 from formateur.analysis.routing.patrons import known_pressure
-from formateur.record.event import earliest_source_date
+from formateur.record.model.event import earliest_source_date
+from formateur.record.model.schema import Leverage
 from formateur.record.polity import Situation
-from formateur.record.schema import Leverage
 
 
 class PatronAim(Finding):

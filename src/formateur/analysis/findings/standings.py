@@ -7,7 +7,7 @@ from formateur.analysis.findings.finding import Finding, statements_of
 from formateur.analysis.findings.key_vote import KeyVote
 from formateur.analysis.findings.obstacles import find_boycott, find_old_boycott
 from formateur.analysis.vote_arithmetic import rival_backers, votes_needed
-from formateur.record.event import Entry
+from formateur.record.model.event import Entry
 
 
 class VoteAhead(Finding):

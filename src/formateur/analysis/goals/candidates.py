@@ -12,8 +12,8 @@ from dataclasses import dataclass
 from formateur.analysis.goals.pending_votes import Vote, called_vote
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.steps import GOVERNMENT_VOTES
-from formateur.record.commitment_terms import Candidacy, Commitment, Holding
 from formateur.record.events import Act
+from formateur.record.model.commitment_terms import Candidacy, Commitment, Holding
 from formateur.record.polity import Situation
 
 

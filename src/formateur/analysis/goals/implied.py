@@ -8,9 +8,9 @@ from itertools import product
 
 from formateur.analysis.goals.candidates import Candidate, party_of
 from formateur.constitution.decisions import DecisionKind
-from formateur.record.commitment_terms import Candidacy, Commitment
-from formateur.record.commitments import Backs, Refuses, Together, Votes
 from formateur.record.events.offices import Candidature
+from formateur.record.model.commitment_terms import Candidacy, Commitment
+from formateur.record.model.commitments import Backs, Refuses, Together, Votes
 from formateur.record.polity import Situation
 
 # The prefixes of their ids.

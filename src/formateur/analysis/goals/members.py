@@ -8,8 +8,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from formateur.record.commitment_terms import Candidacy, Commitment, Promise
-from formateur.record.commitments import Votes
+from formateur.record.model.commitment_terms import Candidacy, Commitment, Promise
+from formateur.record.model.commitments import Votes
 from formateur.record.polity import Situation
 from formateur.voting.chamber import Composition
 

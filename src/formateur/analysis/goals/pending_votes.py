@@ -24,7 +24,7 @@ from formateur.constitution.steps import (
 )
 from formateur.frozen import frozen_dataclass
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import Sitting
+from formateur.record.state.situation_parts import Sitting
 from formateur.voting.chamber import Composition
 from formateur.voting.rules import Bound, Rule, VoteThreshold
 

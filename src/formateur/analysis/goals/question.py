@@ -43,8 +43,14 @@ from formateur.constitution.procedure import Amendment, Procedure
 from formateur.constitution.steps import Motion, motion_key
 from formateur.errors import UnknownNameError
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitment_terms import Candidacy, Commitment, Firmness, Holding, Promise
-from formateur.record.commitments import Attends, Opposition, StaysAway, Votes
+from formateur.record.model.commitment_terms import (
+    Candidacy,
+    Commitment,
+    Firmness,
+    Holding,
+    Promise,
+)
+from formateur.record.model.commitments import Attends, Opposition, StaysAway, Votes
 from formateur.record.polity import Situation
 from formateur.voting.chamber import Composition
 from formateur.voting.rules import MostVotes

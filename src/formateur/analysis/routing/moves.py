@@ -10,8 +10,8 @@ from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.question import Question
 from formateur.analysis.goals.winning_conditions import Requirement, WinningCondition
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitment_terms import Candidacy, Commitment
-from formateur.record.commitments import Abstains, Attends, Backs, Votes
+from formateur.record.model.commitment_terms import Candidacy, Commitment
+from formateur.record.model.commitments import Abstains, Attends, Backs, Votes
 from formateur.voting.tally import Action
 
 

@@ -4,9 +4,9 @@ from collections.abc import Iterator
 from datetime import date
 
 from formateur.analysis.routing.routes import Route
-from formateur.record.event import earliest_source_date
+from formateur.record.model.event import earliest_source_date
+from formateur.record.model.schema import Leverage
 from formateur.record.polity import Situation
-from formateur.record.schema import Leverage
 
 
 def known_pressure(situation: Situation) -> Iterator[tuple[str, Leverage]]:

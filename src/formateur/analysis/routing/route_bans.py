@@ -8,9 +8,9 @@ from formateur.analysis.goals.candidates import UnnamedCandidate, party_of
 from formateur.analysis.integer_program import Expression
 from formateur.analysis.program.model import Constraints
 from formateur.analysis.routing.route_costs import LEFT_RIGHT_POINTS, Pricing
-from formateur.record.bargaining import recent_leavers
-from formateur.record.commitment_terms import Commitment, Firmness
-from formateur.record.commitments import NeverWith
+from formateur.record.derived.bargaining import recent_leavers
+from formateur.record.model.commitment_terms import Commitment, Firmness
+from formateur.record.model.commitments import NeverWith
 from formateur.voting.tally import Action
 
 Ban = Callable[[Pricing], Constraints]

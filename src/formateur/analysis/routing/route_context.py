@@ -14,9 +14,14 @@ from formateur.analysis.program.solver import Solver
 from formateur.analysis.routing.route_costs import Pricing, RouteCosts, spectrum
 from formateur.analysis.routing.routes import Route
 from formateur.frozen import frozen_dataclass
-from formateur.record.bargaining import alliances, collapsed_talks, current_talks, recent_leavers
-from formateur.record.commitments import NeverWith, NotRelyingOn, Refuses
+from formateur.record.derived.bargaining import (
+    alliances,
+    collapsed_talks,
+    current_talks,
+    recent_leavers,
+)
 from formateur.record.events import Act
+from formateur.record.model.commitments import NeverWith, NotRelyingOn, Refuses
 from formateur.record.polity import Situation
 
 LEADING_PARTIES = 3  # where no candidate is named, so many of the largest parties may lead

@@ -17,9 +17,9 @@ from formateur.analysis.program.model import Constraints, FormationModel, Mover
 from formateur.analysis.program.solver import ready_parties
 from formateur.errors import ModelError
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitment_terms import Candidacy, Commitment, Firmness, Holding
-from formateur.record.commitments import Custom, NeverWith, StaysAway
-from formateur.record.party_classes import modelled_family
+from formateur.record.derived.party_classes import modelled_family
+from formateur.record.model.commitment_terms import Candidacy, Commitment, Firmness, Holding
+from formateur.record.model.commitments import Custom, NeverWith, StaysAway
 from formateur.record.polity import Situation
 from formateur.voting.tally import Action
 

@@ -16,7 +16,7 @@ from formateur.analysis.routing import route_bans as bans
 from formateur.analysis.routing.route_context import RouteContext
 from formateur.analysis.routing.route_costs import Pricing
 from formateur.analysis.routing.routes import Route
-from formateur.record.bargaining import collapsed_talks, recent_leavers
+from formateur.record.derived.bargaining import collapsed_talks, recent_leavers
 from formateur.voting.tally import Action
 
 # Shares of the chamber that sit between a coalition's two ends, and are no part of it.

@@ -28,7 +28,7 @@ from formateur.analysis.routing.route_rules import (
 from formateur.analysis.routing.routes import SHOWN, Route, RouteList, every_route, search_routes
 from formateur.errors import UnknownNameError
 from formateur.frozen import frozen_dataclass
-from formateur.record.bargaining import current_talks
+from formateur.record.derived.bargaining import current_talks
 from formateur.voting.tally import Action
 
 LISTED, ALL_ROUTES = 10, 50  # the lengths of the longer searches

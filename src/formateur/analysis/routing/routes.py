@@ -25,8 +25,8 @@ from formateur.analysis.program.model import Constraints, FormationModel, Mover
 from formateur.analysis.routing.moves import Move, WinningMargins, commitment_to
 from formateur.analysis.routing.route_costs import COST_UNIT, Pricing, RouteCosts
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitment_terms import Commitment
-from formateur.record.commitments import Attends
+from formateur.record.model.commitment_terms import Commitment
+from formateur.record.model.commitments import Attends
 from formateur.voting.tally import Action
 
 SHOWN = 3

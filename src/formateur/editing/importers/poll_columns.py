@@ -20,7 +20,7 @@ from formateur.polling.electoral_law import chamber_size
 from formateur.polling.list_names import ListNames
 from formateur.polling.poll_vocabulary import NOT_REPORTED, ColumnRole, PollFigure, parse_figure
 from formateur.polling.vote_shares import SEAT_TOLERANCE, Conversion, PrintedPoll, UnusablePollError
-from formateur.record.polls import MAX_TOTAL, list_members
+from formateur.record.model.polls import MAX_TOTAL, list_members
 from formateur.storage.party_aliases import find_alias
 
 MAJOR_SEATS = 0.08  # of the chamber

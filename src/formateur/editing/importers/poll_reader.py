@@ -29,9 +29,9 @@ from formateur.editing.importers.spreadsheet import (
 )
 from formateur.errors import FormateurError
 from formateur.polling.poll_vocabulary import ColumnRole
-from formateur.record.library import polity_id_of
+from formateur.record.catalog.library import polity_id_of
+from formateur.record.model.polls import Poll
 from formateur.record.polity import Polity
-from formateur.record.polls import Poll
 from formateur.storage.formats.csv_reader import file_error
 from formateur.storage.formats.yaml_reader import read_bytes
 from formateur.storage.lookup import find_polity

@@ -16,8 +16,8 @@ from formateur.editing.importers import printable
 from formateur.formatting import count
 from formateur.polling.list_names import union_id
 from formateur.polling.vote_shares import UnusablePollError
-from formateur.record.polls import Poll
-from formateur.record.schema import Party
+from formateur.record.model.polls import Poll
+from formateur.record.model.schema import Party
 from formateur.storage.polities import library_polity
 from formateur.storage.poll_files import DAWUM_CREDIT, SWEDISH_POLLS_CREDIT
 

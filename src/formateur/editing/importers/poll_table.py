@@ -33,7 +33,7 @@ from formateur.frozen import frozen_dataclass
 from formateur.polling.list_names import ListNames
 from formateur.polling.poll_vocabulary import NOT_REPORTED, ColumnRole, parse_sample_size
 from formateur.polling.vote_shares import Conversion, UnusablePollError
-from formateur.record.polls import Poll
+from formateur.record.model.polls import Poll
 from formateur.storage.files import load_polity
 from formateur.storage.formats.csv_reader import file_error
 from formateur.storage.lookup import find_polity

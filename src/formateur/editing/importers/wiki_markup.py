@@ -6,7 +6,7 @@ from itertools import count
 
 from formateur.editing.importers import printable
 from formateur.extras import requires_extra
-from formateur.record.countries import code_of
+from formateur.record.catalog.countries import code_of
 
 with requires_extra("update"):
     from mwparserfromhell.nodes import Tag, Template

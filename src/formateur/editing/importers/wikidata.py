@@ -12,9 +12,9 @@ from formateur.editing.importers.http import get_json, unexpected_answer
 from formateur.editing.table_rows import Row
 from formateur.formatting import format_date, join_list
 from formateur.frozen import frozen_dataclass
-from formateur.record.countries import countries, country
-from formateur.record.event import Subject
-from formateur.record.person_names import is_same_person
+from formateur.record.catalog.countries import countries, country
+from formateur.record.model.event import Subject
+from formateur.record.state.person_names import is_same_person
 from formateur.storage.polities import library_polity
 
 SERVICE = "https://query.wikidata.org/sparql"

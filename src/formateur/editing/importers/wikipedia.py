@@ -26,9 +26,9 @@ from formateur.errors import FormateurError, RecordError
 from formateur.formatting import join_list
 from formateur.frozen import frozen_dataclass
 from formateur.processes import WorkerContext
-from formateur.record.chambers import UPPER, house_ids
-from formateur.record.countries import code_of, country
+from formateur.record.catalog.countries import code_of, country
 from formateur.record.polity import Situation
+from formateur.record.state.chambers import UPPER, house_ids
 
 Parsed = TypeVar("Parsed")
 SITE = "https://en.wikipedia.org"

@@ -11,19 +11,25 @@ from formateur.constitution import engine
 from formateur.constitution.step_text import acting_body
 from formateur.errors import ModelError
 from formateur.formatting import format_date
-from formateur.record.builder import StateBuilder
-from formateur.record.commitment_terms import Actors, Candidacy, Commitment, FactOrPhrase, Promise
-from formateur.record.commitments import Backs, NeverWith, Opposition, Refuses, Together
 from formateur.record.descriptions import (
     conjugate,
     describe_conditions,
     describe_names,
     describe_person,
 )
-from formateur.record.event import Entry, EventBody, Subject, kind
-from formateur.record.fates import Fate
+from formateur.record.model.commitment_terms import (
+    Actors,
+    Candidacy,
+    Commitment,
+    FactOrPhrase,
+    Promise,
+)
+from formateur.record.model.commitments import Backs, NeverWith, Opposition, Refuses, Together
+from formateur.record.model.event import Entry, EventBody, Subject, kind
+from formateur.record.model.fates import Fate
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import ActiveCommitment, Cabinet
+from formateur.record.replay.builder import StateBuilder
+from formateur.record.state.situation_parts import ActiveCommitment, Cabinet
 from formateur.voting.references import (
     PersonId,
 )

@@ -9,10 +9,10 @@ from formateur.constitution.constitution import PathError, apply_amendments
 from formateur.constitution.procedure import Amendment
 from formateur.constitution.step_text import step_label
 from formateur.formatting import format_date
-from formateur.record.builder import StateBuilder
 from formateur.record.descriptions import describe_office
-from formateur.record.event import Entry, EventBody, kind
+from formateur.record.model.event import Entry, EventBody, kind
 from formateur.record.polity import Situation
+from formateur.record.replay.builder import StateBuilder
 from formateur.voting.references import (
     OfficeId,
     PersonId,
@@ -22,7 +22,7 @@ from formateur.voting.references import (
 from formateur.voting.scalars import Day, FileId, Id, Text
 
 if TYPE_CHECKING:
-    from formateur.record.inspection import Inspection
+    from formateur.record.replay.inspection import Inspection
 
 VERBS = ("applies", "annuls", "bars", "suspends", "restores", "sets", "dismisses")
 IRREVERSIBLE_KINDS = ("party", "election")  # what no court can undo

@@ -3,16 +3,16 @@
 from typing import TYPE_CHECKING, Literal
 
 from formateur.errors import suggest
-from formateur.record.builder import StateBuilder
 from formateur.record.descriptions import conjugate, with_reason
-from formateur.record.dispute_terms import DisputeId, DisputeTerms
-from formateur.record.event import Entry, EventBody, kind
+from formateur.record.model.dispute_terms import DisputeId, DisputeTerms
+from formateur.record.model.event import Entry, EventBody, kind
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import DisputeSpan
+from formateur.record.replay.builder import StateBuilder
+from formateur.record.state.situation_parts import DisputeSpan
 from formateur.voting.scalars import Text
 
 if TYPE_CHECKING:
-    from formateur.record.inspection import Inspection
+    from formateur.record.replay.inspection import Inspection
 
 
 @kind

@@ -10,22 +10,22 @@ from formateur.constitution import engine
 from formateur.constitution.state import HeadOfGovernment
 from formateur.formatting import format_date, title_in_sentence
 from formateur.frozen import frozen_dataclass
-from formateur.record.builder import StateBuilder
-from formateur.record.commitment_terms import Actors
-from formateur.record.commitments import Opposition
 from formateur.record.descriptions import conjugate, describe_names, describe_person, with_reason
-from formateur.record.event import Entry, EventBody, Subject, kind
 from formateur.record.events.cabinet import CabinetChange
-from formateur.record.fates import Gravity
+from formateur.record.model.commitment_terms import Actors
+from formateur.record.model.commitments import Opposition
+from formateur.record.model.event import Entry, EventBody, Subject, kind
+from formateur.record.model.fates import Gravity
+from formateur.record.model.schema import CabinetStatus
 from formateur.record.polity import Situation
-from formateur.record.schema import CabinetStatus
-from formateur.record.situation_parts import Cabinet, Setback
-from formateur.record.skipping import require_election, skip_to_government
+from formateur.record.replay.builder import StateBuilder
+from formateur.record.replay.skipping import require_election, skip_to_government
+from formateur.record.state.situation_parts import Cabinet, Setback
 from formateur.voting.references import ActorId, PartyId, PersonId
 from formateur.voting.scalars import Bool, Day, FrozenModel, Id, Int, Text, TextValue, parse_date
 
 if TYPE_CHECKING:
-    from formateur.record.inspection import Inspection
+    from formateur.record.replay.inspection import Inspection
 
 DayOrUnknown = Annotated[
     Union[Annotated[Literal["unknown"], Tag("word")], Annotated[Day, Tag("day")]],  # noqa: UP007

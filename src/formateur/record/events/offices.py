@@ -7,13 +7,13 @@ from formateur.constitution.procedure import Procedure
 from formateur.constitution.state import State
 from formateur.constitution.step_text import acting_body, step_label, verb_phrase
 from formateur.formatting import format_date, join_list, past_tense, possessive
-from formateur.record.builder import StateBuilder
-from formateur.record.commitment_terms import Holders
 from formateur.record.descriptions import describe_names, describe_person, with_reason
-from formateur.record.event import Entry, EventBody, kind
+from formateur.record.model.commitment_terms import Holders
+from formateur.record.model.event import Entry, EventBody, kind
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import Cabinet
-from formateur.record.skipping import at_step, confirms_government, give_mandate
+from formateur.record.replay.builder import StateBuilder
+from formateur.record.replay.skipping import at_step, confirms_government, give_mandate
+from formateur.record.state.situation_parts import Cabinet
 from formateur.voting.references import (
     ActorId,
     OfficeId,
@@ -27,7 +27,7 @@ from formateur.voting.references import (
 from formateur.voting.scalars import Day, Id, Int, Text
 
 if TYPE_CHECKING:
-    from formateur.record.inspection import Inspection
+    from formateur.record.replay.inspection import Inspection
 
 
 @kind

@@ -5,15 +5,15 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from formateur.errors import suggest
-from formateur.record.builder import StateBuilder
-from formateur.record.chambers import UPPER
-from formateur.record.commitment_terms import Parties
 from formateur.record.descriptions import conjugate, describe_person
-from formateur.record.event import Entry, EventBody, Subject, kind
 from formateur.record.events.seats import SeatMove
+from formateur.record.model.commitment_terms import Parties
+from formateur.record.model.event import Entry, EventBody, Subject, kind
+from formateur.record.model.schema import Party
 from formateur.record.polity import Situation
-from formateur.record.schema import Party
-from formateur.record.situation_parts import Cabinet
+from formateur.record.replay.builder import StateBuilder
+from formateur.record.state.chambers import UPPER
+from formateur.record.state.situation_parts import Cabinet
 from formateur.voting.references import (
     PartyId,
     PersonId,
@@ -21,7 +21,7 @@ from formateur.voting.references import (
 from formateur.voting.scalars import Bool, Id, Int, Text
 
 if TYPE_CHECKING:
-    from formateur.record.inspection import Inspection
+    from formateur.record.replay.inspection import Inspection
 
 
 class PartySwitch(EventBody):

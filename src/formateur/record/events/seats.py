@@ -11,20 +11,10 @@ from formateur.constitution import engine
 from formateur.constitution.procedure import MAX_MEMBERS
 from formateur.errors import ModelError
 from formateur.formatting import count, format_date, join_list
-from formateur.record.blocs import Bloc
-from formateur.record.builder import StateBuilder
-from formateur.record.chambers import (
-    UPPER,
-    chamber_sizes,
-    describe_ungrouped_seats,
-    first_chamber_seats,
-    seat_problems,
-)
-from formateur.record.event import Entry, EventBody, Subject, kind
+from formateur.record.catalog.library import is_library_polity
 from formateur.record.events.cabinet import CabinetChange, SideStated
-from formateur.record.library import is_library_polity
-from formateur.record.polity import Situation
-from formateur.record.schema import (
+from formateur.record.model.event import Entry, EventBody, Subject, kind
+from formateur.record.model.schema import (
     Member,
     Membership,
     Party,
@@ -34,6 +24,16 @@ from formateur.record.schema import (
     membership_problems,
     number_or_map,
     split_of,
+)
+from formateur.record.polity import Situation
+from formateur.record.replay.builder import StateBuilder
+from formateur.record.state.blocs import Bloc
+from formateur.record.state.chambers import (
+    UPPER,
+    chamber_sizes,
+    describe_ungrouped_seats,
+    first_chamber_seats,
+    seat_problems,
 )
 from formateur.voting.references import (
     ActorId,
@@ -46,7 +46,7 @@ from formateur.voting.scalars import Bool, Day, Id, Int, SignedInt, Text
 from formateur.voting.tally import Figure
 
 if TYPE_CHECKING:
-    from formateur.record.inspection import Inspection
+    from formateur.record.replay.inspection import Inspection
 
 Move = Annotated[
     Union[Annotated[SignedInt, Tag("number")], Annotated[dict[GroupId, SignedInt], Tag("map")]],  # noqa: UP007

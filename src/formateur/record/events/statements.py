@@ -11,17 +11,6 @@ from pydantic import ValidationError
 from formateur.constitution.steps import Step
 from formateur.errors import ModelError, suggest
 from formateur.formatting import capitalize, count
-from formateur.record.builder import StateBuilder
-from formateur.record.chambers import build_composition
-from formateur.record.commitment_terms import Candidacy, Commitment, Promise
-from formateur.record.commitments import (
-    AnyCommitment,
-    Backs,
-    NewTerms,
-    Refuses,
-    Votes,
-    amend_commitment,
-)
 from formateur.record.descriptions import (
     conjugate,
     describe_authors,
@@ -30,16 +19,27 @@ from formateur.record.descriptions import (
     describe_names,
     describe_terms,
 )
-from formateur.record.event import Entry, EventBody, kind
+from formateur.record.model.commitment_terms import Candidacy, Commitment, Promise
+from formateur.record.model.commitments import (
+    AnyCommitment,
+    Backs,
+    NewTerms,
+    Refuses,
+    Votes,
+    amend_commitment,
+)
+from formateur.record.model.event import Entry, EventBody, kind
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import ActiveCommitment
+from formateur.record.replay.builder import StateBuilder
+from formateur.record.state.chambers import build_composition
+from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.references import (
     ReferenceKind,
 )
 from formateur.voting.scalars import FileId, FrozenModel, Id, Text
 
 if TYPE_CHECKING:
-    from formateur.record.inspection import Inspection
+    from formateur.record.replay.inspection import Inspection
 
 
 def _describe_version(

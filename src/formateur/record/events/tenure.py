@@ -9,19 +9,19 @@ from typing import TYPE_CHECKING, Literal, Self
 from pydantic import model_validator
 
 from formateur.formatting import format_date, join_list, title_in_sentence
-from formateur.record.builder import StateBuilder
-from formateur.record.commitment_terms import Candidacy
 from formateur.record.descriptions import describe_office, describe_person
-from formateur.record.event import Entry, EventBody, Subject, kind
 from formateur.record.events.governments import GovernmentChange
 from formateur.record.events.offices import OfficeChange
-from formateur.record.fates import Fate, Gravity
+from formateur.record.model.commitment_terms import Candidacy
+from formateur.record.model.event import Entry, EventBody, Subject, kind
+from formateur.record.model.fates import Fate, Gravity
 from formateur.record.polity import Situation
+from formateur.record.replay.builder import StateBuilder
 from formateur.voting.references import OfficeId, PersonId
 from formateur.voting.scalars import Bool, Day, Int, Text
 
 if TYPE_CHECKING:
-    from formateur.record.inspection import Inspection
+    from formateur.record.replay.inspection import Inspection
 
 RECOVERIES = ("stays", "acquitted", "reinstated")
 TENURE_VERBS = {

@@ -16,12 +16,12 @@ from formateur.constitution.step_text import acting_body, step_label, verb_phras
 from formateur.constitution.steps import MOTION_PREFIX, Motion, Step
 from formateur.errors import suggest
 from formateur.formatting import format_date, join_list, past_tense
-from formateur.record.builder import StateBuilder
 from formateur.record.descriptions import describe_person
-from formateur.record.event import Entry, EventBody, kind
+from formateur.record.model.event import Entry, EventBody, kind
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import RecordedBallot, Sitting
-from formateur.record.skipping import at_step, confirms_government, require_election
+from formateur.record.replay.builder import StateBuilder
+from formateur.record.replay.skipping import at_step, confirms_government, require_election
+from formateur.record.state.situation_parts import RecordedBallot, Sitting
 from formateur.voting.chamber import RecordedTally
 from formateur.voting.evaluation import BallotOutcome, evaluate_condition
 from formateur.voting.references import (
@@ -35,7 +35,7 @@ from formateur.voting.scalars import Bool, Day, Id, Text
 from formateur.voting.tally import Figure, Tally
 
 if TYPE_CHECKING:
-    from formateur.record.inspection import Inspection
+    from formateur.record.replay.inspection import Inspection
 
 YES_NO_SUBJECTS = frozenset({"nominee", "government", "rejection", "each minister"})
 

@@ -16,7 +16,7 @@ from formateur.analysis.routing.routes import Route
 from formateur.errors import FormateurError, SentenceError
 from formateur.frozen import frozen_dataclass
 from formateur.polling.typed_poll import PartyFigures
-from formateur.record.commitment_terms import Commitment
+from formateur.record.model.commitment_terms import Commitment
 from formateur.record.polity import Situation, require_situation
 from formateur.report.document.messages import phrase
 from formateur.report.parts.route_list import RouteText

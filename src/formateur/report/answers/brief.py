@@ -13,10 +13,10 @@ from formateur.analysis.findings.pressure import PatronAim
 from formateur.constitution.step_text import verb_phrase
 from formateur.formatting import sentence
 from formateur.record import events
-from formateur.record.builder import StateBuilder
-from formateur.record.completeness import last_seen
-from formateur.record.event import Entry, Subject
+from formateur.record.derived.completeness import last_seen
+from formateur.record.model.event import Entry, Subject
 from formateur.record.polity import Situation, require_situation
+from formateur.record.replay.builder import StateBuilder
 from formateur.report.document.messages import format_day, format_month, phrase, say
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Lead, Passage, Section, Sentence

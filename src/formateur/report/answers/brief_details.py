@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 from formateur.constitution.step_text import step_label
 from formateur.formatting import capitalize, sentence
+from formateur.record.derived.party_sizes import is_chamber_pending
 from formateur.record.descriptions import describe_event
-from formateur.record.event import Entry, Subject
-from formateur.record.party_sizes import is_chamber_pending
+from formateur.record.model.event import Entry, Subject
 from formateur.record.polity import Situation
 from formateur.report.document.messages import phrase, say
 from formateur.report.document.sections import Chronology, DatedLine, Passage, Section, Sentence

@@ -33,9 +33,9 @@ from formateur.constitution.decisions import DECISION_KINDS, Decision, DecisionK
 from formateur.constitution.step_text import step_label
 from formateur.errors import FormateurError
 from formateur.formatting import join_list
-from formateur.record.commitment_terms import Firmness
-from formateur.record.event import Subject
-from formateur.record.party_sizes import is_chamber_pending
+from formateur.record.derived.party_sizes import is_chamber_pending
+from formateur.record.model.commitment_terms import Firmness
+from formateur.record.model.event import Subject
 from formateur.record.polity import Situation
 from formateur.report.document.messages import as_heading, join, phrase, say
 from formateur.report.document.reports import Report

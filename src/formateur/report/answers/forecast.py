@@ -10,8 +10,8 @@ from formateur.forecasting.prediction import Prediction, Unavailable
 from formateur.formatting import sentence
 from formateur.polling.electoral_law import electoral_system_of
 from formateur.polling.typed_poll import PartyFigures, looks_like_poll, parse_poll
+from formateur.record.model.polls import Poll
 from formateur.record.polity import Situation, require_situation
-from formateur.record.polls import Poll
 from formateur.report.answers.assumptions import assume
 from formateur.report.answers.forecast_formation import describe_precedents, plan_formation
 from formateur.report.answers.forecast_government import add_average, plan_government

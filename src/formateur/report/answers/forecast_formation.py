@@ -15,8 +15,8 @@ from formateur.forecasting.record_features import Statements, formateur
 from formateur.forecasting.repeat_elections import RepeatElections
 from formateur.forecasting.talks import OWN_WAITS, own_waits
 from formateur.forecasting.track_record import track_record
-from formateur.record.bargaining import current_talks
-from formateur.record.party_sizes import has_majority
+from formateur.record.derived.bargaining import current_talks
+from formateur.record.derived.party_sizes import has_majority
 from formateur.record.polity import Situation
 from formateur.report.answers import forecast_tables as tables
 from formateur.report.answers.forecast_plan import (

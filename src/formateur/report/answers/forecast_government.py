@@ -10,9 +10,9 @@ from formateur.forecasting.survival import BANDS, band_of
 from formateur.forecasting.track_record import track_record
 from formateur.polling.electoral_law import electoral_system_of
 from formateur.polling.seat_allocation import describe_count
-from formateur.record.completeness import is_count_current
+from formateur.record.derived.completeness import is_count_current
+from formateur.record.model.polls import PollAverage, list_members
 from formateur.record.polity import Situation
-from formateur.record.polls import PollAverage, list_members
 from formateur.report.answers import forecast_tables as tables
 from formateur.report.answers.forecast_plan import (
     ForecastPlan,

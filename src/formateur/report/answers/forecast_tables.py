@@ -18,10 +18,10 @@ from formateur.forecasting.record_features import Statements
 from formateur.forecasting.simulation import ElectionForecast, horizon, without_fringe
 from formateur.polling.electoral_law import electoral_system_of, known_parties
 from formateur.polling.list_names import list_label
-from formateur.record.commitments import NotRelyingOn
+from formateur.record.model.commitments import NotRelyingOn
+from formateur.record.model.polls import PollAverage, list_members
 from formateur.record.polity import Situation
-from formateur.record.polls import PollAverage, list_members
-from formateur.record.situation_parts import ActiveCommitment
+from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.report.document.messages import Name, format_month, join, phrase
 from formateur.report.document.sections import Row, Table
 from formateur.report.wording.chances import EDGE, chance_table

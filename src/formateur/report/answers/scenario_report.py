@@ -21,13 +21,13 @@ from formateur.constitution.decisions import DecisionKind
 from formateur.constitution.step_text import step_label
 from formateur.formatting import capitalize
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitment_terms import Commitment
-from formateur.record.commitments import Abstains, Backs, Custom, Votes
-from formateur.record.event import EventBody
+from formateur.record.derived.party_sizes import largest_parties
 from formateur.record.events import Agreement, CabinetChange, ConfidenceVote, Election, Notice
 from formateur.record.events.disputes import Dispute
-from formateur.record.fates import Gravity
-from formateur.record.party_sizes import largest_parties
+from formateur.record.model.commitment_terms import Commitment
+from formateur.record.model.commitments import Abstains, Backs, Custom, Votes
+from formateur.record.model.event import EventBody
+from formateur.record.model.fates import Gravity
 from formateur.record.polity import Situation
 from formateur.report.answers.assumptions import RouteScenario
 from formateur.report.answers.decision_brief import (

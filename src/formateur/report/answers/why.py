@@ -21,9 +21,9 @@ from formateur.analysis.results import Analysis
 from formateur.analysis.stability import Stability
 from formateur.constitution.occasions import is_formality
 from formateur.errors import SolverLimitError
-from formateur.record.commitment_terms import Firmness
 from formateur.record.descriptions import describe_commitment
-from formateur.record.event import Subject
+from formateur.record.model.commitment_terms import Firmness
+from formateur.record.model.event import Subject
 from formateur.record.polity import Situation
 from formateur.report.answers.decision_brief import decision_why
 from formateur.report.answers.wait_background import context_section

@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from functools import cache
 from typing import Any, NamedTuple
 
-from formateur.record.library import read_data
-from formateur.record.release import PACKAGED
+from formateur.record.catalog.library import read_data
+from formateur.record.catalog.release import PACKAGED
 
 WORLD = "world-codebook"
 Codebook = Mapping[str, Any]

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from urllib.parse import quote
 
-from formateur.record.library import version_note
+from formateur.record.catalog.library import version_note
 from formateur.report.document.layout import (
     GLYPHS,
     NO_BREAK,

@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 
 from formateur.errors import UnknownNameError
 from formateur.frozen import frozen_dataclass
-from formateur.record.library import RECORD_DATE, version_note
+from formateur.record.catalog.library import RECORD_DATE, version_note
 from formateur.report.document.sections import (
     Answer,
     Chronology,

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 
 from formateur.analysis.findings.finding import RECENT_DAYS
 from formateur.record import events
-from formateur.record.fates import Gravity
+from formateur.record.model.fates import Gravity
 from formateur.record.polity import Situation
 from formateur.report.parts.news import News, Weight, select_news
 

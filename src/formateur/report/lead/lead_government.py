@@ -22,8 +22,8 @@ from formateur.analysis.findings.government import (
 )
 from formateur.analysis.stability import CabinetType
 from formateur.formatting import title_in_sentence
-from formateur.record.fates import Gravity
-from formateur.record.party_sizes import is_chamber_pending, merge_blocs
+from formateur.record.derived.party_sizes import is_chamber_pending, merge_blocs
+from formateur.record.model.fates import Gravity
 from formateur.record.polity import Situation
 from formateur.report.document.messages import Name, format_day, format_month, phrase
 from formateur.report.lead.lead_words import Words, word_finding

@@ -19,7 +19,7 @@ from formateur.analysis.findings.negotiations import (
 )
 from formateur.constitution.step_text import verb_phrase
 from formateur.formatting import sentence
-from formateur.record.event import Subject
+from formateur.record.model.event import Subject
 from formateur.record.polity import Situation
 from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.parts.news import actor_name

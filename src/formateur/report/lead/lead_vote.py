@@ -39,8 +39,8 @@ from formateur.analysis.findings.standings import (
     VoteAhead,
 )
 from formateur.constitution.step_text import group_label
+from formateur.record.derived.party_sizes import merge_blocs
 from formateur.record.descriptions import describe_conditions
-from formateur.record.party_sizes import merge_blocs
 from formateur.report.document.messages import format_month, join
 from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.wording.drafts import Draft, draft

@@ -47,8 +47,8 @@ from formateur.analysis.findings.reasons import repeats_veto
 from formateur.analysis.findings.standings import VoteAhead
 from formateur.analysis.stability import CabinetType
 from formateur.frozen import frozen_dataclass
-from formateur.record.bargaining import current_talks
-from formateur.record.event import Entry
+from formateur.record.derived.bargaining import current_talks
+from formateur.record.derived.party_sizes import is_chamber_pending
 from formateur.record.events import (
     Act,
     Agreement,
@@ -57,9 +57,9 @@ from formateur.record.events import (
     Talks,
 )
 from formateur.record.events.offices import Withdrawn
-from formateur.record.party_sizes import is_chamber_pending
+from formateur.record.model.event import Entry
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import RecordedBallot
+from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import phrase
 from formateur.report.document.sections import SeatCount, Sentence
 from formateur.report.lead import lead_dates, lead_government, lead_talks

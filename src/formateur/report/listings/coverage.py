@@ -6,10 +6,10 @@ from operator import itemgetter
 
 from formateur.constitution.decisions import COMMON_DECISIONS
 from formateur.formatting import iso_date
-from formateur.record.cache import cached, cached_row, files_in, program_files
-from formateur.record.event import Event, Subject
+from formateur.record.catalog.cache import cached, cached_row, files_in, program_files
+from formateur.record.catalog.library import LIBRARY, library_polities
 from formateur.record.events import Election, GovernmentChange, SeatsHeld
-from formateur.record.library import LIBRARY, library_polities
+from formateur.record.model.event import Event, Subject
 from formateur.record.polity import Polity
 from formateur.report.document.messages import as_heading, format_short_day, phrase, say
 from formateur.report.document.reports import Report

@@ -6,11 +6,11 @@ from datetime import date
 
 from formateur.constitution.procedure import Procedure
 from formateur.formatting import iso_date
-from formateur.record.builder import StateBuilder
+from formateur.record.catalog.library import polity_id_of
 from formateur.record.events import OfficeChange
-from formateur.record.library import polity_id_of
 from formateur.record.polity import Period
-from formateur.record.situation_parts import RecordedBallot
+from formateur.record.replay.builder import StateBuilder
+from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import phrase, say
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Passage, Row, Section, Sentence

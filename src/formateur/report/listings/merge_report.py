@@ -3,7 +3,7 @@
 from collections import Counter
 from pathlib import Path
 
-from formateur.record.merged_events import MergedEvent, MergeStatus
+from formateur.record.model.merged_events import MergedEvent, MergeStatus
 from formateur.record.polity import Polity
 from formateur.report.document.messages import format_day, phrase, say
 from formateur.report.document.reports import Report

@@ -9,7 +9,7 @@ from formateur.formatting import iso_date
 from formateur.frozen import frozen_dataclass
 from formateur.parallel import JobRunner
 from formateur.record.polity import Period, Situation
-from formateur.record.situation_parts import RecordedBallot
+from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import phrase, say
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Row, Sentence

@@ -5,9 +5,9 @@ from datetime import date, timedelta
 
 from formateur.analysis.goals.pending_votes import unreported_vote
 from formateur.formatting import capitalize
-from formateur.record.completeness import unconfirmed_since
-from formateur.record.event import Entry
+from formateur.record.derived.completeness import unconfirmed_since
 from formateur.record.events import Election, GovernmentChange, HeldBallot, Scheduled, SeatsHeld
+from formateur.record.model.event import Entry
 from formateur.record.polity import Polity, Situation
 from formateur.report.document.messages import format_day, phrase, say
 from formateur.report.document.reports import Report

@@ -4,9 +4,9 @@ from datetime import date
 from functools import cache
 from operator import attrgetter
 
-from formateur.record.countries import country, country_of
+from formateur.record.catalog.countries import country, country_of
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import RecordedBallot
+from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import say
 from formateur.report.document.sections import Sentence
 from formateur.report.listings.formations import formation_waits

@@ -7,8 +7,8 @@ from statistics import median
 from formateur.analysis.goals.required_votes import formation_path
 from formateur.formatting import capitalize
 from formateur.frozen import frozen_dataclass
-from formateur.record.countries import country_in_sentence
-from formateur.record.library import LIBRARY, constitution_files, polity_id_of
+from formateur.record.catalog.countries import country_in_sentence
+from formateur.record.catalog.library import LIBRARY, constitution_files, polity_id_of
 from formateur.report.document.messages import phrase, say
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Row, Sentence

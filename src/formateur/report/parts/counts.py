@@ -24,9 +24,9 @@ from formateur.analysis.vote_arithmetic import (
     threshold_group,
     votes_needed,
 )
-from formateur.record.party_sizes import is_chamber_pending, largest_parties, merge_blocs
+from formateur.record.derived.party_sizes import is_chamber_pending, largest_parties, merge_blocs
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import RecordedBallot
+from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.layout import ASSUMED
 from formateur.report.document.messages import as_heading, format_month, phrase, say
 from formateur.report.document.sections import (

@@ -3,8 +3,8 @@
 from datetime import timedelta
 
 from formateur.formatting import title_in_sentence
-from formateur.record.event import Entry
 from formateur.record.events import CabinetChange, ConfidenceVote, Notice, TenureChange, TenureEvent
+from formateur.record.model.event import Entry
 from formateur.record.polity import Situation
 from formateur.report.document.messages import Argument, join
 from formateur.report.wording.drafts import Draft

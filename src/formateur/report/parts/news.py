@@ -20,16 +20,16 @@ from formateur.constitution.steps import Step
 from formateur.formatting import past_tense, title_in_sentence
 from formateur.frozen import frozen_dataclass
 from formateur.record import events
-from formateur.record.dispute_terms import DisputeTerms
-from formateur.record.event import Entry, EventBody
+from formateur.record.derived.party_sizes import sort_by_size
 from formateur.record.events import ConfidenceVote, Resignation
 from formateur.record.events.disputes import stance_of
 from formateur.record.events.votes import Announcement
-from formateur.record.fates import Fate, Gravity
-from formateur.record.party_sizes import sort_by_size
+from formateur.record.model.dispute_terms import DisputeTerms
+from formateur.record.model.event import Entry, EventBody
+from formateur.record.model.fates import Fate, Gravity
+from formateur.record.model.schema import split_of
 from formateur.record.polity import Situation
-from formateur.record.schema import split_of
-from formateur.record.situation_parts import RecordedBallot
+from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import Argument, Name, join, phrase
 from formateur.report.document.sections import Sentence, Tag
 from formateur.report.parts.crises import describe_crisis

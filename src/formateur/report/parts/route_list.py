@@ -17,10 +17,10 @@ from formateur.analysis.vote_arithmetic import rule_kind
 from formateur.constitution.step_text import step_label
 from formateur.formatting import sentence
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitment_terms import Commitment
-from formateur.record.commitments import Custom, StaysAway, Together
+from formateur.record.derived.party_sizes import merge_blocs
 from formateur.record.descriptions import describe_authors, describe_terms
-from formateur.record.party_sizes import merge_blocs
+from formateur.record.model.commitment_terms import Commitment
+from formateur.record.model.commitments import Custom, StaysAway, Together
 from formateur.report.document.messages import Name, join, phrase, say
 from formateur.report.document.sections import (
     RouteItem,

@@ -12,9 +12,9 @@ from formateur.constitution.occasions import dissolution_at
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import describe_task, verb_phrase
 from formateur.constitution.steps import NO_CONSEQUENCE, RequiredAct
-from formateur.record.completeness import unconfirmed_since
-from formateur.record.event import Subject
+from formateur.record.derived.completeness import unconfirmed_since
 from formateur.record.events import ConfidenceVote, Election, Scheduled
+from formateur.record.model.event import Subject
 from formateur.record.polity import Situation
 from formateur.report.document.messages import (
     Argument,

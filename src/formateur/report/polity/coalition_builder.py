@@ -26,7 +26,7 @@ from formateur.analysis.stability import assess_stability
 from formateur.analysis.vote_arithmetic import rule_kind
 from formateur.constitution.step_text import step_label
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitment_terms import Firmness
+from formateur.record.model.commitment_terms import Firmness
 from formateur.record.polity import Situation
 from formateur.report.document.messages import phrase, say
 from formateur.report.document.sections import PartySeats, RouteItem, SeatCount, SeatRow, Sentence

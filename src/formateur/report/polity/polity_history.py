@@ -7,11 +7,11 @@ from itertools import islice, zip_longest
 from formateur.analysis.goals.candidates import party_of
 from formateur.constitution.step_text import step_label
 from formateur.formatting import title_in_sentence
-from formateur.record.event import Subject
-from formateur.record.fates import Fate
+from formateur.record.model.event import Subject
+from formateur.record.model.fates import Fate
+from formateur.record.model.schema import Person
 from formateur.record.polity import Period, Polity, Situation
-from formateur.record.schema import Person
-from formateur.record.situation_parts import RecordedBallot
+from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import as_heading, format_day, format_month, phrase, say
 from formateur.report.document.sections import Chronology, DatedLine, Row, Section, Sentence, Table
 from formateur.report.parts.counts import ballot_count

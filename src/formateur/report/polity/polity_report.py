@@ -6,7 +6,7 @@ from functools import partial
 
 from formateur.analysis.agenda import Phase
 from formateur.analysis.decision_votes import DecisionOutlook
-from formateur.record.event import Subject
+from formateur.record.model.event import Subject
 from formateur.record.polity import Situation
 from formateur.report.answers.brief import background_sentences
 from formateur.report.answers.decision_brief import chamber_bar

@@ -12,10 +12,10 @@ from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import is_deputy_step
 from formateur.constitution.steps import Motion
 from formateur.formatting import capitalize
-from formateur.record.completeness import is_count_current
-from formateur.record.library import LIBRARY, library_constitutions
+from formateur.record.catalog.library import LIBRARY, library_constitutions
+from formateur.record.derived.completeness import is_count_current
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import decides_on
+from formateur.record.state.situation_parts import decides_on
 from formateur.report.document.messages import format_day, phrase
 from formateur.report.document.sections import Row, Table
 from formateur.report.parts.constitution_report import (

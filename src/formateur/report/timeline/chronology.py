@@ -11,7 +11,7 @@ from typing import Any
 from formateur.analysis.queries import analyze
 from formateur.formatting import capitalize
 from formateur.parallel import JobRunner
-from formateur.record.cache import cached_row
+from formateur.record.catalog.cache import cached_row
 from formateur.record.events import Election
 from formateur.record.polity import Period
 from formateur.report.document.messages import format_day, format_short_day, join, phrase, say

@@ -12,13 +12,13 @@ from formateur.analysis.vote_arithmetic import candidate_at_vote, rule_kind
 from formateur.constitution.step_text import is_deputy_step
 from formateur.frozen import frozen_dataclass
 from formateur.record import events
-from formateur.record.commitment_terms import Commitment, Firmness
+from formateur.record.derived.party_sizes import merge_blocs
 from formateur.record.descriptions import describe_conditions
-from formateur.record.event import Entry, EventBody
-from formateur.record.fates import Gravity
-from formateur.record.party_sizes import merge_blocs
+from formateur.record.model.commitment_terms import Commitment, Firmness
+from formateur.record.model.event import Entry, EventBody
+from formateur.record.model.fates import Gravity
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import RecordedBallot
+from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import format_due, join, phrase, say
 from formateur.report.document.sections import SeatCount, Sentence, Threshold
 from formateur.report.lead.lead_talks import election_result

@@ -9,9 +9,9 @@ from typing import NamedTuple
 from formateur.errors import FormateurError
 from formateur.formatting import format_date
 from formateur.frozen import frozen_dataclass
-from formateur.record.countries import countries, country
-from formateur.record.event import Entry
-from formateur.record.library import RECORD_DATE
+from formateur.record.catalog.countries import countries, country
+from formateur.record.catalog.library import RECORD_DATE
+from formateur.record.model.event import Entry
 from formateur.record.polity import Period, Polity, Situation
 from formateur.report.document.messages import as_heading
 from formateur.report.document.sections import Sentence

@@ -12,7 +12,8 @@ from formateur.analysis.results import Analysis
 from formateur.analysis.stability import governing_parties
 from formateur.analysis.status import status_of
 from formateur.formatting import join_list
-from formateur.record.completeness import (
+from formateur.record.catalog.library import user_record
+from formateur.record.derived.completeness import (
     LastSeen,
     count_date,
     is_count_current,
@@ -20,10 +21,9 @@ from formateur.record.completeness import (
     set_after_gap,
     unconfirmed_since,
 )
-from formateur.record.event import Entry, Subject
 from formateur.record.events.seats import Election, SeatsHeld
-from formateur.record.library import user_record
-from formateur.record.merged_events import MergeStatus
+from formateur.record.model.event import Entry, Subject
+from formateur.record.model.merged_events import MergeStatus
 from formateur.record.polity import Situation
 from formateur.report.document.messages import (
     as_heading,

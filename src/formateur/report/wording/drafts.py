@@ -8,7 +8,7 @@ from dataclasses import field, replace
 from typing import TypeGuard
 
 from formateur.frozen import frozen_dataclass
-from formateur.record.event import Entry
+from formateur.record.model.event import Entry
 from formateur.record.polity import Situation
 from formateur.report.document.messages import Argument, Name, phrase, say
 from formateur.report.document.sections import Sentence, Tag

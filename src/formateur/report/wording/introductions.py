@@ -4,10 +4,10 @@ import re
 from collections.abc import Iterable
 from dataclasses import replace
 
-from formateur.record.blocs import Bloc
-from formateur.record.party_sizes import sort_by_size
+from formateur.record.derived.party_sizes import sort_by_size
+from formateur.record.model.schema import Party, Profile
 from formateur.record.polity import Situation
-from formateur.record.schema import Party, Profile
+from formateur.record.state.blocs import Bloc
 from formateur.report.document.messages import phrase
 from formateur.report.document.sections import Sentence
 from formateur.report.wording.naming import Names

@@ -6,6 +6,7 @@ from datetime import date
 from formateur.analysis.goals.candidates import Candidate, named_person, party_of
 from formateur.formatting import title_in_sentence
 from formateur.frozen import frozen_dataclass
+from formateur.record.derived.party_sizes import merge_blocs, sort_by_size
 from formateur.record.descriptions import (
     PLURAL,
     describe_actor,
@@ -13,9 +14,8 @@ from formateur.record.descriptions import (
     describe_office,
     describe_person,
 )
-from formateur.record.party_sizes import merge_blocs, sort_by_size
+from formateur.record.model.schema import Party
 from formateur.record.polity import Situation
-from formateur.record.schema import Party
 from formateur.report.document.messages import Name, format_day, join, phrase
 
 MAX_PARTIES = 5

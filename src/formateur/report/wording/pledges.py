@@ -5,12 +5,19 @@ from collections.abc import Collection, Iterable
 from formateur.analysis.goals.implied import CABINET, is_implied
 from formateur.constitution.procedure import Amendment
 from formateur.constitution.step_text import step_label
-from formateur.record.commitment_terms import Candidacy, Commitment, Firmness, Holding
-from formateur.record.commitments import Custom, NeverWith, OnlyWith, Opposition, Together, Votes
 from formateur.record.descriptions import describe_conditions
-from formateur.record.event import earliest_source_date
+from formateur.record.model.commitment_terms import Candidacy, Commitment, Firmness, Holding
+from formateur.record.model.commitments import (
+    Custom,
+    NeverWith,
+    OnlyWith,
+    Opposition,
+    Together,
+    Votes,
+)
+from formateur.record.model.event import earliest_source_date
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import ActiveCommitment
+from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.report.document.messages import Argument, Name, join, phrase, say
 from formateur.report.document.sections import Obstacle, Obstacles
 from formateur.report.wording.assemble import sources_of

@@ -5,14 +5,14 @@ from datetime import date
 
 from formateur.analysis.assessment import assess
 from formateur.analysis.stability import Stability, organized_parties
-from formateur.record.completeness import has_uncounted_exit, last_seen
-from formateur.record.countries import sovereign_of, world_regions
-from formateur.record.event import Subject
-from formateur.record.fates import Gravity
-from formateur.record.party_classes import CLASSES, Judgement, classify
-from formateur.record.party_sizes import largest_parties, sort_by_size
+from formateur.record.catalog.countries import sovereign_of, world_regions
+from formateur.record.derived.completeness import has_uncounted_exit, last_seen
+from formateur.record.derived.party_classes import CLASSES, Judgement, classify
+from formateur.record.derived.party_sizes import largest_parties, sort_by_size
+from formateur.record.model.event import Subject
+from formateur.record.model.fates import Gravity
+from formateur.record.model.schema import Party, Person
 from formateur.record.polity import Polity, Situation
-from formateur.record.schema import Party, Person
 from formateur.report.document.messages import as_heading
 from formateur.report.world.rows import NOT_APPLICABLE, Cells
 from formateur.storage.succession import CabinetSpell, person_of

@@ -12,7 +12,7 @@ from typing import Any
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import join_list
 from formateur.frozen import frozen_dataclass
-from formateur.record.countries import code_of, country, normalize_name
+from formateur.record.catalog.countries import code_of, country, normalize_name
 from formateur.report.document.codebook import Column
 from formateur.report.world.polity_tables import TABLES, world_columns
 from formateur.report.world.rows import NOT_APPLICABLE, Cells

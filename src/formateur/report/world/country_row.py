@@ -10,7 +10,7 @@ from formateur.analysis.formation_rules import FormationRules
 from formateur.analysis.stability import CabinetType
 from formateur.forecasting.prediction import Prediction, Unavailable
 from formateur.forecasting.survival import band_of
-from formateur.record.completeness import unconfirmed_since
+from formateur.record.derived.completeness import unconfirmed_since
 from formateur.record.events import EarlyElection
 from formateur.record.polity import Situation
 from formateur.report.parts.upcoming import upcoming_dates

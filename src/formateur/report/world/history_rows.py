@@ -7,10 +7,10 @@ from datetime import date
 from itertools import zip_longest
 
 from formateur.forecasting.precedents import EARLY_YEARS, years_between
-from formateur.record.countries import normalize_name
+from formateur.record.catalog.countries import normalize_name
 from formateur.record.events import CabinetChange, EarlyElection, Election
+from formateur.record.model.schema import membership
 from formateur.record.polity import Period, Polity, Situation
-from formateur.record.schema import membership
 from formateur.report.world.cells import cabinet_cells, fragmentation, leader_cells, parties_by_id
 from formateur.report.world.rows import NOT_APPLICABLE, WITHOUT_GOVERNMENT, Cells, WorldRow
 from formateur.storage.endings import Ending, cabinet_endings, lost_votes

@@ -6,8 +6,8 @@ from datetime import date
 from statistics import mean, median
 from typing import Any
 
-from formateur.record.countries import country_groups, country_in_sentence
-from formateur.record.library import LIBRARY, read_data
+from formateur.record.catalog.countries import country_groups, country_in_sentence
+from formateur.record.catalog.library import LIBRARY, read_data
 from formateur.report.document.codebook import Column
 from formateur.report.document.layout import ASSUMED
 from formateur.report.document.messages import (

@@ -9,7 +9,7 @@ from typing import Any
 
 from formateur.errors import FormateurError
 from formateur.frozen import frozen_dataclass
-from formateur.record.countries import (
+from formateur.record.catalog.countries import (
     country_groups,
     country_of,
     describe_non_country,
@@ -20,8 +20,8 @@ from formateur.record.countries import (
     sovereign_of,
     world_regions,
 )
-from formateur.record.fates import Fate
-from formateur.record.library import library_polities
+from formateur.record.catalog.library import library_polities
+from formateur.record.model.fates import Fate
 from formateur.report.document.codebook import Column
 from formateur.report.world.conditions import (
     PARTY_COLUMNS,
@@ -36,7 +36,8 @@ from formateur.report.world.polity_tables import TABLES, PolityTables, Progress,
 from formateur.report.world.rows import NOT_APPLICABLE, OPEN_END, Cells, WorldRow, days_between
 
 EU = "EU"
-# Votes, exits and changes of seats may be missing on any day; see ``record/completeness.py``.
+# Votes, exits and changes of seats may be missing on any day; see
+# ``record/derived/completeness.py``.
 NEVER_COMPLETE = (
     *("cause", "cause_date", "lost_vote", "partner_left", "left_parties", "support", "caretaker"),
     *("state", "type", "seats", "cabinet_seats", "seat_share", "margin", "seated"),

@@ -8,11 +8,11 @@ from typing import Any
 from formateur.constitution.checks.examples import condition_uses
 from formateur.constitution.procedure import Procedure
 from formateur.errors import suggest
-from formateur.record.chambers import describe_ungrouped_seats, seat_keys, seat_problems
-from formateur.record.commitments import POLITY
-from formateur.record.inspection import Findings, Inspection
+from formateur.record.model.commitments import POLITY
+from formateur.record.model.schema import membership_problems, split_of
 from formateur.record.polity import Period
-from formateur.record.schema import membership_problems, split_of
+from formateur.record.replay.inspection import Findings, Inspection
+from formateur.record.state.chambers import describe_ungrouped_seats, seat_keys, seat_problems
 from formateur.storage.checks.name_checks import check_names
 from formateur.voting.references import Reference, ReferenceKind, find_references
 from formateur.voting.rules import VoteThreshold, leaf_conditions

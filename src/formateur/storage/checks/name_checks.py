@@ -5,9 +5,9 @@ from difflib import SequenceMatcher
 
 from formateur.constitution.steps import MOTION_PREFIX
 from formateur.errors import nearest, suggest
-from formateur.record.chambers import UPPER, seat_keys
-from formateur.record.inspection import Inspection
-from formateur.record.schema import LOWER
+from formateur.record.model.schema import LOWER
+from formateur.record.replay.inspection import Inspection
+from formateur.record.state.chambers import UPPER, seat_keys
 from formateur.voting.references import Reference, ReferenceKind
 from formateur.voting.scalars import ID_PATTERN
 

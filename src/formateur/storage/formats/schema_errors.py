@@ -10,8 +10,8 @@ from pydantic_core import ErrorDetails
 from formateur.errors import Problem, nearest, suggest
 from formateur.formatting import lowercase_first
 from formateur.frozen import frozen_dataclass
-from formateur.record.event import KINDS, Event, EventBody
-from formateur.record.yaml_document import Document
+from formateur.record.model.event import KINDS, Event, EventBody
+from formateur.record.model.yaml_document import Document
 from formateur.storage.formats.yaml_reader import MAX_PROBLEMS, quote_value
 from formateur.voting.scalars import KeyPath, LazyUnion
 

@@ -2,9 +2,9 @@
 
 from formateur.errors import RecordError
 from formateur.formatting import count, quote_path
-from formateur.record.library import LIBRARY
-from formateur.record.schema import FORMAT
-from formateur.record.yaml_document import Document
+from formateur.record.catalog.library import LIBRARY
+from formateur.record.model.schema import FORMAT
+from formateur.record.model.yaml_document import Document
 
 FORMAT_1_KEYS = ("case", "chronicle")
 

@@ -16,7 +16,7 @@ from select import select
 from typing import Any
 
 from formateur.errors import Problem, RecordError
-from formateur.record.yaml_document import Document, Place, format_path
+from formateur.record.model.yaml_document import Document, Place, format_path
 from formateur.voting.scalars import KeyPath
 
 MAX_BYTES = 2 * 1024 * 1024  # about twice the size of a file of 10,000 lines

@@ -9,12 +9,12 @@ from operator import getitem
 from typing import Any
 
 from formateur.formatting import fold_text
-from formateur.record.event import Event
 from formateur.record.events import Act, GovernmentChange
 from formateur.record.events.parties import PartySwitch
-from formateur.record.person_names import find_person, is_same_person
+from formateur.record.model.event import Event
+from formateur.record.model.schema import OverlayFile, Party, Person
 from formateur.record.polity import Period, Polity
-from formateur.record.schema import OverlayFile, Party, Person
+from formateur.record.state.person_names import find_person, is_same_person
 from formateur.storage.event_data import COMMITMENT_EVENTS, unique_name
 from formateur.voting.references import Reference, ReferenceKind, find_references
 

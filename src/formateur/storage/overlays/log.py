@@ -6,14 +6,14 @@ from datetime import date
 from typing import Any, cast
 
 from formateur.frozen import frozen_dataclass
-from formateur.record.event import Entry, Event, sort_entries
-from formateur.record.gaps import NO_GAP, RecordGap
-from formateur.record.merged_events import MergedEvent
-from formateur.record.opening import is_opening_event
+from formateur.record.derived.opening import is_opening_event
+from formateur.record.model.event import Entry, Event, sort_entries
+from formateur.record.model.merged_events import MergedEvent
+from formateur.record.model.ranges import ONE_DAY, DayRange, split_ranges
+from formateur.record.model.schema import FormationFile, OverlayFile, Person
+from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Period, Polity
-from formateur.record.ranges import ONE_DAY, DayRange, split_ranges
-from formateur.record.schema import FormationFile, OverlayFile, Person
-from formateur.record.yaml_document import Document
+from formateur.record.state.gaps import NO_GAP, RecordGap
 from formateur.storage.polities import PolityFolder
 
 Data = dict[str, Any]

@@ -11,13 +11,13 @@ from itertools import chain
 from typing import cast
 
 from formateur.errors import RecordError
-from formateur.record.event import Entry, Event, sort_entries
+from formateur.record.catalog.library import OWN_RECORD, polity_id_of
 from formateur.record.events import Split
-from formateur.record.library import OWN_RECORD, polity_id_of
-from formateur.record.merged_events import MergeStatus
+from formateur.record.model.event import Entry, Event, sort_entries
+from formateur.record.model.merged_events import MergeStatus
+from formateur.record.model.schema import OverlayFile
+from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Polity
-from formateur.record.schema import OverlayFile
-from formateur.record.yaml_document import Document
 from formateur.storage.checks.validation import raise_on_errors
 from formateur.storage.event_data import unique_name
 from formateur.storage.overlays.account import describe_events

@@ -6,11 +6,11 @@ from datetime import date
 from itertools import zip_longest
 
 from formateur.errors import Problem, RecordError
-from formateur.record.event import Entry, Subject
-from formateur.record.merged_events import MergeStatus
-from formateur.record.opening import is_opening_event
+from formateur.record.derived.opening import is_opening_event
+from formateur.record.model.event import Entry, Subject
+from formateur.record.model.merged_events import MergeStatus
+from formateur.record.model.ranges import ONE_DAY
 from formateur.record.polity import Period, Polity
-from formateur.record.ranges import ONE_DAY
 from formateur.storage.checks.validation import raise_on_errors, record_problems
 from formateur.storage.overlays.overlay import PendingEvent
 from formateur.voting.references import find_references

@@ -7,11 +7,11 @@ from datetime import date
 from pathlib import Path
 
 from formateur.errors import Problem
-from formateur.record.event import Entry, entries_of
-from formateur.record.library import OWN_RECORD
-from formateur.record.merged_events import MergeStatus
-from formateur.record.schema import OverlayFile
-from formateur.record.yaml_document import Document
+from formateur.record.catalog.library import OWN_RECORD
+from formateur.record.model.event import Entry, entries_of
+from formateur.record.model.merged_events import MergeStatus
+from formateur.record.model.schema import OverlayFile
+from formateur.record.model.yaml_document import Document
 from formateur.storage.documents import validate_file
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.overlays.identities import Identities, Renaming

@@ -5,8 +5,8 @@ from typing import Any, NamedTuple
 
 from formateur.constitution.steps import MOTION_PREFIX
 from formateur.record import events
-from formateur.record.event import Entry, EventBody
-from formateur.record.schema import split_of
+from formateur.record.model.event import Entry, EventBody
+from formateur.record.model.schema import split_of
 
 WINDOW_DAYS = 7  # by which two sources may differ on the day of one event
 # Ids, wording and a coder's judgements.

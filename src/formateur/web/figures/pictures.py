@@ -15,8 +15,8 @@ from typing import Any
 from markupsafe import Markup
 
 from formateur.frozen import frozen_dataclass
-from formateur.record.completeness import count_date
-from formateur.record.library import cache_folder
+from formateur.record.catalog.library import cache_folder
+from formateur.record.derived.completeness import count_date
 from formateur.record.polity import Situation, require_situation
 from formateur.report.answers.brief import brief
 from formateur.report.document.messages import phrase

@@ -7,7 +7,7 @@ from math import inf, isfinite
 
 from formateur.formatting import join_list
 from formateur.frozen import frozen_dataclass
-from formateur.record.completeness import count_date, is_count_current
+from formateur.record.derived.completeness import count_date, is_count_current
 from formateur.record.polity import Situation
 from formateur.report.document.messages import format_month, format_short_day, phrase
 from formateur.report.document.sections import Answer, PartySeats, SeatCount, SeatRow, Side

@@ -11,7 +11,7 @@ from formateur.analysis.findings.defeats import decisive_ballot
 from formateur.formatting import capitalize
 from formateur.frozen import frozen_dataclass
 from formateur.record.polity import Situation
-from formateur.record.situation_parts import DisputeSpan
+from formateur.record.state.situation_parts import DisputeSpan
 from formateur.report.document.messages import format_month, format_short_day, phrase
 from formateur.report.document.sections import Row, Sentence
 from formateur.report.parts.news import describe_visit

@@ -19,7 +19,7 @@ from starlette.exceptions import HTTPException
 from formateur.errors import FormateurError
 from formateur.frozen import frozen_dataclass
 from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
-from formateur.record.library import polity_id_of
+from formateur.record.catalog.library import polity_id_of
 from formateur.version import __version__
 from formateur.web.addresses import day_page, redirect_target
 from formateur.web.fingerprint import ALL, fingerprint

@@ -8,8 +8,8 @@ from functools import lru_cache
 
 from formateur.errors import FormateurError, nearest
 from formateur.frozen import frozen_dataclass
-from formateur.record.countries import country, find_place
-from formateur.record.library import library_formations, library_polities, polity_id_of
+from formateur.record.catalog.countries import country, find_place
+from formateur.record.catalog.library import library_formations, library_polities, polity_id_of
 from formateur.storage.lookup import YEAR
 from formateur.web.addresses import POLL_SUFFIX, day_page, parse_day_page
 from formateur.web.server.user_files import UserFile, UserFiles

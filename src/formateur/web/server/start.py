@@ -8,7 +8,11 @@ from pathlib import Path
 import uvicorn
 
 from formateur.errors import FormateurError
-from formateur.record.library import library_formations, polity_id_of, same_record_in_workers
+from formateur.record.catalog.library import (
+    library_formations,
+    polity_id_of,
+    same_record_in_workers,
+)
 from formateur.storage.lookup import find_period, is_period_id
 from formateur.storage.polities import library_polity
 from formateur.web.addresses import day_page

@@ -14,8 +14,8 @@ from formateur.formatting import format_date, sentence
 from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import electoral_system_of, known_parties, reference_polity
 from formateur.polling.list_names import list_label
+from formateur.record.model.polls import list_members
 from formateur.record.polity import Situation
-from formateur.record.polls import list_members
 from formateur.report.answers.scenario_report import describe_effect
 from formateur.syntax.normalization import extract_date
 from formateur.web.server.event_forms import FORMS, EventForm

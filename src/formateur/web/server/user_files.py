@@ -8,7 +8,12 @@ from pathlib import Path
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
 from formateur.frozen import frozen_dataclass
-from formateur.record.library import is_library_polity, polity_id_of, user_folder, user_record
+from formateur.record.catalog.library import (
+    is_library_polity,
+    polity_id_of,
+    user_folder,
+    user_record,
+)
 from formateur.storage.formats.yaml_reader import MAX_BYTES
 
 HEADER_KEY = re.compile(r"""(?am)^(formation|polity|constitution): *["']?([\w-]+)""")

@@ -13,7 +13,7 @@ from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import format_date
 from formateur.frozen import frozen_dataclass
 from formateur.polling.typed_poll import looks_like_poll
-from formateur.record.library import library_polities, user_record
+from formateur.record.catalog.library import library_polities, user_record
 from formateur.record.polity import Period, Polity, Situation
 from formateur.report.answers.assumptions import assume
 from formateur.storage.checks.validation import record_problems

@@ -9,8 +9,8 @@ from datetime import date
 from operator import itemgetter
 from typing import Any
 
-from formateur.record.countries import country
-from formateur.record.library import (
+from formateur.record.catalog.countries import country
+from formateur.record.catalog.library import (
     LIBRARY,
     library_constitutions,
     library_formations,

@@ -8,8 +8,8 @@ from urllib.parse import urlencode
 
 from formateur.constitution.step_text import country_label
 from formateur.formatting import ASCII_LETTERS, format_date
-from formateur.record.countries import country, eu_memberships, normalize_name
-from formateur.record.library import polity_id_of
+from formateur.record.catalog.countries import country, eu_memberships, normalize_name
+from formateur.record.catalog.library import polity_id_of
 from formateur.record.polity import Period
 from formateur.report.document.codebook import Column
 from formateur.report.document.messages import phrase

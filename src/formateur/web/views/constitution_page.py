@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from formateur.formatting import capitalize
-from formateur.record.countries import countries, country_of
+from formateur.record.catalog.countries import countries, country_of
 from formateur.web.render import EXPORT_SCRIPTS, render
 
 

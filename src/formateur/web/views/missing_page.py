@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 
-from formateur.record.library import library_formations
+from formateur.record.catalog.library import library_formations
 from formateur.storage.files import load_formation
 from formateur.web.addresses import place_of, published_days
 from formateur.web.render import render

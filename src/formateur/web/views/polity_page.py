@@ -8,9 +8,9 @@ from typing import Any
 
 from formateur.formatting import capitalize
 from formateur.frozen import frozen_dataclass
-from formateur.record.event import Subject
+from formateur.record.catalog.library import library_constitutions
 from formateur.record.events import SeatsHeld
-from formateur.record.library import library_constitutions
+from formateur.record.model.event import Subject
 from formateur.record.polity import Situation
 from formateur.report.answers.assumptions import assume
 from formateur.report.answers.forecast import Forecast, forecast

@@ -5,7 +5,7 @@ from typing import Any
 
 from pydantic import BaseModel
 
-from formateur.record.countries import country
+from formateur.record.catalog.countries import country
 from formateur.record.polity import Polity, Situation
 from formateur.report.document.messages import format_day
 from formateur.report.lead.outlook import Outlook

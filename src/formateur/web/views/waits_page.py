@@ -9,8 +9,8 @@ from math import sqrt
 from typing import Any
 
 from formateur.formatting import capitalize, count
-from formateur.record.countries import country, country_in_sentence
-from formateur.record.library import library_formations
+from formateur.record.catalog.countries import country, country_in_sentence
+from formateur.record.catalog.library import library_formations
 from formateur.report.document.messages import phrase
 from formateur.report.listings.wait_statistics import (
     WaitGroup,

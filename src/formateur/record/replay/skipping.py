@@ -11,8 +11,8 @@ from formateur.constitution.procedure import Procedure, shortest_paths
 from formateur.constitution.state import RunningMandate, State, Track
 from formateur.errors import ProcedureError
 from formateur.formatting import format_date
-from formateur.record.builder import StateBuilder
-from formateur.record.situation_parts import Cabinet
+from formateur.record.replay.builder import StateBuilder
+from formateur.record.state.situation_parts import Cabinet
 
 INVESTITURE_DAYS = 45  # in which a government that is sworn in may still await its vote
 

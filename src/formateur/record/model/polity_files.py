@@ -5,9 +5,9 @@ from typing import Any, Literal
 
 from pydantic import field_validator
 
-from formateur.record.electoral_systems import ElectoralSystem
-from formateur.record.event import Event
-from formateur.record.schema import FORMAT, HeadOfState, Party, Person
+from formateur.record.model.electoral_systems import ElectoralSystem
+from formateur.record.model.event import Event
+from formateur.record.model.schema import FORMAT, HeadOfState, Party, Person
 from formateur.voting.scalars import Day, FileId, FrozenModel, Id, Int, Source, Text
 
 

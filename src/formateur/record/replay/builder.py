@@ -13,14 +13,14 @@ from formateur.constitution.deadlines import StartedDeadline, started_deadlines
 from formateur.constitution.procedure import Amendment, Procedure
 from formateur.constitution.state import Context, Dissolution, HeadOfGovernment, State
 from formateur.errors import ModelError, ProcedureError
-from formateur.record.blocs import Bloc
-from formateur.record.chambers import build_composition
-from formateur.record.commitment_terms import Commitment
-from formateur.record.event import Entry, Rank, Subject
-from formateur.record.gaps import NO_GAP, RecordGap
+from formateur.record.model.commitment_terms import Commitment
+from formateur.record.model.event import Entry, Rank, Subject
+from formateur.record.model.schema import FormationFile, Party, membership, split_of
 from formateur.record.polity import Period, Situation, may_skip_steps
-from formateur.record.schema import FormationFile, Party, membership, split_of
-from formateur.record.situation_parts import (
+from formateur.record.state.blocs import Bloc
+from formateur.record.state.chambers import build_composition
+from formateur.record.state.gaps import NO_GAP, RecordGap
+from formateur.record.state.situation_parts import (
     ActiveCommitment,
     Cabinet,
     DisputeSpan,

@@ -4,8 +4,8 @@ from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
 
 from formateur.frozen import frozen_dataclass
-from formateur.record.event import Entry
-from formateur.record.polity_files import (
+from formateur.record.model.event import Entry
+from formateur.record.model.polity_files import (
     PolityFile,
 )
 

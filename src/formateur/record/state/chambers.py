@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 
 from formateur.constitution.procedure import Chamber, Procedure
-from formateur.record.schema import Party
+from formateur.record.model.schema import Party
 from formateur.voting.chamber import Composition, Size
 
 Split = Mapping[str, int]  # seats by group or chamber; under the empty key where there is only one

@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Iterator
 
 from formateur.constitution.procedure import Procedure
-from formateur.record.commitment_terms import Candidacy, Commitment, Firmness
-from formateur.record.commitments import (
+from formateur.record.model.commitment_terms import Candidacy, Commitment, Firmness
+from formateur.record.model.commitments import (
     Abstains,
     Attends,
     Backs,

@@ -20,7 +20,7 @@ from pydantic import (
 
 from formateur.errors import nearest
 from formateur.frozen import frozen_dataclass
-from formateur.record.fates import Fate
+from formateur.record.model.fates import Fate
 from formateur.voting.references import (
     Sources,
 )

@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 
 from formateur.formatting import fold_text
-from formateur.record.schema import Person
+from formateur.record.model.schema import Person
 
 # What tells a child from the parent. A single letter is an initial, and "Sr." is the parent.
 GENERATIONAL_SUFFIX = re.compile(r"jr|filho|fils|neto|(?=..)x{0,2}(ix|iv|v?i{0,3})")

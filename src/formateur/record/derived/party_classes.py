@@ -11,9 +11,9 @@ from typing import Annotated, Literal
 
 from pydantic import StringConstraints
 
-from formateur.record.cache import cached
-from formateur.record.countries import sovereign_of
-from formateur.record.library import LIBRARY, read_data
+from formateur.record.catalog.cache import cached
+from formateur.record.catalog.countries import sovereign_of
+from formateur.record.catalog.library import LIBRARY, read_data
 from formateur.record.polity import Polity
 from formateur.voting.scalars import Day, FrozenModel, Source
 

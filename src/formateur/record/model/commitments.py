@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal, Union, cast, get_type
 from pydantic import BeforeValidator, Discriminator, Field, Tag, create_model
 
 from formateur.constitution.decisions import DecisionKind
-from formateur.record.commitment_terms import (
+from formateur.record.model.commitment_terms import (
     EVERY_VOTE,
     FORMATION_VOTES,
     GOVERNMENT,

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
-from formateur.record.event import Subject
 from formateur.record.events import Election
+from formateur.record.model.event import Subject
 from formateur.record.polity import Situation
 
 

@@ -14,8 +14,8 @@ from typing import Any
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize, fold_text, join_list
 from formateur.frozen import frozen_dataclass
-from formateur.record.cache import cached
-from formateur.record.library import (
+from formateur.record.catalog.cache import cached
+from formateur.record.catalog.library import (
     LIBRARY,
     POLITY_FILE,
     library_polities,

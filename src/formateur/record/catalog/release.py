@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from formateur.version import __version__
 
-PACKAGED = Path(__file__).resolve().parent.parent / "library"
+PACKAGED = Path(__file__).resolve().parents[2] / "library"
 MANIFEST, STATE_FILE, CACHE_NAME = "record.json", "state.json", "cached"
 OVERRIDE = "FORMATEUR_RECORD"  # an environment variable: packaged, installed, or a folder
 RECORD_FORMAT = 3  # of a whole record; 2 had sentences in its files, and audits

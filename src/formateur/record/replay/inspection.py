@@ -12,13 +12,13 @@ from pydantic import ValidationError
 
 from formateur.constitution.procedure import Procedure
 from formateur.errors import Problem
-from formateur.record.builder import StateBuilder
-from formateur.record.chambers import UPPER
-from formateur.record.commitment_terms import Candidacy, Holding
-from formateur.record.event import Entry
+from formateur.record.model.commitment_terms import Candidacy, Holding
+from formateur.record.model.event import Entry
+from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Period
-from formateur.record.situation_parts import ActiveCommitment
-from formateur.record.yaml_document import Document
+from formateur.record.replay.builder import StateBuilder
+from formateur.record.state.chambers import UPPER
+from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.references import (
     Reference,
 )

@@ -9,8 +9,8 @@ from typing import Annotated, Any, Literal, Self, Union
 from pydantic import Discriminator, Field, Tag, field_validator, model_validator
 
 from formateur.formatting import count
-from formateur.record.commitments import Custom
-from formateur.record.event import Confidence, Event
+from formateur.record.model.commitments import Custom
+from formateur.record.model.event import Confidence, Event
 from formateur.voting.references import (
     ActorId,
     GroupId,

@@ -9,7 +9,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from formateur.record.release import OVERRIDE, open_release
+from formateur.record.catalog.release import OVERRIDE, open_release
 from formateur.version import __version__
 
 POLITY_FILE, HISTORY_FILE, OUTLINE_FILE = "polity.yaml", "history.yaml", "constitution.yaml"

@@ -4,7 +4,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from formateur.record.event import EventBody
+from formateur.record.model.event import EventBody
 from formateur.voting.references import OfficeId, ReferenceKind, SomebodyId
 from formateur.voting.scalars import Bool, FileId, Text
 

@@ -11,13 +11,13 @@ from itertools import chain
 from typing import Any
 
 from formateur.constitution.state import Dissolution
-from formateur.record.blocs import Bloc
-from formateur.record.builder import StateBuilder
-from formateur.record.commitments import NeverWith, NotRelyingOn, Together
-from formateur.record.event import Entry, Event, Subject, sort_entries
 from formateur.record.events import Commit, GovernmentChange
+from formateur.record.model.commitments import NeverWith, NotRelyingOn, Together
+from formateur.record.model.event import Entry, Event, Subject, sort_entries
+from formateur.record.model.ranges import DayRange
 from formateur.record.polity import Period, Polity, Situation
-from formateur.record.ranges import DayRange
+from formateur.record.replay.builder import StateBuilder
+from formateur.record.state.blocs import Bloc
 from formateur.voting.references import ReferenceKind, find_references
 from formateur.voting.scalars import FrozenModel
 

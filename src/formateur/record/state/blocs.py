@@ -3,8 +3,8 @@
 from datetime import date
 
 from formateur.frozen import frozen_dataclass
-from formateur.record.event import Entry
-from formateur.record.schema import Membership, Profile
+from formateur.record.model.event import Entry
+from formateur.record.model.schema import Membership, Profile
 from formateur.voting.tally import Figure
 
 

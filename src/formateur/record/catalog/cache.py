@@ -17,8 +17,8 @@ from pathlib import Path
 from threading import get_ident
 from typing import Any, NamedTuple
 
-from formateur.record.library import LIBRARY, cache_folder, user_folder
-from formateur.record.release import CACHE_NAME, PACKAGED
+from formateur.record.catalog.library import LIBRARY, cache_folder, user_folder
+from formateur.record.catalog.release import CACHE_NAME, PACKAGED
 from formateur.version import __version__
 
 PACKAGE = PACKAGED.parent

@@ -12,9 +12,9 @@ from typing import Any, Protocol
 from formateur.errors import ModelError
 from formateur.formatting import fold_text, join_list
 from formateur.frozen import frozen_dataclass
-from formateur.record.blocs import Bloc
-from formateur.record.event import Entry
-from formateur.record.schema import Membership, Party, Person
+from formateur.record.model.event import Entry
+from formateur.record.model.schema import Membership, Party, Person
+from formateur.record.state.blocs import Bloc
 
 TOKEN = re.compile(r"['’]s\b|\d+\.\d+|[^\W_]+\+?|[,;:()/%…=?<>≤≥]|\.\.\.")
 DORMANT_YEARS = 10  # after the election that cost a party its seats, until it counts as defunct

@@ -1,7 +1,7 @@
 """Who is in talks, whose talks have collapsed, who has worked together, and who has just left."""
 
-from formateur.record.event import Entry
 from formateur.record.events import Agreement, CabinetChange, GovernmentChange, Talks
+from formateur.record.model.event import Entry
 from formateur.record.polity import Situation
 
 YEAR_DAYS = 365

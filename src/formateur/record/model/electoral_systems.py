@@ -6,7 +6,7 @@ from fractions import Fraction
 from typing import Literal
 
 from formateur.errors import FormateurError
-from formateur.record.polls import ElectoralList
+from formateur.record.model.polls import ElectoralList
 from formateur.voting.scalars import Bool, Day, ExactNumber, FrozenModel, Id, Int, Text
 
 WHY_NO_SEATS = {

@@ -8,7 +8,6 @@ only in a formation that is followed day by day, on its own day, and on the reco
 from datetime import date
 from typing import NamedTuple
 
-from formateur.record.event import Event, Subject
 from formateur.record.events import (
     CabinetChange,
     Election,
@@ -16,7 +15,8 @@ from formateur.record.events import (
     SeatsHeld,
     TenureEvent,
 )
-from formateur.record.fates import Gravity
+from formateur.record.model.event import Event, Subject
+from formateur.record.model.fates import Gravity
 from formateur.record.polity import Situation
 
 AGED_DAYS = 90  # after which even the latest count is named with its month

@@ -8,11 +8,11 @@ from typing import NamedTuple
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.steps import GOVERNMENT_VOTES, Step
 from formateur.frozen import frozen_dataclass
-from formateur.record.commitment_terms import Commitment
-from formateur.record.dispute_terms import DisputeTerms
-from formateur.record.event import Entry
-from formateur.record.fates import Fate
-from formateur.record.schema import CabinetStatus
+from formateur.record.model.commitment_terms import Commitment
+from formateur.record.model.dispute_terms import DisputeTerms
+from formateur.record.model.event import Entry
+from formateur.record.model.fates import Fate
+from formateur.record.model.schema import CabinetStatus
 from formateur.voting.chamber import Composition, RecordedTally
 from formateur.voting.evaluation import (
     BallotEvaluation,

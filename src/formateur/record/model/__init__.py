@@ -1,0 +1,1 @@
+"""What files hold, as validated values: parties, people, events and commitments."""

@@ -1,0 +1,1 @@
+"""Applying a period's events in order, and validating each against the state before it."""
