@@ -79,7 +79,7 @@ accept: .venv/ready-dev  ## regenerate schemas and golden files, and show what c
 	@PYTHONPATH=tools/generators:tools/library $(BIN)/python tests/accept.py
 	@git --no-pager diff --stat
 
-bench: .venv/ready-dev  ## measure speed (with OLD=a checkout of 970b265, also against version 1.0)
+bench: .venv/ready-dev  ## measure speed (with OLD=a checkout of an older commit, also against that)
 	@$(BIN)/python benchmarks/speed/library_speed.py
 	@$(BIN)/python benchmarks/speed/forecast_speed.py
 	@$(BIN)/python benchmarks/speed/own_events.py
@@ -89,6 +89,7 @@ bench: .venv/ready-dev  ## measure speed (with OLD=a checkout of 970b265, also a
 ifdef OLD
 	@$(BIN)/python benchmarks/speed/command_speed.py $(OLD)
 	@$(BIN)/python benchmarks/speed/page_speed.py $(OLD)
+	@$(BIN)/python benchmarks/speed/cache_speed.py $(OLD)
 endif
 
 accuracy: .venv/ready  ## score the answers against what happened; rewrite the figures in README and manual

@@ -3,6 +3,7 @@
 import gc
 import os
 from concurrent.futures import ProcessPoolExecutor
+from datetime import date
 
 from formateur.record.catalog.countries import places
 from formateur.record.catalog.library import RECORD_DATE, library_polities
@@ -19,7 +20,7 @@ MAX_WORKERS = 8
 
 
 def fill_polity(polity_id: str) -> None:
-    """Cache a polity's ranges of days, and its part of every answer on the world."""
+    """Cache a polity's periods, and its part of every answer on the world."""
     for fill in (polity_tables, news_index, latest_tile):
         fill(polity_id, with_own=False)
 
@@ -31,18 +32,18 @@ def fill_shared() -> None:
     coverage_report(RECORD_DATE)
 
 
-def _fill_with_timelines(polity_id: str) -> None:
+def _fill_with_timeline(polity_id: str) -> None:
     gc.set_threshold(500_000)  # as the command line does
     fill_polity(polity_id)
-    for period in library_polity(polity_id).periods():
-        if period.is_day_by_day:
-            timeline_report(period, use_cache=True)
+    # The timeline of a closed formation is worked out, and cached, when it is first asked for.
+    if formation := library_polity(polity_id).formation_on(date.max):
+        timeline_report(formation, use_cache=True)
 
 
 def fill_all() -> None:
     """Fill the whole cache, with a process for each core."""
     with ProcessPoolExecutor(min(os.cpu_count() or 1, MAX_WORKERS)) as pool:
-        list(pool.map(_fill_with_timelines, library_polities()))
+        list(pool.map(_fill_with_timeline, library_polities()))
     gc.set_threshold(500_000)
     fill_shared()
 

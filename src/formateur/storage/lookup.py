@@ -33,7 +33,7 @@ from formateur.record.catalog.library import (
 )
 from formateur.record.polity import Polity
 from formateur.storage.formats.yaml_reader import quote_value
-from formateur.storage.polities import library_polity
+from formateur.storage.polities import PolityFolder, library_polity
 
 YEAR = re.compile(r"\b(?:19|20)\d\d\b")
 YAML_SUFFIXES = (".yaml", ".yml")
@@ -169,7 +169,8 @@ def formation_headers() -> Mapping[str, Mapping[str, Any]]:
 
 
 def _read_headers(folder: Path) -> Iterator[tuple[str, dict[str, Any]]]:
-    polity, history = read_data(folder / POLITY_FILE), read_data(folder / HISTORY_FILE)
+    files = PolityFolder(folder, is_cached=True)
+    polity, history = files.document(POLITY_FILE).data, files.document(HISTORY_FILE).data
     heads = [
         (event["date"], event["government"]["head"])
         for event in history["events"]
@@ -181,7 +182,7 @@ def _read_headers(folder: Path) -> Iterator[tuple[str, dict[str, Any]]]:
         changes = (event.get("bloc", {}) for event in header.pop("events", None) or ())
         formed = {bloc["forms"]: bloc for bloc in changes if {"forms", "name"} <= bloc.keys()}
         header["blocs"] = header.get("blocs", {}) | formed
-        rules = read_data(constitution_files(folder)[header["constitution"]], before="offices")
+        rules = files.document(constitution_files(folder)[header["constitution"]].name).data
         outgoing = [head for day, head in heads if day <= header["begins"]][-1:]
         incoming = [
             head for day, head in heads if header["begins"] < day <= header.get("until", day)
@@ -274,7 +275,9 @@ def actor_names() -> dict[str, list[str]]:
     paths = [LIBRARY / polity / POLITY_FILE for polity in library_polities()]
 
     def read() -> dict[str, list[str]]:
-        return {file["name"]: list(_names_in(file)) for file in map(read_data, paths)}
+        folders = (PolityFolder(path.parent, is_cached=True) for path in paths)
+        files = (folder.document(POLITY_FILE).data for folder in folders)
+        return {file["name"]: list(_names_in(file)) for file in files}
 
     names: dict[str, list[str]] = cached("actors", paths, read)
     return names

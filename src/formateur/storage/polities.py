@@ -88,6 +88,11 @@ class PolityFolder:
     def _documents(self) -> dict[str, Document]:
         return {}
 
+    @cached_property
+    def _dated_files(self) -> dict[str, Document]:
+        """The formations' files that were read for their dates, kept by id until they are built."""
+        return {}
+
     def polity(self) -> Polity:
         """Return the polity; its periods are built when they are asked for."""
         file = validate_file(self.document(POLITY_FILE), PolityFile, "polity")
@@ -104,7 +109,7 @@ class PolityFolder:
         """Return the id, the first and the last day of each formation that has a file."""
         followed = []
         for name, path in formation_files(self.path).items():
-            document = self._read(path.name)
+            document = self._dated_files[name] = self._read(path.name)
             data = {
                 key: value
                 for key, value in document.data.items()
@@ -215,6 +220,8 @@ class PolityFolder:
         """Return the file that follows a range, which is empty if there is none."""
         if not days.is_day_by_day:
             return replace(self.document(HISTORY_FILE), data={}, key_places={}, value_places={})
+        if days.id in self._dated_files:
+            return self._dated_files.pop(days.id)
         return self._read(formation_files(self.path)[days.id].name)
 
     def derive_document(

@@ -161,15 +161,18 @@ def _other_chambers(polity_id: str) -> tuple[str, ...]:
     return tuple(name for name, chamber in chambers.items() if not chamber.joins)[1:]
 
 
-def eventful_days(polity: Polity, since: date = date.min) -> Iterator[Situation]:
-    """Yield the situation on each day on which anything happened, with all that is known now."""
+@lru_cache(maxsize=1)  # the cabinets and the tables of a polity are worked out one after the other
+def eventful_days(polity: Polity, since: date) -> tuple[Situation, ...]:
+    """Return the situation on each day with an event from ``since``, with all that is known now."""
     sittings = {result.first_sitting for _, result in elections_of(polity)}
+    situations = []
     for period in polity.periods(since):
         builder = StateBuilder(period, period.known)
         days = {period.begins, *(entry.day for entry in period.entries), *sittings}
         for day in sorted(filter(None, days)):
             if max(since, period.begins) <= day <= period.ends:
-                yield builder.apply_until(day).situation()
+                situations.append(builder.apply_until(day).situation())
+    return tuple(situations)
 
 
 def elections_of(polity: Polity) -> list[tuple[Entry, Election]]:

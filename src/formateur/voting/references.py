@@ -4,7 +4,6 @@ A field declared as ``who: PersonId`` needs no validator of its own: ``find_refe
 and ``storage`` checks that the person exists.
 """
 
-from collections.abc import Iterator
 from enum import StrEnum
 from functools import cache
 from itertools import product
@@ -74,8 +73,8 @@ class Reference(NamedTuple):
     is_key: bool = False
 
 
-def find_references(model: FrozenModel, path: KeyPath = ()) -> Iterator[Reference]:
-    """Yield every id that a model refers to, searching its explicitly set fields recursively.
+def find_references(model: FrozenModel, path: KeyPath = ()) -> list[Reference]:
+    """Return every id that a model refers to, searching its explicitly set fields recursively.
 
     Parameters
     ----------
@@ -92,9 +91,9 @@ def find_references(model: FrozenModel, path: KeyPath = ()) -> Iterator[Referenc
     >>> [(reference.name, str(reference.kind)) for reference in find_references(visit)]
     [('speaker', 'office'), ('halbousi', 'person')]
     """
-    for name, shape in _field_shapes(type(model)).items():
-        if name in model.model_fields_set:
-            yield from _walk(getattr(model, name), shape, (*path, *model.keys_of(name)))
+    found: list[Reference] = []
+    _collect(model, _Shape(), path, found)
+    return found
 
 
 class _Shape(NamedTuple):
@@ -127,17 +126,22 @@ def _shape(annotation: Any, kind: ReferenceKind | None = None) -> _Shape:
     return _Shape(kinds=(kind,) if kind and annotation is str else ())
 
 
-def _walk(value: Any, shape: _Shape, path: KeyPath) -> Iterator[Reference]:
-    """Yield the references in a value of a type that has this shape."""
+def _collect(
+    value: Any, shape: _Shape, path: KeyPath, found: list[Reference], *, is_key: bool = False
+) -> None:
+    """Append to ``found`` the references in ``value``, whose type has this ``shape``."""
     if isinstance(value, str):
-        yield from (Reference(value, kind, path) for kind in shape.kinds)
+        for kind in shape.kinds:
+            found.append(Reference(value, kind, path, is_key))
     elif isinstance(value, tuple):
         for element_shape, (index, element) in product(shape.elements, enumerate(value)):
-            yield from _walk(element, element_shape, (*path, index))
+            _collect(element, element_shape, (*path, index), found)
     elif isinstance(value, dict):
         for (key_shape, element_shape), (key, element) in product(shape.entries, value.items()):
-            for reference in _walk(key, key_shape, (*path, key)):
-                yield reference._replace(is_key=True)
-            yield from _walk(element, element_shape, (*path, key))
+            _collect(key, key_shape, (*path, key), found, is_key=True)
+            _collect(element, element_shape, (*path, key), found)
     elif isinstance(value, FrozenModel):
-        yield from find_references(value, path)
+        given = value.model_fields_set
+        for name, field_shape in _field_shapes(type(value)).items():
+            if name in given:
+                _collect(getattr(value, name), field_shape, (*path, *value.keys_of(name)), found)

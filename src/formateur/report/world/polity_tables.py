@@ -109,7 +109,7 @@ def _work_out(polity: "Polity") -> dict[str, Any]:
     from formateur.report.world.country_row import country_cells
     from formateur.storage.succession import eventful_days
 
-    days = [*eventful_days(polity)]
+    days = eventful_days(polity, date.min)
     tables: dict[str, Iterable[WorldRow]] = {
         "countries": [WorldRow(country_cells(polity.on(polity.ends)), str(polity.begins))],
         "leaders": history_rows.leader_rows(polity),
