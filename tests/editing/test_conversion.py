@@ -124,6 +124,7 @@ def test_the_backup_has_the_old_bytes_and_is_never_overwritten() -> None:
         "2025-03-02: The SPD will stay in opposition., firmnes: pledge",
         "2025-03-02: The quorum is half of the members.",
         "2025-03-02: [a, list]",
+        "2025-03-02: 'Note: a walk', incident: a run",
     ],
 )
 def test_one_bad_sentence_leaves_the_file_untouched(
@@ -166,3 +167,25 @@ def test_a_contributor_may_write_a_sentence_into_a_politys_folder(tmp_path: Path
     assert run(["check", "--fix", str(folder)]) == 0
     assert "The Greens will vote for Merz" not in (folder / "2025.yaml").read_text("utf-8")
     assert "gruene-backs-merz" in fm.load(folder).on("2025-03-01").commitments
+
+
+def test_a_day_before_the_record_is_refused_as_such() -> None:
+    with pytest.raises(fm.RecordError, match="the record begins on"):
+        convert_document(parse_yaml(OVERLAY + LEAVES.replace("2025", "1825")))
+
+
+def test_a_place_stands_for_the_users_record_and_an_unreadable_one_is_named(
+    capsys: Captured,
+) -> None:
+    own = written(OVERLAY + LEAVES, user_record("germany"))
+    broken = written("events: [", user_record("spain"))
+    assert run(["check", "--fix", "Germany"]) == 0
+    assert "do: leave" in own.read_text("utf-8")
+    assert run(["check", "--fix"]) == 1
+    assert f"{broken} is unchanged" in capsys.readouterr().out
+
+
+def test_a_converted_overlay_does_not_depend_on_people_of_the_users_own_record() -> None:
+    text = f"{OVERLAY}events:\n- {{2025-03-01: {TWO}, unchecked: true}}\n"
+    written(text, user_record("germany"))
+    assert [*parse_yaml(convert_document(parse_yaml(text))).data["people"]] == ["anna_muster"]

@@ -91,6 +91,9 @@ def test_a_concession_lifts_the_commitment(sentence: str) -> None:
     assert "sadrist-boycott" not in scenario.after.commitments
 
 
-def test_a_pasted_line_is_refused_with_what_replaces_it() -> None:
+@pytest.mark.parametrize(
+    "line", ["Siyada comes. [3][4]", "With the KDP, Salih would have 170 votes."]
+)
+def test_a_pasted_line_is_refused_with_what_replaces_it(line: str) -> None:
     with pytest.raises(fm.SentenceError, match="write 'route N', or a sentence"):
-        fm.assume(fm.load("Iraq").on("2022-02-06"), "Siyada comes. [3][4]")
+        fm.assume(fm.load("Iraq").on("2022-02-06"), line)

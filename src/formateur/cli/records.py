@@ -16,6 +16,7 @@ from formateur.cli.options import (
     confirm,
     formation_ids,
     is_interactive,
+    is_place,
     job_runner,
     load_period,
     parse_date_option,
@@ -465,6 +466,7 @@ def check(
     reject_options({**unused, "--scheduler": scheduler}, "goes with --replay")
     paths = [Path(file) for file in files or ()]
     if fix:
+        paths = [*map(_own_record_or_file, paths)]
         _convert(paths)
     if paths or library or not fix:
         _validate(paths, library=library)
@@ -481,6 +483,16 @@ def _list_stale(places: Sequence[str], output_format: str) -> None:
     print_report(
         stale_report(map(load_or_library, dict.fromkeys(polity_ids)), today()), output_format
     )
+
+
+def _own_record_or_file(path: Path) -> Path:
+    """Return the file with the user's events if ``path`` is the name of a place; else ``path``."""
+    from formateur.record.catalog.library import polity_id_of, user_record
+    from formateur.storage.lookup import find_period
+
+    if not is_place(str(path)) or path.exists():
+        return path
+    return user_record(polity_id_of(find_period(str(path))[0]))
 
 
 def _convert(paths: list[Path]) -> None:

@@ -49,6 +49,7 @@ from formateur.storage.overlays.overlay import PendingEvent, read_overlay
 from formateur.storage.overlays.pairing import WINDOW_DAYS
 from formateur.storage.polities import PolityFolder
 from formateur.syntax.parser import parse_sentence
+from formateur.voting.references import find_references
 from formateur.voting.scalars import parse_date
 
 Data = dict[str, Any]
@@ -99,7 +100,7 @@ def files_with_sentences(paths: Sequence[Path]) -> list[Path]:
     ----------
     paths
         Files, and folders of polities. If there are none, the user's own folder is searched.
-        A file that cannot be read is left out.
+        A file that cannot be read is among the result, so that converting it reports why.
     """
     files: list[Path] = []
     for path in paths:
@@ -109,10 +110,13 @@ def files_with_sentences(paths: Sequence[Path]) -> list[Path]:
             files += sorted((user_folder() / folder).glob("[!.]*.yaml"))
     is_overlay = {}
     for path in filter(Path.is_file, files):
-        with suppress(RecordError):
+        try:
             document = read_yaml(path)
-            if sentence_keys(document):
-                is_overlay[path] = "overlay" in document.data
+        except RecordError:
+            is_overlay[path] = False
+            continue
+        if sentence_keys(document):
+            is_overlay[path] = "overlay" in document.data
     return sorted(is_overlay, key=lambda path: is_overlay[path])
 
 
@@ -315,6 +319,7 @@ class OverlayConverter:
         files = [read_overlay(_with_placeholders(document)) for document in documents]
         written = [event for file in files for event in file.events]
         self.merging = OverlayMerge(base, written, (), is_strict=False)
+        self.people_on_record = set(self.merging.identities.people)
         for document, file in zip(documents, files, strict=True):
             self.merging.add_file(document, file)
         self.conversions = {document: FileConversion(document) for document in documents}
@@ -335,7 +340,10 @@ class OverlayConverter:
     def _convert(self, item: PendingEvent, date_key: str) -> None:
         conversion = self.conversions[item.overlay.document]
         written = conversion.document.data["events"][item.position]
-        builder = self._builder_on(max(item.entry.day, self.merging.base.begins))
+        if item.entry.day < (begins := self.merging.base.begins):
+            conversion.refuse(item.position, f"the record begins on {begins}; correct the date")
+            return
+        builder = self._builder_on(item.entry.day)
         try:
             meaning = self._parse(item, date_key, builder)
         except SentenceError as error:
@@ -368,10 +376,13 @@ class OverlayConverter:
         written = conversion.document.data["events"][item.position]
         used_ids = self.merging.used_ids | {event.what.ref for event in item.overlay.file.events}
         meaning = _parse_entry(written, date_key, builder, used_ids)
+        named = set()
         for data in meaning:
-            validate_event(data, "")
+            named |= {reference.name for reference in find_references(validate_event(data, ""))}
+        # Somebody whom only another overlay has is defined too, so that the file can be passed on.
+        undefined = named - self.people_on_record - {*item.overlay.renaming.people.values()}
         for person_id, person in builder.period.people.items():
-            if person_id not in known.people:
+            if person_id in undefined:
                 known.add_person(person_id, person)
                 conversion.people[person_id] = person
         return meaning

@@ -43,6 +43,8 @@ def merge_extra_keys(text: str, event: Data, extra_keys: Mapping[str, Any]) -> D
     if kind == ASSUMPTION:
         raise SentenceError(text, SCENARIO_ONLY)
     if KINDS[kind].PLAIN and kind not in COMMITMENT_EVENTS:
+        if kind in extra_keys:
+            raise SentenceError(text, f"{kind!r} beside it would replace the sentence; remove one")
         return {**event, **extra_keys}
     event_keys = Event.model_fields.keys() - {"what", "id" if kind in COMMITMENT_EVENTS else ""}
     extra_fields = {key: value for key, value in extra_keys.items() if key not in event_keys}

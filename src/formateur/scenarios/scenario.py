@@ -69,7 +69,10 @@ SENTENCE_BOUNDARY = re.compile(
     r"(?=[A-Z](?!\.)|\d+ [A-Za-z])"
 )
 DATE_PREFIX = re.compile(r"(\d{1,2} [A-Z][a-z]+ \d{4}): ")
-REPORT_MARKS = re.compile(r"\[(\d+|our reading|\w+ confidence|(partly )?unchecked)\]")
+# What only a report prints: source numbers, remarks on certainty, and the count of a route.
+REPORT_MARKS = re.compile(
+    r"\[(\d+|our reading|\w+ confidence|(partly )?unchecked)\]| would have \d+ votes"
+)
 Interpreter = Callable[[Situation], ParsedSentence]  # gives a typed event its meaning on a day
 SeatsByList = dict[tuple[str, ...], int]  # seats by electoral list, a tuple of party ids
 Results = Sequence[tuple[Data, Fraction]]
