@@ -34,7 +34,8 @@ OVERLAY = """
 overlay: mine
 polity: germany-2025
 events:
-  - 2025-05-05: The CSU votes against Merz.
+  - date: 2025-05-05
+    commits: {id: csu-no, by: [csu], refuses: {candidate: [merz]}, depth: vote}
     sources: [mine]
 sources:
   mine: {title: My notes, publisher: example.org, url: "https://example.org/notes"}
@@ -44,7 +45,7 @@ import os, sys, formateur as fm
 from formateur.report.timeline.chronology import timeline_report
 from formateur.parallel import JobRunner
 runner = JobRunner(workers=2, checkpoints=sys.argv[1], progress=lambda _: os.kill(os.getpid(), 9))
-timeline_report(fm.load("spain-2016"), executor=runner)
+timeline_report(fm.load("Spain").formation("spain-2016"), executor=runner)
 """
 POWERS = [(number, 2) for number in range(5)]
 

@@ -27,7 +27,7 @@ from formateur.forecasting.track_record import track_record
 from formateur.record.polity import Period
 from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.wording.drafts import compose
-from formateur.storage.files import load_period
+from formateur.storage.files import load_formation
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGE, README = ROOT / "docs" / "explanation" / "accuracy.md", ROOT / "README.md"
@@ -111,7 +111,7 @@ def _winner_fields(situation: fm.Situation, winner: str | None) -> dict[str, Any
 
 def evening_rows(name: str) -> list[dict[str, Any]]:
     """Return the evenings of a formation as plain data. This is one job."""
-    return [*map(vars, vote_eves(load_period(name)))]
+    return [*map(vars, vote_eves(load_formation(name)))]
 
 
 def split_cases(evenings: list[Evening]) -> tuple[list[Evening], list[Evening]]:

@@ -39,7 +39,7 @@ from scored_cases import Case, fixed_cases
 import formateur as fm
 from formateur.analysis.timeline import timeline_days
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Fact, Holding
-from formateur.storage.files import load_period
+from formateur.storage.files import load_formation
 
 OUTCOMES = Path(__file__).parent / "formation_outcomes.csv"
 GOALS = ("government", "sitting")
@@ -304,7 +304,7 @@ def scored_evenings(formation: fm.Formation, outcomes: Sequence[Outcome]) -> Ite
 
 def fixed_evening(case: Case) -> Evening:
     """Return one of the fixed cases, with the routes that ``why --all`` prints for its goal."""
-    formation = load_period(case.formation)
+    formation = load_formation(case.formation)
     outcomes = [parse_outcome(formation, row) for row in read_outcomes()[case.formation]]
     situation = formation.on(case.day)
     analysis = fm.analyze(situation, case.goal)
@@ -366,7 +366,7 @@ def main() -> None:
     evenings: list[Evening] = []
     for name in names:
         if any(row["winner"] for row in rows[name]):
-            formation = load_period(name)
+            formation = load_formation(name)
             outcomes = [parse_outcome(formation, row) for row in rows[name]]
             evenings += scored_evenings(formation, outcomes)
     cases = [case for case in fixed_cases("route") if case.formation in names]

@@ -22,8 +22,8 @@ sys.addaudithook(hook)
 main(sys.argv[2:])
 """
 OLD_OVERLAY = """overlay: mine
-case: malta-2022
-chronicle: [{date: 2023-01-01, incident: Talks, sources: [a]}]
+polity: malta
+events: [{2025-12-01: Abela resigns., sources: [a]}]
 sources: {a: {title: A report}}
 """
 FILES = {
@@ -35,7 +35,7 @@ COMMANDS = (
     "add Malta '2025-12-01: Abela resigns' --source https://example.org/a --yes",
     "update --from heads.csv --yes",
     "update Germany --from polls.csv --yes",
-    "new Malta 2023",
+    "new Arcadia 2023",
     "check --fix old.yaml",
     "page Malta --date 2025-06-01 -o malta.html",
     "export Malta -o tables",

@@ -36,7 +36,7 @@ def test_verdicts_score_no_worse_than_their_floors() -> None:
     fixed, _ = split_cases(eves)
     outcomes = Counter((eve.verdict, eve.won) for eve in fixed)
     assert outcomes["cannot", False] >= 108
-    assert {(eve.period, eve.day) for eve in fixed if eve.verdict == "cannot" and eve.won} <= {
+    assert {(eve.formation, eve.day) for eve in fixed if eve.verdict == "cannot" and eve.won} <= {
         ("bosnia-2018", "2019-11-18"),
         # Version 1.0 was right here by a wrong threshold: Aoun needed 86 votes, and got them only
         # when Amal and Hezbollah changed sides between the ballots.

@@ -22,7 +22,7 @@ from formateur.constitution.procedure import Example, Procedure
 from formateur.constitution.steps import motion_key
 from formateur.report.document.tables import build_table, table_report
 from formateur.report.listings.replay import final_situation
-from formateur.storage.files import load_period, read_constitution, read_examples
+from formateur.storage.files import load_formation, read_constitution, read_examples
 from formateur.voting.chamber import Composition
 from formateur.voting.evaluation import evaluate_ballot
 from formateur.voting.rules import (
@@ -184,7 +184,7 @@ def _contradicts_example(example: Example, procedure: Procedure, rule: Rule) -> 
 
 def main(names: list[str]) -> None:
     """Print for each constitution how many changes are noticed, and every one that is not."""
-    formations = [load_period(name) for name in fm.library_formations()]
+    formations = [load_formation(name) for name in fm.library_formations()]
     rows, missed = [], []
     for name in names or fm.library_constitutions():
         constitution, document = read_constitution(name)

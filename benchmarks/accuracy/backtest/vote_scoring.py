@@ -12,7 +12,7 @@ from backtest.scoring import Row
 from formateur.forecasting.next_vote import SURPRISE, VOTE_BANDS, NextVote
 from formateur.record.events import HeldBallot, LostSitting
 from formateur.record.polity import Period
-from formateur.storage.files import load_period
+from formateur.storage.files import load_formation
 
 DAYS_BEFORE = (1, 3, 7)
 VERDICT_CHANCES = {"blocked": SURPRISE, "open": 1 / 2, "secured": 1 - SURPRISE}
@@ -46,7 +46,7 @@ def past_votes(formation: Period, days_before: int) -> Iterator[PastVote]:
 
 def score_votes(formation_id: str) -> list[Row]:
     """Return a row for each vote of one of the library's formations, at each of `DAYS_BEFORE`."""
-    formation, rows = load_period(formation_id), []
+    formation, rows = load_formation(formation_id), []
     for days in DAYS_BEFORE:
         for vote, has_succeeded, _ in past_votes(formation, days):
             rows.append({

@@ -11,7 +11,7 @@ before it have made. The first becomes ``cabinet: {parties: [spd], do: leave}``,
 then the second is parsed. The file is written only if every sentence is understood.
 """
 
-from codecs import BOM_UTF8
+import filecmp
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -39,7 +39,7 @@ from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import add_event_defaults, unique_name, validate_event
 from formateur.storage.file_checks import base_of_overlay
 from formateur.storage.files import load_unchecked
-from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.atomic_write import has_content, save, save_new
 from formateur.storage.formats.sentence_layout import replace_sentences
 from formateur.storage.formats.versions import sentence_keys
 from formateur.storage.formats.yaml_edit import add_to_section
@@ -52,6 +52,7 @@ from formateur.syntax.parser import parse_sentence
 from formateur.voting.references import find_references
 from formateur.voting.scalars import parse_date
 
+BOM = "\ufeff"
 Data = dict[str, Any]
 
 
@@ -127,19 +128,27 @@ def convert_file(path: Path, other_files: Iterable[Path] = ()) -> Path:
     ``other_files`` and the errors are those of `convert_document`; after an error, nothing has
     been written.
     """
-    taken = {sibling.name for sibling in path.parent.iterdir()}
-    backup = path.with_name(unique_name(f"{path.name}.bak", taken, separator=""))
+    backup = _backup_path(path)
 
     def converted_text() -> str:
-        original = path.read_bytes()
         text = convert_document(read_yaml(path), other_files)
-        with backup.open("xb") as file:
-            copymode(path, backup)
-            file.write(original)
-        return f"\ufeff{text}" if original.startswith(BOM_UTF8) else text
+        original = path.read_bytes().decode()
+        if not has_content(backup, original):
+            save_new(backup, original)
+        copymode(path, backup)
+        return BOM + text if original.startswith(BOM) else text
 
     save(path, converted_text)
     return backup
+
+
+def _backup_path(path: Path) -> Path:
+    """Return a free name for a backup, or that of an equal copy which an interrupted run left."""
+    name, taken = f"{path.name}.bak", set()
+    for other in path.parent.iterdir():
+        if other.name.startswith(name) and not filecmp.cmp(path, other, shallow=False):
+            taken.add(other.name)
+    return path.with_name(unique_name(name, taken, separator=""))
 
 
 def convert_document(document: Document, other_files: Iterable[Path] = ()) -> str:
