@@ -5,7 +5,6 @@ from dataclasses import replace
 
 import pytest
 from against_the_record import README, render_claims, render_page, split_cases, vote_eves
-from crisis_days import crisis_days
 
 import formateur as fm
 from formateur.storage.files import load_period
@@ -42,4 +41,4 @@ def test_verdicts_score_no_worse_than_their_floors() -> None:
         # when Amal and Hezbollah changed sides between the ballots.
         ("lebanon-2022", "2025-01-08"),
     }
-    assert render_claims(eves, crisis_days()) in README.read_text("utf-8"), "run make accuracy"
+    assert render_claims(eves) in README.read_text("utf-8"), "run make accuracy"
