@@ -55,6 +55,10 @@ def test_every_statement_on_every_followed_day_has_evidence(name: str) -> None:
         assert_evidence(fm.why(situation))
 
 
+def test_a_cabinet_that_was_only_announced_does_not_cite_the_announcement() -> None:
+    assert_evidence(polity_report(Outlook(fm.load("Spain").on("2023-12-01"))))
+
+
 def test_a_statement_without_evidence_is_marked_and_a_note_is_not() -> None:
     assert say("law-no-deadline", ()).is_unchecked
     assert not say_note("record-incomplete").is_unchecked
