@@ -285,14 +285,26 @@ class Event(FrozenModel):
 
     def postdates(self, published: Iterable[dt.date | None]) -> bool:
         """True if it has sources, but all were ``published`` too early to report it."""
-        days = [*published]
-        return bool(days) and all(day and day < self.first_reportable_day for day in days)
+        return all_published_before(self.first_reportable_day, published)
 
     @property
     def all_sources(self) -> tuple[str, ...]:
         """Its sources, with those that give another date."""
         others = self.date.others if isinstance(self.date, DateInConflict) else ()
         return (*self.sources, *(name for other in others for name in other.sources))
+
+
+def all_published_before(day: dt.date, published: Iterable[dt.date | None]) -> bool:
+    """True if there are sources, and all were ``published`` before ``day``; None is undated.
+
+    Examples
+    --------
+    >>> eve, day = dt.date(2023, 11, 16), dt.date(2023, 11, 17)
+    >>> all_published_before(day, [eve]), all_published_before(day, [eve, None])
+    (True, False)
+    """
+    dates = [*published]
+    return bool(dates) and all(date and date < day for date in dates)
 
 
 @frozen_dataclass(slots=True)

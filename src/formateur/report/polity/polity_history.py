@@ -8,6 +8,7 @@ from itertools import islice, zip_longest
 from formateur.analysis.goals.candidates import party_of
 from formateur.constitution.step_text import step_label
 from formateur.formatting import capitalize, title_in_sentence
+from formateur.record.model.event import all_published_before
 from formateur.record.model.fates import Fate
 from formateur.record.model.schema import Person
 from formateur.record.polity import Period, Situation
@@ -25,12 +26,7 @@ from formateur.report.parts.news import describe_visit
 from formateur.report.timeline.event_lines import EventLine
 from formateur.report.timeline.follow import Evening, evenings_of
 from formateur.report.wording.drafts import compose_line
-from formateur.report.wording.fact_evidence import (
-    event_evidence,
-    sourced_evidence,
-    tenure_evidence,
-    unless_background,
-)
+from formateur.report.wording.fact_evidence import event_evidence, sourced_evidence, tenure_evidence
 from formateur.report.wording.naming import Names, color_of
 from formateur.storage.endings import Ending, cabinet_endings
 from formateur.storage.succession import CabinetSpell, person_of, source_ids
@@ -205,8 +201,9 @@ def _describe_head(cabinet: CabinetSpell, person: Person | None, situation: Situ
     cited = _local_ids(cabinet.sources, situation)
     (item,) = sourced_evidence(situation, "government", text, cited, cabinet.began)
     item = replace(item, is_unchecked=cabinet.is_unchecked, is_assumed=cabinet.is_own)
-    if cabinet.is_unchecked and not cabinet.is_observed:
-        item = replace(item, sources=unless_background(item.sources, cabinet.began))
+    is_too_early = all_published_before(cabinet.began, (source.date for source in item.sources))
+    if is_too_early and cabinet.is_unchecked and not cabinet.is_observed:
+        item = replace(item, sources=())  # they cannot have reported that it took office
     return statement(text, "page-head", (item,))
 
 

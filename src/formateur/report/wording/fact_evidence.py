@@ -68,16 +68,6 @@ def _best_first(sources: list[Citation], happened: date | None = None) -> tuple[
     return tuple(source for source in ranked if ranked[0].is_later or not source.is_later)
 
 
-def unless_background(sources: tuple[Citation, ...], happened: date) -> tuple[Citation, ...]:
-    """Return ``sources``, or none if all are from before the day on which the thing ``happened``.
-
-    They are then only background, and a footnote would pass them off as its report.
-    """
-    if all(source.date and source.date < happened for source in sources):
-        return ()
-    return sources
-
-
 def event_evidence(situation: Situation, *entries: Entry | None) -> Evidence:
     """Return some events as evidence, each with its date, its wording and its sources.
 
@@ -98,8 +88,8 @@ def _event_item(situation: Situation, entry: Entry) -> EvidenceItem:
     is_scenario = bool(entry.overlay) and entry.overlay not in situation.period.overlays
     cited = [] if is_scenario else _look_up(situation, event.all_sources)
     sources = _best_first(cited, event.first_reportable_day)
-    if event.unchecked:
-        sources = unless_background(sources, event.first_reportable_day)
+    if event.unchecked and event.postdates(source.date for source in sources):
+        sources = ()  # they are only background, and a footnote would pass them off as its report
     if event.reported_days[1:]:  # the sentence gives each source's date
         sources = tuple(dict.fromkeys((*sources, *cited)))
     terms = situation.commitment_versions.get(entry.key)
