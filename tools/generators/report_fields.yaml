@@ -149,6 +149,7 @@ Citation:
   via_name: Who cites or copies it.
   via_url: The address of what was really read.
   is_unreliable: True for machine-written text and the notes of a game.
+  is_month_only: True if only the month of publication is known; the date is then its last day.
   publisher: Who published it.
   date: The day of publication.
   url: Its publisher's address or, without one, where it was read.

@@ -137,6 +137,7 @@ def source_cells(source: Source) -> dict[str, Any]:
         "via_name": via.place if via else None,
         "via_url": via.url if via else None,
         "unreliable": int(source.unreliable),
+        "month_only": int(source.month_only),
     }
 
 

@@ -165,6 +165,7 @@ Source:
   description: What it is about, in your own words. It is printed in square brackets, where there is no title.
   via: Where it was really read, if not on its publisher's page. An address alone means "as cited by"; unknown means "at second hand".
   unreliable: 'true: what was read is machine-written text or the notes of a game. An event with no other source must be marked as unchecked.'
+  month_only: 'true: only the month of publication is known. A date such as 2022-04 implies it.'
   publisher: Who published it.
   date: 'The day of publication: it says when a fact was public.'
   url: Where it can be read.

@@ -471,3 +471,4 @@ tables:
       via_name: who cites or copies it
       via_url: the address of what was really read
       unreliable: {integer: 1 for machine-written text and the notes of a game}
+      month_only: {integer: 1 if only the month of publication is known; the date is then its last day}

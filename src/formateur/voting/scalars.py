@@ -448,6 +448,15 @@ class Source(FrozenModel):
         ),
     ] = None
     unreliable: Bool = False
+    month_only: Bool = False
+
+    @model_validator(mode="before")
+    @classmethod
+    def _keep_precision(cls, data: Any) -> Any:
+        # A month is read as its last day, which must not be cited as the day of publication.
+        if isinstance(data, dict) and re.fullmatch(r"\d{4}-\d\d", str(data.get("date"))):
+            return {**data, "month_only": True}
+        return data
 
     @model_validator(mode="after")
     def _check_described(self) -> "Source":
@@ -472,6 +481,7 @@ class Source(FrozenModel):
 
     def describe(self) -> str:
         """Return a one-line citation: publisher, title, date and URL, as far as they are given."""
-        day = self.date.isoformat() if self.date else None
+        pattern = "%Y-%m" if self.month_only else "%Y-%m-%d"
+        day = self.date.strftime(pattern) if self.date else None
         hand = self.via.describe() if self.via else None
         return ", ".join(filter(None, (self.publisher, self.label, day, hand, self.address)))

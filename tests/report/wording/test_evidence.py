@@ -59,6 +59,12 @@ def test_a_cabinet_that_was_only_announced_does_not_cite_the_announcement() -> N
     assert_evidence(polity_report(Outlook(fm.load("Spain").on("2023-12-01"))))
 
 
+def test_a_source_of_which_only_the_month_is_known_is_cited_without_a_day() -> None:
+    text = " ".join(fm.why(fm.load("Iraq").on("2022-05-10")).render("text").split())
+    assert "undated)], April 2022" in text
+    assert "settled], 26 April 2022" in text
+
+
 def test_a_statement_without_evidence_is_marked_and_a_note_is_not() -> None:
     assert say("law-no-deadline", ()).is_unchecked
     assert not say_note("record-incomplete").is_unchecked

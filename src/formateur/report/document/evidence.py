@@ -32,6 +32,7 @@ class Citation:
     via_name: str | None = None
     via_url: str | None = None
     is_unreliable: bool = False
+    is_month_only: bool = False
 
     @property
     def label(self) -> str:

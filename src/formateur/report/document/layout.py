@@ -8,7 +8,7 @@ from typing import Literal, NamedTuple, Protocol
 
 from formateur.frozen import frozen_dataclass
 from formateur.report.document.evidence import Citation, footnotes_of
-from formateur.report.document.messages import format_day, phrase
+from formateur.report.document.messages import format_day, format_month, phrase
 from formateur.report.document.sections import (
     DatedLine,
     Lead,
@@ -209,7 +209,9 @@ def full_citation(source: Citation, *, hides_later_title: bool = False) -> list[
     >>> "".join(span.text for span in full_citation(source))
     'SVT, [A veto], as cited by Omni'
     """
-    day = format_day(source.date) if source.date else None
+    day = None
+    if source.date:
+        day = format_month(source.date) if source.is_month_only else format_day(source.date)
     text = ", ".join(filter(None, (source.publisher, source.label, day)))
     if source.is_later:
         if hides_later_title:

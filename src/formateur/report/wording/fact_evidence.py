@@ -40,6 +40,7 @@ def citation(name: str, source: Source, known: date = date.max) -> Citation:
         via_name=via.place if via else None,
         via_url=via.url if via else None,
         is_unreliable=source.unreliable,
+        is_month_only=source.month_only,
     )
 
 
