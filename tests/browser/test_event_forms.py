@@ -70,3 +70,22 @@ def test_six_countries_are_brought_up_to_date_and_survive_a_release(
             for day, event in news:
                 add(page, day, event, audited)
     assert_right_before_and_after_a_release(home, tmp_path)
+
+
+def test_talks_are_proposed_by_a_mediator_and_then_explored(
+    browser: Browser, tmp_path: Path
+) -> None:
+    talks = {"kind": "talks", "parties": ["Social Democrats", "Moderates"]}
+    proposal = talks | {"do": "Are proposed", "by": "Erika Muster", "nickname": "the bridge"}
+    with (
+        running(tmp_path) as site,
+        browser.new_page(viewport={"width": 390, "height": 800}) as page,
+    ):
+        page.set_default_timeout(60_000)
+        page.goto(f"{site}sweden.html")
+        audited: set[str] = set()
+        row = page.locator("#routes").get_by_role("listitem").filter(has_text="the bridge")
+        add(page, "2019-01-16", proposal, audited)
+        expect(row).to_contain_text("Proposed by Erika Muster")
+        add(page, "2019-01-17", talks | {"do": "Begin", "stage": "Exploratory"}, audited)
+        expect(row).to_contain_text("Exploratory round began 17 January")

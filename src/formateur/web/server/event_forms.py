@@ -135,6 +135,7 @@ CHOICE_LABELS = {
     "completed": "Completes the task as planned",
     "lapsed": "Lets the mandate run out",
     "extended": "Gets more time",
+    "propose": "Are proposed",
     "end": "End without a deal",
     "conclude": "Conclude with a draft deal",
     "joins": "Joins the cabinet",
@@ -150,8 +151,8 @@ CHOICE_LABELS = {
     "rules_out": "Not govern with",
 }
 PERSON_FIELDS = ("person", "head", "candidate")
-TEXT_WIDGETS = dict.fromkeys((*PERSON_FIELDS, "to"), "name") | dict.fromkeys(
-    ("about", "says", "because"), "text"
+TEXT_WIDGETS = dict.fromkeys((*PERSON_FIELDS, "to", "by"), "name") | dict.fromkeys(
+    ("about", "says", "because", "nickname"), "text"
 )
 WIDGETS = {"integer": "number", "array": "checkboxes", "object": "seats"}
 
@@ -200,6 +201,8 @@ class EventForm:
         return "censure" if name == "on" and situation.state.government_since else None
 
     def _choices(self, name: str, definition: Mapping[str, Any]) -> Mapping[str, str]:
+        if name == "stage":  # the label of "exploratory" is that of a mandate
+            return {key: capitalize(key) for key in definition["enum"]}
         if values := definition.get("enum"):
             return {
                 key: CHOICE_LABELS.get(key, capitalize(key.replace("_", " "))) for key in values
@@ -210,6 +213,8 @@ class EventForm:
             return {person: person for person in sorted({*people, *leaders})}
         if name == "to":
             return {party: party for party in (*self.parties.values(), "independents")}
+        if name == "by":
+            return {party: party for party in self.parties.values()}
         if name == "dispute":
             return open_disputes(self.situation)
         if name == "between":
