@@ -354,6 +354,11 @@ events:
     news: true
     sources: [friatider-2018-11-22]
   - date: 2018-11-22
+    withdraws: {candidate: loof, step: investiture}
+    note: her candidacy was part of the assignment that she hands back
+    observed: true
+    sources: [friatider-2018-11-22]
+  - date: 2018-11-22
     talks: {parties: [m, kd, c, l, mp], do: end, why: neither side would tolerate the other}
     unchecked: true
     sources: [friatider-2018-11-22]
