@@ -165,7 +165,12 @@ def test_lofven_was_in_the_hands_of_the_left_party_on_15_january_2019() -> None:
         who: analysis.verdict
         for who, analysis in analyses_by_leader(on("sweden-2018", "2019-01-15")).items()
     }
-    assert under == {"lofven": Verdict.CAN, "kristersson": Verdict.CANNOT, "loof": Verdict.CANNOT}
+    assert under == {"lofven": Verdict.CAN, "kristersson": Verdict.CANNOT}
+
+
+def test_the_centre_party_had_no_candidate_against_lofven_after_loof_gave_up() -> None:
+    analysis = sitting("sweden-2018", "2019-01-12")
+    assert (analysis.verdict, numbers(analysis)) == (Verdict.CAN, ("against", 175, 70 + 62 + 22))
 
 
 def test_passos_coelho_faced_122_votes_against_and_was_seven_short() -> None:
