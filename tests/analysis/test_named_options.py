@@ -5,6 +5,8 @@ from typing import Any
 import pytest
 
 import formateur as fm
+from formateur.analysis.coalition_table import coalition_table
+from formateur.analysis.program.model import FormationModel
 from formateur.analysis.timeline import timeline_days
 from formateur.editing.typed_events import TalksInput
 from formateur.record.derived.bargaining import rounds_of_talks
@@ -160,3 +162,22 @@ def test_a_brief_fits_on_a_screen_and_latest_is_recent(name: str) -> None:
 
 def test_a_majority_government_is_not_its_own_successor_under_an_opponent() -> None:
     assert rows(routes_report(on("Hungary", "2023-01-10"))) == []
+
+
+def test_the_majorities_within_an_oversized_government_are_not_tried_one_by_one(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    day = on("Iraq", "2026-06-01")
+    table = coalition_table(day)
+    assert table is not None
+    solve, calls = FormationModel.solve, []
+
+    def counted(*arguments: Any) -> Any:
+        calls.append(arguments)
+        assert len(calls) < 2 * len(day.composition().parties)
+        return solve(*arguments)
+
+    monkeypatch.setattr(FormationModel, "solve", counted)
+    first = next(table.routes())
+    kept = sum(seats for party, seats in first.supporters.items() if day.side_of(party))
+    assert kept < 165 <= first.votes

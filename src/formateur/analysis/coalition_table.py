@@ -11,7 +11,12 @@ from formateur.analysis.goals.candidates import UnnamedCandidate
 from formateur.analysis.later_ballots import analyze_later_ballot
 from formateur.analysis.queries import analyze
 from formateur.analysis.results import Analysis
-from formateur.analysis.routing.route_search import RouteSearch, require_seats, undoes_assumption
+from formateur.analysis.routing.route_search import (
+    LISTED,
+    RouteSearch,
+    require_seats,
+    undoes_assumption,
+)
 from formateur.analysis.routing.routes import MAJOR_PARTIES
 from formateur.constitution.decisions import DecisionKind
 from formateur.frozen import frozen_dataclass
@@ -19,6 +24,7 @@ from formateur.record.derived.party_sizes import largest_parties, merge_blocs
 from formateur.record.polity import Situation
 
 NUMBERED = 50  # rows; to look up a number takes all the solves before it
+FRAGMENTED = 30  # parties; with more, those solves are slow, and a filter looks up fewer numbers
 
 
 @frozen_dataclass(eq=False)
@@ -57,7 +63,10 @@ class CoalitionTable:
             return list(zip_longest(range(1, min(len(rows), NUMBERED) + 1), rows))
         numbers: dict[Combination, int] = {}
         whole = CoalitionTable(self.analysis, self.options)
-        for number, other in enumerate(islice(whole.rows(), NUMBERED), 1):
+        depth = NUMBERED
+        if len(self.analysis.count.composition.parties) > FRAGMENTED:
+            depth = LISTED
+        for number, other in enumerate(islice(whole.rows(), depth), 1):
             for row in filter(other.has_line_up_of, rows):
                 numbers.setdefault(row, number)
             if len(numbers) == len(rows):

@@ -18,6 +18,7 @@ from formateur.cli.options import (
     complete_place,
     load_situation,
     print_report,
+    progress_line,
     reject_options,
     resolve_ambiguity,
 )
@@ -181,14 +182,16 @@ class CoalitionOptions:
         from formateur.report.answers.coalition_report import routes_report
 
         if not self.is_by_seats:
-            return routes_report(
-                situation,
-                vote=vote,
-                ballot=self.ballot,
-                limit=self.limit,
-                having=self.having or (),
-                without=self.without or (),
-            )
+            with progress_line("computing") as progress:
+                progress("routes")
+                return routes_report(
+                    situation,
+                    vote=vote,
+                    ballot=self.ballot,
+                    limit=self.limit,
+                    having=self.having or (),
+                    without=self.without or (),
+                )
         if self.power:
             game = _build_game(situation, vote, self.ballot, self.players or "parties")
         else:

@@ -10,8 +10,9 @@ from itertools import chain
 from operator import attrgetter
 
 from formateur.analysis.counts.positions import Position
-from formateur.analysis.goals.candidates import Candidate, party_of
+from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate, party_of
 from formateur.analysis.goals.question import Question
+from formateur.analysis.integer_program import linear_sum
 from formateur.analysis.program.conflicts import one_conflict_set
 from formateur.analysis.program.model import Constraints
 from formateur.analysis.program.solver import Solver
@@ -48,15 +49,16 @@ class RouteSearch:
         require_seats(self.question, self.having + self.without)
         streams, reserved = [], []
         for pricing in self._pricings():
-            stream = filter(self._is_admitted, routes_under(pricing, self._constraints(pricing)))
-            if first := next(stream, None):
+            stream = routes_under(pricing, self._constraints(pricing))
+            if not isinstance(pricing.leader, str):
+                streams.append(stream)
+            elif first := next(filter(self._is_admitted, stream), None):
                 streams.append(chain([first], stream))
-                if isinstance(first.leader, str):
-                    reserved.append(first)
+                reserved.append(first)
         reserved.sort(key=attrgetter("cost"))
 
         listed: list[Route] = []
-        for cheapest in heapq.merge(*streams, key=attrgetter("cost")):
+        for cheapest in filter(self._is_admitted, heapq.merge(*streams, key=attrgetter("cost"))):
             due = [route for route in reserved if route not in listed]
             if len(listed) + len(due) < LISTED:
                 due = []
@@ -92,6 +94,8 @@ class RouteSearch:
                 given.append(model.supporters(position.members, vote) <= 0)
             elif position.party in wanted or (is_promised and not pricing.needs_only_presence):
                 given.append(model.actions[position.members, vote, Action.FOR] >= position.seats)
+        if self.question.replaces_government and all(map(situation.side_of, wanted)):
+            given += _newcomer_constraints(pricing)
         return given
 
     def _is_admitted(self, route: Route) -> bool:
@@ -108,6 +112,32 @@ class RouteSearch:
         if not situation.added_entries:  # finding a route's supporters takes further solves
             return True
         return not undoes_assumption(self.question, route.supporters, route.broken)
+
+
+def _newcomer_constraints(pricing: Pricing) -> Constraints:
+    """Keep the government's side short of a majority, so that a successor needs somebody new.
+
+    An oversized coalition has hundreds of majorities within it: too many to reject one by one.
+    """
+    question, situation = pricing.model.question, pricing.situation
+    counts = Solver.of(question).counts(pricing.leader or UnnamedCandidate())
+    constraints = []
+    for count in counts:
+        majority = count.composition.majority
+        if count.decisive and count.decisive.counts:
+            majority = max(majority, count.decisive.required)
+        side = [position for position in count.positions if situation.side_of(position.party)]
+        if sum(position.seats for position in side) < majority:
+            return []  # it needs somebody new anyway
+        taking_part = []
+        for position in side:
+            if position.kind is Position.FOR:
+                taking_part.append(pricing.model.supporters(position.members, count.vote))
+            else:
+                taking_part.append(pricing.model.won_over[position.members])
+        if count.composition == situation.composition():
+            constraints.append(linear_sum(taking_part) <= majority - 1)
+    return constraints
 
 
 def _repeats(route: Route, earlier: Route) -> bool:
