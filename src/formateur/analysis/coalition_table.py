@@ -24,7 +24,7 @@ from formateur.record.derived.party_sizes import largest_parties, merge_blocs
 from formateur.record.polity import Situation
 
 NUMBERED = 50  # rows; to look up a number takes all the solves before it
-FRAGMENTED = 30  # parties; with more, those solves are slow, and a filter looks up fewer numbers
+MAX_PARTIES_FOR_FULL_LOOKUP = 30  # with more, solves are slow: a filter looks up fewer numbers
 
 
 @frozen_dataclass(eq=False)
@@ -64,7 +64,7 @@ class CoalitionTable:
         numbers: dict[Combination, int] = {}
         whole = CoalitionTable(self.analysis, self.options)
         depth = NUMBERED
-        if len(self.analysis.count.composition.parties) > FRAGMENTED:
+        if len(self.analysis.count.composition.parties) > MAX_PARTIES_FOR_FULL_LOOKUP:
             depth = LISTED
         for number, other in enumerate(islice(whole.rows(), depth), 1):
             for row in filter(other.has_line_up_of, rows):

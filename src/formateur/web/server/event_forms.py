@@ -135,6 +135,7 @@ CHOICE_LABELS = {
     "completed": "Completes the task as planned",
     "lapsed": "Lets the mandate run out",
     "extended": "Gets more time",
+    "stage.exploratory": "Exploratory",  # of talks, and not of a mandate
     "propose": "Are proposed",
     "end": "End without a deal",
     "conclude": "Conclude with a draft deal",
@@ -182,7 +183,7 @@ class EventForm:
         schema = FORMS[self.kind].model.model_json_schema()
         for name, label in FORMS[self.kind].labels.items():
             definition = schema["properties"][name]
-            choices = self._choices(name, definition)
+            choices = _enum_choices(name, definition) or self._record_choices(name)
             widget = definition.get("format") or WIDGETS.get(definition["type"], "select")
             default = self._default(name) or definition.get("default") or ""
             yield FormField(
@@ -200,13 +201,7 @@ class EventForm:
             return str(elected_chamber(situation).whole.members)
         return "censure" if name == "on" and situation.state.government_since else None
 
-    def _choices(self, name: str, definition: Mapping[str, Any]) -> Mapping[str, str]:
-        if name == "stage":  # the label of "exploratory" is that of a mandate
-            return {key: capitalize(key) for key in definition["enum"]}
-        if values := definition.get("enum"):
-            return {
-                key: CHOICE_LABELS.get(key, capitalize(key.replace("_", " "))) for key in values
-            }
+    def _record_choices(self, name: str) -> Mapping[str, str]:
         if name in PERSON_FIELDS:
             people = [person.name for person in self.situation.period.people.values()]
             leaders = filter(None, (self.situation.parties[key].leader for key in self.parties))
@@ -282,6 +277,15 @@ class EventForm:
         if not rows or "" in dict(rows) or len(dict(rows)) < len(rows):
             raise FormateurError("name each party that has won seats once, with their number")
         return dict(rows)
+
+
+def _enum_choices(name: str, definition: Mapping[str, Any]) -> dict[str, str]:
+    """Return the label of each value that the schema of the field ``name`` lists, if any."""
+    choices = {}
+    for key in definition.get("enum", ()):
+        plain = capitalize(key.replace("_", " "))
+        choices[key] = CHOICE_LABELS.get(f"{name}.{key}") or CHOICE_LABELS.get(key, plain)
+    return choices
 
 
 def overdue_form(situation: Situation, today: date) -> EventForm:
