@@ -2,13 +2,17 @@ CLASSES <- c(string = "character", integer = "integer", number = "numeric", bool
 
 read_formateur <- function(folder) {
   lapply(resources(folder), function(table) {
-    utils::read.csv(
+    rows <- utils::read.csv(
       file.path(folder, table$path),
       colClasses = unname(CLASSES[field_values(table, "type")]),
       na.strings = "", # NA is the name of a party
       check.names = FALSE,
       encoding = "UTF-8"
     )
+    # An apostrophe keeps spreadsheets from running a name such as +Europa.
+    text <- vapply(rows, is.character, TRUE)
+    rows[text] <- lapply(rows[text], sub, pattern = "^'(\\s*[-=+@])", replacement = "\\1")
+    rows
   })
 }
 
@@ -18,7 +22,8 @@ codebook <- function(folder) {
       table = table$name,
       column = field_values(table, "name"),
       type = field_values(table, "type"),
-      meaning = field_values(table, "description")
+      meaning = field_values(table, "description"),
+      unit = field_values(table, "unit")
     )
   })
   do.call(rbind, unname(columns))
@@ -34,4 +39,6 @@ resources <- function(folder) {
   tables
 }
 
-field_values <- function(table, key) vapply(table$schema$fields, `[[`, "", key)
+field_values <- function(table, key) {
+  vapply(table$schema$fields, function(field) if (is.null(field[[key]])) NA_character_ else field[[key]], "")
+}

@@ -10,9 +10,10 @@ import pandas as pd
 import pytest
 
 from formateur.errors import FormateurError, UnknownNameError
-from formateur.export.dataset import KINDS, codebook_columns, export, situation_report, tables
+from formateur.export.dataset import KINDS, export, situation_report, tables
 from formateur.record.polity import Period
 from formateur.report.answers.brief import brief
+from formateur.report.document.codebook import columns_of, load_codebook
 from formateur.report.document.sections import Row, Table
 from formateur.storage.documents import build_formation
 from formateur.storage.files import load_period
@@ -126,9 +127,9 @@ def test_all_as_json_has_a_section_for_each_table() -> None:
 @pytest.mark.parametrize("name", FORMATIONS)
 def test_every_column_is_explained_and_periods_follow_each_other(name: str) -> None:
     for kind, table in tables_of(name).items():
-        assert {tuple(row) for row in table.rows} <= {codebook_columns(kind)}
+        assert {tuple(row) for row in table.rows} <= {tuple(table.schema)}
         last: dict[tuple[object, ...], str | None] = {}
-        for row in table.rows if "from" in codebook_columns(kind) else ():
+        for row in table.rows if "from" in tuple(table.schema) else ():
             key = tuple(row[column] for column in KINDS[kind].key.split())
             assert key not in last or str(last[key]) < row["from"]
             assert row["until"] is None or row["from"] <= row["until"]
@@ -242,7 +243,7 @@ def test_files_have_every_row_under_the_columns_of_the_codebook(tmp_path: Path) 
     for name in tables_of():
         with (tmp_path / "out" / f"{name}.csv").open(encoding="utf-8", newline="") as file:
             heads, *rows = csv.reader(file)
-        assert tuple(heads) == codebook_columns(name)
+        assert tuple(heads) == tuple(columns_of(load_codebook("codebook"), name))
         assert len(rows) == len(tables_of()[name].rows) + len(tables_of("sweden-2018")[name].rows)
 
 

@@ -141,7 +141,7 @@ Chronology:
 Passage:
   is_list: True if each sentence is printed on a line of its own.
 Table:
-  rows: One object for each row, with all its fields, unrounded except in a forecast.
+  rows: One object for each row, with all its fields, unrounded.
   bar: The field, from 0 to 1, that is also drawn as a bar; null if there is none.
   columns: The fields that the text shows, with their heads; empty if the table is only for programs.
 Citation:

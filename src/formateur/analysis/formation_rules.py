@@ -1,6 +1,6 @@
 """The rules of investiture and censure in a few values, so that constitutions can be compared."""
 
-from formateur.analysis.goals.required_votes import formation_path
+from formateur.analysis.goals.required_votes import FormationPath, formation_path
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.steps import Motion, Step
 from formateur.frozen import frozen_dataclass
@@ -42,7 +42,7 @@ class FormationRules:
         censure = next(motions, None)
         if procedure.start_steps("election") == ("succession",):  # an outline that is silent
             return cls(None, censure=censure)
-        vote = formation_path(procedure).government_vote
+        vote = _path_of_new_government(procedure).government_vote
         if vote is None or vote.kind not in INVESTITURES:
             return cls("appointment", None, censure)
         return cls(INVESTITURES[vote.kind], procedure.steps[vote.step], censure)
@@ -51,3 +51,40 @@ class FormationRules:
     def is_unchecked(self) -> bool:
         """True if one of the two votes was not read in the text of the law."""
         return any(rule.unchecked for rule in (self.vote, self.censure) if rule)
+
+
+def has_formation_deadline(procedure: Procedure) -> bool:
+    """Return whether a procedure limits the time to name, elect or confirm a government.
+
+    Limits before the first such step do not count, such as that for parliament's first sitting.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> has_formation_deadline(fm.load_constitution("ireland-1937").base)
+    False
+    """
+    steps: set[str] = set()
+    path = _path_of_new_government(procedure)
+    for name in path.steps:
+        step = procedure.steps[name]
+        is_vote = path.government_vote is not None and path.government_vote.step == name
+        if is_vote or step.mandates or step.whom or step.nominations:
+            steps |= procedure.reachable_steps(name)
+    for name in steps:
+        step = procedure.steps[name]
+        if step.deadline or any(mandate.lasts or mandate.within for mandate in step.mandates):
+            return True
+    awaited = steps.union(procedure.government_ends)
+    return any(
+        deadline.until in awaited and deadline.from_ not in procedure.motions
+        for deadline in procedure.deadlines.values()
+    )
+
+
+def _path_of_new_government(procedure: Procedure) -> FormationPath:
+    """Return the path from an election; from a vacancy, if the old government may just stay on."""
+    path = formation_path(procedure)
+    if not path.votes and any(procedure.steps[name].choices for name in path.steps):
+        return formation_path(procedure, f"vacancy of {procedure.leading_office}")
+    return path

@@ -114,15 +114,19 @@ class Stability:
 
     @property
     def traits(self) -> tuple[str, ...] | None:
-        """Its `cabinet_type` as words to select by, such as supported, minority, coalition.
+        """The ``type`` of every table: words such as supported, minority, coalition.
 
+        Unlike `cabinet_type`, it counts the cabinet's own parties apart under a president too
+        (Strøm 1990, *Minority Government and Majority Rule*).
         A surplus coalition has a majority without its smallest party. None if the majority turns
         on members whose side is not known or, between counts, on seats that are not listed;
         and for a majority by an old count that has since lost a vote.
         """
         situation, kind = self.situation, self.cabinet_type
-        if kind is None:
+        if kind is None or not situation.cabinet.parties:
             return None
+        if self.cabinet < self.majority <= self.supported:
+            kind = CabinetType.SUPPORTED
         if not is_count_current(situation):
             if self.has_majority and situation.setback and situation.setback.fate is Fate.LOST_VOTE:
                 return None

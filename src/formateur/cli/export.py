@@ -29,6 +29,8 @@ TableName = Literal[
     "candidates",
     "deadlines",
     "events",
+    "terms",
+    "portfolios",
     "ballots",
     "votes_by_candidate",
     "patrons",

@@ -14,6 +14,7 @@ from formateur.errors import FormateurError
 from formateur.record.catalog.datasets import OWN_LICENCE, datasets, licence_address
 from formateur.record.catalog.library import RECORD_DATE, version_note
 from formateur.report.document.codebook import Codebook, columns_of
+from formateur.report.document.columns import STORAGE_TYPES
 from formateur.storage.formats.atomic_write import save, working_files
 from formateur.version import __version__
 from formateur.voting.scalars import Source
@@ -23,10 +24,12 @@ FILE_MANAGER_FILES = {".DS_Store", "Thumbs.db", "desktop.ini"}  # left by lookin
 
 
 def _fields(codebook: Codebook, table: str) -> Iterator[dict[str, str]]:
-    """Yield name, type and description of every column of a table."""
-    for name, kind, meaning in columns_of(codebook, table).values():
-        is_text = kind in ("list", "partial date")
-        yield {"name": name, "type": "string" if is_text else kind, "description": meaning}
+    """Yield name, type, description and any unit of every column of a table."""
+    for name, kind, meaning, unit in columns_of(codebook, table).values():
+        field = {"name": name, "type": STORAGE_TYPES[kind].package, "description": meaning}
+        if unit:
+            field["unit"] = unit
+        yield field
 
 
 def write_package(
@@ -74,11 +77,11 @@ def render_codebook(codebook: Codebook, about: str = "") -> str:
         about,
     ]
     for name, table in codebook["tables"].items():
-        rows = (
-            f"| {field['name']} | {field['description']} |" for field in _fields(codebook, name)
-        )
-        blocks += [f"## {name}.csv", f"One row is {table['row']}."]
-        blocks.append("\n".join(("| column | meaning |", "|---|---|", *rows)))
+        lines = ["| column | type | meaning |", "|---|---|---|"]
+        for column in columns_of(codebook, name).values():
+            kind = f"{column.type} ({column.unit})" if column.unit else column.type
+            lines.append(f"| {column.name} | {kind} | {column.meaning} |")
+        blocks += [f"## {name}.csv", f"One row is {table['row']}.", "\n".join(lines)]
     blocks += ["## Licences", declare_licences(codebook)]
     return "\n\n".join(filter(None, blocks)) + "\n"
 
@@ -136,8 +139,8 @@ def source_cells(source: Source) -> dict[str, Any]:
         "via": via.kind if via else None,
         "via_name": via.place if via else None,
         "via_url": via.url if via else None,
-        "unreliable": int(source.unreliable),
-        "month_only": int(source.month_only),
+        "unreliable": source.unreliable,
+        "month_only": source.month_only,
     }
 
 

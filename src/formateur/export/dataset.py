@@ -22,7 +22,7 @@ from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.event import Entry, earliest_source_date
 from formateur.record.polity import Period, Polity, Situation, named_period
 from formateur.record.replay.builder import StateBuilder
-from formateur.report.document.codebook import load_codebook
+from formateur.report.document.codebook import columns_of, load_codebook
 from formateur.report.document.evidence import Evidence, is_any_unchecked
 from formateur.report.document.markdown import escape_markdown
 from formateur.report.document.reports import Report
@@ -72,13 +72,13 @@ def _provenance(entry: Entry | None) -> Row:
         "confidence": event.confidence if event else None,
         "sources": list(event.sources) if event else [],
         "overlay": (entry.overlay if entry else None) or None,
-        "unchecked": int(bool(event and event.unchecked)),
+        "unchecked": bool(event and event.unchecked),
     }
 
 
 def _mark(evidence: Evidence) -> Row:
     """Return the column that says whether any ``evidence`` of a row is unchecked."""
-    return {"unchecked": int(is_any_unchecked(evidence))}
+    return {"unchecked": is_any_unchecked(evidence)}
 
 
 # --- actors ---------------------------------------------------------------------------------------
@@ -305,7 +305,7 @@ def _votes(situation: Situation) -> Iterator[Row]:
                 "candidate": candidate,
                 "votes": figure.used,
                 "other_figures": [str(reading) for reading in figure.alternatives()],
-                "unchecked": int(ballot.entry.event.unchecked),
+                "unchecked": ballot.entry.event.unchecked,
             }
 
 
@@ -422,10 +422,10 @@ def situation_report(situation: Situation, what: str = "all") -> Report:
 
 
 def _table(name: str, rows: Iterable[Row], shown: str) -> Table:
-    columns = shown.split()
-    if "unchecked" in codebook_columns(name):
+    columns, schema = shown.split(), columns_of(load_codebook("codebook"), name)
+    if "unchecked" in schema:
         columns.append("unchecked")
-    return build_table(name, list(rows), columns, title=name)
+    return replace(build_table(name, list(rows), columns, title=name), schema=schema)
 
 
 # --- over time ------------------------------------------------------------------------------------
@@ -578,9 +578,4 @@ def export(periods: Sequence[Period], folder: Path) -> tuple[Path, ...]:
 def _texts(periods: Sequence[Period]) -> Iterator[tuple[str, str]]:
     """Yield each table's name and its CSV text."""
     for name, table in _join_tables(periods).items():
-        yield name, build_table(name, table.rows, codebook_columns(name)).to_csv()
-
-
-def codebook_columns(name: str) -> tuple[str, ...]:
-    """Return the columns of an exported table, in the codebook's order."""
-    return tuple(load_codebook("codebook")["tables"][name]["columns"])
+        yield name, table.to_csv()

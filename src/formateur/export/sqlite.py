@@ -8,12 +8,13 @@ from pathlib import Path
 from formateur.errors import FormateurError
 from formateur.export.data_package import citation, declare_licences
 from formateur.report.document.codebook import Codebook, columns_of
+from formateur.report.document.columns import STORAGE_TYPES
+from formateur.report.document.csv_format import flatten_value
 from formateur.report.document.sections import Table
 from formateur.storage.formats.atomic_write import save
 
 SUFFIXES = (".sqlite", ".sqlite3", ".db")
 APPLICATION_ID = b"Frmt"  # at byte 68 of the file: https://www.sqlite.org/fileformat.html
-SQL_TYPES = {"integer": "INTEGER", "boolean": "INTEGER", "number": "REAL"}
 CITING = ("leaders", "cabinets", "elections")  # each gets a table that joins it with its sources
 
 
@@ -30,7 +31,7 @@ def write_database(path: Path, codebook: Codebook, tables: Iterable[tuple[str, T
     with closing(sqlite3.connect(":memory:")) as database:
         database.execute(f"PRAGMA application_id = {int.from_bytes(APPLICATION_ID)}")
         for name, table in tables:
-            rows = [tuple(row.values()) for row in table.rows]
+            rows = [tuple(map(flatten_value, row.values())) for row in table.rows]
             _create(database, name, _definitions(codebook, name), rows)
             if name in CITING:
                 _link_sources(database, name, codebook["tables"][name]["key"], table)
@@ -52,7 +53,7 @@ def _quoted(names: Iterable[str]) -> str:
 
 def _definitions(codebook: Codebook, name: str) -> list[str]:
     table, columns = codebook["tables"][name], columns_of(codebook, name).values()
-    definitions = [f'"{column.name}" {SQL_TYPES.get(column.type, "TEXT")}' for column in columns]
+    definitions = [f'"{column.name}" {STORAGE_TYPES[column.type].sqlite}' for column in columns]
     if "key" in table:
         definitions.append(f"PRIMARY KEY ({_quoted(table['key'])})")
     for other, keys in table.get("refers", {}).items():
@@ -84,8 +85,7 @@ def _link_sources(
     ]
     links = []
     for row in table.rows:
-        sources = row["sources"].split(";") if row["sources"] else []
-        links += [(*map(row.get, key), source) for source in sources]
+        links += [(*map(row.get, key), source) for source in row["sources"]]
     _create(database, f"{name}_sources", definitions, links)
 
 
@@ -99,7 +99,7 @@ def _describe(database: sqlite3.Connection, codebook: Codebook) -> None:
     _create(
         database,
         "codebook",
-        ["table_name TEXT", "column_name TEXT", "type TEXT", "meaning TEXT"],
+        ["table_name TEXT", "column_name TEXT", "type TEXT", "meaning TEXT", "unit TEXT"],
         meanings,
     )
     about = (

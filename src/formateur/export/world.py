@@ -2,8 +2,9 @@
 
 from collections.abc import Callable, Iterator, Mapping
 from copy import deepcopy
+from dataclasses import replace
 from datetime import date
-from functools import cache, partial
+from functools import cache
 from itertools import zip_longest
 from pathlib import Path
 
@@ -13,7 +14,12 @@ from formateur.errors import UnknownNameError
 from formateur.export.data_package import source_cells, write_package
 from formateur.export.sqlite import write_database
 from formateur.record.catalog.countries import eu_memberships
-from formateur.record.catalog.library import LIBRARY, RECORD_DATE, constitution_files
+from formateur.record.catalog.library import (
+    LIBRARY,
+    RECORD_DATE,
+    constitution_files,
+    library_polities,
+)
 from formateur.record.derived.deals import portfolios_in
 from formateur.record.derived.party_classes import CLASSES
 from formateur.record.events import (
@@ -28,20 +34,21 @@ from formateur.record.model.event import Event, Subject
 from formateur.record.polity import Polity
 from formateur.report.document.codebook import WORLD, Codebook, columns_of, load_codebook
 from formateur.report.document.evidence import is_any_unchecked
+from formateur.report.document.reports import plain_data
 from formateur.report.document.sections import Row, Table
 from formateur.report.document.tables import build_table
 from formateur.report.wording.fact_evidence import government_evidence
 from formateur.report.world.history_rows import cause_cells, library_key
+from formateur.report.world.polity_tables import TABLES as COMPARED
 from formateur.report.world.polity_tables import polity_tables
 from formateur.report.world.rows import plain_cells
 from formateur.storage.endings import cabinet_endings
-from formateur.storage.polities import PolityFolder
+from formateur.storage.polities import PolityFolder, library_polity
 from formateur.storage.succession import (
     CabinetSpell,
     cabinets,
     first_chamber_of,
     person_of,
-    polities,
 )
 
 OTHER_ACTS = {"confidence_vote": "won vote", "dissolves": "dissolution"}  # by the kind of event
@@ -53,12 +60,12 @@ def _person(polity: Polity, person_id: str | None) -> str | None:
 
 def _provenance(polity: Polity, event: Event) -> Row:
     sources = [library_key(polity, name) for name in event.all_sources]
-    return {"sources": sources, "unchecked": int(event.unchecked)}
+    return {"sources": sources, "unchecked": event.unchecked}
 
 
-def _compared(table: str, polity: Polity) -> Iterator[Row]:
+def _compared(table: str, polity_id: str) -> Iterator[Row]:
     """Yield a polity's rows of one of the tables that ``list`` shows."""
-    for row in polity_tables(polity.id, with_own=False).rows(table, RECORD_DATE):
+    for row in polity_tables(polity_id, with_own=False).rows(table, RECORD_DATE):
         yield plain_cells(row.cells)
 
 
@@ -72,6 +79,7 @@ def _dated_cabinets(polity: Polity) -> Iterator[tuple[CabinetSpell, CabinetSpell
 
 def _formations(polity: Polity) -> Iterator[Row]:
     """Yield a row for each cabinet of a polity."""
+    types = {row["formation"]: row["type"] for row in _compared("cabinets", polity.id)}
     continuing = _elections_without_formation(polity)
     endings = {cabinet.began: ending for cabinet, ending in cabinet_endings(polity)}
     for cabinet, successor in _dated_cabinets(polity):
@@ -82,21 +90,21 @@ def _formations(polity: Polity) -> Iterator[Row]:
             "election": cabinet.election,
             "members": chamber and chamber.members,
             "started": started,
-            "days": cabinet.election and (started - cabinet.election).days,
+            "days": cabinet.days_since_election,
             "cabinet": cabinet.name or leader,
             "leader": leader,
-            "caretaker": int(cabinet.is_interim),
-            "first": int(cabinet.is_first),
+            "caretaker": cabinet.is_interim,
+            "first": cabinet.is_first,
             "pm_party": library_key(polity, cabinet.party),
-            "hung": chamber and int(chamber.is_hung),
-            "parliamentary": cabinet.election and int(cabinet.election not in continuing),
+            "hung": chamber and chamber.is_hung,
+            "parliamentary": cabinet.election and cabinet.election not in continuing,
             "how": cabinet.how,
-            "type": _cabinet_type(polity, cabinet),
+            "type": types.get(library_key(polity, started)),
             **_end_cells(cabinet, successor),
             "source": "ParlGov" if cabinet.parlgov else "Formateur",
             "parlgov": cabinet.parlgov,
             "sources": [library_key(polity, name) for name in cabinet.sources],
-            "unchecked": int(cabinet.is_unchecked),
+            "unchecked": cabinet.is_unchecked,
             "in_office": successor is None,
             **cause_cells(endings[started]),
         }
@@ -135,26 +143,6 @@ def _crises(polity: Polity) -> Iterator[Row]:
         }
 
 
-def _cabinet_type(polity: Polity, cabinet: CabinetSpell) -> str | None:
-    """Return a cabinet's type; None if its majority depends on unlisted seats or independents."""
-    chamber = cabinet.chamber
-    parties = [party for party in cabinet.parties if not polity.file.parties[party].independents]
-    if not parties:
-        is_listed = cabinet.parties or cabinet.lists_parties
-        return "non-partisan" if is_listed else None
-    if not chamber or not (seats := [chamber.seats[p] for p in parties if p in chamber.seats]):
-        return None
-    half = chamber.members / 2
-    if sum(seats) <= half:
-        inside = (*cabinet.parties, "others")
-        if sum(number for party, number in chamber.seats.items() if party not in inside) < half:
-            return None
-        return "single-party minority" if len(parties) == 1 else "minority coalition"
-    if len(seats) == 1:
-        return "single-party majority" if len(parties) == 1 else None
-    return "surplus coalition" if sum(seats) - min(seats) > half else "minimal winning coalition"
-
-
 def _end(cabinet: CabinetSpell, successor: CabinetSpell) -> str | None:
     """Return the first thing that sets a cabinet's successor apart from it."""
     if cabinet.election != successor.election:
@@ -170,17 +158,17 @@ def _chambers(polity: Polity) -> Iterator[Row]:
     """Yield a row for each party in the chamber behind each cabinet."""
     for cabinet, _ in _dated_cabinets(polity):
         seats = cabinet.chamber.seats if cabinet.chamber else {}
-        is_listed = bool(cabinet.parties) or _cabinet_type(polity, cabinet) is not None
+        is_listed = bool(cabinet.parties) or cabinet.lists_parties
         is_unchecked = cabinet.is_unchecked or _are_seats_unchecked(polity, cabinet.began)
         for party in dict.fromkeys([*seats, *cabinet.parties, *cabinet.support]):
             yield {
                 "formation": library_key(polity, cabinet.began),
                 "party": library_key(polity, party),
                 "seats": seats.get(party, 0) if seats else None,
-                "in_cabinet": int(party in cabinet.parties) if is_listed else None,
-                "supports": int(party in cabinet.support),
-                "pm": int(party == cabinet.party),
-                "unchecked": int(is_unchecked),
+                "in_cabinet": party in cabinet.parties if is_listed else None,
+                "supports": party in cabinet.support,
+                "pm": party == cabinet.party,
+                "unchecked": is_unchecked,
             }
 
 
@@ -194,7 +182,7 @@ def _portfolios(polity: Polity) -> Iterator[Row]:
         if own := portfolios.sources:
             provenance = {
                 "sources": [library_key(polity, name) for name in own],
-                "unchecked": int(all(polity.sources[name].unreliable for name in own)),
+                "unchecked": all(polity.sources[name].unreliable for name in own),
             }
         for row in portfolios.rows():
             party = library_key(polity, row["party"])
@@ -234,7 +222,7 @@ def _parties(polity: Polity) -> Iterator[Row]:
             **party.ids,
             "party": library_key(polity, party_id),
             "short": party.label,
-            "is_party": int(not party.independents),
+            "is_party": not party.independents,
             "left_right": party.left_right,
             "position_from": position and position.source,
             "predecessors": [library_key(polity, name) for name in party.predecessors],
@@ -280,10 +268,10 @@ def _polities(polity: Polity) -> Iterator[Row]:
         "cabinet": [library_key(polity, party) for party in latest.parties_of(cabinet.parties)],
         "support": [library_key(polity, party) for party in latest.parties_of(cabinet.support)],
         "head_of_state": _person(polity, head_of_state),
-        "head_of_state_leads": file.head_of_state and int(file.head_of_state.leads),
+        "head_of_state_leads": file.head_of_state and file.head_of_state.leads,
         "last_election": last_election,
         "next_election": next_election,
-        "unchecked": int(is_any_unchecked(government_evidence(latest))),
+        "unchecked": is_any_unchecked(government_evidence(latest)),
     }
 
 
@@ -292,8 +280,8 @@ def _rules(polity: Polity) -> Iterator[Row]:
     outline = PolityFolder(LIBRARY / polity.id, is_cached=True).outline(polity, date.max)
     if outline.sources or outline.unchecked:
         yield outline.model_dump() | {
-            "constructive": int(outline.constructive),
-            "unchecked": int(not outline.is_checked),
+            "constructive": outline.constructive,
+            "unchecked": not outline.is_checked,
             "sources": [source.describe().replace(";", ",") for source in outline.sources],
         }
     elif constitution_files(LIBRARY / polity.id):
@@ -305,9 +293,9 @@ def _outline_of(procedure: Procedure) -> Row:
     rules = FormationRules.of(procedure)
     row: dict[str, object] = {
         "way": rules.investiture,
-        "cite": [rule.cite for rule in (rules.vote, rules.censure) if rule and rule.cite],
+        "cite": ";".join(rule.cite for rule in (rules.vote, rules.censure) if rule and rule.cite),
         "says": f"in full: formateur list {procedure.country}",
-        "unchecked": int(rules.is_unchecked),
+        "unchecked": rules.is_unchecked,
         "sources": [
             source.describe().replace(";", ",") for source in procedure.base_sources.values()
         ],
@@ -316,7 +304,7 @@ def _outline_of(procedure: Procedure) -> Row:
         row["way"] = "election" if vote.votes_on == "candidates" else "vote"
         row["needs"] = [str(ballot.needs) for ballot in vote.ballots]
     if motion := rules.censure:
-        row |= {"censure": str(motion.needs), "constructive": int(motion.constructive)}
+        row |= {"censure": str(motion.needs), "constructive": motion.constructive}
     return row
 
 
@@ -336,7 +324,7 @@ def _systems(polity: Polity) -> Iterator[Row]:
 def _sources(polity: Polity) -> Iterator[Row]:
     """Yield the history's sources, and those of formations' files that a row cites."""
     sources = dict(polity.sources)
-    for row in (*_compared("leaders", polity), *_compared("cabinets", polity)):
+    for row in (*_compared("leaders", polity.id), *_compared("cabinets", polity.id)):
         for key in row["sources"]:
             formation, _, name = key.partition(":")[2].rpartition("/")
             if formation:
@@ -345,13 +333,9 @@ def _sources(polity: Polity) -> Iterator[Row]:
         yield {"source": library_key(polity, name), **source_cells(source)}
 
 
-TABLES: Mapping[str, Callable[[Polity], Iterator[Row]]] = {
-    "countries": partial(_compared, "countries"),
-    "cabinets": partial(_compared, "cabinets"),
-    "elections": partial(_compared, "elections"),
+ROW_BUILDERS: Mapping[str, Callable[[Polity], Iterator[Row]]] = {
     "polities": _polities,
     "formations": _formations,
-    "leaders": partial(_compared, "leaders"),
     "crises": _crises,
     "chambers": _chambers,
     "portfolios": _portfolios,
@@ -364,6 +348,7 @@ TABLES: Mapping[str, Callable[[Polity], Iterator[Row]]] = {
     "systems": _systems,
     "sources": _sources,
 }
+TABLES = (*COMPARED, *ROW_BUILDERS)
 
 
 @cache
@@ -394,8 +379,8 @@ def world_table(name: str) -> Table:
     Returns
     -------
     Table
-        Rows by polity and then by date, with the codebook's columns in its order. Dates are ISO
-        text, durations are days, and a list is joined by ``;``.
+        Rows by polity and then by date, with the codebook's columns in its order. Its ``schema``
+        says what each means, and ``to_frame()`` gives them their types.
 
     Raises
     ------
@@ -410,19 +395,19 @@ def world_table(name: str) -> Table:
     """
     if name not in TABLES:
         raise UnknownNameError("table", name, TABLES)
-    columns = tuple(columns_of(world_codebook(), name))
-    rows = []
-    for polity in polities():
-        for row in TABLES[name](polity):
-            cells = {"country": polity.file.code, **row}
-            rows.append({column: _cell(cells.get(column)) for column in columns})
-    return build_table(name, rows, columns)
+    schema = columns_of(world_codebook(), name)
+    rows = [{column: plain_data(row.get(column)) for column in schema} for row in _all_rows(name)]
+    return replace(build_table(name, rows, schema), schema=schema)
 
 
-def _cell(value: object) -> object:
-    if isinstance(value, list | tuple):
-        return ";".join(map(str, value)) or None
-    return value.isoformat() if isinstance(value, date) else value
+def _all_rows(table: str) -> Iterator[Row]:
+    for polity_id in library_polities():
+        if table in COMPARED:  # these are cached, so the polity need not be loaded
+            yield from _compared(table, polity_id)
+            continue
+        polity = library_polity(polity_id)
+        for row in ROW_BUILDERS[table](polity):
+            yield {"country": polity.file.code, **row}
 
 
 def export(folder: Path) -> tuple[Path, ...]:

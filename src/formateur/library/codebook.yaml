@@ -1,5 +1,6 @@
 # What `formateur export` writes: the data set, and what every column means. A column without words means the same in
-# every table; one that is no text has its type before its meaning. `refers` names the columns that lead to another table.
+# every table; one that is no text has its type before its meaning, and a number may have a `unit`.
+# `refers` names the columns that lead to another table.
 name: formateur
 title: How governments were formed
 about: |
@@ -16,15 +17,15 @@ everywhere:
   name: what it is called
   native: its name in its own script
   confidence: "how sure the entry is: high, medium or low"
-  unchecked: {integer: 1 if all or part of it has not been checked against a source}
-  sources: ids of the sources, see the table of sources
+  unchecked: {boolean: true if all or part of it has not been checked against a source}
+  sources: {list: "ids of the sources, see the table of sources"}
   overlay: "the user's own file that added the row; empty: the formation itself"
   article: article and paragraph of the constitution
   step: step of the constitution, or motions.ID for a motion
   ballot: ballot of the step; empty for a motion
   date: {date: the day it happened}
-  members: {integer: members by law}
-  seated: {integer: seats filled}
+  members: {integer: members by law, unit: seats}
+  seated: {integer: seats filled, unit: seats}
   note: what a reader should know about the entry
 tables:
   formations:
@@ -40,7 +41,7 @@ tables:
       ends: {date: the last day of the record}
       grade: "how well the formation is known: A, B or C"
       governed: {boolean: whether a government with full powers is in office on the last day}
-      days: {integer: "how long a government was waited for, the longest time if there were several; empty: none came. It runs to the last step, as `days_to_confidence` in the world's table of elections; `days_to_form` there ends on taking office"}
+      days: {integer: "how long a government was waited for, the longest time if there were several; empty: none came. It runs to the last step, as `days_to_confidence` in the world's table of elections; `days_to_form` there ends on taking office", unit: days}
   cabinets:
     row: a government that came into office in a formation, or that was to stay until the next
     key: [formation, number]
@@ -49,13 +50,13 @@ tables:
       formation:
       number: {integer: "its place among the governments of the formation, from 1"}
       started: {date: "the vote or act by which it is in office, often some days after it was named"}
-      days: {integer: days since the election}
+      days: {integer: days since the election, unit: days}
       caretaker: {boolean: whether it was only to stay until the next}
       head: who leads it
       head_name: the name of who leads it
       head_party: the party of who leads it
-      parties: "the parties in the cabinet; empty: not on record"
-      seats: {integer: the seats of these parties}
+      parties: {list: "the parties in the cabinet; empty: not on record"}
+      seats: {integer: the seats of these parties, unit: seats}
       members:
       unchecked:
   parties:
@@ -69,14 +70,14 @@ tables:
       short: what to call it in a sentence, if that is shorter
       native:
       leader: its leader
-      seats: {integer: "its seats, in all chambers of the formation"}
-      in_chamber: {integer: those of them that are in the first chamber}
+      seats: {integer: "its seats, in all chambers of the formation", unit: seats}
+      in_chamber: {integer: those of them that are in the first chamber, unit: seats}
       side: "cabinet if it is in the government in office, support if it helps it from outside; empty if it does neither, or if the cabinet is not on record"
-      parts: seats in each group or chamber, as part=seats, where the formation gives them
+      parts: {list: "seats in each group or chamber, as part=seats, where the formation gives them"}
       group: its group in the chamber
       community: its community
       independents: {boolean: true for individuals who each decide alone}
-      blocs: the blocs that it is in
+      blocs: {list: "the blocs that it is in"}
       parlgov: its number in ParlGov
       partyfacts: its number in Party Facts, which leads to many other data sets
       wikidata: its item in Wikidata
@@ -91,9 +92,9 @@ tables:
       formation:
       bloc: the bloc
       name:
-      members: parties in it; ID=N for N members of a group of independents
-      seats: {integer: certified seats of its members}
-      claims: {integer: "the size that it claims, never added to seats"}
+      members: {list: "parties in it; ID=N for N members of a group of independents"}
+      seats: {integer: certified seats of its members, unit: seats}
+      claims: {integer: "the size that it claims, never added to seats", unit: seats}
       registered: {date: the day on which it was registered as one bloc}
       confidence:
       sources:
@@ -108,12 +109,12 @@ tables:
     columns:
       formation:
       commitment: the commitment
-      actors: who made it; polity for a custom
+      actors: {list: "who made it; polity for a custom"}
       actor_names: their names
       kind: what kind of commitment, see the language reference
-      aimed_at: parties, blocs and people that it is about
+      aimed_at: {list: "parties, blocs and people that it is about"}
       text: what it binds them to
-      seats: {integer: "how many seats they have, less the members who are free"}
+      seats: {integer: "how many seats they have, less the members who are free", unit: seats}
       since: {date: the day on which it was made}
       sitting: {date: "the one sitting it binds; empty: it stands"}
       ends: {date: "the last day on which it binds, if it has one"}
@@ -136,11 +137,11 @@ tables:
       ballot:
       quorum: "what must hold of those present; empty: nothing"
       needs: what must hold for it to pass
-      seats_present: {integer: the quorum in seats}
-      seats_in_favour: {integer: votes in favour needed}
-      seats_against_at_most: {integer: votes against that it survives}
+      seats_present: {integer: the quorum in seats, unit: seats}
+      seats_in_favour: {integer: votes in favour needed, unit: seats}
+      seats_against_at_most: {integer: votes against that it survives, unit: seats}
       at_full_attendance: {boolean: whether the votes needed are those needed if all come}
-      seats_in_groups: votes needed in each group
+      seats_in_groups: votes needed in each group, as a JSON object
       members:
       seated:
       tie: what decides a tie of most votes
@@ -178,8 +179,8 @@ tables:
       native:
       party: the person's party
       community: the person's community, by default that of the party
-      holds: offices held at the end
-      stands_at: steps at which the person stands at the end
+      holds: {list: "offices held at the end"}
+      stands_at: {list: "steps at which the person stands at the end"}
   candidates:
     row: somebody put forward at a step, as long as that holds
     refers: {formations: {formation: formation}, people: {formation: formation, person: person}}
@@ -189,7 +190,7 @@ tables:
       office: the office that is filled there
       person: the person
       name:
-      by: who put the person forward
+      by: {list: "who put the person forward"}
       barred_since: {date: the day from which a court has barred the person}
       confidence:
       sources:
@@ -208,7 +209,7 @@ tables:
       start: {date: the day it counts from}
       due: {date: the last day in time}
       stopped: {date: the day on which what it waits for was done}
-      overrun_days: {integer: by how many days it is missed}
+      overrun_days: {integer: by how many days it is missed, unit: days}
       late: what follows if it is missed
       article:
       confidence:
@@ -228,7 +229,7 @@ tables:
       known: {date: the day it was public}
       kind: what kind of event, see the language reference
       id: its name, if it has one; that of the commitment it makes
-      actors: parties, blocs, people and patrons named in it
+      actors: {list: "parties, blocs, people and patrons named in it"}
       text: what happened, in a sentence
       note:
       confidence:
@@ -256,8 +257,8 @@ tables:
       event: {integer: the number of the event that records it}
       date: {date: the cabinet's first day}
       party: the party or bloc
-      posts: {integer: "the members of the cabinet that it nominated, the head included"}
-      size: {integer: "all members of the cabinet, with its head and without junior ministers"}
+      posts: {integer: "the members of the cabinet that it nominated, the head included", unit: posts}
+      size: {integer: "all members of the cabinet, with its head and without junior ministers", unit: posts}
       ministries: {list: "the main policy areas that it took, as far as they are on record"}
       confidence:
       sources:
@@ -273,22 +274,22 @@ tables:
       date:
       step:
       ballot:
-      quorum: {integer: "members who had to be present; empty: no quorum, or one with several conditions"}
+      quorum: {integer: "members who had to be present; empty: no quorum, or one with several conditions", unit: members}
       computed: what the rule of that day makes of the figures
       recorded: "how it ended: passed, failed, no_quorum, tie or void"
       agrees: {boolean: "whether the two agree, or the figures do not suffice"}
       documented_conflict: {boolean: whether they agree only with a figure that another source gives}
       arithmetic: why the rule says so
       article:
-      in_favour: {integer: "members in favour; of all counts the figure used where sources differ; empty: not on record"}
-      against: {integer: members against}
-      abstaining: {integer: members abstaining}
-      blank: {integer: blank papers}
-      invalid: {integer: invalid papers}
-      not_voting: {integer: members in the room who took no part}
-      absent: {integer: members absent}
-      present: {integer: members present}
-      scattered: {integer: votes for candidates who are not listed}
+      in_favour: {integer: "members in favour; of all counts the figure used where sources differ; empty: not on record", unit: votes}
+      against: {integer: members against, unit: votes}
+      abstaining: {integer: members abstaining, unit: members}
+      blank: {integer: blank papers, unit: votes}
+      invalid: {integer: invalid papers, unit: votes}
+      not_voting: {integer: members in the room who took no part, unit: members}
+      absent: {integer: members absent, unit: members}
+      present: {integer: members present, unit: members}
+      scattered: {integer: votes for candidates who are not listed, unit: votes}
       held: {boolean: false for a sitting at which no ballot was held}
       candidate: who was put to the vote, where it was one person
       elected: who was elected
@@ -309,8 +310,8 @@ tables:
       step:
       ballot:
       candidate: the candidate
-      votes: {integer: "votes for the candidate, the figure used where sources differ"}
-      other_figures: figures that other sources give
+      votes: {integer: "votes for the candidate, the figure used where sources differ", unit: votes}
+      other_figures: {list: "figures that other sources give"}
       unchecked:
   patrons:
     row: a relation of somebody outside the chamber to a party or bloc, as a source claims it
@@ -343,5 +344,5 @@ tables:
       via: "how it was read, if not on its publisher's page: cited (by somebody else), copy or unknown"
       via_name: who cites or copies it
       via_url: the address of what was really read
-      unreliable: {integer: 1 for machine-written text and the notes of a game}
-      month_only: {integer: 1 if only the month of publication is known; the date is then its last day}
+      unreliable: {boolean: true for machine-written text and the notes of a game}
+      month_only: {boolean: true if only the month of publication is known; the date is then its last day}

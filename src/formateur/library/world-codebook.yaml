@@ -22,7 +22,7 @@ everywhere:
   native: its name in its own language
   leader: the head of government
   sources: {list: see the table of sources}
-  unchecked: {integer: 1 if all or part of it has not been checked against a source}
+  unchecked: {boolean: true if all or part of it has not been checked against a source}
   region: its continent, by the United Nations' standard M49
   subregion: its part of that continent, such as Northern Europe
   sovereign: {boolean: "a state, and not a part of one or the EU"}
@@ -34,7 +34,7 @@ everywhere:
   leader_family: "the family of that party in ParlGov, whose right-wing does not mean far right"
   started: {date: "the first day in office; many sources give that of the vote or the appointment, before the oath"}
   ended: {date: "the day on which it was replaced or its head was gone, not that of a resignation"}
-  days_in_office: {integer: "without a break, caretaking included; if it has not ended, until the record's last day or the day asked"}
+  days_in_office: {integer: "without a break, caretaking included; if it has not ended, until the record's last day or the day asked", unit: days}
   in_office: {boolean: it had not ended on the record's last day}
   caretaker: {boolean: "it began as an acting, caretaker or non-partisan government; most that only stay on after an election or a fall are not marked"}
   how: "how it came: elected (by parliament), confidence, appointed, people, acting, coup or succession. It is rarely on record: for coups, see cause"
@@ -43,21 +43,21 @@ everywhere:
     dismissed, suspended, removed, coup, overthrown, died or killed. Of several acts the gravest counts, so
     one who resigns after a revolt or a walkout is under resigned (see partner_left); election means that no earlier act is known
   cause_date: {date: the day of the act that ended it}
-  cause_unchecked: {integer: 1 if that act rests on general knowledge}
+  cause_unchecked: {boolean: true if that act rests on general knowledge}
   lost_vote: {date: "the last day on which it lost a vote of confidence or censure, or one that it took as such; some are not on record"}
   parties: {list: "the parties in the cabinet, under their names of that time"}
-  party_count: {integer: "the number of parties in the cabinet; a joint list may count as one"}
+  party_count: {integer: "the number of parties in the cabinet; a joint list may count as one", unit: parties}
   support: {list: "the parties that are on record as supporting it from outside; before 2023 most are missing"}
   families: {list: "the families of the cabinet's parties in ParlGov, such as green, liberal or social democratic"}
   type:
     list: >-
       majority or minority, by the seats of the cabinet's own parties; supported, if outside support on record gives a
       minority a majority; single-party or coalition; surplus, if it has a party to spare; or non-partisan
-  seats: {integer: the seats of the cabinet's parties and of its outside support}
-  cabinet_seats: {integer: the seats of the cabinet's parties alone}
-  members: {integer: the seats in the chamber}
-  seat_share: {number: "the seats of the cabinet and its outside support, in per cent"}
-  margin: {integer: "the seats that it can lose and keep a majority of all members, with outside support; below zero, those that it lacks"}
+  seats: {integer: the seats of the cabinet's parties and of its outside support, unit: seats}
+  cabinet_seats: {integer: the seats of the cabinet's parties alone, unit: seats}
+  members: {integer: the seats in the chamber, unit: seats}
+  seat_share: {number: "the seats of the cabinet and its outside support, in per cent", unit: per cent}
+  margin: {integer: "the seats that it can lose and keep a majority of all members, with outside support; below zero, those that it lacks", unit: seats}
   seats_as_of: {date: the day of the election or count that the seats are from}
   largest_in: {boolean: the party with most seats is in the cabinet}
   far_right: {boolean: a far-right party is in the cabinet; outside support does not count}
@@ -66,7 +66,11 @@ everywhere:
   far_left_parties: {list: the far-left parties in the cabinet}
   populist: {boolean: a populist party is in the cabinet; outside support does not count}
   populist_parties: {list: the populist parties in the cabinet}
-  fragmentation: {number: "the effective number of parties by seats (Laakso and Taagepera 1979), each independent counted as one"}
+  fragmentation: {number: "the effective number of parties by seats (Laakso and Taagepera 1979), each independent counted as one", unit: parties}
+  investiture: "vote (a new government must win one), negative (it takes office unless voted down), appointment (no vote) or people (they elect its head)"
+  constructive: {boolean: a motion of no confidence must elect a successor}
+  rules_unchecked: {boolean: the rules of these votes were not read in the text}
+  deadline: {boolean: "the law limits the time to name, elect or confirm a government, with or without a sanction; a limit for the first sitting does not count. False only where the whole procedure is on record"}
 tables:
   countries:
     row: a country, a part of one with its own government, or the EU, on the last day of its record
@@ -89,11 +93,11 @@ tables:
       as_of: {date: the day of which the row is true}
       is_day_by_day: {boolean: that day is in a formation that is followed day by day}
       is_assumed:
-      cabinet_type: "majority, supported minority or minority, as in the brief"
+      cabinet_type: "majority, supported minority or minority, as in the brief: unlike type, it counts a president's allies as part of the government"
       country:
       sovereign:
       eu:
-      age_days: {integer: "the days from as_of until today; in an export, until the record's date"}
+      age_days: {integer: "the days from as_of until today; in an export, until the record's date", unit: days}
       system: "today's: parliamentary, semi-presidential, presidential, monarchy, one-party, transitional or supranational"
       head: the head of government
       caretaker: {boolean: "the government is acting, or only stays on until the next is formed"}
@@ -102,7 +106,7 @@ tables:
       leader_family:
       started: {date: the first day of the leader's unbroken term as head of government}
       days_in_office:
-      days_waited: {integer: "the days since the election or the fall, while a government is being formed"}
+      days_waited: {integer: "the days since the election or the fall, while a government is being formed", unit: days}
       parties:
       party_count:
       support:
@@ -126,18 +130,19 @@ tables:
       last_election: {date: the last election of the first chamber}
       next_election: {partial date: "that of the first chamber: the day, month or year that is set, or else the last that the law allows"}
       election_is_set: {boolean: that date is set}
-      term_years: {integer: the most years between two elections today}
+      term_years: {integer: the most years between two elections today, unit: years}
       electoral_system: "today's: nationwide, levelled, districts (three kinds of lists), mixed, single seats or transferable vote"
-      threshold: {number: "the share of votes, in per cent, that a party needs for seats today; mostly unchecked"}
+      threshold: {number: "the share of votes, in per cent, that a party needs for seats today; mostly unchecked", unit: per cent}
       dissolvable: {boolean: "parliament can be dissolved early, by the rules on record or as it was in the last ten years"}
-      investiture: "vote (a new government must win one), negative (it takes office unless voted down), appointment (no vote) or people (they elect its head)"
+      investiture:
       investiture_needs: {list: "what that vote needs, ballot by ballot"}
       censure: "what a motion of no confidence needs, or none"
-      constructive: {boolean: a motion of no confidence must elect a successor}
-      rules_unchecked: {boolean: the rules of these votes were not read in the text}
-      unchecked: {integer: "1 if its leader, parties or seats have not all been checked against a source"}
+      constructive:
+      deadline:
+      rules_unchecked:
+      unchecked: {boolean: "true if its leader, parties or seats have not all been checked against a source"}
   cabinets:
-    row: a cabinet, with the parties and seats of its first day, or the latest if it is in office
+    row: a cabinet, with the rules, parties and seats of its first day; one in office has its latest parties and seats
     key: [formation]
     refers: {countries: {country: country}}
     columns:
@@ -190,8 +195,13 @@ tables:
       sources:
       unchecked:
       is_assumed:
+      emergency: {boolean: it is on record as having full powers only to handle an emergency}
+      investiture:
+      constructive:
+      deadline:
+      rules_unchecked:
   elections:
-    row: an election of the first chamber, with the government that came of it
+    row: an election of the first chamber, with the rules of polling day and the government that came of it
     key: [country, election]
     refers: {countries: {country: country}}
     columns:
@@ -203,25 +213,25 @@ tables:
       eu:
       election: {date: polling day}
       latest: {boolean: it is the polity's last on record}
-      days_since_previous: {integer: the days since the election before it on record}
+      days_since_previous: {integer: the days since the election before it on record, unit: days}
       early: {boolean: "it came more than half a year before the end of a term of today's length"}
       seated: {list: the parties and lists on record as winning seats}
       result: {list: each of them with its seats}
       loser: the party that lost most seats
-      seats_lost: {integer: "the most seats that a party lost, also by a change of alliances or of the chamber's size; not known if it has none left, since it may have a new name"}
+      seats_lost: {integer: "the most seats that a party lost, also by a change of alliances or of the chamber's size; not known if it has none left, since it may have a new name", unit: seats}
       gainer: the party that gained most seats
-      seats_gained: {integer: "the most seats that a party gained, also by a change of alliances or of the chamber's size; not known if it had none, since it may have a new name"}
+      seats_gained: {integer: "the most seats that a party gained, also by a change of alliances or of the chamber's size; not known if it had none, since it may have a new name", unit: seats}
       largest: {list: "the party or list with most seats, or those that are tied"}
-      largest_seats: {integer: the seats of the largest party}
-      largest_share: {number: "the seats of the largest party, in per cent"}
+      largest_seats: {integer: the seats of the largest party, unit: seats}
+      largest_share: {number: "the seats of the largest party, in per cent", unit: per cent}
       members:
       hung: {boolean: no party or list won more than half of the seats}
-      seated_parties: {integer: "the parties or lists on record as winning seats; small ones may be missing"}
+      seated_parties: {integer: "the parties or lists on record as winning seats; small ones may be missing", unit: parties}
       fragmentation:
       outcome: "government; another election (only caretakers until then); open; or no formation (under a president)"
-      days_waited: {integer: "the days from polling day until a government, another election or the record's last day"}
-      days_to_form: {integer: "the days from polling day until a government that is no caretaker took office, which may be before its vote of confidence; 0 for many that simply stayed on"}
-      days_to_confidence: {integer: "the days until the last step of the procedure, such as that vote, in formations that are followed day by day"}
+      days_waited: {integer: "the days from polling day until a government (days_to_form), another election or the record's last day", unit: days}
+      days_to_form: {integer: "the days from polling day until a government that is no caretaker took office, which may be before its vote of confidence; 0 for many that simply stayed on. An emergency cabinet does not count, nor one that was voted down within 30 days and replaced", unit: days}
+      days_to_confidence: {integer: "the days until the last step of the procedure, such as that vote, in formations that are followed day by day", unit: days}
       formed: {date: the day on which that government took office}
       leader:
       new_leader: {boolean: its head is not the one of the day before the election}
@@ -231,6 +241,11 @@ tables:
       sources:
       unchecked:
       is_assumed:
+      days_to_first_cabinet: {integer: "the days from polling day until any cabinet that is no caretaker took office, even an emergency cabinet or one that was voted down at once, as ParlGov counts", unit: days}
+      investiture:
+      constructive:
+      deadline:
+      rules_unchecked:
   polities:
     row: a country, or a part of one with its own government, as it last stood
     key: [country]
@@ -240,11 +255,11 @@ tables:
       system: parliamentary, semi-presidential, presidential, monarchy, one-party or transitional
       office: the office that leads the government
       leader:
-      cabinet: the parties in the cabinet
-      support: the parties that support it from outside
+      cabinet: {list: "the parties in the cabinet"}
+      support: {list: "the parties that support it from outside"}
       head_of_state: empty also where the head of government is both
-      head_of_state_leads: {integer: 1 where the head of state rules over the head of government}
-      term_years: {integer: the most years between two elections}
+      head_of_state_leads: {boolean: true where the head of state rules over the head of government}
+      term_years: {integer: the most years between two elections, unit: years}
       last_election: {date: the day on which the first chamber was last elected}
       next_election: "a day, a month or a year: the one that is set, or the last that the law allows"
       as_of: {date: the day up to which sources were read}
@@ -257,24 +272,20 @@ tables:
       formation: its polity's code and its first day
       country:
       election: {date: the last election on record by then}
-      members: {integer: seats in the first chamber}
+      members: {integer: seats in the first chamber, unit: seats}
       started: {date: "the first event that makes the cabinet, or the vote or act by which it is in office"}
-      days: {integer: from `election` to `started`}
+      days: {integer: "from `election` to `started`; for the `first` it is days_to_first_cabinet of elections", unit: days}
       cabinet: its name in ParlGov, or who led it
       leader:
-      caretaker: {integer: "1 for a provisional or non-partisan cabinet, or one that stays on"}
-      first: {integer: 1 for the first cabinet on record after `election` that is no caretaker}
+      caretaker: {boolean: "true for a provisional or non-partisan cabinet, or one that stays on"}
+      first: {boolean: true for the first cabinet on record after `election` that is no caretaker}
       pm_party: the party of its head
-      hung: {integer: 1 if no party has more than half of the seats}
-      parliamentary: {integer: "0 if no formation followed `election`, as under a president, or none is on record"}
+      hung: {boolean: true if no party has more than half of the seats}
+      parliamentary: {boolean: "false if no formation followed `election`, as under a president, or none is on record"}
       how: "elected: by parliament; confidence: parliament voted on the government; appointed: without a vote; people: elected by the people; acting; coup; succession: by law, after a death or a resignation"
-      type: >-
-        on its first day: single-party majority, minimal winning coalition, surplus
-        coalition (a majority without its smallest party too), single-party minority, minority coalition (half of
-        `members` or less), or non-partisan (no party is listed in it). Empty if its parties are not on record, or if its majority hangs on
-        independents or on seats that are not listed, or if its parties have a majority on one list
+      type:
       ended: {date: "the day on which the next cabinet started, not that of a resignation; empty for the last of a polity, and if that day is not on record"}
-      duration: {integer: days from `started` to `ended`}
+      duration: {integer: days from `started` to `ended`, unit: days}
       end: >-
         the first of these that sets the next cabinet apart: election (a new chamber, early or not), leader, parties,
         or other (the same leader and parties, as when they stay on as caretakers). `cause` says why it fell
@@ -287,7 +298,7 @@ tables:
         dismissed, suspended, removed, coup, overthrown, died, killed, or unknown (early, for a cause that is
         not on record). Empty if nothing is on record. Of several acts the gravest counts; election means that no earlier one is known
       cause_date: {date: the day of that act}
-      cause_unchecked: {integer: 1 if that act rests on general knowledge}
+      cause_unchecked: {boolean: true if that act rests on general knowledge}
       in_office:
   leaders:
     row: an unbroken term of a head of government; before a polity's cabinets are on record, of whoever led it
@@ -300,7 +311,7 @@ tables:
       state: the predecessor state that was led, such as the Soviet Union
       from: {date: the first day on record in the office}
       until: {date: "the day from which the record names somebody else, or nobody"}
-      observed: {integer: 1 if the term began on an earlier day that is not on record}
+      observed: {boolean: true if the term began on an earlier day that is not on record}
       sources:
       unchecked:
       cause: >-
@@ -338,12 +349,12 @@ tables:
       leader:
       title: their office, if they were not the head of government on record
       by: who did it, or a partner that left and whose seats are not on record
-      parties: the parties that left, joined by semicolons
+      parties: {list: "the parties that left"}
       motion: confidence or censure
       matter: what was voted on, if it was no such motion
       chamber: lower, upper or both
-      for_government: {integer: "votes on the government's side, however the motion was worded"}
-      against_government: {integer: votes against it}
+      for_government: {integer: "votes on the government's side, however the motion was worded", unit: votes}
+      against_government: {integer: votes against it, unit: votes}
       sources:
       unchecked:
   chambers:
@@ -353,10 +364,10 @@ tables:
     columns:
       formation: the cabinet
       party:
-      seats: {integer: by the last election or count before the cabinet started}
-      in_cabinet: {integer: 1 for a party in the cabinet}
-      supports: {integer: 1 for a party on record as supporting it from outside}
-      pm: {integer: 1 for the party of its head}
+      seats: {integer: by the last election or count before the cabinet started, unit: seats}
+      in_cabinet: {boolean: true for a party in the cabinet}
+      supports: {boolean: true for a party on record as supporting it from outside}
+      pm: {boolean: true for the party of its head}
       unchecked:
   portfolios:
     row: a party's share of a cabinet on its first day, for the few cabinets that have it on record; reshuffles are not followed
@@ -366,8 +377,8 @@ tables:
       country:
       started:
       party:
-      posts: {integer: "the members of the cabinet that it nominated, the head included"}
-      size: {integer: "all members of the cabinet, with its head and without junior ministers"}
+      posts: {integer: "the members of the cabinet that it nominated, the head included", unit: posts}
+      size: {integer: "all members of the cabinet, with its head and without junior ministers", unit: posts}
       ministries: {list: "the main policy areas that it took, as far as they are on record"}
       sources:
       unchecked:
@@ -380,9 +391,9 @@ tables:
       date: {date: the day of the election or count}
       kind: "election: seats won; count: seats held on that day"
       chamber: "lower, which is also the only one, or upper"
-      members: {integer: "seats in the chamber, with the vacant ones"}
+      members: {integer: "seats in the chamber, with the vacant ones", unit: seats}
       party:
-      seats: {integer: its seats}
+      seats: {integer: its seats, unit: seats}
       sources:
       unchecked:
   parties:
@@ -394,12 +405,12 @@ tables:
       short: what a sentence calls it
       name:
       native:
-      is_party: {integer: 0 for independents and the like}
+      is_party: {boolean: false for independents and the like}
       family: "ParlGov's: com, eco, soc, lib, chr, agr, con, right or spec"
       left_right: {number: "0 left to 10 right: one value for a party's whole life, mostly from ParlGov"}
       position_from: "surveys: the mean of expert surveys of 1983 to 2010; family: the mean of its family; predecessors: their mean, by seats; otherwise the survey or data set that is named"
       colour: its colour
-      predecessors: the parties from which it came by a merger, a split or a new foundation
+      predecessors: {list: "the parties from which it came by a merger, a split or a new foundation"}
       parlgov: its number in ParlGov
       partyfacts: its number in Party Facts
       wikidata: its item in Wikidata
@@ -437,19 +448,19 @@ tables:
       since: {date: the day from which the outline applies}
       named_by: who names the head of government
       way: "vote: parliament votes on who is named; election: parliament elects; appointment: no vote; people: elected by the people"
-      needs: "what the vote needs, in the language of constitutions; with semicolons for several ballots"
+      needs: {list: "what the vote needs, in the language of constitutions, ballot by ballot"}
       quorum: how many must be there
-      days: {integer: days for the vote}
-      tries: {integer: how many attempts there are}
+      days: {integer: days for the vote, unit: days}
+      tries: {integer: how many attempts there are, unit: attempts}
       then: what follows the last one
       censure: what brings a government down
-      constructive: {integer: 1 if that needs the election of a successor}
+      constructive: {boolean: true if that needs the election of a successor}
       president_by: who elects the head of state
-      president_needs: "what that needs, ballot by ballot"
+      president_needs: {list: "what that needs, ballot by ballot"}
       cite: articles
       says: what the outline leaves out
-      unchecked: {integer: 1 if these rules were not all read in the text}
-      sources: the texts that were read, with semicolons between them
+      unchecked: {boolean: true if these rules were not all read in the text}
+      sources: {list: "the texts that were read"}
   systems:
     row: a polity, with how votes become seats in its first chamber
     key: [country]
@@ -459,14 +470,14 @@ tables:
       method: "by which a poll is counted, as in `votegames.allocate`; where the law counts in several steps the nearest single method; empty if a national poll gives no seats"
       hurdle: "per cent of the valid votes that a party needs; 2/3 is two thirds of one per cent"
       alliances: the higher hurdles of alliances
-      exempt: parties that are taken to need no hurdle
-      districts: "the seats of each district at a recent election; empty if the country is counted as one"
-      regional: parties that stand in one region and get seats in proportion to their votes
-      outside: {integer: seats of which a national poll says nothing}
-      bonus: "for the largest party: from how many per cent, how many seats, one more for every how many points, how many at most"
+      exempt: {list: "parties that are taken to need no hurdle"}
+      districts: {list: "the seats of each district at a recent election; empty if the country is counted as one"}
+      regional: {list: "parties that stand in one region and get seats in proportion to their votes"}
+      outside: {integer: seats of which a national poll says nothing, unit: seats}
+      bonus: {list: "for the largest party: from how many per cent, how many seats, one more for every how many points, how many at most"}
       note: "what the count leaves out, or why there is none"
       tested_on: {date: "the election on whose votes the count was tested: ParlGov's figures to June 2023, general knowledge since"}
-      seats_wrong: {integer: how many seats it then gave to the wrong party}
+      seats_wrong: {integer: how many seats it then gave to the wrong party, unit: seats}
       law: the law and its articles
       confidence: "medium: read in an account of the law; low: general knowledge, and neither the law nor its latest changes were read"
       source: where it was read
@@ -483,5 +494,5 @@ tables:
       via: "how it was read, if not on its publisher's page: cited (by somebody else), copy or unknown"
       via_name: who cites or copies it
       via_url: the address of what was really read
-      unreliable: {integer: 1 for machine-written text and the notes of a game}
-      month_only: {integer: 1 if only the month of publication is known; the date is then its last day}
+      unreliable: {boolean: true for machine-written text and the notes of a game}
+      month_only: {boolean: true if only the month of publication is known; the date is then its last day}

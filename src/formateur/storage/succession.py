@@ -63,7 +63,7 @@ class CabinetSpell:
     ----------
     head, party, parties, support
         The ids of its head and their party, of the parties in it, and of those outside.
-    status, how, title, state, name
+    status, how, title, state, name, is_emergency
         As in the event `GovernmentChange`.
     election, chamber
         The last election by then, and the seats of that day.
@@ -96,11 +96,19 @@ class CabinetSpell:
     chamber: ChamberSeats | None
     is_formed: bool
     is_first: bool = False
+    is_emergency: bool
     is_stated: bool
     is_observed: bool
     is_unchecked: bool
     is_own: bool
     sources: tuple[str, ...]
+
+    @property
+    def days_since_election(self) -> int | None:
+        """The days from the last election to its first day; None unless both are on record."""
+        if self.election is None or self.is_observed:
+            return None
+        return (self.began - self.election).days
 
     @property
     def is_interim(self) -> bool:
@@ -278,6 +286,7 @@ def _spell(situation: Situation, entry: Entry, previous: CabinetSpell | None) ->
         chamber=_chamber(situation),
         is_stated=isinstance(entry.what, GovernmentChange | CabinetChange),
         is_formed=not stated.status and (stated is entry.what or situation.is_formed_today),
+        is_emergency=stated.emergency,
         is_observed=entry.event.observed,
         is_unchecked=entry.event.unchecked,
         is_own=bool(entry.overlay),

@@ -1,18 +1,25 @@
-"""How long each election waited for a government."""
+"""How long each election waited for a government, by the three definitions in use.
 
-from collections.abc import Iterator
+Belgium voted on 26 May 2019. An emergency cabinet had full powers after 298 days, where ParlGov
+ends the wait (`days_to_first_cabinet`). The government that came of the talks was sworn in after
+494 days, where the press ends it, and so does Formateur (`Wait`). Where a vote of confidence
+follows the oath, the procedure ends still later (`days_to_confidence`): in 2025, by four days.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import asdict
 from datetime import date, timedelta
 from functools import cache
-from itertools import pairwise
+from itertools import chain, pairwise
 from typing import Any
 
+from formateur.constitution.occasions import occasion_of
 from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.cache import cached, files_in
 from formateur.record.catalog.library import LIBRARY, library_polities
-from formateur.record.events import Election
-from formateur.record.polity import Polity
-from formateur.storage.endings import lost_votes
+from formateur.record.events import Election, HeldBallot
+from formateur.record.model.fates import Fate
+from formateur.record.polity import Period, Polity, Situation
 from formateur.storage.polities import library_polity
 from formateur.storage.succession import (
     CabinetSpell,
@@ -23,6 +30,7 @@ from formateur.storage.succession import (
 )
 
 FIRST_VOTE = timedelta(days=30)  # a cabinet that loses a vote so soon never had a majority
+DEFEATS = (("censure", "passed"), ("confidence", "failed"))
 # Governments were provisional until the constitution stood.
 CONSTITUENT = {("FRA", 1945), ("FRA", 1946), ("PRT", 1975)}
 SMALL_PARTY = 0.03  # of the seats
@@ -100,8 +108,12 @@ def _load(row: dict[str, Any]) -> Wait:
     return Wait(**row | {"election": date.fromisoformat(row["election"])})
 
 
-def resulting_cabinets(polity: Polity) -> dict[date | None, CabinetSpell]:
+def resulting_cabinets(
+    polity: Polity, among: Iterable[CabinetSpell] | None = None
+) -> dict[date | None, CabinetSpell]:
     """Return by election the first cabinet that came of it, or the next if it was voted down.
+
+    An emergency cabinet is passed over. By default it looks ``among`` all the polity's cabinets.
 
     Examples
     --------
@@ -109,13 +121,37 @@ def resulting_cabinets(polity: Polity) -> dict[date | None, CabinetSpell]:
     'tusk'
     """
     results: dict[date | None, CabinetSpell] = {}
-    for cabinet in (spell for spell in cabinets(polity) if spell.is_formed):
+    for cabinet in cabinets(polity) if among is None else among:
+        if cabinet.is_emergency or not cabinet.is_formed:
+            continue
         earlier = results.get(cabinet.election)
-        if not earlier or lost_votes(
-            polity, earlier, min(earlier.began + FIRST_VOTE, cabinet.began)
-        ):
+        if earlier is None or _is_voted_down(polity, earlier, cabinet):
             results[cabinet.election] = cabinet
     return results
+
+
+def _is_voted_down(polity: Polity, cabinet: CabinetSpell, successor: CabinetSpell) -> bool:
+    """True if ``cabinet`` lost a vote on itself in its first days, before its ``successor``."""
+    last_day = min(cabinet.began + FIRST_VOTE, successor.began)
+    formation = polity.formation_on(cabinet.began)
+    for entry in chain(polity.log, formation.entries if formation else ()):
+        if not cabinet.began < entry.day <= last_day:
+            continue
+        event = entry.what
+        if event.fate is Fate.LOST_VOTE:
+            return True
+        if isinstance(event, HeldBallot):
+            occasion = occasion_of(polity.period_on(entry.day).constitution.base, event.step)
+            if (occasion, event.outcome) in DEFEATS:
+                return True
+    return False
+
+
+def awaited_cabinet(period: Period, since: date) -> CabinetSpell | None:
+    """Return the cabinet that ended a wait which began on a day; None if the period dates none."""
+    later = [spell for spell in cabinets(period.polity) if since <= spell.began <= period.ends]
+    cabinet = next(iter(resulting_cabinets(period.polity, later).values()), None)
+    return None if cabinet is None or cabinet.is_observed else cabinet
 
 
 def polity_waits(polity: Polity) -> Iterator[Wait]:
@@ -141,3 +177,24 @@ def polity_waits(polity: Polity) -> Iterator[Wait]:
             party_count=sum(n >= SMALL_PARTY * chamber.members for n in chamber.seats.values()),
             formation=polity.range_on(day).id,
         )
+
+
+def days_to_first_cabinet(polity: Polity) -> dict[date | None, int | None]:
+    """Return by election the days until any cabinet that is no caretaker, however short-lived."""
+    return {
+        spell.election: spell.days_since_election for spell in cabinets(polity) if spell.is_first
+    }
+
+
+def days_to_confidence(cabinet: CabinetSpell, days: Sequence[Situation]) -> int | None:
+    """Return the days from the election to the last step of the procedure that made a cabinet.
+
+    ``days`` are the polity's `eventful_days`. None unless the formation is followed day by day.
+    """
+    for situation in days:
+        election, ended = situation.state.election_day, situation.state.government_since
+        if election is None or ended is None or election != cabinet.election:
+            continue
+        if cabinet.is_first or ended >= cabinet.began:
+            return (ended - election).days if situation.period.is_day_by_day else None
+    return None

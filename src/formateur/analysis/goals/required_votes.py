@@ -65,8 +65,8 @@ class FormationPath:
         return self.members - max(heights) + 1 if heights else None
 
 
-def formation_path(procedure: Procedure) -> FormationPath:
-    """Return the way to a government under a procedure.
+def formation_path(procedure: Procedure, start: str = "election") -> FormationPath:
+    """Return the way to a government under a procedure, from an election or another ``start``.
 
     A vote for whoever must act on the way counts as on it, unless the last holder stays until
     then: without a president nobody in Lebanon can sign the decree that names a government.
@@ -82,7 +82,7 @@ def formation_path(procedure: Procedure) -> FormationPath:
     >>> path.government_vote.quota, hardest.step, hardest.members_needed, path.blocking_size
     (165, 'president', 220, 110)
     """
-    steps = steps_to_government(procedure)
+    steps = steps_to_government(procedure, start)
     acting_offices = {
         office for name in steps if (office := actor_of(procedure, procedure.steps[name]))
     }
@@ -122,13 +122,13 @@ def formation_path(procedure: Procedure) -> FormationPath:
     )
 
 
-def steps_to_government(procedure: Procedure) -> tuple[str, ...]:
+def steps_to_government(procedure: Procedure, start: str = "election") -> tuple[str, ...]:
     """Return the steps from an election to a government, if all goes well in a hung parliament."""
     leads = {
         **procedure.leads_to_government,
         **{name: name in procedure.government_ends for name in procedure.ends},
     }
-    current = next((name for name in procedure.start_steps("election") if leads.get(name)), None)
+    current = next((name for name in procedure.start_steps(start) if leads.get(name)), None)
     steps: list[str] = []
     while current in procedure.steps and current not in steps:
         step = procedure.steps[current]

@@ -84,6 +84,8 @@ class GovernmentChange(EventBody):
     """Elected by parliament, given its confidence, appointed, elected by the people, and so on."""
     status: CabinetStatus | None = None
     """acting (stands in), caretaker (also a non-partisan interim cabinet) or junta."""
+    emergency: Bool = False
+    """true if it has full powers only to handle an emergency, while the formation goes on."""
     since: DayOrUnknown | None = None
     """The first day of the head's unbroken tenure, if it began before the record does."""
     vote: InvestitureVote | None = None

@@ -24,7 +24,6 @@ from formateur.record.derived.completeness import last_seen
 from formateur.record.derived.deals import deals_of_day, standing_deals
 from formateur.record.model.event import Entry, Subject
 from formateur.record.polity import Situation, require_situation
-from formateur.record.replay.builder import StateBuilder
 from formateur.report.document.messages import format_day, format_month, phrase, say
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import (
@@ -52,6 +51,7 @@ from formateur.report.wording.fact_evidence import (
 )
 from formateur.report.wording.naming import Names
 from formateur.report.wording.profiles import who_is_who
+from formateur.storage.waits import awaited_cabinet
 
 INCIDENT_DAYS = 60  # for which an incident is background to a government
 MANY_FAILURES = 3
@@ -320,23 +320,18 @@ def describe_outcome(situation: Situation) -> Sentence | None:
     period, elected = situation.period, situation.state.election_day
     if situation.state.government_since or elected is None:
         return None
-    builder = StateBuilder(period, period.known)
-    for day in sorted({entry.day for entry in period.entries if entry.day > situation.day}):
-        state = builder.apply_until(day).state
-        if state.election_day != elected:
-            break
-        if (formed := state.government_since) and builder.cabinet.status in (None, "junta"):
-            when, head = Names(situation).day(formed), Names(builder.situation()).head
-            is_first = situation.state.formation_start in (None, elected)  # of this parliament
-            days_after = (formed - elected).days if is_first else None
-            return say(
-                "brief-outcome",
-                head_evidence(builder.situation()),
-                who=head,
-                date=when,
-                days=days_after,
-            )
-    return None
+    began = situation.state.formation_start or elected
+    cabinet = awaited_cabinet(period, began)
+    if cabinet is None or cabinet.election != elected or cabinet.began <= situation.day:
+        return None
+    formed = period.on(cabinet.began, known=period.known)
+    return say(
+        "brief-outcome",
+        head_evidence(formed),
+        who=Names(formed).head,
+        date=Names(situation).day(cabinet.began),
+        days=cabinet.days_since_election if began == elected else None,
+    )
 
 
 def compare_briefs(before: Situation, after: Situation) -> list[str]:

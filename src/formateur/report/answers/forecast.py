@@ -1,17 +1,19 @@
 """The forecast: who will govern, how long talks may take, and whether a cabinet will last."""
 
 from collections.abc import Sequence
-from dataclasses import fields, replace
+from dataclasses import field, fields, replace
 
 from formateur.analysis.assessment import assess
 from formateur.errors import FormateurError
 from formateur.forecasting.prediction import Prediction, Unavailable
 from formateur.formatting import sentence
+from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import electoral_system_of
 from formateur.polling.typed_poll import PartyFigures, looks_like_poll, parse_poll
 from formateur.record.model.polls import Poll
 from formateur.record.polity import Situation, require_situation
 from formateur.report.answers.assumptions import assume
+from formateur.report.answers.forecast_distribution import Distribution
 from formateur.report.answers.forecast_formation import (
     describe_mandate_and_vote,
     describe_precedents,
@@ -43,11 +45,12 @@ from formateur.scenarios.scenario import Scenario
 MAX_LEAD = 3  # sentences
 
 
+@frozen_dataclass()
 class Forecast(Report):
     """A `Report` of probabilities, as `forecast` returns it.
 
-    Each property below is a `Table`, with ``rows`` and ``to_frame()``. Chances are from 0 to 1, to
-    the nearest 0.05; what is printed as "under 5%" is 0.025, and "over 95%" is 0.975.
+    Each property below is a `Table`, with ``rows`` and ``to_frame()``. Chances are from 0 to 1, and
+    not rounded. Text rounds them to five points, and gives no leader or cabinet more than 95%.
 
     Raises
     ------
@@ -63,11 +66,14 @@ class Forecast(Report):
     'CDU/CSU, SPD'
     """
 
+    _distribution: Distribution = field(default_factory=Distribution, compare=False, repr=False)
+
     @property
     def parties(self) -> Table:
         """Each party's chance to be in the cabinet (``in_cabinet``) and to lead it (``leads``).
 
         One row for each party, the likeliest member first; ``seats`` only for an elected chamber.
+        ``leads`` adds up to 1. ``parties`` has the ids that a row such as CDU/CSU stands for.
         """
         return self._required("parties")
 
@@ -79,6 +85,23 @@ class Forecast(Report):
         and ``pledges`` says when. A text leaves the table out if no chance reaches 0.2.
         """
         return self._required("cabinets")
+
+    @property
+    def all_cabinets(self) -> Table:
+        """Every ``cabinet`` with a ``chance`` of a millionth or more, and a last row for the rest.
+
+        ``parties`` are ids, the largest first. The chances add up to 1.
+        """
+        return self.with_distribution()._required("all_cabinets")  # noqa: SLF001 - a Forecast
+
+    @property
+    def draws(self) -> Table:
+        """The seats in each of 10,000 simulated elections, with a column for each party's id.
+
+        An elected chamber is a single draw, of the parties that the model counts. Independents and
+        seats outside a national poll have no column.
+        """
+        return self.with_distribution()._required("draws")  # noqa: SLF001 - a Forecast
 
     @property
     def votes(self) -> Table:
@@ -114,12 +137,22 @@ class Forecast(Report):
         """
         return self._required("posts")
 
+    def with_distribution(self) -> "Forecast":
+        """Return it with `all_cabinets` and `draws` among its sections, and so in JSON and CSV."""
+        first_row = next((row for table in self.find(Table) for row in table.rows), {})
+        marks = {key: first_row[key] for key in ("what_if", "is_assumed") if key in first_row}
+        sections = list(self.sections)
+        sections[-1:-1] = self._distribution.tables(marks)  # the note on the record stays last
+        return replace(self, sections=tuple(sections), _distribution=Distribution())
+
     def to_csv(self) -> str:
         """Return the rows of all tables as one CSV, each with its ``table`` and the caveats."""
         note = " ".join(map(str, method_notes(self)))
         rows = []
         for table in self.find(Table):
-            rows += [{"table": table.topic, **row, "note": note} for row in table.rows]
+            # The caveats would be nine tenths of a file with thousands of rows.
+            own_note = None if table.topic in ("all_cabinets", "draws") else note
+            rows += [{"table": table.topic, **row, "note": own_note} for row in table.rows]
         return Table("", rows, {}).to_csv() if rows else super().to_csv()
 
     def _required(self, topic: str) -> Table:
@@ -205,7 +238,8 @@ def forecast(
         report = replace(mark_as_scenario(report, scenario), title=title)
     if has_own_events(situation):
         report = mark_own_rows(report)
-    return Forecast(**{part.name: getattr(report, part.name) for part in fields(report)})
+    parts = {part.name: getattr(report, part.name) for part in fields(report)}
+    return Forecast(**parts, _distribution=plan.distribution)
 
 
 def _read_assumptions(

@@ -17,6 +17,7 @@ from formateur.record.derived.completeness import is_count_current
 from formateur.record.model.polls import PollAverage, list_members
 from formateur.record.polity import Situation
 from formateur.report.answers import forecast_tables as tables
+from formateur.report.answers.forecast_distribution import Distribution
 from formateur.report.answers.forecast_plan import (
     ForecastPlan,
     by_model,
@@ -69,6 +70,7 @@ def _plan_with_polls(
 
     news = [*_describe_seats(polls, votes, when)]
     if polls.cabinets is None:
+        plan.distribution = Distribution(election=polls.election)
         news.append(plan.withhold_odds(polls.opportunity, has_remedy=has_remedy))
     else:
         first, *others = describe_cabinets(polls.cabinets, when)
@@ -157,7 +159,12 @@ def _add_survival(plan: ForecastPlan, prediction: Prediction) -> None:
     plan.news.append(chance.resting_on(model_evidence("survival", score)))
     if prediction.is_president_due:
         plan.news.append(draft_note("forecast-president-due"))
-    row = {"question": "unchanged_in_a_year", "low": bounds[band], "high": bounds[band + 1]}
+    row = {
+        "question": "unchanged_in_a_year",
+        "low": bounds[band],
+        "high": bounds[band + 1],
+        "chance": float(prediction.survival),
+    }
     plan.tables.insert(0, Table("", [row], {}, topic="survival"))
     plan.caveats += [say_note("forecast-unchanged", office=names.office()), score]
 

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Iterable
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 
 from formateur.forecasting.cabinets import CabinetForecast
 from formateur.forecasting.opportunity import Opportunity
@@ -14,10 +14,16 @@ from formateur.record.model.polls import list_members
 from formateur.record.model.schema import FORMAT
 from formateur.record.polity import Situation
 from formateur.report.answers import forecast_tables as tables
+from formateur.report.answers.forecast_distribution import Distribution
 from formateur.report.document.evidence import MODEL, Evidence, EvidenceItem
 from formateur.report.document.messages import format_day, format_month, join, phrase, say_note
-from formateur.report.document.sections import Section, Sentence
-from formateur.report.wording.chances import EDGE, chance_table, format_chance, name_chance
+from formateur.report.document.sections import Section, Sentence, Table
+from formateur.report.wording.chances import (
+    EDGE,
+    MOST_LIKELY,
+    format_chance,
+    name_chance,
+)
 from formateur.report.wording.drafts import Draft, draft, draft_note
 from formateur.report.wording.naming import Names
 from formateur.storage.poll_files import public_source
@@ -41,17 +47,19 @@ class ForecastPlan:
     election: list[Draft] = field(default_factory=list)
     tables: list[Section | None] = field(default_factory=list)
     caveats: list[Sentence] = field(default_factory=list)
+    distribution: Distribution = field(default_factory=Distribution)
 
     def add_cabinets(
         self, cabinets: CabinetForecast, *, full: bool, election: ElectionForecast | None = None
     ) -> None:
         """Add the tables of parties and cabinets, and say what the model does not know of them."""
         opportunity, title = cabinets.opportunity, phrase("forecast-title", topic="cabinets")
+        self.distribution = Distribution(cabinets, election)
         minority = [{"question": "minority", "chance": cabinets.minority}]
         self.tables += [
             tables.party_table(cabinets, phrase("forecast-title", topic="parties")),
             tables.cabinet_table(cabinets, title, full=full, election=election),
-            replace(chance_table("minority", "", minority, (), ("chance",)), columns={}),
+            Table("", minority, {}, topic="minority"),
         ]
         # A record without any pledge is a gap, and no consent.
         self.caveats.append(
@@ -105,7 +113,7 @@ def describe_cabinets(cabinets: CabinetForecast, when: str | None = None) -> lis
     leading = draft(
         "forecast-leader",
         party=tables.name_contenders(cabinets.opportunity, is_first),
-        chance=name_chance(min(cabinets.leads.max(), tables.MOST_LIKELY)),
+        chance=name_chance(min(cabinets.leads.max(), MOST_LIKELY)),
         when=when,
     )
     favorite = describe_favorite(cabinets, when)
@@ -143,7 +151,7 @@ def describe_favorite(cabinets: CabinetForecast, when: str | None = None) -> Dra
         parties=tables.name_contenders(opportunity, members),
         is_alone=int(members.sum()) == 1,
         is_minority=bool(2 * cabinets.minority_chances[favorite].sum() > chance),
-        chance=name_chance(min(chance, tables.MOST_LIKELY)),
+        chance=name_chance(min(chance, MOST_LIKELY)),
         when=when,
         refusing=join(map(Names(opportunity.situation).party, authors)) or None,
         pledges=len(broken),

@@ -7,6 +7,7 @@ from itertools import combinations, islice
 from typing import Any
 
 import numpy as np
+from numpy.typing import NDArray
 
 from formateur.forecasting.cabinets import CabinetForecast, cabinet_index
 from formateur.forecasting.features import cabinet_shares
@@ -31,7 +32,6 @@ CABINETS, MAJORITIES = 5, 7  # how many are listed
 SAMPLE_DRAWS = 100
 INTERVAL = (0.1, 0.9)
 NAMED = 0.2  # below this chance no favourite is named, and the cabinets are not listed unasked
-MOST_LIKELY = 0.95  # nobody is sure to lead before they have the office
 MAX_PLEDGES = 3  # that are named beside a cabinet
 LIKELY = 0.025  # the least chance of a cabinet that is printed as 5%
 
@@ -82,24 +82,24 @@ def seat_table(opportunity: Opportunity) -> Table:
 
 def party_table(forecast: CabinetForecast, title: str) -> Table:
     """Return each party's chance to lead the cabinet and to be in it, the likeliest first."""
-    opportunity, rows = forecast.opportunity, []
+    opportunity, situation = forecast.opportunity, forecast.opportunity.situation
+    rows, unseated = [], []
     for index in np.argsort(-forecast.in_cabinet, kind="stable"):
-        if (opportunity.shares[:, index] > 0).mean() < EDGE:
-            continue  # the table of votes has said that it will hardly win a seat
         if opportunity.is_left_out[index]:
             continue
-        row = dict(_identity(opportunity.situation, opportunity.contenders[index].id))
+        row = dict(_identity(situation, opportunity.contenders[index].id))
+        row["parties"] = list(situation.parties_of(list_members(row["id"])))
         if opportunity.is_present_chamber:
             row["seats"] = _seats(opportunity, np.arange(len(opportunity.contenders)) == index)
-        rows.append(
-            row
-            | {
-                "leads": min(forecast.leads[index], MOST_LIKELY),
-                "in_cabinet": forecast.in_cabinet[index],
-            }
-        )
+        row["leads"] = min(float(forecast.leads[index]), 1.0)  # a sum of floats may exceed it
+        row["in_cabinet"] = min(float(forecast.in_cabinet[index]), 1.0)
+        if (opportunity.shares[:, index] > 0).mean() < EDGE:
+            unseated.append(row)  # readers know from the table of votes that it will hardly sit
+        else:
+            rows.append(row)
     fields = ("party", "seats") if opportunity.is_present_chamber else ("party",)
-    return chance_table("parties", title, rows, fields, ("leads", "in_cabinet"))
+    table = chance_table("parties", title, rows, fields, ("leads", "in_cabinet"))
+    return replace(table, rows=rows + unseated)
 
 
 def cabinet_table(
@@ -131,9 +131,9 @@ def cabinet_table(
             row["seats"] = _seats(opportunity, members)
         elif election:
             row["majority"] = election.majority(np.isin(election.parties, row["parties"]))
-        rows.append(row | {"chance": min(forecast.cabinets[index], MOST_LIKELY)})
+        rows.append(row | {"chance": float(forecast.cabinets[index])})
     other: Row = {**dict.fromkeys(rows[0]), "cabinet": phrase("forecast-another"), "parties": []}
-    rows.append({**other, "chance": 1 - forecast.cabinets[likeliest].sum()})
+    rows.append({**other, "chance": float(np.delete(forecast.cabinets, likeliest).sum())})
     if election:
         table = chance_table(topic, title, rows, _fields(rows, "cabinet"), ("majority", "chance"))
     else:
@@ -198,10 +198,12 @@ def _fields(rows: Sequence[Row], *fields: str) -> tuple[str, ...]:
     return (*fields, "pledges") if any(row["pledges"] for row in rows) else fields
 
 
-def _interval(name: str, draws: Floats) -> Row:
-    """Return the range of eight draws in ten, as two whole numbers and as text."""
-    low, high = (round(float(value)) for value in np.quantile(draws, INTERVAL))
-    text = phrase("forecast-range", low=low, high=high) if low < high else str(low)
+def _interval(name: str, draws: NDArray[Any]) -> Row:
+    """Return the range of eight ``draws`` in ten: two of the draws, and as rounded text."""
+    low, high = np.quantile(draws, INTERVAL, method="nearest").tolist()
+    text = str(round(low))
+    if round(low) < round(high):
+        text = phrase("forecast-range", low=round(low), high=round(high))
     return {f"{name}_low": low, f"{name}_high": high, f"{name}_range": text}
 
 
@@ -215,8 +217,7 @@ def average_table(average: PollAverage, situation: Situation) -> Table:
 
 def _average_rows(average: PollAverage, situation: Situation) -> list[dict[str, Any]]:
     return [
-        {**_identity(situation, key), "average": round(share, 1)}
-        for key, share in average.shares.items()
+        {**_identity(situation, key), "average": share} for key, share in average.shares.items()
     ]
 
 
@@ -228,10 +229,10 @@ def vote_table(polls: PollForecast) -> Table:
         threshold = system.threshold_of(row["id"]) if system else 0
         row.update(
             **_interval("votes", 100 * election.votes[:, index]),
-            **_interval("seats", election.seats[:, index].astype(float)),
-            seats=round(float(np.median(election.seats[:, index]))),
-            wins_seats=election.wins_seats[index],
-            threshold=round(threshold, 2) or None,
+            **_interval("seats", election.seats[:, index]),
+            seats=np.quantile(election.seats[:, index], 1 / 2, method="nearest").item(),
+            wins_seats=float(election.wins_seats[index]),
+            threshold=float(threshold) or None,
             members=election.members,
             election=polls.election_day and polls.election_day.isoformat(),
             is_day_set=polls.is_day_set,
@@ -258,7 +259,7 @@ def trend_table(polls: PollForecast) -> Table | None:
         rows += _trend_rows(week, bounds)
     if not rows:
         return None
-    bounds = np.quantile(polls.election.votes, INTERVAL, axis=0)
+    bounds = np.quantile(polls.election.votes, INTERVAL, axis=0, method="nearest")
     rows += _trend_rows(latest, bounds)
     return Table("", rows, {}, topic="trend")
 
@@ -267,8 +268,8 @@ def _trend_rows(average: PollAverage, bounds: Floats) -> Iterator[Row]:
     """Yield a row for each party; ``bounds`` are shares of the shape (2, parties)."""
     dates = {"date": average.day.isoformat(), "newest_poll": average.newest.isoformat()}
     for index, (party, share) in enumerate(average.shares.items()):
-        row = {**dates, "id": party, "average": round(share, 1)}
-        row["low"], row["high"] = (round(100 * float(bound), 1) for bound in bounds[:, index])
+        row = {**dates, "id": party, "average": share}
+        row["low"], row["high"] = (100 * bounds[:, index]).tolist()
         yield row
 
 
@@ -286,7 +287,7 @@ def majority_table(opportunity: Opportunity, polls: PollForecast | None = None) 
         seats = np.array([_seats(opportunity, members)])
         if polls:
             coalition = np.isin(polls.election.parties, [party.id for party in parties])
-            seats = polls.election.seats @ coalition.astype(float)
+            seats = polls.election.seats @ coalition.astype(int)
         rows.append({
             "coalition": ", ".join(party.name for party in parties),
             "parties": [party.id for party in parties],

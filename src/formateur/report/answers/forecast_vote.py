@@ -46,6 +46,7 @@ def open_with_vote(plan: ForecastPlan, vote: NextVote, *, has_odds: bool) -> Non
         "step": key.step,
         "date": vote.day.isoformat(),
         "band": vote.band,
+        "chance": None if vote.is_open else vote.chance,
         "deciders": [*deciders],
     }
     plan.tables.insert(0, Table("", [row], {}, topic="next_vote"))

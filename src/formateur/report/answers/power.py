@@ -14,6 +14,7 @@ from formateur.analysis.power.players import Player
 from formateur.constitution.step_text import step_label
 from formateur.formatting import format_decimal, format_exact, format_large, percent, sentence
 from formateur.record.polity import Situation
+from formateur.report.document.columns import Column
 from formateur.report.document.messages import (
     join,
     phrase,
@@ -190,7 +191,8 @@ def _measure_table(measures: Mapping[str, Fraction | float]) -> Table:
         rows.append(row)
         shown.append(row | {"value": format_decimal(value)})
     fields = ("measure", "value", "description")
-    return build_table("measures", rows, fields, phrase("power-measures"), shown)
+    table = build_table("measures", rows, fields, phrase("power-measures"), shown)
+    return replace(table, schema={"value": Column("value", "number", "the value of the measure")})
 
 
 def _player_tables(vote: VotingGame, values: Mapping[str, Values]) -> Iterator[Table]:
@@ -207,12 +209,13 @@ def _player_tables(vote: VotingGame, values: Mapping[str, Values]) -> Iterator[T
         shown.append(
             row | {key: _cell(column, place, len(values)) for key, column in values.items()}
         )
+    schema = {key: Column(key, "number", KNOWN[key].description) for key in values}
     has_pools = any(player.count > 1 for player in vote.players)
     fields, keys = ("name", "weight", "members")[: 2 + has_pools], list(values)
     for start in range(0, len(keys) or 1, MAX_COLUMNS):
         table = build_table(f"players_{start}" if start else "players", rows, fields, "", shown)
         heads = {key: KNOWN[key].name for key in keys[start : start + MAX_COLUMNS]}
-        yield replace(table, columns={**table.columns, **heads})
+        yield replace(table, columns={**table.columns, **heads}, schema=schema)
 
 
 def _cell(values: Values, place: int, columns: int) -> str:

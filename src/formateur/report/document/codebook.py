@@ -2,21 +2,14 @@
 
 from collections.abc import Mapping
 from functools import cache
-from typing import Any, NamedTuple
+from typing import Any
 
 from formateur.record.catalog.library import read_data
 from formateur.record.catalog.release import PACKAGED
+from formateur.report.document.columns import Column
 
 WORLD = "world-codebook"
 Codebook = Mapping[str, Any]
-
-
-class Column(NamedTuple):
-    """A column. Its ``type`` is string, list, integer, number, boolean, date or partial date."""
-
-    name: str
-    type: str
-    meaning: str
 
 
 @cache
@@ -35,7 +28,9 @@ def columns_of(codebook: Codebook, table: str) -> dict[str, Column]:
     """
     columns = {}
     for name, own in codebook["tables"][table]["columns"].items():
-        meaning = own or codebook["everywhere"][name]
-        ((kind, text),) = (meaning if isinstance(meaning, Mapping) else {"string": meaning}).items()
-        columns[name] = Column(name, kind, text)
+        declared = own or codebook["everywhere"][name]
+        keys: dict[Any, str] = {"string": declared} if isinstance(declared, str) else dict(declared)
+        unit = keys.pop("unit", None)
+        ((kind, meaning),) = keys.items()
+        columns[name] = Column(name, kind, meaning, unit)
     return columns

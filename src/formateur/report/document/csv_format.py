@@ -3,7 +3,7 @@
 import csv
 import json
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from io import StringIO
 from typing import Any
 
@@ -31,16 +31,12 @@ def write_csv(rows: Iterable[Iterable[object]]) -> str:
 
 
 def _format_cell(cell: object) -> object:
-    return str(cell).lower() if isinstance(cell, bool) else neutralize_formula(cell)
+    return str(cell).lower() if isinstance(cell, bool) else neutralize_formula(flatten_value(cell))
 
 
-def flatten(row: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a row with ``;`` between the entries of a list, and what is nested as JSON."""
-    return {key: _flatten_value(value) for key, value in row.items()}
-
-
-def _flatten_value(value: Any) -> Any:
+def flatten_value(value: Any) -> Any:
+    """Return a list with ``;`` between its entries (None if empty), and what is nested as JSON."""
     nested = (list, tuple, dict)
     if isinstance(value, list | tuple) and not any(isinstance(item, nested) for item in value):
-        return ";".join(map(str, value))
+        return ";".join(map(str, value)) or None
     return json.dumps(value, ensure_ascii=False) if isinstance(value, nested) else value

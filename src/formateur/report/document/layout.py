@@ -318,8 +318,8 @@ def table_bars(table: Table, width: int = TABLE_BAR) -> list[Span]:
     if table.bar is None:
         return []
     bars = []
-    for row in table.rows:
-        cells = int(row[table.bar] * width + 1e-9)
+    for row in table.display_rows or table.rows:
+        cells = int(row.get(f"{table.bar}_bar", row[table.bar]) * width + 1e-9)
         bars.append(Span(GLYPHS["for"] * cells, color=legible_color(row.get("color"))))
     return bars
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import field, fields, is_dataclass
 from typing import Any, TypeVar
 
-from formateur.errors import UnknownNameError
+from formateur.errors import UnknownNameError, suggest
 from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.library import RECORD_DATE, version_note
 from formateur.report.document.evidence import Citation, EvidenceItem
@@ -24,7 +24,8 @@ from formateur.report.document.sections import (
 )
 
 SectionT = TypeVar("SectionT")
-UNPUBLISHED = ("display_rows", "cells", "tag", "is_note")  # fields that JSON leaves out
+# Fields that JSON leaves out.
+UNPUBLISHED = ("display_rows", "schema", "cells", "tag", "is_note", "_distribution")
 
 
 @frozen_dataclass()
@@ -127,7 +128,10 @@ class Report:
         >>> Report("list", "Utopia", (seats,)).table("parties").rows[0]["seats"]
         40
         """
-        return {table.topic: table for table in self.find(Table)}[topic]
+        tables = {table.topic: table for table in self.find(Table)}
+        if topic not in tables:
+            raise KeyError(f"this report has no table {topic!r}; {suggest(topic, tables)}")
+        return tables[topic]
 
     def to_data(self) -> dict[str, Any]:
         """Return the report as dictionaries and lists, in the shape of ``report.schema.json``.

@@ -7,11 +7,11 @@ import datetime as dt
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import field, fields, is_dataclass, replace
 from enum import StrEnum
-from importlib import import_module
 from typing import Any, Literal
 
-from formateur.extras import requires_extra
 from formateur.frozen import frozen_dataclass
+from formateur.report.document.columns import Column, build_frame
+from formateur.report.document.csv_format import write_csv
 from formateur.report.document.evidence import (
     Citation,
     Evidence,
@@ -297,15 +297,19 @@ class Table:
     title
         Its heading in a report; may be empty.
     rows
-        One mapping from field to value for each row, with every field, shown or not.
+        One mapping from field to value for each row, with every field, shown or not. Values are
+        as in JSON: numbers are not rounded, dates are ISO text, and None is not known.
     columns
         Empty for a table that is only for programs.
     display_rows
-        The same rows as a reader sees them; left out of JSON, CSV and data frames.
+        The same rows, or the first, as a reader sees them; left out of JSON, CSV and data frames.
     topic
         The key by which `Report.table` finds it.
     bar
         A field from 0 to 1 that is also drawn as a bar, in the row's ``color`` if it has one.
+        A display row may have another length for it, under its name with ``_bar``.
+    schema
+        The ``type``, ``unit`` and ``meaning`` of each field that a codebook declares, by name.
 
     Examples
     --------
@@ -321,6 +325,11 @@ class Table:
     topic: str = ""
     bar: str | None = None
     type: Literal["table"] = "table"
+    schema: Mapping[str, Column] = field(default_factory=dict, repr=False)
+
+    def _field_names(self) -> list[str]:
+        names = dict.fromkeys(key for row in self.rows for key in row)
+        return list(names or self.schema or self.columns)
 
     def to_csv(self) -> str:
         """Return every field as CSV, with a header row.
@@ -333,16 +342,16 @@ class Table:
         >>> Table("", [{"parties": ["cdu", "spd"], "seats": 284}], {}).to_csv().splitlines()
         ['parties,seats', 'cdu;spd,284']
         """
-        from formateur.report.document.csv_format import flatten, write_csv
-
-        names = list(dict.fromkeys(key for row in self.rows for key in row)) or list(self.columns)
-        rows = (map(row.get, names) for row in map(flatten, self.rows))
+        names = self._field_names()
+        rows = (map(row.get, names) for row in self.rows)
         return write_csv([names, *rows])
 
     def to_frame(self, library: Literal["pandas", "polars"] = "pandas") -> Any:
         """Return the rows as a data frame, with one column for each field.
 
-        Lists become text with ``;`` between their entries, and what is nested becomes JSON.
+        Columns are dates, or nullable integers, floats, booleans and strings. Lists become text
+        with ``;`` between their entries, and what is nested becomes JSON. A frame of pandas has
+        the ``meanings`` and ``units`` of the ``schema`` in its ``attrs``.
 
         Parameters
         ----------
@@ -364,13 +373,8 @@ class Table:
         >>> Table("", [{"parties": ["cdu", "spd"], "seats": 284}], {}).to_frame().values.tolist()
         [['cdu;spd', 284]]
         """
-        from formateur.report.document.csv_format import flatten
-
-        with requires_extra("frames"):
-            frames = import_module(library)
-        # By default polars takes a column's type from its first 100 rows, which may all be empty.
-        options = {"infer_schema_length": None} if library == "polars" else {}
-        return frames.DataFrame([flatten(row) for row in self.rows], **options)
+        cells = {name: [row.get(name) for row in self.rows] for name in self._field_names()}
+        return build_frame(cells, self.schema, library)
 
 
 @frozen_dataclass(slots=True)

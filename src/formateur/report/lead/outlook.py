@@ -78,7 +78,7 @@ from formateur.report.parts.news import (
     Development,
     News,
     Weight,
-    days_waited,
+    days_to_last_step,
     select_news,
 )
 from formateur.report.wording.assemble import mark_if_own
@@ -226,8 +226,8 @@ class Outlook:
     def _news_drafts(self) -> Iterator[Draft | None]:
         situation = self.situation
         yield from (item.draft for item in self._news)
-        if self._news and self._news[0].ballot and (days_waited(situation) or 0) >= LONG_WAIT:
-            yield draft("news-wait-ended", days=days_waited(situation)).resting_on(
+        if self._news and self._news[0].ballot and (days_to_last_step(situation) or 0) >= LONG_WAIT:
+            yield draft("news-wait-ended", days=days_to_last_step(situation)).resting_on(
                 days_evidence(
                     situation, situation.state.election_day or situation.day, situation.day
                 )

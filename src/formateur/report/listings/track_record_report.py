@@ -240,7 +240,7 @@ def _saved_row(forecast: SavedForecast, outcome: Mapping[str, bool] | None) -> R
         "question": forecast.question,
         "chances": chances,
         "outcome": came if outcome else phrase("track-pending", is_void=outcome is not None),
-        "brier": round(fmean(errors), 3) if errors else None,
+        "brier": fmean(errors) if errors else None,
     }
 
 

@@ -203,7 +203,7 @@ class CombinationRow:
             votes_for=route.votes_for,
             votes_against=route.votes_against,
             present=route.present,
-            cost=round(route.cost, 1),
+            cost=route.cost,
             swaps=tuple((swap.replaced, swap.replacement) for swap in swaps_of(route, others)),
             patrons=tuple(dict(pressure_on(route, situation))),
             lifts=route.lifted,

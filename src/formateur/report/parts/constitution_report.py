@@ -82,7 +82,7 @@ def _row(situation: Situation, step: str, ballot: str | None) -> dict[str, Any]:
         "amendment": origin.id if origin else None,
         "amendment_article": origin.cite if origin else None,
         "since": iso_date(origin.from_) if origin else None,
-        "unchecked": int(is_any_unchecked(rule_evidence(situation, step))),
+        "unchecked": is_any_unchecked(rule_evidence(situation, step)),
     }
 
 

@@ -331,7 +331,7 @@ def actor_name(situation: Situation, step: str) -> Name:
     return Name(acting_body(procedure, step))
 
 
-def days_waited(situation: Situation) -> int | None:
+def days_to_last_step(situation: Situation) -> int | None:
     """Return the days from the election to a government that was formed today as its first."""
     state = situation.state
     is_first = state.formation_start is not None and state.formation_start == state.election_day
@@ -629,7 +629,7 @@ class EventReader:
                     office=names.office(),
                     status=event.status if who else "unnamed",
                     is_new=not is_same,
-                    days=days_waited(self.situation),
+                    days=days_to_last_step(self.situation),
                     **_cabinet_arguments(names, event.cabinet, event.support),
                 )
             case events.CabinetChange():

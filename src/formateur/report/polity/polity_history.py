@@ -155,9 +155,13 @@ def governments(situation: Situation) -> list[Row]:
     polity = situation.polity
     endings = cabinet_endings(polity, situation.day) if polity.history else []
     cabinets = [cabinet for cabinet, _ in endings]
-    rows: list[Row] = [
-        {**_government(cabinet, situation), **_end(end, situation)} for cabinet, end in endings
-    ]
+    results = resulting_cabinets(polity, cabinets)
+    rows: list[Row] = []
+    for cabinet, end in endings:
+        is_result = results.get(cabinet.election) is cabinet
+        rows.append(
+            {**_government(cabinet, situation, is_result=is_result), **_end(end, situation)}
+        )
     if cabinets and cabinets[-1].head != situation.government.head:
         rows += _unlisted_government(situation, cabinets[-1].began)
     return [
@@ -168,8 +172,8 @@ def governments(situation: Situation) -> list[Row]:
     ]
 
 
-def _government(cabinet: CabinetSpell, situation: Situation) -> Row:
-    """Return a cabinet as a row of `governments`."""
+def _government(cabinet: CabinetSpell, situation: Situation, *, is_result: bool) -> Row:
+    """Return a cabinet as a row of `governments`; it ``is_result`` if it ended the wait."""
     period = situation.period
     parties, person = period.known_parties, person_of(period.polity, cabinet)
     party = parties.get(cabinet.party or (person and person.party) or "")
@@ -181,7 +185,7 @@ def _government(cabinet: CabinetSpell, situation: Situation) -> Row:
         "surname": person and (person.surname or person.name.split(" (")[0].split()[-1]),
         "parties": ", ".join(labels),
         "color": party and color_of(party),
-        "wait": _wait_days(cabinet),
+        "wait": cabinet.days_since_election if cabinet.is_first or is_result else None,
     }
 
 
@@ -210,13 +214,6 @@ def _describe_head(cabinet: CabinetSpell, person: Person | None, situation: Situ
 def _local_ids(sources: Sequence[str], situation: Situation) -> list[str]:
     """Return the ids of ``sources`` as the rest of the page of a ``situation`` has them."""
     return [name.removeprefix(f"{situation.period.id}/") for name in sources]
-
-
-def _wait_days(cabinet: CabinetSpell) -> int | None:
-    """Return the days from an election to its first cabinet, if both days are known."""
-    if cabinet.election is None or not cabinet.is_first or cabinet.is_observed:
-        return None
-    return (cabinet.began - cabinet.election).days
 
 
 def _end(ending: Ending | None, situation: Situation) -> Row:

@@ -8,6 +8,7 @@ from formateur.report.document.sections import Row, Table
 
 STEP = 5  # points
 EDGE = STEP / 200  # stands for "under 5%", and 1 less it for "over 95%": the middle of each band
+MOST_LIKELY = 0.95  # nobody is told to be sure to lead before they have the office
 
 
 def round_chance(chance: float) -> float:
@@ -55,11 +56,23 @@ def format_percent(share: float) -> str:
 def chance_table(
     topic: str, title: str, rows: Sequence[Row], fields: Iterable[str], chances: Sequence[str]
 ) -> Table:
-    """Return a table of ``fields`` and rounded ``chances``; the last of these is drawn as bars."""
-    data, shown = [], []
-    for row in rows:
-        given = [name for name in chances if row[name] is not None]
-        data.append({**row, **{name: round_chance(row[name]) for name in given}})
-        shown.append({**row, **{name: format_chance(row[name]) for name in given}})
+    """Return a table that shows ``fields`` and rounded ``chances``, the last of these as bars."""
+    shown = [_display_row(row, chances) for row in rows]
     columns = {name: phrase("forecast-column", column=name) for name in (*fields, *chances)}
-    return Table(title, data, columns, shown, topic, bar=chances[-1] if chances else None)
+    return Table(title, rows, columns, shown, topic, bar=chances[-1] if chances else None)
+
+
+def _display_row(row: Row, chances: Sequence[str]) -> Row:
+    """Return ``row`` with each of its ``chances`` as text, and with the length of its bar."""
+    shown = dict(row)
+    if "average" in row:
+        shown["average"] = round(row["average"], 1)
+    for name in chances:
+        chance = row[name]
+        if chance is None:
+            continue
+        if name in ("leads", "chance") and row["parties"]:
+            chance = min(chance, MOST_LIKELY)
+        shown[name] = format_chance(chance)
+        shown[f"{name}_bar"] = round_chance(chance)
+    return shown

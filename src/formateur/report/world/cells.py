@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 
 from formateur.analysis.assessment import assess
+from formateur.analysis.formation_rules import FormationRules, has_formation_deadline
 from formateur.analysis.stability import Stability, organized_parties
 from formateur.record.catalog.countries import sovereign_of, world_regions
 from formateur.record.derived.completeness import has_uncounted_exit, last_seen
@@ -132,7 +133,7 @@ def _seat_cells(stability: Stability) -> Cells:
         "seats": stability.supported,
         "cabinet_seats": stability.cabinet,
         "members": members,
-        "seat_share": round(100 * stability.supported / members, 1),
+        "seat_share": 100 * stability.supported / members,
         "margin": stability.supported - stability.majority,
         "seats_as_of": last_seen(situation, Subject.SEATS).day,
         "largest_in": "cabinet" in map(situation.side_of, largest) if largest else None,
@@ -148,11 +149,26 @@ def fragmentation(seats: Mapping[str, int], parties: Mapping[str, Party]) -> flo
     Examples
     --------
     >>> fragmentation({"a": 50, "b": 25, "c": 25}, dict.fromkeys("abc", Party(name="A")))
-    2.7
+    2.6666666666666665
     """
     sizes = [number for party, number in seats.items() if not parties[party].independents]
     total = sum(seats.values())
     unorganized = total - sum(sizes)
     if not total or unorganized > MAX_UNORGANIZED * total:
         return None
-    return round(total**2 / (sum(size**2 for size in sizes) + unorganized), 1)
+    return total**2 / (sum(size**2 for size in sizes) + unorganized)
+
+
+def rule_cells(situation: Situation) -> Cells:
+    """Return the rules for making and removing a government that were in force on a day."""
+    rules = FormationRules.of(situation.procedure)
+    cells: Cells = {"investiture": rules.investiture, "rules_unchecked": rules.is_unchecked}
+    has_deadline = has_formation_deadline(situation.procedure)
+    is_outline = situation.period.file.constitution == situation.polity.id
+    if has_deadline or not is_outline:  # an outline may leave a deadline out
+        cells["deadline"] = has_deadline
+    if rules.censure:
+        cells["constructive"] = rules.censure.constructive
+    elif situation.is_presidential or situation.collegium:
+        cells["constructive"] = False
+    return cells

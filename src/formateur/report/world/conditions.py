@@ -13,7 +13,7 @@ from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import join_list
 from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.countries import code_of, country, normalize_name
-from formateur.report.document.codebook import Column
+from formateur.report.document.columns import Column
 from formateur.report.world.polity_tables import TABLES, world_columns
 from formateur.report.world.rows import NOT_APPLICABLE, Cells
 
@@ -190,7 +190,7 @@ def _parse_value(text: str, column: Column) -> Any:
             return text
     elif column.type != "boolean" and re.fullmatch(r"[+-]?\d+(\.\d+)?", text):
         return float(text)
-    elif text.lower() in TRUTHS and (column.type == "boolean" or column.meaning.startswith("1 ")):
+    elif text.lower() in TRUTHS and column.type == "boolean":
         return TRUTHS[text.lower()]
     wanted = dict.fromkeys(TEXTS, "a name") | dict.fromkeys(DATES, "2024, 2024-06 or 2024-06-30")
     remedy = "yes or no" if column.type == "boolean" else wanted.get(column.type, "a number")

@@ -18,7 +18,13 @@ from formateur.report.parts.upcoming import upcoming_dates
 from formateur.report.wording.count_evidence import majority_evidence
 from formateur.report.wording.fact_evidence import government_evidence, holder_evidence
 from formateur.report.wording.naming import Names
-from formateur.report.world.cells import cabinet_cells, fragmentation, is_woman, leader_cells
+from formateur.report.world.cells import (
+    cabinet_cells,
+    fragmentation,
+    is_woman,
+    leader_cells,
+    rule_cells,
+)
 from formateur.report.world.rows import NOT_APPLICABLE, Cells
 from formateur.storage.succession import cabinets
 
@@ -87,8 +93,8 @@ def country_cells(situation: Situation) -> Cells:
         **_head_cells(situation),
         **government,
         **_date_cells(situation),
-        **_rule_cells(situation),
-        "unchecked": int(is_any_unchecked(evidence)),
+        **_law_cells(situation),
+        "unchecked": is_any_unchecked(evidence),
     }
 
 
@@ -161,22 +167,21 @@ def _is_dissolvable(situation: Situation) -> bool | None:
     return True if has_been or situation.procedure.decision("dissolution") else None
 
 
-def _rule_cells(situation: Situation) -> Cells:
+def _law_cells(situation: Situation) -> Cells:
     rules, file = FormationRules.of(situation.procedure), situation.polity.file
     cells: Cells = {
-        "investiture": rules.investiture,
-        "rules_unchecked": rules.is_unchecked,
+        **rule_cells(situation),
         "dissolvable": _is_dissolvable(situation),
         "term_years": file.term_years,
         "electoral_system": file.electoral_system and file.electoral_system.system,
     }
     if file.electoral_system and file.electoral_system.hurdle:
-        cells["threshold"] = round(float(Fraction(file.electoral_system.hurdle)), 2)
+        cells["threshold"] = float(Fraction(file.electoral_system.hurdle))
     if rules.investiture:
         ballots = rules.vote.ballots if rules.vote else ()
         cells["investiture_needs"] = [*dict.fromkeys(str(ballot.needs) for ballot in ballots)]
     if motion := rules.censure:
-        return cells | {"censure": str(motion.needs), "constructive": motion.constructive}
+        return cells | {"censure": str(motion.needs)}
     if situation.is_presidential or situation.collegium:
-        return cells | {"censure": "none", "constructive": False}
+        return cells | {"censure": "none"}
     return cells

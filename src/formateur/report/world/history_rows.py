@@ -11,7 +11,13 @@ from formateur.record.catalog.countries import normalize_name
 from formateur.record.events import CabinetChange, EarlyElection, Election
 from formateur.record.model.schema import membership
 from formateur.record.polity import Period, Polity, Situation
-from formateur.report.world.cells import cabinet_cells, fragmentation, leader_cells, parties_by_id
+from formateur.report.world.cells import (
+    cabinet_cells,
+    fragmentation,
+    leader_cells,
+    parties_by_id,
+    rule_cells,
+)
 from formateur.report.world.rows import NOT_APPLICABLE, WITHOUT_GOVERNMENT, Cells, WorldRow
 from formateur.storage.endings import Ending, cabinet_endings, lost_votes
 from formateur.storage.succession import (
@@ -23,7 +29,12 @@ from formateur.storage.succession import (
     source_ids,
     terms,
 )
-from formateur.storage.waits import polity_waits, resulting_cabinets
+from formateur.storage.waits import (
+    days_to_confidence,
+    days_to_first_cabinet,
+    polity_waits,
+    resulting_cabinets,
+)
 
 
 def library_key(polity: Polity, name: object) -> str | None:
@@ -38,7 +49,7 @@ def cause_cells(ending: Ending | None) -> Cells:
     return {
         "cause": str(ending.cause) if ending.is_explained else "unknown",
         "cause_date": ending.entry.day,
-        "cause_unchecked": int(ending.entry.event.unchecked),
+        "cause_unchecked": ending.entry.event.unchecked,
     }
 
 
@@ -64,7 +75,7 @@ def _tenure_cells(
         "in_office": successor is None,
         "how": first.how,
         "sources": [library_key(polity, name) for name in dict.fromkeys(cited)],
-        "unchecked": int(first.is_unchecked),
+        "unchecked": first.is_unchecked,
         "is_assumed": first.is_own or has_own_end,
     }
     if successor is None:
@@ -103,7 +114,7 @@ def leader_rows(polity: Polity) -> Iterator[WorldRow]:
             "state": first.state or NOT_APPLICABLE,
             "from": first.began,
             "until": successor.began if successor else NOT_APPLICABLE,
-            "observed": int(first.is_observed),
+            "observed": first.is_observed,
             "caretaker": all(spell.is_interim for spell in term.spells),
             "other_office": first.title is not None,
             "term": terms_served[first.head],
@@ -145,9 +156,12 @@ def cabinet_rows(polity: Polity, days: Sequence[Situation]) -> Iterator[WorldRow
             "formation": library_key(polity, cabinet.began),
             "cabinet": cabinet.name,
             "caretaker": cabinet.is_interim,
+            "emergency": cabinet.is_emergency,
             "election": cabinet.election,
             "first_after_election": cabinet.election and cabinet.is_first,
         }
+        if own[0].day == cabinet.began:
+            cells |= rule_cells(own[0])
         cells |= _exit_cells(_left_parties(cabinet, next_day, days), cells.get("cause"))
         cells["is_assumed"] |= any(str(entry.day) in dict(changes) for entry in polity.added)
         cells |= changes[0][1] if successor else _last_counted(changes)
@@ -208,16 +222,20 @@ def election_rows(polity: Polity, days: Sequence[Situation]) -> Iterator[WorldRo
     previous: tuple[date, ChamberSeats] | None = None
     governments = resulting_cabinets(polity)
     waits = {wait.election: wait.days for wait in polity_waits(polity)}
+    first_cabinets = days_to_first_cabinet(polity)
+    situations = {situation.day: situation for situation in days}
     for (entry, result), following in zip_longest(elections, elections[1:]):
         chamber = _elected_chamber(polity, result, entry.day)
         cells = {
             "election": entry.day,
             "latest": following is None,
             "sources": [library_key(polity, name) for name in source_ids(polity, entry)],
-            "unchecked": int(entry.event.unchecked),
+            "unchecked": entry.event.unchecked,
             "is_assumed": bool(entry.overlay),
             **_result_cells(polity, chamber, entry.day),
         }
+        if entry.day in situations:
+            cells |= rule_cells(situations[entry.day])
         if previous:
             cells |= _interval_cells(polity, previous[0], entry.day)
             cells |= _swing_cells(polity, previous[1], chamber, entry.day)
@@ -227,11 +245,13 @@ def election_rows(polity: Polity, days: Sequence[Situation]) -> Iterator[WorldRo
                 "is_assumed": cells["is_assumed"] or cabinet.is_own,
                 "days_waited": waited,
                 "days_to_form": waited,
-                "days_to_confidence": _days_to_confidence(entry.day, days),
+                "days_to_confidence": days_to_confidence(cabinet, days),
                 "new_leader": _is_new_leader(cabinet, entry.day, days),
             }
         else:
             cells |= _ungoverned_cells(polity, entry.day, result, waited)
+        if entry.day in first_cabinets and not result.continues:
+            cells["days_to_first_cabinet"] = first_cabinets[entry.day]
         yield WorldRow(cells, str(entry.day), str(following[0].day if following else date.max))
         previous = entry.day, chamber
 
@@ -307,7 +327,7 @@ def _result_cells(polity: Polity, chamber: ChamberSeats, day: date) -> Cells:
         "result": [f"{labels[party]} {chamber.seats[party]}" for party in by_size],
         "largest": [labels[party] for party in largest],
         "largest_seats": seats,
-        "largest_share": round(100 * seats / chamber.members, 1),
+        "largest_share": 100 * seats / chamber.members,
         "members": chamber.members,
         "hung": chamber.is_hung,
         "seated_parties": sum(not parties[party].independents for party in chamber.seats),
@@ -347,16 +367,6 @@ def _government_cells(polity: Polity, cabinet: CabinetSpell, chamber: ChamberSea
         cells["largest_in"] = bool({*cabinet.parties} & {*largest}) if cabinet.parties else None
         cells["largest_leads"] = cabinet.party in largest if "leader_party" in leader else None
     return cells
-
-
-def _days_to_confidence(election: date, days: Sequence[Situation]) -> int | None:
-    """Return the days until the last step of a formation that is followed day by day."""
-    for situation in days:
-        state = situation.state
-        if state.election_day == election and state.government_since:
-            is_followed = situation.period.is_day_by_day
-            return (state.government_since - election).days if is_followed else None
-    return None
 
 
 # --- names ----------------------------------------------------------------------------------------

@@ -2,13 +2,14 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from datetime import date
 from statistics import mean, median
 from typing import Any
 
 from formateur.record.catalog.countries import country_groups, country_in_sentence
 from formateur.record.catalog.library import LIBRARY, read_data
-from formateur.report.document.codebook import Column
+from formateur.report.document.columns import Column
 from formateur.report.document.layout import ASSUMED
 from formateur.report.document.messages import (
     format_day,
@@ -63,7 +64,14 @@ DETAILS = {
     "seats_gained": "gainer",
     **{name: f"{name}_parties" for name in CLASS_COLUMNS},
 }
-RULE_COLUMNS = ("investiture", "investiture_needs", "censure", "constructive", "dissolvable")
+RULE_COLUMNS = (
+    "investiture",
+    "investiture_needs",
+    "censure",
+    "constructive",
+    "dissolvable",
+    "deadline",
+)
 PRECISIONS = {4: "year", 7: "month", 10: "day"}  # by the length of a date
 
 
@@ -425,8 +433,6 @@ def _is_unchecked(row: Cells, query: Query) -> bool:
 def _table(selection: Selection, rows: Sequence[Cells], today: date) -> Table:
     query = selection.query
     topic = "polities" if query.table == "countries" else query.table
-    if not rows:  # CSV still has its heads
-        return Table("", [], {name: name for name in world_columns(query.table)}, topic=topic)
     names, columns = _shown_columns(selection), world_columns(query.table)
     shown = []
     for row in rows:
@@ -435,7 +441,7 @@ def _table(selection: Selection, rows: Sequence[Cells], today: date) -> Table:
             cells |= _country_cells(row, query.day or today)
         cells[names[0]] += "*" * _is_unchecked(row, query) + ASSUMED * row["is_assumed"]
         shown.append(cells)
-    return build_table(topic, [*map(plain_cells, rows)], names, "", shown)
+    return replace(build_table(topic, [*map(plain_cells, rows)], names, "", shown), schema=columns)
 
 
 def _shown_columns(selection: Selection) -> list[str]:
@@ -458,6 +464,11 @@ def _shown_columns(selection: Selection) -> list[str]:
         asked.append("seats_as_of")
     if _changed_rows(selection):
         asked.append("as_of")
+    shows_wait = "days_waited" not in omitted or "days_to_form" in asked
+    if shows_wait and any(
+        row.get("days_to_first_cabinet") != row.get("days_to_form") for row in selection.rows
+    ):
+        asked.append("days_to_first_cabinet")
     return [
         name for name in dict.fromkeys((*usual, *asked)) if name in asked or name not in omitted
     ]
@@ -489,9 +500,16 @@ def _format(row: Cells, column: Column) -> Any:
         day = format_due(days_of(cell)[1], PRECISIONS[len(cell)], date.min, is_short=True)
         is_latest = column.name == "next_election" and not row["election_is_set"]
         return phrase("compare-by", date=day) if is_latest else day
+    if column.type == "number":
+        return round(cell, decimals_of(column))
     if column.type == "list":
         return (" " if column.name == "type" else ", ").join(cell)
     return phrase("compare-truth", is_true=cell) if column.type == "boolean" else cell
+
+
+def decimals_of(column: Column) -> int:
+    """Return to how many decimals a reader gets a column; a threshold may be 3.25 per cent."""
+    return 2 if column.name == "threshold" else 1
 
 
 def _country_cells(row: Cells, today: date) -> Cells:

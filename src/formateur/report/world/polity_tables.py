@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING, Any
 from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.countries import eu_memberships
 from formateur.record.catalog.library import library_polities
-from formateur.report.document.codebook import WORLD, Column, columns_of, load_codebook
+from formateur.report.document.codebook import WORLD, columns_of, load_codebook
+from formateur.report.document.columns import Column
 from formateur.report.world.rows import Cells, WorldRow
 from formateur.storage.polity_cache import cached_for_polity
 

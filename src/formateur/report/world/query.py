@@ -22,7 +22,7 @@ from formateur.record.catalog.countries import (
 )
 from formateur.record.catalog.library import library_polities
 from formateur.record.model.fates import Fate
-from formateur.report.document.codebook import Column
+from formateur.report.document.columns import Column
 from formateur.report.world.conditions import (
     PARTY_COLUMNS,
     TEXTS,

@@ -14,8 +14,8 @@ NOT_ENDED: Cells = {
 }
 WITHOUT_GOVERNMENT: Cells = dict.fromkeys(
     (
-        *("formed", "days_to_form", "days_to_confidence", "leader", "new_leader"),
-        *("parties", "largest_in", "largest_leads"),
+        *("formed", "days_to_form", "days_to_first_cabinet", "days_to_confidence"),
+        *("leader", "new_leader", "parties", "largest_in", "largest_leads"),
     ),
     NOT_APPLICABLE,
 )

@@ -104,9 +104,9 @@ class ForecastSection:
         return {passage.topic: passage for passage in self.report.find(Passage)}
 
     def rows(self, topic: str) -> list[tuple[Row, Row]]:
-        """Return each row of a table as data, and as a reader sees it."""
+        """Return each row that a table shows: as data, and as a reader sees it."""
         table = self.tables[topic]
-        return [*zip(table.rows, table.display_rows or table.rows, strict=True)]
+        return [*zip(table.rows, table.display_rows or table.rows, strict=False)]
 
     @cached_property
     def colors(self) -> dict[str, str]:
@@ -123,7 +123,7 @@ class ForecastSection:
     @property
     def is_crowded(self) -> bool:
         """True if a phone should fold the cabinets away."""
-        return "votes" in self.tables or len(self.tables["parties"].rows) > FEW_PARTIES
+        return "votes" in self.tables or len(self.rows("parties")) > FEW_PARTIES
 
     # --- votes and seats --------------------------------------------------------------------------
 
@@ -141,7 +141,7 @@ class ForecastSection:
     def threshold(self) -> float:
         """The electoral threshold of a party, in per cent; 0 if there is none."""
         thresholds = (row["threshold"] for row in self.report.votes.rows)
-        return float(min(filter(None, thresholds), default=0))
+        return round(float(min(filter(None, thresholds), default=0)), 2)
 
     @property
     def threshold_seats(self) -> int:

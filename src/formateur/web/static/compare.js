@@ -87,7 +87,7 @@ const Compare = (() => {
     if (name === "next_election" && !cells.election_is_set) return `by ${formatDate(cell)}`;
     if (type === "boolean") return cell ? "yes" : "no";
     if (type === "list") return cell.join(name === "type" ? " " : ", ");
-    return isDate(column) ? formatDate(cell) : cell.toLocaleString("en");
+    return isDate(column) ? formatDate(cell) : cell.toLocaleString("en", { maximumFractionDigits: column.decimals });
   }
 
   function describePeriod({ day, since, until, table }) {
@@ -180,7 +180,7 @@ const Compare = (() => {
     chart.dataset.title = every.length > MAX_BARS ? `${title}, the first ${MAX_BARS} of ${every.length.toLocaleString("en")}` : title;
     chart.querySelector("p").textContent = chart.dataset.title;
     chart.querySelector("ol").replaceChildren(...bars.map(([label, value]) => {
-      const bar = create("div", {}, create("i"), create("b", {}, value.toLocaleString("en")));
+      const bar = create("div", {}, create("i"), create("b", {}, value.toLocaleString("en", { maximumFractionDigits: found.query.sort.decimals })));
       const item = create("li", { className: value < 0 ? "negative" : "" }, create("span", {}, label), bar);
       item.style.setProperty("--x", (Math.min(value, 0) - low) / span);
       item.style.setProperty("--w", Math.abs(value) / span);

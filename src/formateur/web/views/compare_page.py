@@ -11,7 +11,7 @@ from formateur.formatting import ASCII_LETTERS, format_date
 from formateur.record.catalog.countries import country, eu_memberships, normalize_name
 from formateur.record.catalog.library import polity_id_of
 from formateur.record.polity import Period
-from formateur.report.document.codebook import Column
+from formateur.report.document.columns import Column
 from formateur.report.document.messages import phrase
 from formateur.report.listings.formations import GOVERNMENT, formation_waits, longest_wait_row
 from formateur.report.world.conditions import PARTY_COLUMNS, signs_of
@@ -19,6 +19,7 @@ from formateur.report.world.list_report import (
     CLASS_COLUMNS,
     DETAILS,
     SHOWN,
+    decimals_of,
     describe_classification,
 )
 from formateur.report.world.polity_tables import TABLES, PolityTables, world_columns, world_tables
@@ -37,7 +38,9 @@ from formateur.report.world.rows import (
     OPEN_END,
     WITHOUT_GOVERNMENT,
     WorldRow,
+    days_between,
 )
+from formateur.storage.waits import awaited_cabinet
 from formateur.web.addresses import day_address
 from formateur.web.figures.hemicycle import BOX
 from formateur.web.figures.seat_bar import seat_bar
@@ -49,8 +52,16 @@ FORMATION_COLUMNS = (
     Column("name", "string", "the country or region"),
     Column("waited_for", "string", "a government, or an office that parliament fills"),
     Column("started", "date", "the election, the fall of the old government, or the vacancy"),
-    Column("ended", "date", "the day of the last step"),
-    Column("days_waited", "integer", "from the election, fall or vacancy to the last vote or act"),
+    Column(
+        "ended", "date", "the day on which the government took office, or the office was filled"
+    ),
+    Column("days_waited", "integer", "from the election, fall or vacancy until then", "days"),
+    Column(
+        "days_to_last_step",
+        "integer",
+        "until the procedure first ended, as with a vote of confidence",
+        "days",
+    ),
     Column("outcome", "string", "formed, none (the formation ended without) or open"),
     Column("failed_votes", "integer", "the ballots on record that were lost"),
     Column("lost_quorums", "integer", "the sittings on record that too few attended"),
@@ -158,6 +169,7 @@ def _script(
 
 def _column(column: Column) -> dict[str, Any]:
     return column._asdict() | {
+        "decimals": decimals_of(column),
         "signs": signs_of(column),
         "values": VALUES.get(column.name, ()),
         "detail": DETAILS.get(column.name, column.name),
@@ -196,12 +208,18 @@ def _wait_rows(formation: Period, name: str) -> Iterator[WorldRow]:
         outcome, last_day = (
             ("open", OPEN_END) if formation.file.as_of else ("none", str(formation.ends))
         )
+    days = wait["days"]
+    cabinet = awaited_cabinet(formation, date.fromisoformat(wait["from"]))
+    if cabinet and wait["to"] and not office:
+        last_day = str(cabinet.began)
+        days = days_between(wait["from"], last_day)
     cells = {
         "name": name,
         "waited_for": office.plain if office else GOVERNMENT,
         "started": wait["from"],
         "ended": NOT_APPLICABLE if outcome == "open" else last_day,
-        "days_waited": wait["days"],
+        "days_waited": days,
+        "days_to_last_step": wait["days"],
         "outcome": outcome,
         "failed_votes": wait["failed"],
         "lost_quorums": wait["lost"],

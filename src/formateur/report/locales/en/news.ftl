@@ -290,7 +290,7 @@ news-seats = { $change ->
     }
 }{ common-on-date }.
 news-merger = { $parties } merged into { $party }{ news-in-country }{ common-on-date }.
-news-wait-ended = It ends a wait of { $days } days since the election.
+news-wait-ended = The vote came { $days } days after the election.
 news-court = court
 news-quorum-ruling = The quorum rests on a { $date } ruling{ $court ->
     [none] .

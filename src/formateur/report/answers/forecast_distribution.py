@@ -1,0 +1,51 @@
+"""The whole distribution of a forecast, by which an outsider can score it."""
+
+import numpy as np
+
+from formateur.forecasting.cabinets import CabinetForecast
+from formateur.forecasting.simulation import ElectionForecast
+from formateur.frozen import frozen_dataclass
+from formateur.report.answers.forecast_tables import contenders_in, seat_table
+from formateur.report.document.messages import phrase
+from formateur.report.document.sections import Row, Table
+
+LEAST_CHANCE = 1e-6  # of a cabinet that has a row of its own
+
+
+@frozen_dataclass(eq=False)
+class Distribution:
+    """The results of the models. Their tables are long, and so are made only on demand."""
+
+    cabinets: CabinetForecast | None = None
+    election: ElectionForecast | None = None
+
+    def tables(self, marks: Row) -> list[Table]:
+        """Return ``all_cabinets`` and ``draws``, if there are any, with ``marks`` in each row."""
+        tables = []
+        for topic, rows in (("all_cabinets", self._cabinet_rows()), ("draws", self._draw_rows())):
+            if rows:
+                tables.append(Table("", [{**row, **marks} for row in rows], {}, topic=topic))
+        return tables
+
+    def _cabinet_rows(self) -> list[Row]:
+        if self.cabinets is None:
+            return []
+        opportunity, chances = self.cabinets.opportunity, self.cabinets.cabinets
+        listed = self.cabinets.likeliest(int((chances >= LEAST_CHANCE).sum()))
+        rows: list[Row] = []
+        for index in listed:
+            parties = contenders_in(opportunity, opportunity.members[index])
+            names, ids = [party.name for party in parties], [party.id for party in parties]
+            chance = float(chances[index])
+            rows.append({"cabinet": ", ".join(names), "parties": ids, "chance": chance})
+        remainder = float(np.delete(chances, listed).sum())
+        rows.append({"cabinet": phrase("forecast-another"), "parties": [], "chance": remainder})
+        return rows
+
+    def _draw_rows(self) -> list[Row]:
+        if self.election:
+            parties = self.election.parties
+            return [dict(zip(parties, draw, strict=True)) for draw in self.election.seats.tolist()]
+        if self.cabinets:
+            return [{row["id"]: row["seats"] for row in seat_table(self.cabinets.opportunity).rows}]
+        return []
