@@ -19,7 +19,7 @@ from typing import Any
 
 import yaml
 
-from formateur.cli import options
+from formateur.questions import arguments
 from formateur.record.catalog import library
 from formateur.record.catalog.cache import digest, files_in
 from formateur.record.catalog.library import HISTORY_FILE, POLITY_FILE, formation_files, read_data
@@ -41,7 +41,7 @@ BUILD = Path(__file__).parents[1] / "build" / "past-record"
 EVENT = re.compile(r"(?m)^  - .*?(?P<day>\d{4}(-\d\d){0,2}).*\n(?:    .*\n)*")
 # What these remember is the same for every record, and slow to work out again.
 UNAFFECTED = ("syntax", "voting", "report.document.messages", "web.figures")
-real_today = options.today
+real_today = arguments.today
 
 
 @cache

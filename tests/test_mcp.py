@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 from jsonschema import Draft202012Validator
 from mcp import Client, StdioServerParameters
+from mcp.server.mcpserver.exceptions import ToolError
 
 import formateur as fm
 from formateur.mcp import build_server
@@ -259,3 +260,36 @@ def test_a_comparison_counts_all_rows_and_gives_the_first() -> None:
     table = next(part for part in result.structured_content["sections"] if part["type"] == "table")
     assert "Six terms" in result.content[0].text
     assert [row["leader"] for row in table["rows"]] == ["Jean Castex", "Élisabeth Borne"]
+
+
+@pytest.mark.parametrize(
+    ("tool", "arguments"),
+    [
+        ("compare", {"table": "cabinets", "places": ["Italy", "France"], "limit": 250}),
+        ("why", {"place": "Israel", "day": date(2020, 3, 17)}),
+    ],
+)
+def test_a_long_reply_comes_whole_in_short_pages(tool: str, arguments: dict[str, Any]) -> None:
+    server, pages = build_server("https://example.org"), []
+    while not pages or f"page: {len(pages) + 1}." in pages[-1].content[0].text:
+        pages.append(asyncio.run(server.call_tool(tool, {**arguments, "page": len(pages) + 1})))
+    assert len(pages) > 1
+    assert max(len(page.model_dump_json()) for page in pages) < 60_000
+    whole = getattr(Assistant("https://example.org/", is_static=True), tool)(**arguments)
+    texts = [page.content[0].text.rpartition("\n\nPage ")[0] for page in pages]
+    assert "".join(texts) == whole.content[0].text
+
+    def joined(replies: list[Any], name: str) -> list[Any]:
+        items = [item for reply in replies for item in reply.structured_content[name]]
+        return [row for item in items for row in item.get("rows", item.get("routes", [item]))]
+
+    for name in ("sections", "sources", "findings", "evidence"):
+        assert joined(pages, name) == joined([whole], name)
+    with pytest.raises(ToolError, match=f"the last is {len(pages)}"):
+        asyncio.run(server.call_tool(tool, {**arguments, "page": len(pages) + 1}))
+
+
+def test_an_error_is_short_too() -> None:
+    with pytest.raises(ToolError) as error:
+        asyncio.run(build_server(None).call_tool("compare", {"where": [1] * 5000}))
+    assert len(str(error.value)) < 60_000

@@ -1,11 +1,15 @@
 """The public names of the library, and what they say to a wrong argument."""
 
+from inspect import signature
 from math import inf, nan
+from pathlib import Path
 
 import pytest
 
 import formateur as fm
 from formateur.cli import run
+from formateur.cli.commands import COMMANDS
+from formateur.questions.arguments import LibraryName
 from formateur.record.model.commitment_terms import Firmness
 from formateur.storage.files import load_period
 
@@ -64,3 +68,48 @@ def test_an_option_that_a_scenario_would_ignore_is_refused(
 ) -> None:
     assert run([command, "Germany", option, "--if", "SPD leaves the cabinet"]) == 2
     assert f"{option} does not go with --if" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("command", COMMANDS["Ask"])
+def test_each_asking_command_has_a_function_with_its_options(command: str) -> None:
+    function = getattr(fm, {"timeline": "chronology", "list": "compare"}.get(command, command))
+    renamed = {
+        "assumptions": "assume",
+        "overlay": "overlays",
+        "followed": "formations",
+        "workers": "executor",
+        "scheduler": "executor",
+    }
+    options = {renamed.get(name, name) for name in signature(COMMANDS["Ask"][command]).parameters}
+    assert options - {*signature(function).parameters} <= {"place", "output_format", "track_record"}
+
+
+def test_a_situation_takes_no_other_date() -> None:
+    with pytest.raises(fm.FormateurError, match="date goes with the name"):
+        fm.brief(fm.load("Iraq").on("2022-02-06"), date="2010-01-01")
+
+
+def test_a_game_in_numbers_gives_power_as_numbers() -> None:
+    report = fm.coalitions(quota=3, weights={"a": 2, "b": 1, "c": 1}, index="shapley-shubik")
+    assert report.table("players").to_frame()["shapley-shubik"].tolist() == [2 / 3, 1 / 6, 1 / 6]
+
+
+@pytest.mark.parametrize("question", ["brief", "why", "coalitions", "forecast", "chronology"])
+@pytest.mark.parametrize(
+    ("name", "file"),
+    [("notes", "notes"), ("a.yaml", "a.yaml"), ("a/b", "a/b"), ("malta", "malta/polity.yaml")],
+)
+def test_a_strangers_place_is_never_a_file(
+    question: str, name: str, file: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def reply() -> str:
+        try:
+            return getattr(fm, question)(LibraryName(name)).title
+        except fm.FormateurError as error:
+            return str(error)
+
+    monkeypatch.chdir(tmp_path)
+    without_file = reply()
+    Path(file).parent.mkdir(exist_ok=True)
+    Path(file).write_text("[")
+    assert reply() == without_file

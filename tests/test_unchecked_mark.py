@@ -46,7 +46,7 @@ def assistant() -> str:
     )
 
 
-MARKED, UNMARKED, MIXED = "unchecked=['1']", "unchecked=['0']", "unchecked=['0', '1']"
+MARKED, UNMARKED, MIXED = "unchecked=['true']", "unchecked=['false']", "unchecked=['false', 'true']"
 OUTPUTS = {
     "text": (command("brief Palestine 2006-03-29"), TOOK_OFFICE),
     "markdown": (command("brief Palestine 2006-03-29 --format md"), TOOK_OFFICE),

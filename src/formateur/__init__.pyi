@@ -21,6 +21,12 @@ from .errors import SolverLimitError as SolverLimitError
 from .errors import UnknownNameError as UnknownNameError
 from .export.dataset import tables as tables
 from .export.world import world_table as world_table
+from .questions.coalition_questions import coalitions as coalitions
+from .questions.day_questions import brief as brief
+from .questions.day_questions import forecast as forecast
+from .questions.day_questions import why as why
+from .questions.list_questions import chronology as chronology
+from .questions.list_questions import compare as compare
 from .record.catalog.library import library_constitutions as library_constitutions
 from .record.catalog.library import library_formations as library_formations
 from .record.catalog.library import library_polities as library_polities
@@ -29,13 +35,11 @@ from .record.polity import Polity as Polity
 from .record.polity import Situation as Situation
 from .reform import evaluate_reform as evaluate_reform
 from .report.answers.assumptions import assume as assume
-from .report.answers.brief import brief as brief
 from .report.answers.forecast import Forecast as Forecast
-from .report.answers.forecast import forecast as forecast
 from .report.answers.scenario_report import what_if as what_if
-from .report.answers.why import why as why
 from .report.document.reports import Report as Report
 from .report.document.sections import Table as Table
+from .report.listings.track_record_report import track_record_report as track_record_report
 from .scenarios.scenario import Scenario as Scenario
 from .storage.files import load as load
 from .storage.files import load_constitution as load_constitution

@@ -161,6 +161,14 @@ class UnknownNameError(FormateurError):
         super().__init__(f"there is no {what} {name!r}; {hint or suggest(name, self.known)}")
 
 
+class UnknownPlaceError(UnknownNameError):
+    """A name that is of no polity on record, or that may be of several."""
+
+    def __init__(self, message: str, name: str, known: Iterable[str] = ()) -> None:
+        FormateurError.__init__(self, message)
+        self.name, self.known = name, tuple(known)
+
+
 @dataclass(frozen=True, slots=True, order=True)
 class Problem:
     """One error or warning in a file, with its place.

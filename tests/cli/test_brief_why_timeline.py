@@ -366,6 +366,6 @@ def test_the_later_outcome_goes_to_stderr_and_not_into_the_brief(
     output = capsys.readouterr()
     assert "545" not in output.out
     assert (
-        "10 December 2011, 545 days after the election, with a government under Elio Di Rupo"
+        "6 December 2011, 541 days after the election, with a government under Elio Di Rupo"
         in output.err
     )

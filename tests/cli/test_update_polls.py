@@ -8,9 +8,9 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
-from formateur.cli.options import today
 from formateur.editing.importers.poll_reader import read_poll_file, read_polls
 from formateur.editing.importers.poll_table import PollChoices
+from formateur.questions.arguments import today
 from formateur.record.catalog.library import user_folder
 from formateur.record.model.polls import Poll
 from formateur.storage.poll_files import (

@@ -1,13 +1,10 @@
 """What an export says of itself in datapackage.json holds for every row of its tables."""
 
-import csv
 import json
 from collections import Counter
-from datetime import date
-from itertools import chain
 from pathlib import Path
-from typing import Any
 
+import frictionless
 import pytest
 
 from formateur import version
@@ -17,48 +14,13 @@ from formateur.report.answers.brief import brief
 from formateur.report.document.sections import SeatCount
 from formateur.storage.files import load, load_period
 
-PARSERS = {
-    "string": str,
-    "integer": int,
-    "number": float,
-    "date": date.fromisoformat,
-    "boolean": {"true": True, "false": False}.__getitem__,
-}
-
-
-def read(folder: Path, resource: dict[str, Any]) -> list[dict[str, Any]]:
-    """Every row of a table, each cell of the type that its column has."""
-    columns = resource["schema"]["fields"]
-    with (folder / resource["path"]).open(encoding="utf-8", newline="") as file:
-        heads, *rows = csv.reader(file)
-    assert heads == [column["name"] for column in columns]
-    return [
-        {
-            column["name"]: PARSERS[column["type"]](cell) if cell else None
-            for column, cell in zip(columns, row, strict=True)
-        }
-        for row in rows
-    ]
-
 
 def assert_matches_schema(folder: Path) -> None:
     package = json.loads((folder / "datapackage.json").read_text(encoding="utf-8"))
     assert package["version"] == version.__version__
-    tables = {resource["name"]: read(folder, resource) for resource in package["resources"]}
-    for resource in package["resources"]:
-        rows = tables[resource["name"]]
-        if key := resource["schema"].get("primaryKey"):
-            keys = [tuple(row[column] for column in key) for row in rows]
-            assert len({*keys}) == len(keys), resource["name"]
-            assert None not in chain(*keys), resource["name"]
-        for link in resource["schema"].get("foreignKeys", ()):
-            referenced = {
-                tuple(row[name] for name in link["reference"]["fields"])
-                for row in tables[link["reference"]["resource"]]
-            }
-            assert {tuple(row[name] for name in link["fields"]) for row in rows} - {
-                (None,)
-            } <= referenced, resource["name"]
+    report = frictionless.validate(folder / "datapackage.json")  # types, keys and references
+    assert report.flatten(["message"]) == []
+    assert len(report.tasks) == len(package["resources"])
 
 
 @pytest.mark.parametrize(
@@ -77,7 +39,7 @@ def test_the_governments_since_1945_are_as_their_package_says(tmp_path: Path) ->
 @pytest.mark.parametrize("name", world.TABLES)
 def test_no_column_of_the_codebook_is_always_empty(name: str) -> None:
     table = world.world_table(name)
-    empty = {c for c in table.columns if all(row[c] is None for row in table.rows)}
+    empty = {c for c in table.columns if all(row[c] in (None, []) for row in table.rows)}
     # No far-left party need be in office today; the table of cabinets has the same column.
     assert empty <= ({"far_left_parties"} if name == "countries" else set())
 

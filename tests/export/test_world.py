@@ -9,6 +9,7 @@ import pytest
 
 import formateur as fm
 from formateur.export.world import export_database, world_table
+from formateur.report.document.csv_format import flatten_value
 from formateur.report.document.sections import Row
 
 
@@ -41,17 +42,17 @@ def test_waits_and_first_chambers_are_as_published(cabinet: str, days: int, memb
 @pytest.mark.parametrize(
     ("cabinet", "life"),
     [
-        ("Brandt II", ("minimal winning coalition", 517, "leader")),
-        ("Adenauer II", ("surplus coalition", 633, "parties")),
-        ("Adenauer VI", ("single-party majority", 501, "election")),
-        ("Michel Barnier", ("minority coalition", 93, "leader")),
-        ("Scholz", ("minimal winning coalition", 1065, "parties")),  # until the FDP left
+        ("Brandt II", (["majority", "coalition"], 517, "leader")),
+        ("Adenauer II", (["surplus", "majority", "coalition"], 633, "parties")),
+        ("Adenauer VI", (["single-party", "majority"], 501, "election")),
+        ("Michel Barnier", (["minority", "coalition"], 93, "leader")),
+        ("Scholz", (["majority", "coalition"], 1065, "parties")),  # until the FDP left
         pytest.param(
             "Friedrich Merz",
-            ("minimal winning coalition", None, None),
+            (["majority", "coalition"], None, None),
             marks=pytest.mark.past_record,
         ),
-        ("Mintoff I", ("single-party majority", 1153, None)),  # no cabinet followed for years
+        ("Mintoff I", (["single-party", "majority"], 1153, None)),  # no cabinet followed for years
         ("Ben-Gurion I", (None, 44, None)),
     ],
 )
@@ -66,7 +67,7 @@ def test_a_cabinet_has_its_type_duration_and_cause_of_end(
 def test_a_change_that_was_only_observed_begins_no_cabinet() -> None:
     (latest,) = rows("polities", country="SVK")
     last = rows("formations", country="SVK")[-1]
-    assert "SVK:allies" in latest["cabinet"].split(";")
+    assert "SVK:allies" in latest["cabinet"]
     assert (last["formation"], last["ended"]) == ("SVK:2023-10-25", None)
 
 
@@ -75,9 +76,7 @@ def test_the_table_of_polities_has_the_government_of_their_last_day(code: str) -
     (row,) = rows("polities", country=code)
     latest = fm.load(row["name"]).on(row["as_of"])
     assert row["leader"] == latest.name(latest.government.head or "")
-    assert {*(row["cabinet"] or "").split(";")} - {""} == {
-        f"{code}:{party}" for party in latest.cabinet.parties
-    }
+    assert {*row["cabinet"]} == {f"{code}:{party}" for party in latest.cabinet.parties}
 
 
 def test_the_spd_has_its_numbers_in_other_data_sets() -> None:
@@ -128,9 +127,9 @@ def test_a_single_party_cabinet_has_one_party() -> None:
     sizes = Counter(
         row["formation"] for row in rows("chambers", in_cabinet=1) if row["party"] in parties
     )
-    assert {
-        sizes[row["formation"]] for row in rows("formations") if "single" in str(row["type"])
-    } == {1}
+    # The type of a cabinet in office is its latest, but chambers has its first day.
+    unchanged = [row for row in rows("cabinets") if row["as_of"] == row["started"]]
+    assert {sizes[row["formation"]] for row in unchanged if "single" in str(row["type"])} == {1}
 
 
 def test_both_lengths_of_a_formation_are_given() -> None:
@@ -149,7 +148,7 @@ def test_the_database_has_every_row_and_its_keys_hold(tmp_path: Path) -> None:
         cited = database.execute(
             "SELECT title FROM cabinets_sources JOIN sources USING (source) WHERE formation = 'BGR:2024-04-09'"
         ).fetchall()
-    assert stored == [tuple(row.values()) for row in rows("cabinets")]
+    assert stored == [tuple(map(flatten_value, row.values())) for row in rows("cabinets")]
     assert cited
 
 

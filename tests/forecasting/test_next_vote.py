@@ -40,8 +40,12 @@ def test_only_a_vote_within_a_week_is_forecast(day: str, is_near: bool) -> None:
 
 
 def test_who_is_pledged_to_win_leads_the_odds_but_is_not_sure() -> None:
-    rows = forecast("Israel", "2021-06-12").parties.rows
-    assert max((row["leads"], row["id"]) for row in rows) == (0.95, "yamina")
+    rows = forecast("Israel", "2021-06-12").parties.display_rows
+    assert max((row["leads_bar"], row["leads"], row["id"]) for row in rows) == (
+        0.95,
+        "95%",
+        "yamina",
+    )
 
 
 def test_who_must_lose_is_not_quoted_as_the_favourite() -> None:

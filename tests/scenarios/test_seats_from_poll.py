@@ -118,3 +118,11 @@ def test_a_greek_alliance_gets_no_bonus_for_its_sum() -> None:
 def test_a_poll_fills_the_chamber_of_the_law_without_overhang() -> None:
     scenario = fm.assume(fm.load("New Zealand").on("2024-06-01"), "National 60%, Labour 40%")
     assert scenario.after.composition().parties == {"nat": 72, "lab": 48}
+
+
+def test_a_part_of_a_seated_partys_name_is_not_counted_as_others() -> None:
+    situation = fm.load("New Zealand").on("2023-10-01")
+    poll = "National 40%, Labour 30%, Green 14%, ACT 11%, {} 3%"
+    assert fm.assume(situation, poll.format("Maori")).after.lower_seats_of("tpm") == 4
+    with pytest.raises(fm.SentenceError, match="Pati"):
+        fm.assume(situation, poll.format("Pati"))

@@ -12,6 +12,8 @@ stopifnot(
   is.character(world$links$party),
   identical(ballots$present[ballots$recorded == "no_quorum"], c(58L, 202L, 176L)),
   is.logical(ballots$held),
+  "+EU" %in% world$parties$short,
+  with(world$cabinets, all(abs(seat_share - 100 * seats / members) < 1e-12, na.rm = TRUE)),
   identical(subset(codebook("world"), table == "formations")$column, names(cabinets)),
   grepl("formateur export", try(read_formateur("nowhere"), silent = TRUE))
 )

@@ -24,6 +24,6 @@ def test_r_has_the_same_rows_and_the_same_gaps(tmp_path: Path) -> None:
     dataset.export([load_period("iraq-2021")], tmp_path / "iraq")
     run("R", "CMD", "INSTALL", "--library=.", HERE.parents[1] / "r")
     assert json.loads(run("Rscript", HERE / "read.R")) == {
-        name: [len(rows), sum(cell is None for row in rows for cell in row.values())]
+        name: [len(rows), sum(cell in (None, []) for row in rows for cell in row.values())]
         for name, rows in tables.items()
     }

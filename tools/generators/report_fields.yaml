@@ -23,6 +23,7 @@ Report:
   findings: What is so on that day, as the assessment has it; empty for a report of tables or of several days.
   marks: What is_assumed stands for in this report. It is added for the user's own events or polls, assumed in a scenario, or both.
   record_date: The date of the whole record in use; the record of one polity may end earlier.
+  page: Only in a long reply to an assistant. It has its number, the number of pages, and a note on how to get the rest.
   generator: The version of Formateur that printed it, and the day.
 Answer:
   status: "The first that is true: formed, elected or voted (each on that day), dissolved, called, in office, waiting."

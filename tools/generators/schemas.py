@@ -191,6 +191,7 @@ def report_schema() -> dict[str, Any]:
         "format": "date",
         "description": texts["Report"]["record_date"],
     }
+    shape["properties"]["page"] = {"type": "object", "description": texts["Report"]["page"]}
     head = {"$schema": _Generator.schema_dialect, "$id": file_name("report")}
     return head | shape | {"title": "A report of Formateur"}
 

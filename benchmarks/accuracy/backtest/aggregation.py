@@ -145,7 +145,7 @@ def _misses(rows: Sequence[Row]) -> list[Row]:
     misses = []
     for row in sorted(rows, key=error, reverse=True)[:WORST]:
         fields = row | row["scores"]["model"]
-        misses.append({key: fields[key] for key in MISS_FIELDS})
+        misses.append({key: fields[key] for key in MISS_FIELDS} | {"brier": error(row)})
     return misses
 
 

@@ -102,22 +102,20 @@ class Stability:
     def cabinet_type(self) -> CabinetType | None:
         """Whether the cabinet has a majority by itself, with outside support, or not at all.
 
-        Under a president, or without a cabinet of parties, the governing side counts as a whole.
+        Without a cabinet of parties, as in the EU, the governing side counts as a whole.
         None if it turns on members whose side is not known.
         """
         if not self.has_majority:
             is_open = self.supported + seats_in(self.unplaced) >= self.majority
             return None if is_open else CabinetType.MINORITY
-        if self.situation.is_presidential or not self.situation.cabinet.parties:
+        if not self.situation.cabinet.parties:
             return CabinetType.MAJORITY
         return CabinetType.MAJORITY if self.cabinet >= self.majority else CabinetType.SUPPORTED
 
     @property
     def traits(self) -> tuple[str, ...] | None:
-        """The ``type`` of every table: words such as supported, minority, coalition.
+        """Its `cabinet_type` as the ``type`` of every table, such as supported, minority.
 
-        Unlike `cabinet_type`, it counts the cabinet's own parties apart under a president too
-        (Strøm 1990, *Minority Government and Majority Rule*).
         A surplus coalition has a majority without its smallest party. None if the majority turns
         on members whose side is not known or, between counts, on seats that are not listed;
         and for a majority by an old count that has since lost a vote.
@@ -125,8 +123,6 @@ class Stability:
         situation, kind = self.situation, self.cabinet_type
         if kind is None or not situation.cabinet.parties:
             return None
-        if self.cabinet < self.majority <= self.supported:
-            kind = CabinetType.SUPPORTED
         if not is_count_current(situation):
             if self.has_majority and situation.setback and situation.setback.fate is Fate.LOST_VOTE:
                 return None

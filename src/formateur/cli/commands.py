@@ -85,7 +85,7 @@ class CommandGroup(TyperGroup):
 
     def resolve_command(self, ctx: Any, args: list[str]) -> Any:
         """Take ``formateur Iraq`` for ``formateur brief Iraq``."""
-        from formateur.cli.options import is_place
+        from formateur.questions.arguments import is_place
 
         name = args[0].lower()
         if name not in self.commands and is_place(args[0]):

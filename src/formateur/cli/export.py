@@ -9,13 +9,12 @@ from formateur.cli.options import (
     Overlay,
     Places,
     TableFormat,
-    formation_ids,
     load_period,
     load_situation,
     print_report,
     progress_line,
-    reject_options,
 )
+from formateur.questions.arguments import formation_ids, reject_options
 
 TableName = Literal[
     "formations",

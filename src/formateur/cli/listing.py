@@ -1,25 +1,14 @@
 """The command ``list``."""
 
-import re
-from collections.abc import Sequence
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
-from formateur.cli.options import (
-    Places,
-    TableFormat,
-    formation_ids,
-    parse_date_option,
-    print_report,
-    progress_line,
-    reject_options,
+import formateur as fm
+from formateur.cli.options import Places, TableFormat, print_report, progress_line
+from formateur.questions.arguments import (
     split_places,
-    today,
 )
-
-if TYPE_CHECKING:
-    from formateur.report.document.reports import Report
 
 # A paragraph that begins with a backspace is not wrapped.
 EXAMPLES = """\b
@@ -125,69 +114,24 @@ def list_library(
 
     A country without any option gives its formations, and its rules in words.
     """
-    options = {"--region": region, "--state": state, "--since": since, "--date": date}
-    filters = {**options, "--where": where, "--sort": sort, "--limit": limit}
-    of_tables = {"--table": table, "--columns": columns, **filters}
-    if coverage:
-        from formateur.report.listings.coverage import coverage_report
-
-        others = {"a place": places, "--formations": followed, "--sentences": sentences}
-        reject_options(
-            {**others, **of_tables}, "does not go with --coverage: it lists all polities"
-        )
-        report = coverage_report(today())
-    elif sentences:
-        from formateur.report.listings.sentence_list import sentence_list
-
-        reject_options(
-            {"a place": places, "--formations": followed, **of_tables},
-            "does not go with --sentences: they are the same for all",
-        )
-        report = sentence_list()
-    elif followed or (places and not any(of_tables.values())):
-        reject_options(of_tables, "does not go with --formations")
-        report = _formations(places, only_followed=followed)
-    else:
-        from formateur.report.world.list_report import columns_report, list_report
-        from formateur.report.world.query import Query
-
-        query = Query.parse(
-            table or "countries",
-            places=[*split_places(places)] if places else (),
-            region=region,
-            state=state,
-            since=_as_iso(since, "--since"),
-            day=_as_iso(date, "--date"),
-            where=where or (),
+    with progress_line("reading") as progress:
+        report = fm.compare(
+            *split_places(places),
+            table=table,
+            since=since,
+            date=date,
+            where=where,
             sort=sort,
+            limit=limit,
+            columns=columns,
+            state=state,
+            region=region,
+            formations=followed,
+            coverage=coverage,
+            sentences=sentences,
+            progress=progress,
         )
-        if columns:
-            reject_options({"a place": places, **filters}, "does not go with --columns")
-            report = columns_report(query.table)
-        else:
-            with progress_line("reading") as progress:
-                report = list_report(query, today(), limit, progress)
-        if output_format == "csv" and any(filters.values()):  # a table has no room for the caveats
-            typer.echo(" ".join(map(str, report.lead)), err=True)
+    is_filtered = any((region, state, since, date, where, sort, limit))
+    if output_format == "csv" and is_filtered:  # a table has no room for the caveats
+        typer.echo(" ".join(map(str, report.lead)), err=True)
     print_report(report, output_format)
-
-
-def _as_iso(text: str | None, option: str) -> str | None:
-    """Keep a year or a month as it is; read a day in any way that people write it."""
-    text = text and text.strip()
-    if text is None or re.fullmatch(r"\d{4}(-\d\d)?", text):
-        return text
-    day = str(parse_date_option(text, option))
-    is_month = re.fullmatch(r"[^\W\d]+\.? \d{4}", text)
-    return day[:7] if is_month else day
-
-
-def _formations(places: Sequence[str] | None, *, only_followed: bool) -> "Report":
-    from formateur.report.listings.formations import formations_report
-    from formateur.storage.files import load_period
-
-    formations = [load_period(name) for name in formation_ids(places)]
-    polities = {item.polity.id: item.polity for item in formations}.values()
-    if not only_followed:
-        formations = [item for polity in polities for item in polity.periods()]
-    return formations_report(formations)

@@ -1,15 +1,16 @@
-"""What commands share: their common options, the parsing of places and dates, and output."""
+"""What commands share: their common options, and output."""
 
 import os
-import re
 import sys
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from io import TextIOWrapper
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Literal, TypeVar
 
 import typer
+
+from formateur.questions.arguments import locate, situation_of
 
 if TYPE_CHECKING:
     from datetime import date
@@ -150,115 +151,6 @@ ReportFormat = Annotated[
 # --- parsing --------------------------------------------------------------------------------------
 
 
-def reject_options(options: Mapping[str, object], reason: str) -> None:
-    """Raise `FormateurError` if one of ``options`` was given, so that none is silently ignored.
-
-    ``options`` maps each option's name to its value; None and False mean that it was not given.
-    """
-    from formateur.errors import FormateurError
-
-    for option, value in options.items():
-        if value is not None and value is not False:
-            raise FormateurError(f"{option} {reason}")
-
-
-def is_place(text: str) -> bool:
-    """Return whether a text names a country, a formation or an existing file."""
-    from formateur.errors import FormateurError
-    from formateur.storage.lookup import find_period
-
-    try:
-        return bool(find_period(text))
-    except FormateurError:
-        return False
-
-
-def today() -> "date":
-    """Return the user's local date. Only commands ask for it; elsewhere it is an argument."""
-    from datetime import date
-
-    return date.today()  # noqa: DTZ011
-
-
-def parse_date_option(text: str | None, option: str = "--date") -> "date | None":
-    """Parse a date as people write it, such as ``6 Feb 2022`` or ``yesterday``; None stays None.
-
-    Raises
-    ------
-    FormateurError
-        If the text is no date. The message names ``option``.
-    """
-    from formateur.errors import FormateurError
-    from formateur.voting.scalars import parse_date
-
-    if text is None:
-        return None
-    try:
-        return parse_date(text)
-    except ValueError:
-        from formateur.dates import parse_day
-
-        if day := parse_day(text, today()):
-            return day
-    remedy = "write 2022-02-06, 6 Feb 2022 or today"
-    if text.isalnum():
-        remedy = "put a date of several words in quotes: '6 Feb 2022'"
-    raise FormateurError(f"{option}: {text!r} is no day; {remedy}")
-
-
-def split_date(
-    words: Sequence[str], date: str | None = None
-) -> "tuple[Sequence[str], date | None]":
-    """Split a trailing date off a place name, unless ``date`` is given. A bare year is not a date.
-
-    Examples
-    --------
-    >>> split_date(["Iraq", "6", "Feb", "2022"]), split_date(["Iraq", "2021"])
-    ((['Iraq'], datetime.date(2022, 2, 6)), (['Iraq', '2021'], None))
-    """
-    from formateur.errors import FormateurError
-
-    if date is not None:
-        return words, parse_date_option(date)
-    for start in range(1, len(words)):
-        tail = " ".join(words[start:])
-        with suppress(FormateurError):
-            if not re.fullmatch(r"\d{4}(-\d\d)?", tail) and not words[start - 1].isdigit():
-                return words[:start], parse_date_option(tail)
-    return words, None
-
-
-def split_places(words: Sequence[str] | None) -> Iterator[str]:
-    """Yield the places that a list of words names, or raise `FormateurError` at an unknown one.
-
-    Examples
-    --------
-    >>> list(split_places("Northern Ireland 2022 and Iraq".split()))
-    ['Northern Ireland 2022', 'Iraq']
-    """
-    from formateur.storage.lookup import find_period
-
-    remaining = list(words or ())
-    while remaining:
-        length = len(remaining)
-        while length > 1 and not is_place(" ".join(remaining[:length])):
-            length -= 1
-        place = " ".join(remaining[:length])
-        remaining = remaining[length:]
-        if place != "and":
-            find_period(place)  # raises with a suggestion
-            yield place
-
-
-def formation_ids(words: Sequence[str] | None) -> tuple[str, ...]:
-    """Return the ids of the formations named: all those of a country, or by default all."""
-    from formateur.record.catalog.library import library_formations
-    from formateur.storage.lookup import find_formations
-
-    ids = [name for place in split_places(words) for name in find_formations(place)]
-    return tuple(dict.fromkeys(ids)) or library_formations()
-
-
 def load_period(
     words: Sequence[str] | None, date: str | None = None, overlay: list[Path] | None = None
 ) -> "tuple[Period, date | None]":
@@ -266,21 +158,14 @@ def load_period(
 
     The day is ``date``, or follows the place: ``Iraq 6 Feb 2022``.
     """
-    from formateur.storage.files import load_period as load_by_name
-    from formateur.storage.lookup import find_period
-
-    text = " ".join(words or ())  # quoted in the shell or not
-    place, day = split_date([text] if Path(text).exists() else text.split(), date)
-    name, day = find_period(" ".join(place), day)
-    return load_by_name(name, overlays=overlay or ()), day
+    return locate(" ".join(words or ()), date, overlay)  # quoted in the shell or not
 
 
 def load_situation(
     words: Sequence[str] | None, date: str | None, overlay: list[Path] | None
 ) -> "Situation":
     """Return the situation on the day that the arguments name, or on the record's last day."""
-    period, day = load_period(words, date, overlay)
-    return period.on(day or period.ends)
+    return situation_of(" ".join(words or ()), date, overlay)
 
 
 # --- output and prompts ---------------------------------------------------------------------------
@@ -306,6 +191,14 @@ def print_report(report: "Report", output_format: str) -> None:
     else:
         color = bool(width) and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
         print_text(report.render("text", width, color=color, ascii_bars=not _can_print_blocks()))
+
+
+def print_answer(
+    question: "Callable[..., Report]", assumptions: Sequence[str] | None, output_format: str
+) -> None:
+    """Print the answer to a question that takes ``assume``; ask if a sentence is ambiguous."""
+    report = resolve_ambiguity(assumptions or (), lambda *sentences: question(assume=sentences))
+    print_report(report, output_format)
 
 
 def _can_print_blocks() -> bool:

@@ -5,14 +5,8 @@ from typing import Annotated
 
 import typer
 
-from formateur.cli.options import (
-    ReportFormat,
-    load_period,
-    parse_date_option,
-    print_report,
-    save_page,
-    today,
-)
+from formateur.cli.options import ReportFormat, load_period, print_report, save_page
+from formateur.questions.arguments import parse_date_option, today
 
 
 def read(

@@ -14,22 +14,24 @@ from formateur.cli.options import (
     complete_place,
     complete_sentence_argument,
     confirm,
-    formation_ids,
     is_interactive,
-    is_place,
     job_runner,
     load_period,
-    parse_date_option,
     print_data,
     print_report,
     print_text,
-    reject_options,
     resolve_ambiguity,
-    split_date,
-    today,
 )
 from formateur.cli.review import print_merge_of, records_to_review, review
 from formateur.cli.update_release import is_release, update_release
+from formateur.questions.arguments import (
+    formation_ids,
+    is_place,
+    parse_date_option,
+    reject_options,
+    split_date,
+    today,
+)
 
 if TYPE_CHECKING:
     from formateur.editing.importers import Imported, Importer

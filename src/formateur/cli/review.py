@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 
 import typer
 
-from formateur.cli.options import print_report, split_places
+from formateur.cli.options import print_report
+from formateur.questions.arguments import split_places
 
 if TYPE_CHECKING:
     from formateur.record.polity import Polity

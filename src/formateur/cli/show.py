@@ -16,11 +16,9 @@ from formateur.cli.options import (
     job_runner,
     load_period,
     print_text,
-    reject_options,
     save_page,
-    split_date,
-    today,
 )
+from formateur.questions.arguments import reject_options, split_date, today
 
 
 def serve(

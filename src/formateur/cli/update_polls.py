@@ -5,7 +5,7 @@ from pathlib import Path
 
 import typer
 
-from formateur.cli.options import confirm, print_text, reject_options, today
+from formateur.cli.options import confirm, print_text
 from formateur.editing.importers import check_service
 from formateur.editing.importers.poll_reader import (
     OWN_SOURCE,
@@ -24,6 +24,7 @@ from formateur.forecasting.poll_updates import (
     find_poll_updates,
 )
 from formateur.formatting import count
+from formateur.questions.arguments import reject_options, today
 from formateur.record.catalog.library import library_polities, polity_id_of
 from formateur.storage.lookup import find_polity
 from formateur.storage.polities import library_polity

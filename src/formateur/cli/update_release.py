@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 
 import typer
 
-from formateur.cli.options import confirm, print_text, progress_bar, today
+from formateur.cli.options import confirm, print_text, progress_bar
+from formateur.questions.arguments import today
 
 if TYPE_CHECKING:
     from formateur.record.catalog.release import Release

@@ -455,7 +455,7 @@ def tables(formation: Polity | Period) -> dict[str, Table]:
     >>> import formateur as fm
     >>> frame = tables(fm.load("iraq-2021"))["ballots"].to_frame()
     >>> lost = frame[frame["recorded"] == "no_quorum"]
-    >>> lost[["date", "quorum", "present"]].astype({"present": int}).values.tolist()
+    >>> lost[["date", "quorum", "present"]].astype({"date": str}).values.tolist()
     [['2022-02-07', 220, 58], ['2022-03-26', 220, 202], ['2022-03-30', 220, 176]]
     """
     period = named_period(formation)

@@ -1,6 +1,6 @@
 """The history of every polity as tables; ``library/world-codebook.yaml`` defines the columns."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
 from dataclasses import replace
 from datetime import date
@@ -38,15 +38,18 @@ from formateur.report.document.reports import plain_data
 from formateur.report.document.sections import Row, Table
 from formateur.report.document.tables import build_table
 from formateur.report.wording.fact_evidence import government_evidence
+from formateur.report.world.conditions import find_column
 from formateur.report.world.history_rows import cause_cells, library_key
 from formateur.report.world.polity_tables import TABLES as COMPARED
 from formateur.report.world.polity_tables import polity_tables
+from formateur.report.world.query import Query, parse_conditions, select, sort_rows
 from formateur.report.world.rows import plain_cells
 from formateur.storage.endings import cabinet_endings
 from formateur.storage.polities import PolityFolder, library_polity
 from formateur.storage.succession import (
     CabinetSpell,
     cabinets,
+    elections_of,
     first_chamber_of,
     person_of,
 )
@@ -80,7 +83,7 @@ def _dated_cabinets(polity: Polity) -> Iterator[tuple[CabinetSpell, CabinetSpell
 def _formations(polity: Polity) -> Iterator[Row]:
     """Yield a row for each cabinet of a polity."""
     types = {row["formation"]: row["type"] for row in _compared("cabinets", polity.id)}
-    continuing = _elections_without_formation(polity)
+    forming = {entry.day for entry, result in elections_of(polity) if not result.continues}
     endings = {cabinet.began: ending for cabinet, ending in cabinet_endings(polity)}
     for cabinet, successor in _dated_cabinets(polity):
         head, chamber, started = person_of(polity, cabinet), cabinet.chamber, cabinet.began
@@ -97,7 +100,7 @@ def _formations(polity: Polity) -> Iterator[Row]:
             "first": cabinet.is_first,
             "pm_party": library_key(polity, cabinet.party),
             "hung": chamber and chamber.is_hung,
-            "parliamentary": cabinet.election and cabinet.election not in continuing,
+            "parliamentary": cabinet.election and cabinet.election in forming,
             "how": cabinet.how,
             "type": types.get(library_key(polity, started)),
             **_end_cells(cabinet, successor),
@@ -108,15 +111,6 @@ def _formations(polity: Polity) -> Iterator[Row]:
             "in_office": successor is None,
             **cause_cells(endings[started]),
         }
-
-
-def _elections_without_formation(polity: Polity) -> set[date]:
-    """Return the days of the elections after which the government simply continues."""
-    return {
-        entry.day
-        for entry in polity.history
-        if isinstance(entry.what, Election) and entry.what.continues
-    }
 
 
 def _end_cells(cabinet: CabinetSpell, successor: CabinetSpell | None) -> Row:
@@ -292,6 +286,7 @@ def _outline_of(procedure: Procedure) -> Row:
     """Return the votes of investiture and censure of a full constitution as an outline."""
     rules = FormationRules.of(procedure)
     row: dict[str, object] = {
+        "since": procedure.since,
         "way": rules.investiture,
         "cite": ";".join(rule.cite for rule in (rules.vote, rules.censure) if rule and rule.cite),
         "says": f"in full: formateur list {procedure.country}",
@@ -396,8 +391,37 @@ def world_table(name: str) -> Table:
     if name not in TABLES:
         raise UnknownNameError("table", name, TABLES)
     schema = columns_of(world_codebook(), name)
-    rows = [{column: plain_data(row.get(column)) for column in schema} for row in _all_rows(name)]
+    rows = [_exported(row, schema) for row in _all_rows(name)]
     return replace(build_table(name, rows, schema), schema=schema)
+
+
+def select_rows(
+    name: str, where: Sequence[str], sort: str | None, today: date
+) -> tuple[list[Row], int]:
+    """Return a table's rows that meet some conditions, and the number that an unknown cell hides.
+
+    The four tables of ``list`` are selected as it does, with the user's own events.
+    """
+    if name in COMPARED:
+        selection = select(Query.parse(name, where=where, sort=sort), today)
+        columns = columns_of(world_codebook(), name)
+        selected = [_exported(plain_cells(row), columns) for row in selection.rows]
+        return selected, len(selection.unjudged)
+    conditions, rows, unjudged = parse_conditions(where, name), [], 0
+    for row in map(dict, world_table(name).rows):
+        verdicts = {condition.test(row) for condition in conditions}
+        if all(verdicts):
+            rows.append(row)
+        elif False not in verdicts:
+            unjudged += 1
+    if sort:
+        column = find_column(sort.lstrip("+-"), name)
+        rows = sort_rows(rows, column.name, is_descending=sort.startswith("-"))
+    return list(rows), unjudged
+
+
+def _exported(row: Row, columns: Iterable[str]) -> Row:
+    return {column: plain_data(row.get(column)) for column in columns}
 
 
 def _all_rows(table: str) -> Iterator[Row]:

@@ -29,7 +29,7 @@ everywhere:
   eu: {boolean: a member of the European Union or Community at the time}
   is_assumed: {boolean: it rests on events that you have added; never in an export}
   person: "the head of government: their polity's code and their id there"
-  woman: {boolean: the leader is a woman}
+  woman: {boolean: "the leader is a woman, often by general knowledge; not on record for most early leaders"}
   leader_party: the party of the leader on taking office, or independent
   leader_family: "the family of that party in ParlGov, whose right-wing does not mean far right"
   started: {date: "the first day in office; many sources give that of the vote or the appointment, before the oath"}
@@ -93,7 +93,7 @@ tables:
       as_of: {date: the day of which the row is true}
       is_day_by_day: {boolean: that day is in a formation that is followed day by day}
       is_assumed:
-      cabinet_type: "majority, supported minority or minority, as in the brief: unlike type, it counts a president's allies as part of the government"
+      cabinet_type: "majority, supported minority or minority, as in the brief"
       country:
       sovereign:
       eu:
@@ -227,7 +227,7 @@ tables:
       members:
       hung: {boolean: no party or list won more than half of the seats}
       seated_parties: {integer: "the parties or lists on record as winning seats; small ones may be missing", unit: parties}
-      fragmentation:
+      fragmentation: {number: "the effective number of parties by seats (Laakso and Taagepera 1979); each independent counts as one, and so does CDU/CSU", unit: parties}
       outcome: "government; another election (only caretakers until then); open; or no formation (under a president)"
       days_waited: {integer: "the days from polling day until a government (days_to_form), another election or the record's last day", unit: days}
       days_to_form: {integer: "the days from polling day until a government that is no caretaker took office, which may be before its vote of confidence; 0 for many that simply stayed on. An emergency cabinet does not count, nor one that was voted down within 30 days and replaced", unit: days}
@@ -261,11 +261,11 @@ tables:
       head_of_state_leads: {boolean: true where the head of state rules over the head of government}
       term_years: {integer: the most years between two elections, unit: years}
       last_election: {date: the day on which the first chamber was last elected}
-      next_election: "a day, a month or a year: the one that is set, or the last that the law allows"
+      next_election: {partial date: "a day, a month or a year: the one that is set, or the last that the law allows"}
       as_of: {date: the day up to which sources were read}
       unchecked:
   formations:
-    row: a cabinet whose first day is on record; a new one begins when a party joins or leaves
+    row: a cabinet whose first day is on record; a new one begins when a party joins or leaves. Its type is that in cabinets, of the day `as_of` there
     key: [formation]
     refers: {parties: {pm_party: party}, polities: {country: country}}
     columns:
@@ -441,7 +441,7 @@ tables:
       dataset: manifesto (Manifesto Project) or ches (Chapel Hill Expert Survey)
       id: {integer: "`party` in the Manifesto Project, `party_id` in the Chapel Hill survey"}
   rules:
-    row: the outline of how a government is made; where the library has the constitution in full, only its votes of investiture and censure
+    row: the outline of how a government is made; where the library has the constitution in full, only its votes of investiture and censure. These are the latest rules; elections and cabinets have those of their day
     key: [country]
     columns:
       country:

@@ -6,54 +6,39 @@ The assistant reads free text and fills in typed values; Formateur counts. The d
 
 import datetime as dt
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from difflib import get_close_matches
 from typing import Annotated, Any
 from urllib.parse import urlencode
 
 from mcp.types import CallToolResult, TextContent
 from pydantic import BaseModel, Field, TypeAdapter
 
+import formateur as fm
 from formateur.constitution.decisions import DecisionKind
 from formateur.editing.typed_events import DroppedCommitment, Figures
 from formateur.errors import FormateurError, UnknownNameError
-from formateur.formatting import sentence
 from formateur.frozen import frozen_dataclass
 from formateur.mcp.inputs import MAX_ASSUMPTIONS, Assumption, Assumptions, as_assumption
-from formateur.polling.typed_poll import PartyFigures, looks_like_poll
+from formateur.polling.typed_poll import PartyFigures
+from formateur.questions.arguments import LibraryName, situation_of, today
+from formateur.questions.day_questions import mark_if_assumed
 from formateur.record.catalog.countries import normalize_name
 from formateur.record.catalog.library import library_polities, polity_id_of
-from formateur.record.descriptions import describe_commitment, describe_event
 from formateur.record.model.commitments import KINDS as COMMITMENTS
 from formateur.record.model.event import KINDS
 from formateur.record.polity import Situation
-from formateur.report.answers.assumptions import assume
-from formateur.report.answers.brief import brief
-from formateur.report.answers.coalition_report import routes_report
-from formateur.report.answers.forecast import forecast
-from formateur.report.answers.scenario_marks import mark_as_scenario
-from formateur.report.answers.scenario_report import what_if
-from formateur.report.answers.why import why
-from formateur.report.document.messages import format_day, phrase, say_note, statement
+from formateur.report.document.messages import phrase
 from formateur.report.document.reports import Report
-from formateur.report.document.sections import Chronology, DatedLine, Lead, Table, cite
+from formateur.report.document.sections import Table, cite
+from formateur.report.listings.event_list import events_report
 from formateur.report.listings.stale import stale_report
-from formateur.report.parts.counts import chamber_count
-from formateur.report.wording.assemble import build_report, dateline
-from formateur.report.wording.fact_evidence import event_evidence
-from formateur.report.world.list_report import columns_report, list_report
-from formateur.report.world.query import Query
 from formateur.scenarios.scenario import Scenario
-from formateur.storage.files import load_or_library, load_period
-from formateur.storage.lookup import find_period, is_period_id
+from formateur.storage.files import load_or_library
+from formateur.storage.lookup import find_in_library
 from formateur.web.addresses import day_page, place_of, published_days, year_address
 from formateur.web.search import (
-    SearchEntry,
-    added_entries,
-    main_entries,
-    merge_entries,
-    other_entries,
+    matching_entries,
 )
 
 MAX_LINES, MAX_ROUTES, MAX_ROWS = 10, 5, 250
@@ -89,9 +74,9 @@ class Assistant:
     is_static: bool = False
 
     def find(self, name: str) -> Result:
-        """Find the country or formation of a party, a politician or a name, in any spelling."""
+        """Find the place of a party, politician or name, in any spelling."""
         query = normalize_name(name)
-        if not (query and (matches := _matching_entries(query))):
+        if not (query and (matches := matching_entries(query))):
             raise FormateurError(
                 f"nothing is called {name!r}; try a surname, or the name of the country"
             )
@@ -115,14 +100,14 @@ class Assistant:
         vote: DecisionKind | None = None,
         assumptions: Assumptions = (),
     ) -> Result:
-        """The brief: who governs and how firmly, or whether the next vote can pass.
+        """Who governs and how firmly, or whether the next vote can pass.
 
         vote: count that vote instead; veto is its override, amendment is of the constitution.
         """
         if assumptions:
             return self.what_if(place, [*assumptions], day, vote)
         situation = _load_situation(place, day)
-        return self._answer(brief(situation, vote=vote), situation)
+        return self._answer(fm.brief(situation, vote=vote), situation)
 
     def why(
         self,
@@ -136,7 +121,7 @@ class Assistant:
         goal: sitting, government, an office, or a vote such as budget.
         """
         scenario = _assume(_load_situation(place, day), assumptions, goal)
-        report = why(scenario.after, goal)
+        report = fm.why(scenario, goal)
         # The brief has these two, and an assistant's context is short.
         kept = tuple(
             part
@@ -153,7 +138,7 @@ class Assistant:
         vote: DecisionKind | None = None,
         goal: str | None = None,
     ) -> Result:
-        """What would change, and which pledges would be broken. Names may be in any spelling."""
+        """What would change, and which pledges would break. Names may be in any spelling."""
         if vote and goal:
             raise FormateurError("goal does not go with vote: give one of them")
         situation = _load_situation(place, day)
@@ -162,7 +147,7 @@ class Assistant:
         sentences = [str(item) for item in _texts_and_figures(assumptions)]
         is_complete = len(sentences) == len(assumptions)
         linked = sentences if is_complete else scenario.assumptions
-        return self._answer(what_if(scenario, vote or goal), situation, () if goal else linked)
+        return self._answer(fm.what_if(scenario, vote or goal), situation, () if goal else linked)
 
     def coalitions(
         self,
@@ -178,20 +163,10 @@ class Assistant:
         having, without: parties that must, or must not, take part.
         """
         scenario = _assume(_load_situation(place, day), assumptions, vote)
-        situation = scenario.after
-        if (seats := chamber_count(situation)) is None:
-            report = build_report(
-                "coalitions", situation, [Lead((say_note("assistant-no-seats"),))]
-            )
-            return self._answer(report, situation)
-        report = routes_report(
-            situation, vote=vote, limit=MAX_ROUTES, having=having, without=without
+        report = fm.coalitions(
+            scenario, vote=vote, limit=MAX_ROUTES, having=having, without=without, with_seats=True
         )
-        lead, *rest, _ = report.sections  # the note on the record is made anew, with the seats
-        with_seats = build_report(report.kind, situation, [lead, seats, *rest])
-        return self._answer_under(
-            replace(with_seats, answer=report.answer, findings=report.findings), scenario
-        )
+        return self._answer_under(report, scenario)
 
     def forecast(
         self,
@@ -206,11 +181,9 @@ class Assistant:
         """
         situation = _load_situation(place, day)
         polls = [PartyFigures(poll, is_poll=True)] if poll else []
-        # A poll among the assumptions also takes the place of the average.
-        texts = _texts_and_figures(assumptions)
-        given = [text for text in texts if looks_like_poll(text)]
-        others = [item for item in assumptions if as_assumption(item) not in given]
-        report = forecast(_assume(situation, others), *polls, *given)
+        dropped = [item for item in assumptions if isinstance(item, DroppedCommitment)]
+        assumed = polls + [item for item in map(as_assumption, assumptions) if item is not None]
+        report = fm.forecast(_assume(situation, dropped), *assumed)
         # Hundreds of rows of weekly averages would crowd out the answer.
         kept = (section for section in report.sections if getattr(section, "topic", "") != "trend")
         return self._answer(replace(report, sections=tuple(kept)), situation)
@@ -223,25 +196,8 @@ class Assistant:
         about: only those with these terms.
         """
         scenario = _assume(_load_situation(place, day), assumptions)
-        situation = scenario.after
-        terms = normalize_name(about).split()
-
-        def matches(text: str) -> bool:
-            return bool(text) and all(term in normalize_name(text) for term in terms)
-
-        lines = [line for line in _event_lines(situation) if matches(line.sentences[0].text)]
-        rows = [row for row in _rules_in_force(situation) if matches(row["says"])]
-        lead = [say_note("assistant-events", number=len(lines), is_cut=len(lines) > MAX_LINES)]
-        if not situation.period.is_day_by_day:
-            lead.append(say_note("assistant-not-daily"))
-        in_force = Table(
-            phrase("assistant-in-force", is_cut=len(rows) > MAX_LINES),
-            rows[-MAX_LINES:],
-            {"id": "id", "says": "says"},
-            topic="in_force",
-        )
-        sections = (Lead(tuple(lead)), Chronology("events", "", tuple(lines[:MAX_LINES])), in_force)
-        return self._answer_under(build_report("record", situation, sections), scenario)
+        report = mark_if_assumed(events_report(scenario.after, about), scenario)
+        return self._answer_under(report, scenario)
 
     def compare(
         self,
@@ -259,18 +215,18 @@ class Assistant:
 
         Like since 2024, region EU, where type=minority, sort -margin. columns: list them.
         """
-        query = Query.parse(
-            table,
-            places=places,
+        report = fm.compare(
+            *places,
+            table=table or "countries",
             region=region or None,
             since=since or None,
-            day=day or None,
+            date=day or None,
             where=where,
             sort=sort or None,
+            limit=None if columns else limit,
+            columns=columns,
         )
-        if columns:
-            return _result(columns_report(query.table))
-        return _result(list_report(query, today(), limit))
+        return _result(report)
 
     def overdue(self, place: str = "") -> Result:
         """Votes, elections and deadlines that have passed with no outcome on record.
@@ -309,9 +265,6 @@ class Assistant:
         return json.dumps(data, ensure_ascii=False, separators=(",", ":"))
 
     def _answer_under(self, report: Report, scenario: Scenario) -> CallToolResult:
-        if scenario.assumptions:
-            title = dateline(scenario.after, is_scenario=True)
-            report = replace(mark_as_scenario(report, scenario), title=title)
         return self._answer(report, scenario.before, scenario.assumptions)
 
     def _answer(
@@ -329,7 +282,7 @@ def _assume(situation: Situation, assumptions: Assumptions, goal: str | None = N
         return Scenario(situation, situation)
     dropped = [item.id for item in assumptions if isinstance(item, DroppedCommitment)]
     assumed = [item for item in map(as_assumption, assumptions) if item is not None]
-    return assume(situation, *assumed, without=dropped, goal=goal)
+    return fm.assume(situation, *assumed, without=dropped, goal=goal)
 
 
 def _texts_and_figures(assumptions: Assumptions) -> list[str | PartyFigures]:
@@ -344,26 +297,6 @@ def _result(report: Report, ending: str = "") -> CallToolResult:
     return CallToolResult(content=[content], structured_content=report.to_data())
 
 
-def _event_lines(situation: Situation) -> Iterator[DatedLine]:
-    """Yield every event in its canonical wording, the latest first."""
-    for entry in reversed(situation.entries):
-        text = sentence(describe_event(entry, situation))
-        sentences = [statement(text, "event", event_evidence(situation, entry))]
-        if entry.event.confidence == "low":
-            sentences.append(say_note("assistant-doubt"))
-        yield DatedLine(entry.day, format_day(entry.day), tuple(sentences))
-
-
-def _rules_in_force(situation: Situation) -> Iterator[dict[str, str]]:
-    """Yield the commitments, customs and rulings that a scenario can drop."""
-    active = (item.commitment for item in situation.commitments.values())
-    for commitment in (*situation.period.file.customs, *active):
-        yield {"id": commitment.id, "says": sentence(describe_commitment(commitment, situation))}
-    for rule in situation.rules_on(situation.day):
-        if rule.is_revocable:
-            yield {"id": rule.id, "says": sentence(f"{rule.says or rule.kind} ({rule.cite})")}
-
-
 def _ids(situation: Situation) -> dict[str, Any]:
     procedure = situation.procedure
     return {
@@ -374,40 +307,13 @@ def _ids(situation: Situation) -> dict[str, Any]:
     }
 
 
-def _matching_entries(query: str) -> list[SearchEntry]:
-    """Return the entries with ``query`` in a name, or else those with a similar spelling."""
-    entries = merge_entries([*main_entries(), *other_entries(), *added_entries()])
-    spellings = [(entry, [*map(normalize_name, entry.names)]) for entry in entries if entry.place]
-    matches = []
-    for entry, names in spellings:
-        if any(f" {query} " in f" {name} " for name in names):
-            matches.append(entry)
-    return matches or [
-        entry for entry, names in spellings if get_close_matches(query, names, cutoff=0.85)
-    ]
-
-
 def _load_situation(place: str, day: dt.date | None) -> Situation:
-    name, day = _find_in_library(place, day)
-    period = load_period(name)
-    return period.on(day or period.file.until or today())
-
-
-def _find_in_library(place: str, day: dt.date | None) -> tuple[str, dt.date | None]:
-    name, day = find_period(place, day)
-    if not is_period_id(name):
-        raise FormateurError("an assistant reads the library, and no files; name a country")
-    return name, day
+    return situation_of(LibraryName(place), day, None, defaults_to_today=True)
 
 
 def polity_named(place: str) -> str:
     """Return the id of a polity of the library; raise `FormateurError` for anything else."""
-    return polity_id_of(_find_in_library(place, None)[0])
-
-
-def today() -> dt.date:
-    """Return the user's day."""
-    return dt.date.today()  # noqa: DTZ011
+    return polity_id_of(find_in_library(place)[0])
 
 
 def _page_address(situation: Situation, assumptions: Sequence[str] = ()) -> str:

@@ -11,8 +11,9 @@ from formateur.editing.typed_events import FreeSentence
 from formateur.editing.undo import take_back
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
-from formateur.mcp.assistant import polity_named, today
+from formateur.mcp.assistant import polity_named
 from formateur.mcp.inputs import SourcedEvent
+from formateur.questions.arguments import today
 from formateur.report.answers.brief import brief
 from formateur.report.document.messages import phrase
 from formateur.syntax.normalization import extract_date

@@ -14,6 +14,7 @@ from pydantic import BaseModel
 from formateur.errors import FormateurError, redirect_warnings
 from formateur.mcp.assistant import Assistant
 from formateur.mcp.keeper import Keeper
+from formateur.mcp.paging import page_of
 from formateur.record.catalog.release import PACKAGED
 from formateur.version import __version__
 from formateur.web.server import LOOPBACK, PORT
@@ -37,6 +38,7 @@ INSTRUCTIONS = (
 )
 
 
+MAX_ERROR = 8_000  # characters
 MAX_TEXT, MAX_VALUES = 500, 500  # characters of one text, and values in all arguments of a call
 
 
@@ -48,6 +50,11 @@ class StrictServer(MCPServer):
         tools = await super().list_tools()
         for tool in tools:
             tool.input_schema["additionalProperties"] = False
+            for argument in tool.input_schema["properties"].values():
+                if argument.get("default", "") is None:
+                    del argument["default"]  # it says nothing, and an assistant would pay for it
+            if "sections" in (tool.output_schema or {}).get("properties", ()):
+                tool.input_schema["properties"]["page"] = {"type": "integer"}
         return tools
 
     async def call_tool(
@@ -60,7 +67,18 @@ class StrictServer(MCPServer):
             arguments = {"day" if key == "date" else key: value for key, value in arguments.items()}
         if unknown := [key[:MAX_TEXT] for key in arguments if key not in known]:
             raise ToolError(f"{name} has no argument {unknown[0]!r}; it takes {', '.join(known)}")
-        return await super().call_tool(name, arguments, *rest, **options)
+        arguments = dict(arguments)
+        page = arguments.pop("page", 1)
+        if type(page) is not int or page < 1:
+            raise ToolError("page is no number of a page; give 1 or more")
+        try:
+            result: Any = await super().call_tool(name, arguments, *rest, **options)
+            return page_of(result, page) if "page" in known else result
+        except (FormateurError, ToolError) as error:
+            text = str(error)
+            if len(text) > MAX_ERROR:
+                text = text[:MAX_ERROR] + " … Mend these first, and call again for the rest."
+            raise ToolError(text) from error
 
 
 def build_server(url: str | None, *, allow_write: bool = False) -> MCPServer:

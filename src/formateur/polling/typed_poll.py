@@ -10,6 +10,7 @@ from formateur.polling.electoral_law import chamber_size, reference_polity
 from formateur.polling.list_names import ListNames
 from formateur.polling.poll_vocabulary import ColumnRole, PollFigure, match_role
 from formateur.polling.vote_shares import PrintedPoll
+from formateur.record.catalog.countries import normalize_name
 from formateur.record.model.schema import Party
 from formateur.record.polity import Situation
 from formateur.storage.party_aliases import read_aliases
@@ -113,7 +114,10 @@ def parse_poll(poll: str | PartyFigures, situation: Situation) -> TypedPoll:
         )
     except FormateurError as error:
         raise SentenceError(text, str(error)) from None
-    large = [entry for key, entry in unknown.items() if shares.pop(key) >= names.seat_winning_share]
+    large = []
+    for key, entry in unknown.items():
+        if shares.pop(key) >= names.seat_winning_share or _may_be_seated(entry.name, situation):
+            large.append(entry)
     if large or not shares:
         raise _unconfirmed(text, large or entries, names)
     notes = [f"The poll is {conversion}."] if conversion else []
@@ -123,6 +127,12 @@ def parse_poll(poll: str | PartyFigures, situation: Situation) -> TypedPoll:
         listed = join_list([entry.name for entry in unknown.values()])
         notes.append(f"Not on record, and too small for a seat, so counted as others: {listed}.")
     return TypedPoll(shares, names.new_parties, tuple(notes))
+
+
+def _may_be_seated(name: str, situation: Situation) -> bool:
+    """True if an unknown ``name`` is a part of that of a party with seats, which may keep them."""
+    seated = (situation.parties[party].name for party in situation.composition().parties)
+    return any(f" {normalize_name(name)} " in f" {normalize_name(full)} " for full in seated)
 
 
 def _matches(text: str) -> list[re.Match[str]]:

@@ -452,6 +452,8 @@ def named_period(record: Polity | Period | None) -> Period:
         raise FormateurError("no formation is followed on that day; load the country with a year")
     if isinstance(record, Period):
         return record
+    if not isinstance(record, Polity):
+        raise TypeError("a formation is needed, from load(); chronology() takes a place's name")
     if record.named_day is None:
         raise FormateurError(
             f"this needs one formation, and {record.name} is a whole polity; "

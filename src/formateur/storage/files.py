@@ -126,7 +126,11 @@ def load_polity(name: str | Path, *, overlays: Overlays = (), validate: bool = T
         if files or not validate:
             return _with_overlays(polity, files)
         return replace(polity, read_period=partial(_read_valid, polity))
-    polity = library_polity(find_polity(str(name)))
+    return _load_from_library(find_polity(str(name)), files)
+
+
+def _load_from_library(polity_id: str, overlays: Overlays) -> Polity:
+    polity, files = library_polity(polity_id), list(overlays)
     try:
         return _with_own_record(polity, files)
     except SentencesInFileError as error:
@@ -210,6 +214,17 @@ def load_period(name: str | Path | Document, *, overlays: Overlays = ()) -> Peri
     return _load_period(name, overlays, validate=True)
 
 
+def load_library_period(period_id: str, overlays: Overlays = ()) -> Period:
+    """Load a period of the library with the user's events, whatever the working folder holds."""
+    return _period_by_id(_load_from_library(polity_id_of(period_id), overlays), period_id)
+
+
+def _period_by_id(polity: Polity, name: str) -> Period:
+    # The library's last range reaches the present, also past an election that a user added.
+    is_latest = name == library_polity(polity.id).ranges[-1].id
+    return polity.period_on(date.max) if is_latest else polity.period(name)
+
+
 def load_unchecked(name: str | Path | Document, *, overlays: Overlays = ()) -> Period:
     """Load a period like `load_period`, but check only syntax and schema."""
     return _load_period(name, overlays, validate=False)
@@ -219,9 +234,7 @@ def _load_period(name: str | Path | Document, overlays: Overlays, *, validate: b
     """Load a period by id, file or document; a polity's name or folder means its latest."""
     if isinstance(name, str) and is_period_id(name := find_period(name)[0]):
         polity = load_polity(polity_id_of(name), overlays=overlays, validate=validate)
-        # The library's last range reaches the present, also past an election that a user added.
-        is_latest = name == library_polity(polity.id).ranges[-1].id
-        return polity.period_on(date.max) if is_latest else polity.period(name)
+        return _period_by_id(polity, name)
     if not isinstance(name, Document):
         path = as_path(name)
         if (path / POLITY_FILE).is_file():

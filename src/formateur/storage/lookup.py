@@ -8,7 +8,7 @@ from itertools import chain
 from pathlib import Path
 from typing import Any
 
-from formateur.errors import FormateurError, UnknownNameError, nearest
+from formateur.errors import FormateurError, UnknownNameError, UnknownPlaceError, nearest
 from formateur.formatting import join_list
 from formateur.record.catalog.cache import cached, files_in
 from formateur.record.catalog.countries import (
@@ -78,16 +78,51 @@ def find_period(text: str, day: date | None = None) -> tuple[str, date | None]:
     >>> find_period("Belgium 2011"), find_period("Denmark 1975")
     (('belgium-2010', datetime.date(2011, 12, 10)), ('denmark-1975', datetime.date(1975, 12, 31)))
     """
-    path, as_id = as_path(text), re.sub(r"\W+", "-", text.strip().lower())
-    as_id = FORMER_IDS.get(as_id, as_id)
-    if is_period_id(as_id) and not re.search(r" \d{4}$", text.strip()):
+    path = as_path(text)
+    if _as_period_id(text) is None:
+        if (path.exists() and not path.is_dir()) or (path / POLITY_FILE).is_file():
+            return text, day
+        if _is_path_like(text):
+            raise FormateurError(f"there is no file {text!r}")
+    return find_in_library(text, day)
+
+
+def find_in_library(text: str, day: date | None = None) -> tuple[str, date | None]:
+    """Do as `find_period` does, without looking for any file of that name."""
+    if as_id := _as_period_id(text):
         return library_polity(polity_id_of(as_id)).range_on(day).id if day else as_id, day
-    if (path.exists() and not path.is_dir()) or (path / POLITY_FILE).is_file():
-        return text, day
-    if path.suffix in YAML_SUFFIXES or (len(path.parts) > 1 and not re.search(r" \d+/\d", text)):
-        raise FormateurError(f"there is no file {text!r}")
+    if _is_path_like(text):
+        raise UnknownPlaceError("only the library is read here, and no files; name a country", text)
     polity, day = _find_polity_and_day(text, day)
     return polity.range_on(day or date.max).id, day
+
+
+def _is_path_like(text: str) -> bool:
+    path = Path(text)
+    return path.suffix in YAML_SUFFIXES or (len(path.parts) > 1 and not re.search(r" \d+/\d", text))
+
+
+def _as_period_id(text: str) -> str | None:
+    """Return the id of a period that ``text`` spells; a country with a year is none."""
+    as_id = re.sub(r"\W+", "-", text.strip().lower())
+    as_id = FORMER_IDS.get(as_id, as_id)
+    return as_id if is_period_id(as_id) and not re.search(r" \d{4}$", text.strip()) else None
+
+
+def similar_polities(text: str) -> list[str]:
+    """Return the ids of the polities that an unknown name may have meant, the likeliest first.
+
+    Examples
+    --------
+    >>> similar_polities("Germny"), similar_polities("slov")
+    (['germany'], ['slovakia', 'slovenia'])
+    """
+    name = normalize_name(YEAR.sub("", text))
+    ids = [key for key in library_polities() if name and name.replace(" ", "-") in key]
+    place = find_place(nearest_country(name) or "")
+    if place and place.has_government and country(place.code).slug not in ids:
+        ids.insert(0, country(place.code).slug)
+    return ids[:MAX_SUGGESTED]
 
 
 def _find_polity_and_day(text: str, day: date | None) -> tuple[Polity, date | None]:
@@ -246,17 +281,18 @@ def resolve_country(text: str, full_text: str = "") -> str:
         If the name is unknown, or is that of a region or former country without a record.
     """
     if not normalize_name(text):
-        raise FormateurError(
-            "name a country, such as Iraq, or a formation; formateur list lists them"
+        raise UnknownPlaceError(
+            "name a country, such as Iraq, or a formation; formateur list lists them", text
         )
     place = find_place(text)
     if place is None:
         hint = _suggest_place(normalize_name(text))
-        raise UnknownNameError(
-            "country or formation", full_text or text, library_formations(), hint
+        name = full_text or text
+        raise UnknownPlaceError(
+            f"there is no country or formation {name!r}; {hint}", name, library_formations()
         )
     if not place.has_government:
-        raise FormateurError(describe_non_country(place))
+        raise UnknownPlaceError(describe_non_country(place), text)
     return place.code
 
 

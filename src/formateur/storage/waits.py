@@ -121,7 +121,9 @@ def resulting_cabinets(
     'tusk'
     """
     results: dict[date | None, CabinetSpell] = {}
-    for cabinet in cabinets(polity) if among is None else among:
+    if among is None:
+        among = cabinets(polity)
+    for cabinet in among:
         if cabinet.is_emergency or not cabinet.is_formed:
             continue
         earlier = results.get(cabinet.election)

@@ -4,6 +4,7 @@ import json
 import unicodedata
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
+from difflib import get_close_matches
 from functools import cache
 from itertools import groupby
 from operator import attrgetter
@@ -11,7 +12,7 @@ from typing import Any
 
 from formateur.formatting import ASCII_LETTERS, capitalize
 from formateur.frozen import frozen_dataclass
-from formateur.record.catalog.countries import countries, country, places
+from formateur.record.catalog.countries import countries, country, normalize_name, places
 from formateur.record.catalog.library import (
     library_constitutions,
     library_formations,
@@ -255,3 +256,16 @@ def added_entries() -> Iterator[SearchEntry]:
                 names.keys() - polity.file.people.keys() - polity.file.parties.keys()
             ):
                 yield SearchEntry(polity_id, "In your events", (names[key],))
+
+
+def matching_entries(query: str) -> list[SearchEntry]:
+    """Return the entries with ``query`` in a name, or else those with a similar spelling."""
+    entries = merge_entries([*main_entries(), *other_entries(), *added_entries()])
+    spellings = [(entry, [*map(normalize_name, entry.names)]) for entry in entries if entry.place]
+    matches = []
+    for entry, names in spellings:
+        if any(f" {query} " in f" {name} " for name in names):
+            matches.append(entry)
+    return matches or [
+        entry for entry, names in spellings if get_close_matches(query, names, cutoff=0.85)
+    ]

@@ -30,20 +30,24 @@ def test_text_json_and_frames_agree_to_the_digit() -> None:
     report, text = forecast("Germany", "2025-02-22"), printed(f"forecast {EVE}")
     data = json.loads(printed(f"forecast {EVE} --format json"))
     (parties,) = (section for section in data["sections"] if section.get("topic") == "parties")
-    assert parties["rows"] == report.parties.to_frame().to_dict("records")
+    joined = [row | {"parties": ";".join(row["parties"])} for row in parties["rows"]]
+    assert joined == report.parties.to_frame().to_dict("records")
     spd = next(row for row in parties["rows"] if row["id"] == "spd")
-    assert re.search(rf"\nSPD +{spd['leads']:.0%} +{spd['in_cabinet']:.0%}  █", text)
+    leads, inside = (round(20 * spd[name]) / 20 for name in ("leads", "in_cabinet"))
+    assert re.search(rf"\nSPD +{leads:.0%} +{inside:.0%}  █", text)
 
 
 @pytest.mark.parametrize(
     ("place", "day"),
     [("Germany", "2025-02-22"), ("Berlin", "2023-03-01"), ("Israel", "2020-03-17")],
 )
-def test_every_chance_is_rounded_to_five_points_and_none_is_certain(place: str, day: str) -> None:
+def test_every_chance_shown_is_rounded_to_five_points_and_none_is_certain(
+    place: str, day: str
+) -> None:
     report = forecast(place, day)
     for table in report.find(Table):
-        for row in table.rows if table.bar else ():
-            assert row[table.bar] in (0.025, 0.975, *(step / 20 for step in range(1, 20)))
+        for row in table.display_rows if table.bar else ():
+            assert row[f"{table.bar}_bar"] in (0.025, 0.975, *(step / 20 for step in range(1, 20)))
     percentages = re.findall(r"(\d+)%", " ".join(map(str, report.lead)))
     assert percentages
     assert {*map(int, percentages)} <= {*range(5, 100, 5)}

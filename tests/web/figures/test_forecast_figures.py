@@ -78,7 +78,8 @@ def test_the_numbers_are_the_reports_and_the_polls_are_credited() -> None:
             assert element.name != "tr" or element.select("td")[place].text == text[table.bar]
     for source in section.select(".source"):
         assert [link.text for link in source.select("a")] == ["dawum.de", "Open Database License"]
-    assert len(gzip.compress(forecast_html(report, has_site=True).encode())) < 5600
+    # The unrounded numbers for its CSV take about 500 of these bytes.
+    assert len(gzip.compress(forecast_html(report, has_site=True).encode())) < 6100
 
 
 @pytest.mark.parametrize(

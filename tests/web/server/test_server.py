@@ -13,8 +13,8 @@ from server_load import running
 
 import formateur as fm
 from formateur.cli import run
+from formateur.questions.arguments import today
 from formateur.storage.files import load_period
-from formateur.web.server.routing import today
 from formateur.web.server.tools import polled_parties
 from formateur.web.views.polity_page import PolityPage
 from small import as_own_file

@@ -47,7 +47,7 @@ people:
   roberto_marcelo_levingston: {name: Roberto Marcelo Levingston, surname: Roberto Marcelo Levingston}
   hector_campora: {name: Héctor Cámpora}
   raul_lastiri: {name: Raúl Lastiri}
-  isabel_peron: {name: Isabel Perón}
+  isabel_peron: {name: Isabel Perón, pronoun: she}
   jorge_rafael_videla: {name: Jorge Rafael Videla, surname: Jorge Rafael Videla}
   roberto_eduardo_viola: {name: Roberto Eduardo Viola, surname: Roberto Eduardo Viola}
   horacio_liendo: {name: Horacio Liendo}
@@ -61,7 +61,7 @@ people:
   adolfo_rodriguez_saa: {name: Adolfo Rodríguez Saá, surname: Adolfo Rodríguez Saá}
   eduardo_duhalde: {name: Eduardo Duhalde}
   nestor_kirchner: {name: Néstor Kirchner}
-  cristina_fernandez_de_kirchner: {name: Cristina Fernández de Kirchner, surname: Cristina Fernández de Kirchner}
+  cristina_fernandez_de_kirchner: {name: Cristina Fernández de Kirchner, pronoun: she, surname: Cristina Fernández de Kirchner}
   fernandez: {name: Alberto Fernández, pronoun: he, party: fp}
   milei: {name: Javier Milei, pronoun: he, party: lla}
   macri: {name: Mauricio Macri, pronoun: he}

@@ -31,7 +31,7 @@ people:
   abdus_sattar: {name: Abdus Sattar}
   hussain_muhammad_ershad: {name: Hussain Muhammad Ershad, surname: Hussain Muhammad Ershad}
   shahabuddin_ahmed: {name: Shahabuddin Ahmed}
-  khaleda_zia: {name: Khaleda Zia}
+  khaleda_zia: {name: Khaleda Zia, pronoun: she}
   mohammad_habibur_rahman: {name: Mohammad Habibur Rahman, surname: Mohammad Habibur Rahman}
   latifur_rahman: {name: Latifur Rahman}
   iajuddin_ahmed: {name: Iajuddin Ahmed}

@@ -37,7 +37,7 @@ people:
   david_padilla: {name: David Padilla}
   walter_guevara: {name: Wálter Guevara}
   alberto_natusch: {name: Alberto Natusch}
-  lidia_gueiler: {name: Lidia Gueiler}
+  lidia_gueiler: {name: Lidia Gueiler, pronoun: she}
   luis_garcia_meza: {name: Luis García Meza, surname: Luis García Meza}
   celso_torrelio: {name: Celso Torrelio}
   guido_vildoso: {name: Guido Vildoso}

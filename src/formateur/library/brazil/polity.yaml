@@ -52,7 +52,7 @@ people:
   fernando_collor_de_mello: {name: Fernando Collor de Mello, surname: Fernando Collor de Mello}
   itamar_franco: {name: Itamar Franco}
   fernando_henrique_cardoso: {name: Fernando Henrique Cardoso, surname: Fernando Henrique Cardoso}
-  dilma_rousseff: {name: Dilma Rousseff}
+  dilma_rousseff: {name: Dilma Rousseff, pronoun: she}
   michel_temer: {name: Michel Temer}
   jair_bolsonaro: {name: Jair Bolsonaro}
   da_silva: {name: Luiz Inácio Lula da Silva, surname: Lula, pronoun: he, party: pt}

@@ -24,7 +24,7 @@ people:
   pierre_buyoya: {name: Pierre Buyoya}
   melchior_ndadaye: {name: Melchior Ndadaye}
   francois_ngeze: {name: François Ngeze}
-  sylvie_kinigi: {name: Sylvie Kinigi}
+  sylvie_kinigi: {name: Sylvie Kinigi, pronoun: she}
   cyprien_ntaryamira: {name: Cyprien Ntaryamira}
   sylvestre_ntibantunganya: {name: Sylvestre Ntibantunganya}
   domitien_ndayizeye: {name: Domitien Ndayizeye}

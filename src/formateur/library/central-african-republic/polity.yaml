@@ -28,7 +28,7 @@ people:
   francois_bozize: {name: François Bozizé}
   michel_djotodia: {name: Michel Djotodia}
   alexandre_ferdinand_nguendet: {name: Alexandre-Ferdinand Nguendet}
-  catherine_samba_panza: {name: Catherine Samba-Panza}
+  catherine_samba_panza: {name: Catherine Samba-Panza, pronoun: she}
   simplice_sarandji: {name: Simplice Sarandji}
   firmin_ngrebada: {name: Firmin Ngrébada}
   henri_marie_dondra: {name: Henri-Marie Dondra}

@@ -43,7 +43,7 @@ people:
   patricio_aylwin: {name: Patricio Aylwin}
   eduardo_frei_ruiz_tagle: {name: Eduardo Frei Ruiz-Tagle, surname: Eduardo Frei Ruiz-Tagle}
   ricardo_lagos: {name: Ricardo Lagos}
-  michelle_bachelet: {name: Michelle Bachelet}
+  michelle_bachelet: {name: Michelle Bachelet, pronoun: she}
   boric: {name: Gabriel Boric, pronoun: he, party: fa}
   kast: {name: José Antonio Kast, pronoun: he, party: rep}
   pinera: {name: Sebastián Piñera, pronoun: he}

@@ -34,7 +34,7 @@ people:
   jose_maria_figueres_olsen: {name: José María Figueres Olsen, surname: José María Figueres Olsen}
   miguel_angel_rodriguez: {name: Miguel Ángel Rodríguez, surname: Miguel Ángel Rodríguez}
   abel_pacheco: {name: Abel Pacheco}
-  laura_chinchilla: {name: Laura Chinchilla}
+  laura_chinchilla: {name: Laura Chinchilla, pronoun: she}
   luis_guillermo_solis: {name: Luis Guillermo Solís, surname: Luis Guillermo Solís}
   chaves: {name: Rodrigo Chaves, pronoun: he, party: ppsd}
   delgado: {name: Laura Fernández Delgado, surname: Fernández, pronoun: she, party: ppso}

@@ -17,7 +17,7 @@ parties:
 people:
   patrick_john: {name: Patrick John}
   oliver_seraphin: {name: Oliver Seraphin}
-  eugenia_charles: {name: Eugenia Charles}
+  eugenia_charles: {name: Eugenia Charles, pronoun: she}
   edison_james: {name: Edison James}
   rosie_douglas: {name: Rosie Douglas}
   pierre_charles: {name: Pierre Charles}

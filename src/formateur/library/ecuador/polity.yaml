@@ -44,7 +44,7 @@ people:
   sixto_duran_ballen: {name: Sixto Durán Ballén, surname: Sixto Durán Ballén}
   abdala_bucaram: {name: Abdalá Bucaram}
   fabian_alarcon: {name: Fabián Alarcón}
-  rosalia_arteaga: {name: Rosalía Arteaga}
+  rosalia_arteaga: {name: Rosalía Arteaga, pronoun: she}
   jamil_mahuad: {name: Jamil Mahuad}
   gustavo_noboa: {name: Gustavo Noboa}
   lucio_gutierrez: {name: Lucio Gutiérrez}

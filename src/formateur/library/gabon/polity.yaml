@@ -20,6 +20,6 @@ people:
   leon_m_ba: {name: Léon M'ba}
   jean_hilaire_aubame: {name: Jean-Hilaire Aubame}
   omar_bongo: {name: Omar Bongo}
-  rose_francine_rogombe: {name: Rose Francine Rogombé, surname: Rose Francine Rogombé}
+  rose_francine_rogombe: {name: Rose Francine Rogombé, pronoun: she, surname: Rose Francine Rogombé}
   bongo: {name: Ali Bongo, pronoun: he, party: pdg}
   nguema: {name: Brice Clotaire Oligui Nguema, surname: Oligui Nguema, pronoun: he, party: udb}

@@ -20,7 +20,7 @@ people:
   desmond_hoyte: {name: Desmond Hoyte}
   cheddi_jagan: {name: Cheddi Jagan}
   samuel_hinds: {name: Samuel Hinds}
-  janet_jagan: {name: Janet Jagan}
+  janet_jagan: {name: Janet Jagan, pronoun: she}
   bharrat_jagdeo: {name: Bharrat Jagdeo}
   donald_ramotar: {name: Donald Ramotar}
   david_granger: {name: David Granger}

@@ -27,7 +27,7 @@ people:
   leslie_manigat: {name: Leslie Manigat}
   prosper_avril: {name: Prosper Avril}
   herard_abraham: {name: Hérard Abraham}
-  ertha_pascal_trouillot: {name: Ertha Pascal-Trouillot}
+  ertha_pascal_trouillot: {name: Ertha Pascal-Trouillot, pronoun: she}
   jean_bertrand_aristide: {name: Jean-Bertrand Aristide}
   raoul_cedras: {name: Raoul Cédras}
   rene_preval: {name: René Préval}

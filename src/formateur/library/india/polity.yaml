@@ -35,7 +35,7 @@ people:
   jawaharlal_nehru: {name: Jawaharlal Nehru}
   gulzarilal_nanda: {name: Gulzarilal Nanda}
   lal_bahadur_shastri: {name: Lal Bahadur Shastri, surname: Lal Bahadur Shastri}
-  indira_gandhi: {name: Indira Gandhi}
+  indira_gandhi: {name: Indira Gandhi, pronoun: she}
   morarji_desai: {name: Morarji Desai}
   charan_singh: {name: Charan Singh}
   rajiv_gandhi: {name: Rajiv Gandhi}

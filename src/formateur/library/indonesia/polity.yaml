@@ -25,7 +25,7 @@ people:
   suharto: {name: Suharto}
   b_j_habibie: {name: B. J. Habibie, surname: B. J. Habibie}
   abdurrahman_wahid: {name: Abdurrahman Wahid}
-  megawati_sukarnoputri: {name: Megawati Sukarnoputri}
+  megawati_sukarnoputri: {name: Megawati Sukarnoputri, pronoun: she}
   susilo_bambang_yudhoyono: {name: Susilo Bambang Yudhoyono, surname: Susilo Bambang Yudhoyono}
   widodo: {name: Joko Widodo, pronoun: he, party: pdip}
   subianto: {name: Prabowo Subianto, surname: Prabowo, pronoun: he, party: gerindra}

@@ -21,7 +21,7 @@ people:
   michael_manley: {name: Michael Manley}
   edward_seaga: {name: Edward Seaga}
   p_j_patterson: {name: P. J. Patterson, surname: P. J. Patterson}
-  portia_simpson_miller: {name: Portia Simpson Miller, surname: Portia Simpson Miller}
+  portia_simpson_miller: {name: Portia Simpson Miller, pronoun: she, surname: Portia Simpson Miller}
   bruce_golding: {name: Bruce Golding}
   holness: {name: Andrew Holness, pronoun: he, party: jlp}
   charles_iii: {name: Charles III, surname: Charles III, pronoun: he}

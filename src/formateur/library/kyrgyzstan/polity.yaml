@@ -30,7 +30,7 @@ parties:
 people:
   askar_akayev: {name: Askar Akayev}
   kurmanbek_bakiyev: {name: Kurmanbek Bakiyev}
-  roza_otunbayeva: {name: Roza Otunbayeva}
+  roza_otunbayeva: {name: Roza Otunbayeva, pronoun: she}
   almazbek_atambayev: {name: Almazbek Atambayev}
   sooronbay_jeenbekov: {name: Sooronbay Jeenbekov}
   talant_mamytov: {name: Talant Mamytov}

@@ -24,7 +24,7 @@ people:
   amos_sawyer: {name: Amos Sawyer}
   david_kpormakpor: {name: David Kpormakpor}
   wilton_sankawulo: {name: Wilton Sankawulo}
-  ruth_perry: {name: Ruth Perry}
+  ruth_perry: {name: Ruth Perry, pronoun: she}
   charles_taylor: {name: Charles Taylor}
   moses_blah: {name: Moses Blah}
   gyude_bryant: {name: Gyude Bryant}

@@ -22,6 +22,6 @@ people:
   hastings_banda: {name: Hastings Banda}
   bakili_muluzi: {name: Bakili Muluzi}
   bingu_wa_mutharika: {name: Bingu wa Mutharika, surname: Bingu wa Mutharika}
-  joyce_banda: {name: Joyce Banda}
+  joyce_banda: {name: Joyce Banda, pronoun: she}
   chakwera: {name: Lazarus Chakwera, pronoun: he, party: mcp}
   mutharika: {name: Peter Mutharika, pronoun: he, party: dpp}

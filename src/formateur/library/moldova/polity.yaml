@@ -27,12 +27,12 @@ people:
   mircea_snegur: {name: Mircea Snegur}
   petru_lucinschi: {name: Petru Lucinschi}
   vasile_tarlev: {name: Vasile Tarlev}
-  zinaida_greceanii: {name: Zinaida Greceanîi}
+  zinaida_greceanii: {name: Zinaida Greceanîi, pronoun: she}
   vitalie_pirlog: {name: Vitalie Pîrlog}
   vlad_filat: {name: Vlad Filat}
   iurie_leanca: {name: Iurie Leancă}
   chiril_gaburici: {name: Chiril Gaburici}
-  natalia_gherman: {name: Natalia Gherman}
+  natalia_gherman: {name: Natalia Gherman, pronoun: she}
   valeriu_strelet: {name: Valeriu Streleț}
   gheorghe_brega: {name: Gheorghe Brega}
   pavel_filip: {name: Pavel Filip, pronoun: he, party: pdm}

@@ -22,6 +22,6 @@ people:
   saw_maung: {name: Saw Maung, surname: Saw Maung}
   than_shwe: {name: Than Shwe, surname: Than Shwe}
   thein_sein: {name: Thein Sein, surname: Thein Sein}
-  aung_san_suu_kyi: {name: Aung San Suu Kyi, surname: Aung San Suu Kyi}
+  aung_san_suu_kyi: {name: Aung San Suu Kyi, pronoun: she, surname: Aung San Suu Kyi}
   hlaing: {name: Min Aung Hlaing, surname: Min Aung Hlaing, pronoun: he, party: usdp}
   khin_nyunt: {name: Khin Nyunt, surname: Khin Nyunt}

@@ -20,7 +20,7 @@ people:
   rene_schick: {name: René Schick}
   lorenzo_guerrero: {name: Lorenzo Guerrero}
   anastasio_somoza_debayle: {name: Anastasio Somoza Debayle, surname: Anastasio Somoza Debayle}
-  violeta_chamorro: {name: Violeta Chamorro}
+  violeta_chamorro: {name: Violeta Chamorro, pronoun: she}
   arnoldo_aleman: {name: Arnoldo Alemán}
   enrique_bolanos: {name: Enrique Bolaños}
   ortega: {name: Daniel Ortega, pronoun: he, party: fsln}

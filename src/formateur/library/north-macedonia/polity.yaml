@@ -27,7 +27,7 @@ people:
   nikola_kljusev: {name: Nikola Kljusev}
   branko_crvenkovski: {name: Branko Crvenkovski}
   ljubco_georgievski: {name: Ljubčo Georgievski}
-  radmila_sekerinska: {name: Radmila Šekerinska}
+  radmila_sekerinska: {name: Radmila Šekerinska, pronoun: she}
   hari_kostov: {name: Hari Kostov}
   vlado_buckovski: {name: Vlado Bučkovski}
   nikola_gruevski: {name: Nikola Gruevski, pronoun: he, party: vmro}

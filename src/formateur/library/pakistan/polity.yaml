@@ -53,7 +53,7 @@ people:
   zulfikar_ali_bhutto: {name: Zulfikar Ali Bhutto, surname: Zulfikar Ali Bhutto}
   muhammad_zia_ul_haq: {name: Muhammad Zia-ul-Haq}
   ghulam_ishaq_khan: {name: Ghulam Ishaq Khan, surname: Ghulam Ishaq Khan}
-  benazir_bhutto: {name: Benazir Bhutto}
+  benazir_bhutto: {name: Benazir Bhutto, pronoun: she}
   ghulam_mustafa_jatoi: {name: Ghulam Mustafa Jatoi, surname: Ghulam Mustafa Jatoi}
   nawaz_sharif: {name: Nawaz Sharif}
   balakh_sher_mazari: {name: Balakh Sher Mazari, surname: Balakh Sher Mazari}

@@ -40,7 +40,7 @@ people:
   manuel_noriega: {name: Manuel Noriega}
   guillermo_endara: {name: Guillermo Endara}
   ernesto_perez_balladares: {name: Ernesto Pérez Balladares, surname: Ernesto Pérez Balladares}
-  mireya_moscoso: {name: Mireya Moscoso}
+  mireya_moscoso: {name: Mireya Moscoso, pronoun: she}
   martin_torrijos: {name: Martín Torrijos}
   ricardo_martinelli: {name: Ricardo Martinelli}
   cortizo: {name: Laurentino Cortizo, pronoun: he, party: prd}

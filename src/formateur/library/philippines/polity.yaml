@@ -25,10 +25,10 @@ people:
   carlos_p_garcia: {name: Carlos P. Garcia, surname: Carlos P. Garcia}
   diosdado_macapagal: {name: Diosdado Macapagal}
   ferdinand_marcos: {name: Ferdinand Marcos}
-  corazon_aquino: {name: Corazon Aquino}
+  corazon_aquino: {name: Corazon Aquino, pronoun: she}
   fidel_ramos: {name: Fidel Ramos}
   joseph_estrada: {name: Joseph Estrada}
-  gloria_macapagal_arroyo: {name: Gloria Macapagal-Arroyo}
+  gloria_macapagal_arroyo: {name: Gloria Macapagal-Arroyo, pronoun: she}
   benigno_aquino_iii: {name: Benigno Aquino III, surname: Benigno Aquino III}
   rodrigo_duterte: {name: Rodrigo Duterte}
   marcos: {name: Ferdinand Marcos Jr., surname: Marcos, pronoun: he, party: pfp}

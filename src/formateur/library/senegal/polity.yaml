@@ -31,7 +31,7 @@ people:
   cheikh_hadjibou_soumare: {name: Cheikh Hadjibou Soumaré, surname: Cheikh Hadjibou Soumaré}
   souleymane_ndene_ndiaye: {name: Souleymane Ndéné Ndiaye, surname: Souleymane Ndéné Ndiaye}
   abdoul_mbaye: {name: Abdoul Mbaye}
-  aminata_toure: {name: Aminata Touré}
+  aminata_toure: {name: Aminata Touré, pronoun: she}
   mahammed_dionne: {name: Mahammed Dionne}
   abdoulaye_wade: {name: Abdoulaye Wade}
   amadou_ba: {name: Amadou Ba, pronoun: he, party: apr}

@@ -34,7 +34,7 @@ people:
   kim_dae_jung: {name: Kim Dae-jung, surname: Kim Dae-jung}
   roh_moo_hyun: {name: Roh Moo-hyun, surname: Roh Moo-hyun}
   lee_myung_bak: {name: Lee Myung-bak, surname: Lee Myung-bak}
-  park_geun_hye: {name: Park Geun-hye, surname: Park Geun-hye}
+  park_geun_hye: {name: Park Geun-hye, pronoun: she, surname: Park Geun-hye}
   hwang_kyo_ahn: {name: Hwang Kyo-ahn, surname: Hwang Kyo-ahn}
   yoon: {name: Yoon Suk Yeol, surname: Yoon, pronoun: he, party: ppp}
   han: {name: Han Duck-soo, surname: Han, pronoun: he}

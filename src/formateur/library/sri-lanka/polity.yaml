@@ -24,11 +24,11 @@ people:
   john_kotelawala: {name: John Kotelawala}
   s_w_r_d_bandaranaike: {name: S.W.R.D. Bandaranaike}
   wijayananda_dahanayake: {name: Wijayananda Dahanayake}
-  sirimavo_bandaranaike: {name: Sirimavo Bandaranaike}
+  sirimavo_bandaranaike: {name: Sirimavo Bandaranaike, pronoun: she}
   j_r_jayewardene: {name: J. R. Jayewardene, surname: J. R. Jayewardene}
   ranasinghe_premadasa: {name: Ranasinghe Premadasa}
   d_b_wijetunge: {name: D. B. Wijetunge, surname: D. B. Wijetunge}
-  chandrika_kumaratunga: {name: Chandrika Kumaratunga}
+  chandrika_kumaratunga: {name: Chandrika Kumaratunga, pronoun: she}
   mahinda_rajapaksa: {name: Mahinda Rajapaksa}
   maithripala_sirisena: {name: Maithripala Sirisena}
   wickremesinghe: {name: Ranil Wickremesinghe, pronoun: he, party: unp}

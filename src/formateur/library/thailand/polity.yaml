@@ -68,7 +68,7 @@ people:
   somchai_wongsawat: {name: Somchai Wongsawat, surname: Somchai Wongsawat}
   chavarat_charnvirakul: {name: Chavarat Charnvirakul, surname: Chavarat Charnvirakul}
   abhisit_vejjajiva: {name: Abhisit Vejjajiva, surname: Abhisit Vejjajiva}
-  yingluck_shinawatra: {name: Yingluck Shinawatra, surname: Yingluck Shinawatra}
+  yingluck_shinawatra: {name: Yingluck Shinawatra, pronoun: she, surname: Yingluck Shinawatra}
   niwatthamrong_boonsongpaisan: {name: Niwatthamrong Boonsongpaisan, surname: Niwatthamrong Boonsongpaisan}
   srettha: {name: Srettha Thavisin, surname: Srettha, pronoun: he, party: pheuthai}
   prayut: {name: Prayut Chan-o-cha, surname: Prayut, pronoun: he, aliases: [Prayuth Chan-ocha]}

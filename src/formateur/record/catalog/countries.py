@@ -11,7 +11,7 @@ from difflib import get_close_matches
 from functools import cache
 from typing import Any
 
-from formateur.errors import FormateurError
+from formateur.errors import UnknownPlaceError
 from formateur.formatting import capitalize, fold_text, join_list
 from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.cache import cached
@@ -183,7 +183,7 @@ def find_place(text: str) -> Country | None:
         options = join_list(
             sorted(place.name.removeprefix("the ") for place in by_prefix.values()), "or"
         )
-        raise FormateurError(f"{text!r} may be {options}; write more of it")
+        raise UnknownPlaceError(f"{text!r} may be {options}; write more of it", text)
     return next(iter(by_prefix.values()), None)
 
 

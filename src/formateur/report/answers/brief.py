@@ -23,7 +23,7 @@ from formateur.record import events
 from formateur.record.derived.completeness import last_seen
 from formateur.record.derived.deals import deals_of_day, standing_deals
 from formateur.record.model.event import Entry, Subject
-from formateur.record.polity import Situation, require_situation
+from formateur.record.polity import Situation
 from formateur.report.document.messages import format_day, format_month, phrase, say
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import (
@@ -75,40 +75,7 @@ MAX_CONTEXT = 2  # sentences on claims, customs and patrons
 def brief(
     situation: Situation, *, vote: str | None = None, full: bool = False, routes: bool = True
 ) -> Report:
-    """Write the brief of a day: who governs, or whether the next vote can pass.
-
-    Parameters
-    ----------
-    situation
-        A polity on a day, from `Polity.on`.
-    vote
-        A vote between elections to report on instead: ``censure``, ``confidence``, ``budget``,
-        ``bill``, ``amendment``, ``veto``, ``impeachment`` or ``dissolution``.
-    full
-        Add the dates to come, the commitments in force, the rules, recent events and all sources.
-    routes
-        False leaves out the options, the latest events and the forecast, and is quicker.
-
-    Returns
-    -------
-    Report
-        A `Lead`, a `SeatCount` for each chamber that matters, who the parties are, the options
-        that the record names, the latest events, background, and a note on the record.
-
-    Raises
-    ------
-    FormateurError
-        If ``vote`` is none of these.
-
-    Examples
-    --------
-    >>> import formateur as fm
-    >>> report = fm.brief(fm.load("Iraq").on("2022-02-07"))
-    >>> print(report.headline)  # doctest: +NORMALIZE_WHITESPACE
-    Iraq's parliament failed to elect a president on 7 February for lack of a quorum:
-    58 lawmakers attended and 220 were needed.
-    """
-    require_situation(situation)
+    """Write the brief of a day; `formateur.brief` describes the arguments."""
     # Most briefs have no vote or details, and start faster without their modules.
     if vote is not None:
         from formateur.report.answers.decision_brief import decision_brief

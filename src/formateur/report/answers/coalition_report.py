@@ -24,6 +24,7 @@ from formateur.report.document.sections import (
     Table,
 )
 from formateur.report.parts.combination_table import combination_table
+from formateur.report.parts.counts import chamber_count
 from formateur.report.parts.crises import describe_crisis
 from formateur.report.wording.assemble import build_report, date_count
 from formateur.report.wording.count_evidence import majority_evidence, party_evidence, vote_inputs
@@ -39,6 +40,7 @@ def routes_report(
     limit: int | None = None,
     having: Sequence[str] = (),
     without: Sequence[str] = (),
+    with_seats: bool = False,
 ) -> Report:
     """List the options and routes to the government being formed, or else to a successor.
 
@@ -50,6 +52,8 @@ def routes_report(
         The most rows to list; by default the options and ten more.
     having, without
         Names of parties or blocs that must vote in favour, or must give no support.
+    with_seats
+        Add the chamber's seats, or say that they are not on record.
 
     Raises
     ------
@@ -63,6 +67,9 @@ def routes_report(
     >>> [(route["status"], route["votes_for"]) for route in report.table("routes").rows]
     [('ended', 393), ('outgoing', 399)]
     """
+    seats = chamber_count(situation) if with_seats else None
+    if with_seats and seats is None:
+        return build_report("coalitions", situation, [Lead((say_note("assistant-no-seats"),))])
     table = coalition_table(situation, vote, ballot)
     if table is None:
         return decision_brief(situation, vote or "")
@@ -80,7 +87,7 @@ def routes_report(
     lead = _describe_seats(table.analysis, assessment)
     if len(listed) <= limit and not any(row.is_enough for row in rows):
         lead.append(_describe_no_route(table))
-    sections: list[Section] = [Lead(tuple(lead))]
+    sections: list[Section | None] = [Lead(tuple(lead)), seats]
     notes = []
     if not (vote or ballot) and (uncounted := find_uncounted_chambers(situation)):
         chamber = Names(situation).chamber(uncounted.chambers[0])

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import field, fields, replace
+from typing import Any
 
 from formateur.analysis.assessment import assess
 from formateur.errors import FormateurError
@@ -11,7 +12,7 @@ from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import electoral_system_of
 from formateur.polling.typed_poll import PartyFigures, looks_like_poll, parse_poll
 from formateur.record.model.polls import Poll
-from formateur.record.polity import Situation, require_situation
+from formateur.record.polity import Situation
 from formateur.report.answers.assumptions import assume
 from formateur.report.answers.forecast_distribution import Distribution
 from formateur.report.answers.forecast_formation import (
@@ -96,10 +97,10 @@ class Forecast(Report):
 
     @property
     def draws(self) -> Table:
-        """The seats in each of 10,000 simulated elections, with a column for each party's id.
+        """The ``seats`` in 10,000 simulated elections: a row for each ``draw`` and party ``id``.
 
         An elected chamber is a single draw, of the parties that the model counts. Independents and
-        seats outside a national poll have no column.
+        seats outside a national poll have no row. The draws are the same at every call.
         """
         return self.with_distribution()._required("draws")  # noqa: SLF001 - a Forecast
 
@@ -128,6 +129,11 @@ class Forecast(Report):
         ``low`` to ``high`` is the 80% interval of the vote that the average implies.
         """
         return self._required("trend")
+
+    @property
+    def talks(self) -> Table:
+        """After an election: the day ``government_by`` which one has come, with each ``chance``."""
+        return self._required("talks")
 
     @property
     def posts(self) -> Table:
@@ -171,52 +177,11 @@ def method_notes(report: Forecast) -> list[Sentence]:
 
 def forecast(
     subject: Situation | Scenario,
-    *assumptions: str | PartyFigures,
+    *assumptions: Any,
     with_context: bool = True,
     full: bool = False,
 ) -> Forecast:
-    """Forecast who will govern or, for a cabinet in office, whether it will last.
-
-    Parameters
-    ----------
-    subject
-        A situation, or the result of `assume`. In that, a poll has become an election's result.
-    *assumptions
-        Sentences, as for `assume`. A poll ("CDU/CSU 30%, AfD 20%, …") takes the place of the
-        average, and gets a poll's error.
-    with_context
-        False is for a page that has the brief. It leaves out where things stand, the options, and
-        advice on the command line.
-    full
-        List the likeliest cabinets even if none has a chance of 20%.
-
-    Returns
-    -------
-    Forecast
-        First the chance of a vote that is called within a week, in the table ``next_vote``. While
-        a government is being formed, the chances of parties and cabinets. Otherwise the cabinet's
-        chance to last and, where there are polls, the next election and what follows it. Where
-        the coalition model was not tested, the polity's past waits and the options.
-
-    Raises
-    ------
-    FormateurError
-        If an assumption is not understood; if a poll adds up to too much or has an unknown party;
-        or if a national poll does not give the seats.
-
-    References
-    ----------
-    The manual's pages on the forecast and on its track record.
-
-    Examples
-    --------
-    >>> import formateur as fm
-    >>> chances = fm.forecast(fm.load("Germany").on("2025-02-24"))
-    >>> list(chances.parties.to_frame()["party"][:2])
-    ['CDU/CSU', 'SPD']
-    """
-    if not isinstance(subject, Scenario):
-        require_situation(subject)
+    """Write the forecast of a day; `formateur.forecast` describes the arguments."""
     scenario, poll = _read_assumptions(subject, assumptions)
     situation = scenario.after
     prediction = Prediction(situation, poll)
@@ -243,11 +208,15 @@ def forecast(
 
 
 def _read_assumptions(
-    subject: Situation | Scenario, assumptions: Sequence[str | PartyFigures]
+    subject: Situation | Scenario, assumptions: Sequence[Any]
 ) -> tuple[Scenario, Poll | None]:
     """Return the scenario of all sentences but a poll, and that poll."""
     scenario = subject if isinstance(subject, Scenario) else Scenario(subject, subject)
-    polls = [text for text in assumptions if looks_like_poll(text)]
+    polls = [
+        text
+        for text in assumptions
+        if isinstance(text, str | PartyFigures) and looks_like_poll(text)
+    ]
     if Prediction(scenario.after).unavailable:
         polls = []  # without a forecast, a poll is a scenario like any other
     if others := [text for text in assumptions if text not in polls]:

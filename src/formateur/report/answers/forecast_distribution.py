@@ -43,9 +43,12 @@ class Distribution:
         return rows
 
     def _draw_rows(self) -> list[Row]:
+        rows: list[Row] = []
         if self.election:
-            parties = self.election.parties
-            return [dict(zip(parties, draw, strict=True)) for draw in self.election.seats.tolist()]
-        if self.cabinets:
-            return [{row["id"]: row["seats"] for row in seat_table(self.cabinets.opportunity).rows}]
-        return []
+            for number, draw in enumerate(self.election.seats.tolist(), 1):
+                for party, seats in zip(self.election.parties, draw, strict=True):
+                    rows.append({"draw": number, "id": party, "seats": seats})
+        elif self.cabinets:
+            for row in seat_table(self.cabinets.opportunity).rows:
+                rows.append({"draw": 1, "id": row["id"], "seats": row["seats"]})
+        return rows

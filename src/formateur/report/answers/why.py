@@ -60,41 +60,7 @@ def why(
     level: Firmness | str = "pledge",
     everything: bool = False,
 ) -> Report:
-    """Explain why a goal can or cannot be reached: obstacles, options, and what the law provides.
-
-    For a government in office it says who could bring it down. On the day of a failed vote it
-    explains that vote from the evening before, unless a ``goal`` is given.
-
-    Parameters
-    ----------
-    situation
-        A polity on a day, from `Polity.on`.
-    goal
-        As for `analyze`; by default what the brief is about.
-    level
-        Commitments less firm than this do not count: ``presumed``, ``preference``, ``pledge`` or
-        ``red line``. By default pledges and red lines count.
-    everything
-        Add the minimal sets of commitments that cannot all hold.
-
-    Returns
-    -------
-    Report
-        A `Lead` with the cause, the `Obstacles` with their dates and sources, the options
-        that the record names, and the next steps in law. ``answer.obstacles`` has the ids of
-        the commitments in the way.
-
-    Raises
-    ------
-    FormateurError
-        If the goal or the level is not known.
-
-    Examples
-    --------
-    >>> import formateur as fm
-    >>> why(fm.load("iraq-2021").on("2022-02-06")).answer.obstacles
-    ('sadrist-boycott', 'siyada-boycott', 'kdp-boycott')
-    """
+    """Explain why a goal can or cannot be reached; `formateur.why` describes the arguments."""
     assessment = assess(situation, goal, level=level)
     conflicts = None
     analysis = (

@@ -373,7 +373,9 @@ class Table:
         >>> Table("", [{"parties": ["cdu", "spd"], "seats": 284}], {}).to_frame().values.tolist()
         [['cdu;spd', 284]]
         """
-        cells = {name: [row.get(name) for row in self.rows] for name in self._field_names()}
+        cells = {}
+        for name in self._field_names():
+            cells[name] = [row.get(name) for row in self.rows]
         return build_frame(cells, self.schema, library)
 
 

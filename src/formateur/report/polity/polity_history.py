@@ -30,6 +30,7 @@ from formateur.report.wording.fact_evidence import event_evidence, sourced_evide
 from formateur.report.wording.naming import Names, color_of
 from formateur.storage.endings import Ending, cabinet_endings
 from formateur.storage.succession import CabinetSpell, person_of, source_ids
+from formateur.storage.waits import resulting_cabinets
 
 MAX_EVENTS, MAX_VISITS = 20, 6
 NO_END: Row = {"cause": None, "end": None, "has_fallen": False}

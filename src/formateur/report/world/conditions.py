@@ -122,7 +122,7 @@ class Condition:
         return compare(cell[: len(value)], value)
 
     def _matches_text(self, members: Sequence[str], spellings: Spellings) -> bool | None:
-        names = {*map(normalize_name, members)} - {UNKNOWN}
+        names = {normalize_name(str(member)) for member in members} - {UNKNOWN}
         if self.sign == "~" and any(value in name for value in self.values for name in names):
             return True
         if self.column.name in PARTY_COLUMNS:
@@ -210,6 +210,8 @@ def find_column(text: str, table: str) -> Column:
     name, columns = re.sub(r"[ -]", "_", text.strip().lower()), world_columns(table)
     if name in columns:
         return columns[name]
+    if table not in TABLES:  # only the HTTP API selects from the others
+        raise UnknownNameError(f"column of {table} called", text.strip(), columns)
     hint = nearest_hint(name, columns)
     if others := [other for other in TABLES if name in world_columns(other)]:
         hint = f"it is in --table {join_list(others, 'and')}."

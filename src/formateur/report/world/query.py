@@ -133,7 +133,7 @@ class Query:
             None if state is None else _choose("--state", state, STATES),
             first_day,
             last_day,
-            _parse_conditions(where, table),
+            parse_conditions(where, table),
             None if sort is None else find_column(sort.lstrip("+-"), table),
             is_descending=(sort or "").startswith("-"),
         )
@@ -233,7 +233,8 @@ def _parse_days(option: str, text: str) -> tuple[date, date]:
         ) from None
 
 
-def _parse_conditions(texts: Sequence[str], table: str) -> tuple[Condition, ...]:
+def parse_conditions(texts: Sequence[str], table: str) -> tuple[Condition, ...]:
+    """Parse conditions on a table; raise `FormateurError` with all that do not fit."""
     conditions, problems = [], []
     for text in texts:
         try:
@@ -344,7 +345,9 @@ def select(query: Query, today: date, progress: Progress = lambda _: None) -> Se
         if condition.column.type in TEXTS and condition.sign != "~":
             _require_known(condition, selection, today)
     if query.sort:
-        selection.rows = _sorted(selection.rows, query.sort.name, is_descending=query.is_descending)
+        selection.rows = sort_rows(
+            selection.rows, query.sort.name, is_descending=query.is_descending
+        )
     return selection
 
 
@@ -421,7 +424,7 @@ def is_blank(cell: object) -> bool:
     return cell in (None, UNKNOWN, NOT_APPLICABLE)
 
 
-def _sorted(rows: Sequence[Cells], column: str, *, is_descending: bool) -> list[Cells]:
+def sort_rows(rows: Sequence[Cells], column: str, *, is_descending: bool) -> list[Cells]:
     """Sort by a column; rows without a value come last in either direction."""
 
     def key(row: Cells) -> Any:
@@ -429,7 +432,7 @@ def _sorted(rows: Sequence[Cells], column: str, *, is_descending: bool) -> list[
         if column == "risk":
             return -VALUES["risk"].index(cell)
         if isinstance(cell, list):
-            cell = " ".join(cell)
+            cell = " ".join(map(str, cell))
         return normalize_name(cell) if isinstance(cell, str) else cell
 
     known = [row for row in rows if not is_blank(row[column])]

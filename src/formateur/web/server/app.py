@@ -1,11 +1,12 @@
 """The routes of the server; ``/openapi.json`` describes them."""
 
+import json
 from dataclasses import field
 from functools import partial
 from http import HTTPStatus
 from pathlib import Path, PurePosixPath
 from typing import Annotated, Any
-from urllib.parse import quote
+from urllib.parse import quote, urlencode
 
 from fastapi import APIRouter, Depends, FastAPI, Form, Query, Request, Response, UploadFile
 from fastapi.concurrency import run_in_threadpool
@@ -19,12 +20,13 @@ from starlette.exceptions import HTTPException
 from formateur.errors import FormateurError
 from formateur.frozen import frozen_dataclass
 from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
+from formateur.questions.arguments import today
 from formateur.record.catalog.library import polity_id_of
 from formateur.version import __version__
 from formateur.web.addresses import day_page, redirect_target
 from formateur.web.fingerprint import ALL, fingerprint
 from formateur.web.render import STATIC
-from formateur.web.server import paste, views
+from formateur.web.server import api, paste, views
 from formateur.web.server.event_forms import PREFIX
 from formateur.web.server.forms import Day, Name, NewEvent, PageName, PageQuery, ScenarioQuery, Undo
 from formateur.web.server.replies import Reply, notice, page_address, redirect
@@ -34,7 +36,6 @@ from formateur.web.server.routing import (
     nearest_page,
     page_of_file,
     site_pages,
-    today,
 )
 from formateur.web.server.security import Guard
 from formateur.web.server.tools import describe_error
@@ -57,13 +58,11 @@ MEDIA_TYPES = {
     ".ics": "text/calendar",
     ".zip": "application/zip",
 }
+REMEDIES = {
+    "extra_forbidden": "this address has no such parameter; /openapi.json lists those that it has",
+    "string_pattern_mismatch": "it is empty; give a value, or leave it out",
+}
 NOT_FOUND = "Check the address, or look for the country on the home page."
-
-
-class ErrorResponse(BaseModel):
-    """Why there is no answer."""
-
-    error: str
 
 
 class FileVersion(BaseModel):
@@ -108,6 +107,8 @@ class Server:
         if not (name := page_of_file(file.name)):
             return None
         if page := (await run_in_threadpool(site_pages, self.url)).get(name):
+            if file.suffix != ".html":
+                _allow_only(request)
             task = partial(views.site_files, page, self.url)
             files = await self.workers.cached(request, page.fingerprint(self.url), task)
             if file.name in files:
@@ -124,15 +125,15 @@ TEXT = {"schema": {"type": "string"}}
 REDIRECT: dict[int | str, dict[str, Any]] = {303: {"description": "The page to go on to"}}
 REFUSAL = {
     "description": "Why there is no answer: JSON where JSON was asked for, else a page or text",
-    "model": ErrorResponse,
-    "content": {"text/html": TEXT, "text/plain": TEXT},
+    "content": {**api.PROBLEM["content"], "text/html": TEXT, "text/plain": TEXT},
 }
 routes = APIRouter(responses={"4XX": REFUSAL})
 
 
-@routes.get("/api/version")
-async def file_version(page: PageName, server: ServerState) -> FileVersion:
+@routes.get("/api/version", dependencies=[Depends(api.refuse_repeats)])
+async def file_version(page: PageName, request: Request, server: ServerState) -> FileVersion:
     """The version of your file for a page. The page asks, and reloads when it changes."""
+    _allow_only(request, "page")
     return FileVersion(version=server.target(page).file.version())
 
 
@@ -201,6 +202,7 @@ async def page_data(
 ) -> Response:
     """The figures of a page, as the site has them."""
     if target := find_target(name, server.files):
+        _allow_only(request, "if")
         scenario = PageQuery.model_validate({"if": query.assumptions})
         return _respond(await server.place_page(request, target, scenario, as_json=True))
     return _respond(await server.site_file(request, PurePosixPath(f"{name}.json")))
@@ -209,7 +211,11 @@ async def page_data(
 @routes.get(
     "/{path:path}",
     response_class=Response,
-    responses={200: {"content": {"*/*": {}}}, 304: {"description": "Unchanged"}, **REDIRECT},
+    responses={
+        200: {"content": {"text/html": TEXT, "*/*": {}}},
+        304: {"description": "Unchanged"},
+        **REDIRECT,
+    },
 )
 async def other_file(path: str, request: Request, server: ServerState) -> Response:
     """The home page, a style, a script or a feed. Another address leads to the nearest page."""
@@ -219,14 +225,38 @@ async def other_file(path: str, request: Request, server: ServerState) -> Respon
         if static.suffix in MEDIA_TYPES:  # on Windows the guess comes from the registry
             response.headers["content-type"] = f"{MEDIA_TYPES[static.suffix]}; charset=utf-8"
         return response
+    if _is_api(request):
+        raise HTTPException(HTTPStatus.NOT_FOUND, "there is no such address; see /openapi.json")
     if "/" in path:  # the site is one folder, and the links of its pages count on that
-        return _respond(redirect(quote(file.name)))
+        query = urlencode(request.query_params.multi_items())
+        return _respond(redirect(f"{quote(file.name)}?{query}".removesuffix("?")))
     if file.suffix:
         return _respond(await server.site_file(request, file))
     is_page = find_target(path, server.files) or path in await run_in_threadpool(
         site_pages, server.url
     )
     return _respond(redirect(page_address(path)) if is_page else _redirect_to_nearest(path))
+
+
+def _is_api(request: Request) -> bool:
+    return str(request.scope["path"]).startswith(api.API_PREFIX)
+
+
+def _allow_only(request: Request, *names: str) -> None:
+    """Refuse any other parameter of an address that returns data, so that none is ignored."""
+    for name in request.query_params:
+        if name not in names:
+            raise FormateurError(
+                f"this address has no parameter {name!r}; for a day, ask for "
+                f"/iraq-2022-02-06.json or {api.API_PREFIX}/polities/iraq/brief?date=2022-02-06"
+            )
+
+
+def _describe_invalid(error: RequestValidationError) -> str:
+    sentences = []
+    for item in error.errors():
+        sentences.append(f"“{item['loc'][:2][-1]}”: {REMEDIES.get(item['type'], item['msg'])}.")
+    return " ".join(sentences)
 
 
 def _redirect_to_nearest(name: str) -> Reply | None:
@@ -247,12 +277,15 @@ async def _refuse(request: Request, error: Exception) -> Response:
     if isinstance(error, HTTPException):
         status, text, headers = HTTPStatus(error.status_code), error.detail, error.headers
     elif isinstance(error, RequestValidationError):
-        text = " ".join(f"“{item['loc'][:2][-1]}”: {item['msg']}." for item in error.errors())
+        text = _describe_invalid(error)
     else:
         text = describe_error(error)
     path = request.scope["path"]
     if path.endswith(".json") or path.startswith("/api/"):
-        return JSONResponse({"error": text}, status, headers)
+        details = json.loads(api.problem(status, text).content)
+        if not _is_api(request):
+            details["error"] = text  # where version 1 had it
+        return JSONResponse(details, status, headers, api.PROBLEM_JSON)
     is_missing = status == HTTPStatus.NOT_FOUND
     title = "There is no page at this address." if is_missing else "There is no answer to that."
     reply = notice(status, title, text, exits={"index.html": "All countries"})
@@ -272,7 +305,9 @@ def application(files: UserFiles, url: str | None = None) -> FastAPI:
     app.state.server = Server(files, url)
     app.add_middleware(GZipMiddleware, compresslevel=5)
     app.add_middleware(Guard)
+    app.include_router(api.routes)
     app.include_router(routes)
+    app.openapi()["components"]["schemas"].update(api.extra_schemas())
     for kind in (FormateurError, RequestValidationError, HTTPException):
         app.add_exception_handler(kind, _refuse)
     return app

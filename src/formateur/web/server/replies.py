@@ -25,6 +25,7 @@ class Reply:
     media_type: str = "text/html"
     location: str = ""
     valid_text: str | None = None
+    headers: tuple[tuple[str, str], ...] = ()
 
 
 def redirect(address: str) -> Reply:

@@ -8,6 +8,7 @@ from functools import lru_cache
 
 from formateur.errors import FormateurError, nearest
 from formateur.frozen import frozen_dataclass
+from formateur.questions.arguments import today
 from formateur.record.catalog.countries import country, find_place
 from formateur.record.catalog.library import library_formations, library_polities, polity_id_of
 from formateur.storage.lookup import YEAR
@@ -88,8 +89,3 @@ def nearest_page(name: str) -> str | None:
             polity, year = country(place.code).slug, YEAR.search(name)
             return day_page(polity, date(int(year[0]), 12, 31)) if year else polity
     return nearest(re.sub(r"\W+", "-", name), (*library_polities(), *library_formations()))
-
-
-def today() -> date:
-    """Return the reader's day: a server outlives the day on which it was started."""
-    return date.today()  # noqa: DTZ011

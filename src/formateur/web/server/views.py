@@ -75,13 +75,13 @@ class PlaceView:
     filled: Values = field(default_factory=dict)
 
     def json(self) -> Reply:
-        """Return the page's report as JSON, or an ``error``."""
+        """Return the page's report as JSON; raise `FormateurError` if there is none."""
         try:
             situation = self._situation(_load(self.target.file.open()))
-            data, status = PolityPage(situation, self.query.assumptions).data(), HTTPStatus.OK
+            data = PolityPage(situation, self.query.assumptions).data()
         except (FormateurError, OSError) as error:
-            data, status = {"error": str(error)}, HTTPStatus.UNPROCESSABLE_ENTITY
-        return Reply(json.dumps(data, ensure_ascii=False, indent=1), status, "application/json")
+            raise FormateurError(str(error)) from None  # in full: a page would shorten it
+        return Reply(json.dumps(data, ensure_ascii=False, indent=1), media_type="application/json")
 
     def html(self) -> Reply:
         """Return the page, a redirect to that of a poll, or a notice that says what is wrong."""

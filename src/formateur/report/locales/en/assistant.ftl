@@ -19,3 +19,10 @@ assistant-previewed = Nothing is saved{ $may_write ->
 }
 assistant-saved = Saved in { $path }, and marked as the user's. To take it back, call undo_events with { $preview }.
 assistant-undone = The events are deleted from { $path }.
+assistant-paged = Page { $page } of { $pages }{ $next ->
+    [none] .
+   *[other] . For the rest{ $has_more_text ->
+        [yes] {""}
+       *[no] {" "}of the structured content
+    }, call again with the same arguments and page: { $next }.
+}

@@ -95,7 +95,7 @@ compare-more = { $number } more
 compare-definition = { $table ->
     [leaders] A row is an unbroken term as head of government, acting ones included. A country has one at a time: a president beside a prime minister is not listed, nor is a prime minister where the president heads the government.
     [cabinets] A new cabinet begins with each new government, also under the same head, and when a party joins or leaves, unless that ends it; so there are more than in official counts.
-    [elections] A row is an election of the first chamber; the wait runs until a government takes office that is no caretaker, and is not voted down within 30 days.
+    [elections] A row is an election of the first chamber; the wait runs until a government takes office that is no caretaker or emergency cabinet, and is not voted down within 30 days.
     [formations] A row is the longest wait of a formation that is followed day by day. These were chosen, mostly for their length: take no rates from them.
    *[countries] A row is a country, a region with its own government, or the EU, as of the day shown.
 }

@@ -1,0 +1,237 @@
+"""The HTTP API. It only reads, and each answer is that of a public Python function."""
+
+import json
+import re
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import partial
+from hashlib import sha256
+from http import HTTPStatus
+from typing import Annotated, Any
+
+from fastapi import APIRouter, Depends, HTTPException, Path, Query, Request, Response
+
+import formateur as fm
+from formateur.errors import (
+    FormateurError,
+    RecordError,
+    UnknownPlaceError,
+    redirect_warnings,
+    suggest,
+)
+from formateur.export.world import TABLES, select_rows, world_codebook
+from formateur.questions.arguments import LibraryName, place_and_day, today
+from formateur.record.catalog.library import polity_id_of
+from formateur.record.catalog.release import PACKAGED
+from formateur.report.document.codebook import columns_of
+from formateur.storage.lookup import find_in_library, similar_polities
+from formateur.web.fingerprint import ALL, fingerprint
+from formateur.web.server import api_models as models
+from formateur.web.server.replies import Reply
+from formateur.web.server.routing import MAX_NAME
+from formateur.web.server.user_files import UserFile
+from votegames import VotingError
+
+API_PREFIX = "/api/v1"
+JSON, PROBLEM_JSON, SCHEMAS = (
+    "application/json",
+    "application/problem+json",
+    "#/components/schemas/",
+)
+BROKEN_FILE = "some of your own events cannot be used; 'formateur check' says why"
+REPEATABLE = ("if", "having", "without", "where")
+Responses = dict[int | str, dict[str, Any]]
+ETAG = {"headers": {"ETag": {"required": True, "schema": {"type": "string"}}}}
+REPORT: Responses = {200: {"content": {JSON: {"schema": {"$ref": SCHEMAS + "Report"}}}, **ETAG}}
+PROBLEM = {"content": {PROBLEM_JSON: {"schema": {"$ref": SCHEMAS + "ProblemDetails"}}}}
+RESPONSES: Responses = {
+    200: ETAG,
+    304: {"description": "Unchanged since the ETag in If-None-Match"},
+    404: {"description": "There is no such place or table", **PROBLEM},
+    422: {"description": "A parameter is unknown or wrong", **PROBLEM},
+    403: {"description": "The request comes from another site"},
+    414: {"description": "The address is too long"},
+}
+Place = Annotated[
+    str,
+    Path(
+        max_length=MAX_NAME,
+        description="A country in any spelling, or a formation.",
+        examples=["iraq"],
+    ),
+]
+
+
+async def refuse_repeats(request: Request) -> None:
+    """Refuse a second value of a parameter that takes one; the first would be ignored."""
+    for name in request.query_params:
+        if name not in REPEATABLE and len(request.query_params.getlist(name)) > 1:
+            raise FormateurError(f"the parameter {name!r} is given twice; give it once")
+
+
+routes = APIRouter(
+    prefix=API_PREFIX,
+    tags=["data"],
+    responses=RESPONSES,
+    dependencies=[Depends(refuse_repeats)],
+    generate_unique_id_function=lambda route: f"get_{route.name}",
+)
+
+
+@routes.get("/polities", response_model=models.PolityList)
+async def polities(_: Annotated[models.NoQuery, Query()], request: Request) -> Response:
+    """Every polity, with who leads it and how far its record goes."""
+    return await _respond(request, _list_polities)
+
+
+@routes.get("/polities/{place}/brief", responses=REPORT, response_class=Response)
+async def brief(
+    place: Place, query: Annotated[models.BriefQuery, Query()], request: Request
+) -> Response:
+    """Who governs, or whether the next vote can pass."""
+    return await _ask(request, fm.brief, place, query)
+
+
+@routes.get("/polities/{place}/why", responses=REPORT, response_class=Response)
+async def why(
+    place: Place, query: Annotated[models.WhyQuery, Query()], request: Request
+) -> Response:
+    """The obstacles, and what is on the table."""
+    return await _ask(request, fm.why, place, query)
+
+
+@routes.get("/polities/{place}/coalitions", responses=REPORT, response_class=Response)
+async def coalitions(
+    place: Place, query: Annotated[models.CoalitionsQuery, Query()], request: Request
+) -> Response:
+    """The options and routes to a majority, or voting power."""
+    return await _ask(request, fm.coalitions, place, query)
+
+
+@routes.get("/polities/{place}/forecast", responses=REPORT, response_class=Response)
+async def forecast(
+    place: Place, query: Annotated[models.ForecastQuery, Query()], request: Request
+) -> Response:
+    """Who will govern, and whether a vote will pass or a cabinet last."""
+    return await _ask(request, fm.forecast, place, query)
+
+
+@routes.get("/polities/{place}/timeline", responses=REPORT, response_class=Response)
+async def timeline(
+    place: Place, query: Annotated[models.TimelineQuery, Query()], request: Request
+) -> Response:
+    """A formation day by day, the news since a day, or the dates to come."""
+    return await _ask(request, fm.chronology, place, query)
+
+
+@routes.get("/tables/{name}", response_model=models.TablePage)
+async def table(
+    name: Annotated[str, Path(json_schema_extra={"enum": list(TABLES)})],
+    query: Annotated[models.TableQuery, Query()],
+    request: Request,
+) -> Response:
+    """A page of one of the tables that `formateur export --world` writes."""
+    if name not in TABLES:
+        raise HTTPException(
+            HTTPStatus.NOT_FOUND, f"there is no table {name!r}; {suggest(name, TABLES)}"
+        )
+    following = request.url.include_query_params(offset=query.offset + query.limit)
+    return await _respond(
+        request, partial(_table_page, name, query, f"{following.path}?{following.query}")
+    )
+
+
+def extra_schemas() -> dict[str, Any]:
+    """Return the schemas of a report and of a problem, for the components of OpenAPI."""
+    text = (PACKAGED / "schema" / "report.schema.json").read_text(encoding="utf-8")
+    report = json.loads(text.replace("#/$defs/", SCHEMAS))
+    del report["$schema"], report["$id"], report["title"], report["properties"]["page"]
+    parts: dict[str, Any] = report.pop("$defs")
+    return parts | {"Report": report, "ProblemDetails": models.ProblemDetails.model_json_schema()}
+
+
+def problem(status: HTTPStatus, detail: str, suggestions: Sequence[str] = ()) -> Reply:
+    """Return problem details, in which the options of the command line are parameters."""
+    detail = re.sub(r"--(date|vote|if|goal|full|since|where|sort)\b", r"“\1”", detail)
+    details = models.ProblemDetails(
+        title=status.phrase, status=status, detail=detail, suggestions=list(suggestions)
+    )
+    return Reply(details.model_dump_json(), status, PROBLEM_JSON)
+
+
+async def _ask(
+    request: Request, question: Callable[..., fm.Report], place: str, query: models.DateQuery
+) -> Response:
+    opened = request.app.state.server.files.opened
+    return await _respond(request, partial(_answer, question, LibraryName(place), query, opened))
+
+
+async def _respond(request: Request, task: Callable[[], Reply]) -> Response:
+    """Answer by a worker's ``task``, or say that the client has that answer already."""
+    server = request.app.state.server
+    opened = server.files.opened
+    address = request.scope["path"], request.scope["query_string"]
+    key = fingerprint(ALL, address, today(), opened and opened.version())
+    reply = await server.workers.cached(request, key, partial(_work_out, task))
+    headers = dict(reply.headers)
+    if reply.status == HTTPStatus.OK:
+        tag = f'"{sha256(reply.content.encode()).hexdigest()[:32]}"'
+        headers["ETag"] = f"W/{tag}"  # weak, since it also stands for the compressed reply
+        known = request.headers.get("if-none-match", "")
+        if tag in known or known == "*":
+            return Response(status_code=HTTPStatus.NOT_MODIFIED, headers=headers)
+    return Response(reply.content, reply.status, headers, reply.media_type)
+
+
+# --- in a worker process --------------------------------------------------------------------------
+
+
+def _work_out(task: Callable[[], Reply]) -> Reply:
+    """Return the reply of a ``task``, or its error; neither names one of the user's files."""
+    warnings: list[str] = []
+    try:
+        with redirect_warnings(warnings.append):
+            reply = task()
+    except (RecordError, OSError):
+        return problem(HTTPStatus.UNPROCESSABLE_ENTITY, BROKEN_FILE)
+    except (FormateurError, VotingError) as error:
+        return problem(HTTPStatus.UNPROCESSABLE_ENTITY, str(error), getattr(error, "choices", ()))
+    return replace(reply, headers=(("Formateur-Warning", BROKEN_FILE),)) if warnings else reply
+
+
+def _answer(
+    question: Callable[..., fm.Report],
+    place: LibraryName,
+    query: models.DateQuery,
+    opened: UserFile | None,
+) -> Reply:
+    """Put a ``question`` on a ``place``, with the overlay that the server was ``opened`` on."""
+    name, day = place_and_day(place, query.date)
+    try:
+        polity_id = polity_id_of(find_in_library(name, day)[0])
+    except UnknownPlaceError as error:
+        return problem(HTTPStatus.NOT_FOUND, str(error), similar_polities(name))
+    overlays = [opened.path] if opened and opened.is_overlay and opened.place == polity_id else []
+    report = question(place, overlays=overlays, **query.model_dump())
+    return Reply(json.dumps(report.to_data(), ensure_ascii=False), media_type=JSON)
+
+
+def _list_polities() -> Reply:
+    rows = fm.compare().table("polities").rows
+    summaries = [models.PolitySummary(id=row["polity"], **row) for row in rows]
+    return Reply(models.PolityList(polities=summaries).model_dump_json(), media_type=JSON)
+
+
+def _table_page(name: str, query: models.TableQuery, next_address: str) -> Reply:
+    rows, unjudged = select_rows(name, query.where, query.sort, today())
+    end = query.offset + query.limit
+    columns = columns_of(world_codebook(), name).values()
+    page = models.TablePage(
+        table=name,
+        total=len(rows),
+        unjudged=unjudged,
+        next=next_address if end < len(rows) else None,
+        rows=list(map(dict, rows[query.offset : end])),
+        columns=[models.ColumnDescription(**column._asdict()) for column in columns],
+    )
+    return Reply(page.model_dump_json(), media_type=JSON)
