@@ -288,7 +288,8 @@ def _outline_of(procedure: Procedure) -> Row:
     row: dict[str, object] = {
         "since": procedure.since,
         "way": rules.investiture,
-        "cite": ";".join(rule.cite for rule in (rules.vote, rules.censure) if rule and rule.cite),
+        "cite": ";".join(rule.cite for rule in (rules.vote, rules.censure) if rule and rule.cite)
+        or None,
         "says": f"in full: formateur list {procedure.country}",
         "unchecked": rules.is_unchecked,
         "sources": [
