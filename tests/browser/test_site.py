@@ -303,6 +303,7 @@ def test_old_addresses_lead_to_their_successors(page: Page) -> None:
     expect_headline(page, "iraq", "2022-02-06")
     scenario = "germany.html#2025-11-13/if/The+SPD+leaves+the+cabinet%2E"
     page.goto(f"{SITE.as_uri()}/{scenario}", wait_until="commit")
+    page.wait_for_url(re.compile(r"\?if="))
     notice = "not the scenario in its address: “The SPD leaves the cabinet.”.*formateur serve"
     expect(page.locator("#notice")).to_have_text(re.compile(notice))
     page.goto(f"{SITE.as_uri()}/denmark-1975.html", wait_until="commit")
