@@ -41,7 +41,7 @@ tables:
       ends: {date: the last day of the record}
       grade: "how well the formation is known: A, B or C"
       governed: {boolean: whether a government with full powers is in office on the last day}
-      days: {integer: "how long a government was waited for, the longest time if there were several; empty: none came. It runs to the last step, as `days_to_confidence` in the world's table of elections; `days_to_form` there ends on taking office", unit: days}
+      days: {integer: "how long a government was waited for, the longest time if there were several; empty: none came. It runs to the last step, as `days_to_confidence` in the world's table of elections; `days_to_form` there ends on taking office. In a period that is not followed day by day it ends with the first cabinet", unit: days}
   cabinets:
     row: a government that came into office in a formation, or that was to stay until the next
     key: [formation, number]

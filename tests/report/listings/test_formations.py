@@ -141,6 +141,14 @@ def test_days_from_election_to_government_are_as_published(
     assert (longest["waited_for"], longest["days"]) == (waited_for, days)
 
 
+@pytest.mark.parametrize("name", ["belgium-2019", "belgium-2024", "czechia-2006"])
+def test_a_formation_lasts_as_long_as_the_table_of_elections_says(name: str) -> None:
+    period = load_period(name)
+    wait = longest_wait_row(formation_waits(period))
+    report = fm.compare(period.polity.id, table="elections", where=f"election={wait['from']}")
+    assert wait["days"] == report.table("elections").rows[0]["days_to_confidence"]
+
+
 def test_a_repeated_election_is_one_wait() -> None:
     first = formation_waits(load_period("spain-2019"))[0]
     assert (first["from"], first["to"]) == ("2019-04-28", "2020-01-07")

@@ -42,8 +42,7 @@ from formateur.report.document.messages import (
 )
 from formateur.report.document.sections import Sentence, Table
 from formateur.report.lead.lead_dates import missed_outcome
-from formateur.report.listings.wait_precedents import is_awaiting_government
-from formateur.report.listings.wait_statistics import comparable_parliaments
+from formateur.report.listings.wait_precedents import comparable_parliaments, is_awaiting_government
 from formateur.report.wording.chances import EDGE, format_chance, format_percent, name_chance
 from formateur.report.wording.count_evidence import party_evidence, vote_evidence
 from formateur.report.wording.drafts import Draft, draft, draft_note

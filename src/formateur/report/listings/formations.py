@@ -17,6 +17,7 @@ from formateur.report.document.sections import Passage, Row, Section
 from formateur.report.document.tables import build_table, table_report
 from formateur.report.parts.constitution_report import constitution_data
 from formateur.report.wording.fact_evidence import rule_evidence
+from formateur.storage.succession import cabinets
 
 GOVERNMENT = "government"
 
@@ -96,9 +97,10 @@ def formation_waits(period: Period) -> list[Row]:
         spans += [(running.pop(office), office, day) for office in ended]
         for office in {*_vacated_offices(period, day)} - filled:
             running.setdefault(office, day)
-        if state.government_since and GOVERNMENT in running:
-            spans.append((running.pop(GOVERNMENT), GOVERNMENT, state.government_since))
-        if state.formation_start and not state.government_since:
+        formed = state.government_since
+        if formed and GOVERNMENT in running and not _is_emergency(period, formed):
+            spans.append((running.pop(GOVERNMENT), GOVERNMENT, formed))
+        if state.formation_start and not formed:
             running.setdefault(GOVERNMENT, day)
     for waited_for, began in running.items():
         # An office with which a government fell is filled with the next one, not on its own.
@@ -108,6 +110,12 @@ def formation_waits(period: Period) -> list[Row]:
             spans.append((began, waited_for, None))
     spans.sort(key=lambda span: span[:2])
     return [_wait(period, builder.situation().ballots, *span) for span in spans]
+
+
+def _is_emergency(period: Period, day: date) -> bool:
+    """True if an emergency cabinet is in office, which ends no wait."""
+    begun = [cabinet for cabinet in cabinets(period.polity) if cabinet.began <= day]
+    return bool(begun) and begun[-1].is_emergency
 
 
 def _vacated_offices(period: Period, day: date) -> Iterator[str]:

@@ -27,6 +27,11 @@ def hung_parliament_waits() -> tuple[Wait, ...]:
     return tuple(wait for wait in all_waits() if wait.is_precedent)
 
 
+def comparable_parliaments() -> list[Wait]:
+    """Return the waits of hung parliaments in ParlGov, a sample without selection bias."""
+    return [wait for wait in hung_parliament_waits() if wait.is_in_parlgov]
+
+
 def is_awaiting_government(situation: Situation) -> bool:
     """True if the first government after an election is waited for, as far as the record goes."""
     state = situation.state

@@ -444,6 +444,11 @@ def _table(selection: Selection, rows: Sequence[Cells], today: date) -> Table:
     return replace(build_table(topic, [*map(plain_cells, rows)], names, "", shown), schema=columns)
 
 
+def _has_earlier_cabinet(row: Cells) -> bool:
+    """True for an election whose first cabinet did not end the wait."""
+    return row.get("days_to_first_cabinet") != row.get("days_to_form")
+
+
 def _shown_columns(selection: Selection) -> list[str]:
     """Return a table's usual columns, and those of the query that have something to show."""
     query, usual = selection.query, SHOWN[selection.query.table]
@@ -465,9 +470,7 @@ def _shown_columns(selection: Selection) -> list[str]:
     if _changed_rows(selection):
         asked.append("as_of")
     shows_wait = "days_waited" not in omitted or "days_to_form" in asked
-    if shows_wait and any(
-        row.get("days_to_first_cabinet") != row.get("days_to_form") for row in selection.rows
-    ):
+    if shows_wait and any(map(_has_earlier_cabinet, selection.rows)):
         asked.append("days_to_first_cabinet")
     return [
         name for name in dict.fromkeys((*usual, *asked)) if name in asked or name not in omitted

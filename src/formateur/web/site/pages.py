@@ -19,9 +19,9 @@ from formateur.record.catalog.library import (
 from formateur.report.document.reports import Report
 from formateur.report.listings.coverage import coverage_report
 from formateur.report.listings.track_record_report import track_record_report
-from formateur.report.listings.wait_statistics import wait_statistics_report
 from formateur.report.parts.constitution_report import constitution_data
 from formateur.report.timeline.follow import countries_on_record
+from formateur.report.world.wait_statistics import wait_statistics_report
 from formateur.storage.archive import ARCHIVE_NAME, Archive
 from formateur.storage.files import load_constitution, load_formation, load_or_library
 from formateur.storage.formats.yaml_reader import read_yaml

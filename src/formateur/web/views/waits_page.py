@@ -12,9 +12,9 @@ from formateur.formatting import capitalize, count
 from formateur.record.catalog.countries import country, country_in_sentence
 from formateur.record.catalog.library import library_formations
 from formateur.report.document.messages import phrase
-from formateur.report.listings.wait_statistics import (
+from formateur.report.listings.wait_precedents import comparable_parliaments
+from formateur.report.world.wait_statistics import (
     WaitGroup,
-    comparable_parliaments,
     describe_trend,
     wait_groups,
 )

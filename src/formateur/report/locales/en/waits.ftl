@@ -9,10 +9,9 @@ waits-by = { $by ->
 }
 waits-decade = { $decade }s
 waits-vote = { $kind ->
-    [positive] must win a vote
-    [plurality] must come first
+    [vote] must win a vote
     [negative] must not lose a vote
-   *[none] needs no vote
+   *[appointment] needs no vote
 }
 waits-parties = { $size ->
     [few] 4 or fewer
@@ -30,5 +29,5 @@ waits-trend = { $has_grown ->
 waits-slowest = It is longest in { $country }, at { $days } days.
 waits-longest = The record among these { $number } parliaments is { $days } days, in { $country } after the election of { $year }.
 waits-note-sample = Counted are parliaments without a single-party majority, from the election to the first government in office, or to the next election if none came.
-waits-note-groups = Parties count if they hold at least 3% of the seats. The vote is known where the library has the constitution of that day.
+waits-note-groups = Parties count if they hold at least 3% of the seats. The vote is known where the library has the rules of that day.
 waits-note-source = From ParlGov: 37 countries, until June 2023. Other elections are left out, since many are on record because the wait was long. All data: formateur export --world.

@@ -1,25 +1,25 @@
 """How long parliaments have waited for a government since 1945, by decade, vote and country."""
 
 from collections.abc import Callable, Iterator
+from datetime import date
 from functools import cache, partial
 from statistics import median
 
-from formateur.analysis.goals.required_votes import formation_path
 from formateur.formatting import capitalize
 from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.countries import country_in_sentence
-from formateur.record.catalog.library import LIBRARY, constitution_files, polity_id_of
+from formateur.record.catalog.library import polity_id_of
 from formateur.report.document.messages import phrase, say, say_note, statement, table_evidence
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Row, Sentence
 from formateur.report.document.tables import build_table, table_report
-from formateur.report.listings.wait_precedents import hung_parliament_waits
-from formateur.storage.files import load_constitution
+from formateur.report.listings.wait_precedents import comparable_parliaments
+from formateur.report.world.polity_tables import polity_tables
 from formateur.storage.waits import Wait
 
 FEWEST = 5  # parliaments below which a group says nothing
 MANY, SOME = 7, 5  # parties
-VOTES = ("positive", "plurality", "negative", "none")
+VOTES = ("vote", "negative", "appointment")
 GROUPINGS = ("decade", "vote", "parties", "country")
 
 
@@ -40,11 +40,6 @@ class WaitGroup:
     def longest(self) -> Wait:
         """The one that waited longest."""
         return max(self.waits, key=lambda wait: wait.days)
-
-
-def comparable_parliaments() -> list[Wait]:
-    """Return the waits of hung parliaments in ParlGov, a sample without selection bias."""
-    return [wait for wait in hung_parliament_waits() if wait.is_in_parlgov]
 
 
 @cache
@@ -79,17 +74,15 @@ def _decade(wait: Wait) -> str:
 
 def _investiture(wait: Wait) -> str | None:
     """Return the kind of investiture vote in force at an election; None if it is not known."""
-    constitutions = constitution_files(LIBRARY / polity_id_of(wait.formation))
-    earlier = [
-        name for name in constitutions if load_constitution(name).base.is_in_force(wait.election)
-    ]
-    return _investiture_under(earlier[-1]) if earlier else None
+    kind = _investitures(polity_id_of(wait.formation))[str(wait.election)]
+    return phrase("waits-vote", kind=kind) if kind else None
 
 
 @cache
-def _investiture_under(constitution_id: str) -> str:
-    govern = formation_path(load_constitution(constitution_id).base).government_vote
-    return phrase("waits-vote", kind=govern.kind if govern else None)
+def _investitures(polity_id: str) -> dict[str, str | None]:
+    """Return the column ``investiture`` of a polity's elections, by their days."""
+    rows = polity_tables(polity_id, with_own=False).rows("elections", date.max)
+    return {row.cells["election"]: row.cells["investiture"] for row in rows}
 
 
 def _party_count(wait: Wait) -> str:

@@ -1,7 +1,8 @@
 """Waits for a government since 1945: published figures, and no selection bias."""
 
-from formateur.report.listings.wait_statistics import (
-    comparable_parliaments,
+import formateur as fm
+from formateur.report.listings.wait_precedents import comparable_parliaments
+from formateur.report.world.wait_statistics import (
     wait_groups,
     wait_statistics_report,
 )
@@ -18,6 +19,14 @@ def test_the_longest_and_the_usual_wait_are_those_that_are_known() -> None:
         < groups["vote", "must win a vote"].median_days
     )
     assert groups["parties", "4 or fewer"].median_days < groups["parties", "7 or more"].median_days
+
+
+def test_every_parliament_whose_rule_is_exported_is_grouped_by_it() -> None:
+    rows = fm.world_table("elections").rows
+    rules = {(row["country"], row["election"]): row["investiture"] for row in rows}
+    known = [rules[wait.country, str(wait.election)] for wait in comparable_parliaments()]
+    sizes = [len(group.waits) for group in wait_groups() if group.by == "vote"]
+    assert sizes == [known.count(rule) for rule in ("vote", "negative", "appointment")]
 
 
 def test_the_statistics_leave_out_countries_selected_for_long_waits() -> None:
