@@ -307,10 +307,10 @@ def repeat_scores(name: str) -> Counter[str]:
     return scores
 
 
-def total(experiment: Any, **options: int) -> Counter[str]:
-    """The scores of an experiment over the formations that had ended by `CLOSED`."""
-    ended = (name for name in fm.library_formations() if load_period(name).ends <= CLOSED)
-    return sum((experiment(name, **options) for name in ended), Counter[str]())
+def total(experiment: Any, every: int = 1, **options: int) -> Counter[str]:
+    """The scores of an experiment over ``every`` nth formation that had ended by `CLOSED`."""
+    ended = [name for name in fm.library_formations() if load_period(name).ends <= CLOSED]
+    return sum((experiment(name, **options) for name in ended[::every]), Counter[str]())
 
 
 if __name__ == "__main__":

@@ -1,20 +1,26 @@
 """The experiments of ``catching_up.py``, over the formations of closed history."""
 
+import pytest
+
 from catching_up import gap_scores, repeat_scores, total, upgrade_scores
 
+sample_and_all = pytest.mark.parametrize("every", [4, pytest.param(1, marks=pytest.mark.slow)])
 
-def test_an_outcome_after_a_gap_is_accepted_and_little_that_is_false_is_told() -> None:
-    scores = total(gap_scores)
+
+@sample_and_all
+def test_an_outcome_after_a_gap_is_accepted_and_little_that_is_false_is_told(every: int) -> None:
+    scores = total(gap_scores, every)
     for form in ("keys", "sentence"):
-        assert (tried := scores[f"{form} tried"]) > 400
+        assert (tried := scores[f"{form} tried"]) > 400 / every
         assert scores[f"{form} accepted"] >= 0.95 * tried
         assert scores[f"{form} false"] <= 0.03 * tried
         assert scores[f"{form} falsely missed"] == 0
 
 
-def test_a_file_survives_the_library_catching_up() -> None:
-    scores = total(upgrade_scores)
-    assert scores["runs"] > 250
+@sample_and_all
+def test_a_file_survives_the_library_catching_up(every: int) -> None:
+    scores = total(upgrade_scores, every)
+    assert scores["runs"] > 250 / every
     assert scores["equal"] >= 0.95 * scores["runs"]
     assert scores["unnoticed"] == 0
 
