@@ -127,9 +127,15 @@ def test_a_single_party_cabinet_has_one_party() -> None:
     sizes = Counter(
         row["formation"] for row in rows("chambers", in_cabinet=1) if row["party"] in parties
     )
-    # The type of a cabinet in office is its latest, but chambers has its first day.
-    unchanged = [row for row in rows("cabinets") if row["as_of"] == row["started"]]
-    assert {sizes[row["formation"]] for row in unchanged if "single" in str(row["type"])} == {1}
+    single = [row for row in rows("cabinets") if "single" in str(row["type"])]
+    assert single
+    for row in single:
+        size = sizes[row["formation"]]
+        if size != 1:
+            # Chambers has the first day. The type is of a later one only for a cabinet in
+            # office, or one whose parties were not yet on record.
+            assert row["as_of"] != row["started"], row
+            assert row["in_office"] or size == 0, row
 
 
 def test_both_lengths_of_a_formation_are_given() -> None:

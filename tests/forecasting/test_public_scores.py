@@ -33,9 +33,9 @@ def test_the_chances_of_each_day_with_an_event_add_up_to_one(name: str) -> None:
         assert_adds_up(fm.forecast(formation.on(day), with_context=False))
 
 
-@pytest.mark.parametrize("place", range(10))
-def test_a_published_brier_score_can_be_recomputed(place: int) -> None:
-    published = fm.track_record_report().table("misses").rows[place]
+@pytest.mark.parametrize("rank", range(10))
+def test_a_published_brier_score_can_be_recomputed(rank: int) -> None:
+    published = fm.track_record_report().table("misses").rows[rank]
     forecast = fm.forecast(published["polity"], date=published["day"], with_context=False)
     assert_adds_up(forecast)
     polity = fm.load(published["polity"])
@@ -55,6 +55,8 @@ def test_a_published_brier_score_can_be_recomputed(place: int) -> None:
 def test_the_draws_give_the_chances_of_seats_and_majorities() -> None:
     forecast = fm.forecast("Germany", date="2025-02-22")
     draws = forecast.draws.to_frame().pivot(index="draw", columns="id", values="seats")
+    assert forecast.votes.rows
+    assert forecast.majorities.rows
     for row in forecast.votes.rows:
         assert (draws[row["id"]] > 0).mean() == row["wins_seats"]
     for row in forecast.majorities.rows:

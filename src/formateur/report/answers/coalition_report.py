@@ -73,12 +73,7 @@ def routes_report(
     table = coalition_table(situation, vote, ballot)
     if table is None:
         return decision_brief(situation, vote or "")
-    wanted = tuple(situation.resolve_name(name) for name in having)
-    unwanted = tuple(situation.resolve_name(name) for name in without)
-    if both := [party for party in wanted if party in unwanted]:
-        parties = Names(situation).parties(both)
-        raise FormateurError(f"no route is both with and without {parties}; drop one")
-    table = replace(table, having=wanted, without=unwanted)
+    table = _filter_by_parties(table, situation, having, without)
     limit = limit or len(table.options) + LISTED
     listed = table.numbered(limit + 1)
     numbers, rows = [item[0] for item in listed[:limit]], [item[1] for item in listed[:limit]]
@@ -96,7 +91,7 @@ def routes_report(
         routes = combination_table("coalitions", rows, numbers)
         sections += [routes, Table("", [*map(_row, routes.routes)], {}, topic="routes")]
     if any(row.route for row in rows):
-        notes.append(say_note("coalitions-ranking", is_filtered=bool(wanted or unwanted)))
+        notes.append(say_note("coalitions-ranking", is_filtered=bool(having or without)))
     if len(listed) > limit:
         notes.append(say_note("coalitions-more"))
     return build_report(
@@ -108,6 +103,18 @@ def routes_report(
         is_conclusion=True,
         method=notes,
     )
+
+
+def _filter_by_parties(
+    table: CoalitionTable, situation: Situation, having: Sequence[str], without: Sequence[str]
+) -> CoalitionTable:
+    """Keep the rows with and without the parties named; refuse a party that is in both lists."""
+    wanted = tuple(situation.resolve_name(name) for name in having)
+    unwanted = tuple(situation.resolve_name(name) for name in without)
+    if both := [party for party in wanted if party in unwanted]:
+        parties = Names(situation).parties(both)
+        raise FormateurError(f"no route is both with and without {parties}; drop one")
+    return replace(table, having=wanted, without=unwanted)
 
 
 def _describe_seats(analysis: Analysis, assessment: Assessment) -> list[Sentence]:

@@ -16,7 +16,7 @@ MAX_LINES = 10
 
 
 def events_report(situation: Situation, about: str = "") -> Report:
-    """Return the latest of those that have all the terms of ``about``."""
+    """Report the latest events, commitments and rules whose text has every word of ``about``."""
     terms = normalize_name(about).split()
 
     def matches(text: str) -> bool:
