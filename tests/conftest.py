@@ -4,8 +4,10 @@ import gc
 import os
 import tempfile
 from collections.abc import Iterator
+from datetime import datetime
 from shutil import which
 from threading import Thread
+from types import SimpleNamespace
 from typing import TYPE_CHECKING
 
 import pytest
@@ -77,3 +79,12 @@ def service(monkeypatch: pytest.MonkeyPatch) -> Iterator[Service]:
         Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         yield server
         server.shutdown()
+
+
+@pytest.fixture
+def entered(monkeypatch: pytest.MonkeyPatch) -> str:
+    """Fix the author and the time of every write; return the line that each new event gets."""
+    monkeypatch.setenv("FORMATEUR_AUTHOR", "anna")
+    clock = SimpleNamespace(now=lambda zone: datetime(2026, 1, 2, 9, 30, tzinfo=zone))
+    monkeypatch.setattr("formateur.editing.change_log.datetime", clock)
+    return "    entered: {by: anna, at: '2026-01-02T09:30:00Z', via: command}"

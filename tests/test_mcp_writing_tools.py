@@ -118,3 +118,21 @@ def test_an_assumption_after_the_record_ends_is_applied_on_its_day() -> None:
     ]
     result = call("brief", place="Israel", day="2020-05-04", assumptions=texts)
     assert result.structured_content["date"] == "2020-04-27"
+
+
+def test_an_assistant_is_asked_whether_it_corrects_an_event_and_does_so() -> None:
+    move = {"kind": "seats", "party": "Smer", "to": "PS"}
+    event = {"day": "2025-12-10", "event": move | {"seats": 3}, "source": SOURCE}
+
+    async def script(client: Client) -> None:
+        first = await preview(client, "Slovakia", ("2025-12-10", move | {"seats": 2}))
+        await client.call_tool("save_events", first)
+        arguments = {"place": "Slovakia", "events": [event]}
+        doubt = (await client.call_tool("preview_events", arguments)).content[0].text
+        event["replaces"] = doubt.split('"replaces": "')[1].partition('"')[0]
+        second = await client.call_tool("preview_events", arguments)
+        await client.call_tool("save_events", {"preview": second.structured_content["preview"]})
+
+    converse(script)
+    (entry,) = fm.load("Slovakia").added
+    assert (entry.what.members, entry.event.entered.via) == (3, "assistant")

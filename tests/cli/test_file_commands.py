@@ -173,7 +173,9 @@ def test_add_asks_on_a_terminal(
     assert (sweden.read_bytes() == before) == (code == 1)
 
 
-def test_add_to_a_library_formation_writes_an_overlay(tmp_path: Path, capsys: Captured) -> None:
+def test_add_to_a_library_formation_writes_an_overlay(
+    entered: str, tmp_path: Path, capsys: Captured
+) -> None:
     arguments = [
         "add",
         "iraq-2021",
@@ -204,9 +206,9 @@ def test_add_to_a_library_formation_writes_an_overlay(tmp_path: Path, capsys: Ca
         "format: 2\noverlay: notes\npolity: iraq\nevents:\n"
         "  - date: 2022-02-06\n"
         "    commits: {id: my-boycott, by: [siyada], stays_away: president, "
-        "sitting: '2022-02-07', firmness: red line, basis: reported}\n"
+        "sitting: 2022-02-07, firmness: red line, basis: reported}\n"
         "    sources: [shafaq-2022-02-06]\n"
-        f"    seen: {load('Iraq').ends}\n"
+        f"    seen: {load('Iraq').ends}\n{entered}\n"
         f"sources:\n  shafaq-2022-02-06: {{description: Report of 2022-02-06, publisher: shafaq.com, url: '{URL}'}}\n"
     )
     assert capsys.readouterr().err.endswith("notes.yaml written\n")
@@ -277,7 +279,7 @@ def test_a_new_head_is_added_and_the_world_export_says_that_it_lacks_them(
     sentence = "2025-12-20: Jane Doe becomes prime minister"
     assert run(["add", "United Kingdom", sentence, "--source", URL, "--yes"]) == 0
     assert load("United Kingdom").on("2025-12-20").government.head == "jane_doe"
-    monkeypatch.setattr("formateur.export.world.export", lambda _: [])  # the real one is slow
+    monkeypatch.setattr("formateur.export.world.export", lambda *_: [])  # the real one is slow
     assert run(["export", "--world", "-o", "world"]) == 0
     assert f"left out: {user_record('britain')}" in capsys.readouterr().err
 

@@ -170,7 +170,7 @@ def sweden(tmp_path: Path) -> Path:
     return path
 
 
-def test_adding_to_a_formation_leaves_its_other_lines_unchanged(sweden: Path) -> None:
+def test_adding_to_a_formation_leaves_its_other_lines_unchanged(entered: str, sweden: Path) -> None:
     before = sweden.read_text(encoding="utf-8")
     source = {**URL, "title": "V says no", "publisher": "Shafaq", "date": "2018-12-13"}
     terms = {"confidence": "low", "depth": "vote"}
@@ -183,6 +183,7 @@ def test_adding_to_a_formation_leaves_its_other_lines_unchanged(sweden: Path) ->
         "    commits: {id: v-refuses-lofven, by: [v], refuses: {candidate: [lofven]}, depth: vote}",
         "    confidence: low",
         "    sources: [shafaq-2018-12-13]",
+        entered,
         f"  shafaq-2018-12-13: {{title: V says no, publisher: Shafaq, date: 2018-12-13, url: '{URL['url']}'}}",
     ]
     assert [line for line in old if line not in lines] == []
@@ -292,7 +293,7 @@ def test_saving_to_a_folder_a_device_or_a_missing_folder_is_refused(tmp_path: Pa
         assert str(caught.value).removeprefix(f"{path} ") == message
 
 
-def test_an_overlay_is_created_and_appended_to(tmp_path: Path) -> None:
+def test_an_overlay_is_created_and_appended_to(entered: str, tmp_path: Path) -> None:
     overlay = tmp_path / "My notes.yaml"
     propose("sweden-2018", "2018-12-13: Note: x", URL, {"id": "first"}, overlay=overlay).write()
     propose("sweden-2018", "2018-12-12: Note: y", URL, overlay=overlay).write()
@@ -305,11 +306,11 @@ def test_an_overlay_is_created_and_appended_to(tmp_path: Path) -> None:
         "    incident: x\n"
         "    id: first\n"
         "    sources: [shafaq-2018-12-13]\n"
-        f"    seen: {load('Sweden').ends}\n"
+        f"    seen: {load('Sweden').ends}\n{entered}\n"
         "  - date: 2018-12-12\n"
         "    incident: y\n"
         "    sources: [shafaq-2018-12-13]\n"
-        f"    seen: {load('Sweden').ends}\n"
+        f"    seen: {load('Sweden').ends}\n{entered}\n"
         "sources:\n"
         f"  shafaq-2018-12-13: {{description: Report of 2018-12-13, publisher: shafaq.com, url: '{URL['url']}'}}\n"
     )

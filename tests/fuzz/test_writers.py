@@ -1,5 +1,6 @@
 """A command that is killed while it writes loses nothing, and can be run again."""
 
+import re
 import shlex
 import subprocess
 import sys
@@ -7,6 +8,8 @@ from pathlib import Path
 
 import pytest
 from fuzzing import survive
+
+from formateur.editing.change_log import read_history
 
 pytestmark = [pytest.mark.slow, pytest.mark.past_record]
 
@@ -43,12 +46,12 @@ COMMANDS = (
 
 
 def visible_files(folder: Path) -> dict[Path, bytes]:
-    """The user's files, without the cache, whose entries have checksums."""
+    """The user's files, without times and random ids, the history, and the cache, which has checksums."""
     paths = (path for path in folder.rglob("[!.]*") if path.is_file())
     return {
-        path.relative_to(folder): path.read_bytes()
+        path.relative_to(folder): re.sub(rb"at: '.*?'|uid: .*", b"", path.read_bytes())
         for path in paths
-        if path.parent.name != "merged"
+        if path.parent.name not in ("merged", "history")
     }
 
 
@@ -78,4 +81,6 @@ def test_a_killed_command_leaves_whole_files_and_can_be_repeated(
         if left != after:
             assert survive(*shlex.split(command)) == 0
             assert visible_files(folder) == after
+        for record in folder.glob("own/records/*.yaml"):
+            assert sum(change.is_saved for change in read_history(record)) == 1
     assert steps

@@ -72,7 +72,8 @@ def answer(arguments: str) -> str:
 
 
 def update(source: str) -> int:
-    return run(["update", "--from", source, "--yes"])
+    unsigned = [] if source in ("packaged", "previous") else ["--unsigned"]
+    return run(["update", "--from", source, "--yes", *unsigned])
 
 
 def test_a_record_is_installed_from_a_site_and_can_be_left_again(
@@ -82,7 +83,7 @@ def test_a_record_is_installed_from_a_site_and_can_be_left_again(
     publish(tmp_path, NEWS)
     assert update(site) == 0
     assert re.match(
-        r"Kenya: .*\n  Changed: .*people.\n  New, .*Amber.*\n  Now: .*\nThe record",
+        r"Kenya: .*\n  Changed: .*people.\n  New, .*Amber.*\n  Was: .*Ruto.*\n  Now: .*\nThe record",
         capsys.readouterr().out,
     )
     assert answer("brief Kenya") != before
@@ -111,7 +112,7 @@ def test_an_own_event_is_paired_with_that_of_the_installed_record(tmp_path: Path
 
 
 def test_nothing_is_installed_unasked(tmp_path: Path) -> None:
-    assert run(["update", "--from", publish(tmp_path, {})]) == 1
+    assert run(["update", "--from", publish(tmp_path, {}), "--unsigned"]) == 1
     assert [path.name for path in releases_folder().iterdir()] == ["lock"]
 
 
@@ -153,3 +154,19 @@ def test_a_mistake_is_explained(
 def test_the_whole_library_passes_the_checks_of_an_installation(tmp_path: Path) -> None:
     names = (name for name in Archive.from_folder(LIBRARY).files if name.endswith(".yaml"))
     assert update(publish(tmp_path, dict.fromkeys(names, (r"\Z", "# changed\n")))) == 0
+
+
+@pytest.mark.slow
+def test_the_preview_shows_a_headline_that_only_a_name_changes(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert (
+        update(
+            publish(
+                tmp_path,
+                {"kenya/polity.yaml": ("name: .?William Ruto.?(?=[,}])", "name: Ada Amber")},
+            )
+        )
+        == 0
+    )
+    assert re.search(r"Was: .*Ruto.*\n  Now: .*Amber", capsys.readouterr().out)

@@ -74,12 +74,18 @@ def publish(path: Path) -> int:
         raise FormateurError(
             f"some events are in dispute; decide on them: formateur check {own.id}"
         )
+    if own.replaced:
+        raise FormateurError("it corrects an event of the library; make that change in its file")
     formation = own.period_on(date.max)
     defined = read_yaml(path).data.get("parties") or {}
     new_parties = formation.known_parties.keys() - shipped.file.parties.keys()
     parties = {key: party for key, party in defined.items() if key in new_parties}
     for event in (entry.event for entry in own.added if entry.event.kind != "complete"):
-        data = {key: value for key, value in event.to_data().items() if key not in ("seen", "keep")}
+        data = {
+            key: value
+            for key, value in event.to_data().items()
+            if key not in ("seen", "keep", "entered")
+        }
         events.append({**data, "date": event.day})
         for name in (reference.name for reference in find_references(event)):
             if name in event.sources and name not in shipped.sources:

@@ -14,7 +14,8 @@ from formateur.cli.options import (
     print_report,
     progress_line,
 )
-from formateur.questions.arguments import formation_ids, reject_options
+from formateur.cli.signing import Sign, signing
+from formateur.questions.arguments import formation_ids, reject_options, today
 
 TableName = Literal[
     "formations",
@@ -61,6 +62,16 @@ def export(
             help="With -o FOLDER or -o FILE.sqlite: the governments, seats and parties of all.",
         ),
     ] = False,
+    with_own: Annotated[
+        bool, typer.Option("--with-own", help="With --world: take in your own events.")
+    ] = False,
+    record: Annotated[
+        bool,
+        typer.Option(
+            "--record", help="With -o FILE.zip: the record with your events, for others to install."
+        ),
+    ] = False,
+    sign: Sign = None,
     output_format: TableFormat = "text",
     overlay: Overlay = None,
 ) -> None:
@@ -70,11 +81,22 @@ def export(
     from formateur.export.dataset import record_report, situation_report
     from formateur.storage.formats.atomic_write import save
 
-    if world:
-        unused = {"a place": places, "--table": table != "all", "--date": date}
-        reject_options(unused, "does not go with --world, which writes all tables of all polities")
-        _export_world(output, overlay or [])
+    unused = {"a place": places, "--table": table != "all", "--date": date}
+    if record:
+        unused |= {
+            "--world": world,
+            "--overlay": bool(overlay),
+            "--format": output_format != "text",
+        }
+        reject_options(unused, "does not go with --record, which writes your whole record")
+        _export_record(output, sign)
         return
+    reject_options({"--sign": sign}, "goes with --record")
+    if world:
+        reject_options(unused, "does not go with --world, which writes all tables of all polities")
+        _export_world(output, overlay or [], with_own=with_own)
+        return
+    reject_options({"--with-own": with_own}, "goes with --world; other tables have your events")
     is_csv = output_format == "csv" or (output is not None and output.suffix == ".csv")
     if is_csv and table == "all":
         names = ", ".join(get_args(TableName)[:-1])
@@ -103,7 +125,19 @@ def export(
         typer.echo("\nAs files, which Excel opens: add --output FOLDER", err=True)
 
 
-def _export_world(output: Path | None, overlays: list[Path]) -> None:
+def _export_record(output: Path | None, key_file: Path | None) -> None:
+    from formateur.errors import FormateurError
+    from formateur.storage.formats.atomic_write import save
+    from formateur.storage.publication import record_archive
+
+    if not output or output.suffix.lower() != ".zip":
+        raise FormateurError("--record writes one archive: formateur export --record -o FILE.zip")
+    with signing(output, key_file):
+        save(output, record_archive(today(), with_own=True).to_bytes())
+        typer.echo(f"{output} written", err=True)
+
+
+def _export_world(output: Path | None, overlays: list[Path], *, with_own: bool) -> None:
     from formateur.errors import FormateurError
     from formateur.export import world
     from formateur.export.sqlite import SUFFIXES
@@ -116,10 +150,13 @@ def _export_world(output: Path | None, overlays: list[Path]) -> None:
         )
     with progress_line("reading") as progress:
         world_tables(progress=progress, with_own=False)  # the long part, if the cache is empty
+    extended = world.polities_with_own(overlays) if with_own else []
     if output.suffix.lower() in SUFFIXES:
-        world.export_database(output)
+        world.export_database(output, extended)
         typer.echo(f"{output} written", err=True)
     else:
-        typer.echo(f"{len(world.export(output))} files written to {output}", err=True)
-    if own := [*filter(Path.is_file, map(user_record, library_polities())), *overlays]:
+        typer.echo(f"{len(world.export(output, extended))} files written to {output}", err=True)
+    own = [*filter(Path.is_file, map(user_record, library_polities())), *overlays]
+    if own and not with_own:
         typer.echo(f"Your own events are left out: {', '.join(map(str, own))}", err=True)
+        typer.echo("To take them in, add --with-own", err=True)

@@ -1,6 +1,7 @@
 """The commands that keep the record: ``new``, ``add``, ``update`` and ``check``."""
 
 from collections.abc import Sequence
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -23,7 +24,7 @@ from formateur.cli.options import (
     resolve_ambiguity,
 )
 from formateur.cli.review import print_merge_of, records_to_review, review
-from formateur.cli.update_release import is_release, update_release
+from formateur.cli.update_release import Trust, is_release, update_release
 from formateur.questions.arguments import (
     formation_ids,
     is_place,
@@ -34,6 +35,7 @@ from formateur.questions.arguments import (
 )
 
 if TYPE_CHECKING:
+    from formateur.editing.corrections import PossibleCorrectionError
     from formateur.editing.importers import Imported, Importer
     from formateur.editing.updates import Update
 
@@ -160,11 +162,20 @@ def add(
             "--overlay", metavar="FILE", help="Write to this file, not to your own record."
         ),
     ] = None,
+    replaces: Annotated[
+        str | None,
+        typer.Option(
+            "--replaces",
+            metavar="EVENT",
+            help="Correct an event, yours or the library's: its day, as 2026-11-29, or its name.",
+        ),
+    ] = None,
     anyway: Anyway = False,
     yes: Annotated[bool, typer.Option("--yes", help="Write without asking.")] = False,
 ) -> None:
     """Add an event to your own file, after seeing what it changes."""
     from formateur.editing.add import propose_event
+    from formateur.editing.corrections import PossibleCorrectionError
     from formateur.errors import FormateurError
     from formateur.report.answers.scenario_report import describe_effect
     from formateur.storage.lookup import find_period
@@ -175,7 +186,8 @@ def add(
         raise FormateurError(
             'say where, then in quotes what happened: formateur add Slovakia "Fico resigns"'
         )
-    day, sentence = extract_date(text, parse_date_option(date) or today())
+    default_day = parse_date_option(replaces and replaces[:10], "--replaces") or today()
+    day, sentence = extract_date(text, parse_date_option(date) or default_day)
     if date and day != parse_date_option(date):
         typer.echo(f"warning: it is dated {day}, as the sentence says, not by --date", err=True)
     name = find_period(" ".join(place), day)[0]
@@ -189,15 +201,22 @@ def add(
         "title": title,
         "date": publication.isoformat() if publication else None,
     }
-    proposal = resolve_ambiguity(
-        [sentence],
-        lambda choice: propose_event(
-            name, day, choice, citation, fields, today=today(), overlay=overlay
-        ),
+    propose = partial(
+        propose_event, name, day, source=citation, extra_keys=fields, today=today(), overlay=overlay
     )
+    try:
+        proposal = resolve_ambiguity([sentence], partial(propose, replaces=replaces, is_new=anyway))
+    except PossibleCorrectionError as doubt:
+        if yes or not is_interactive():
+            raise
+        replaces = _ask_which_is_corrected(doubt)
+        proposal = resolve_ambiguity([sentence], partial(propose, replaces=replaces, is_new=True))
     draft = proposal.draft
-    effect = describe_effect(proposal.situation_before, proposal.situation_after)
-    print_text(f"{effect}\nUnderstood as: {proposal.understood}\n\n{draft.diff}")
+    lines = [describe_effect(proposal.situation_before, proposal.situation_after)]
+    lines.append(f"Understood as: {proposal.understood}")
+    if proposal.original:
+        lines.append(f"It replaces the event of {proposal.original.describe()}")
+    print_text("\n".join([*lines, "", draft.diff]))
     for hint in (*proposal.hints, *proposal.objections):
         typer.echo(hint, err=True)
     is_disputed = proposal.objections and not anyway
@@ -207,6 +226,14 @@ def add(
         raise typer.Exit(1)
     proposal.write()
     typer.echo(f"{draft.path} written", err=True)
+
+
+def _ask_which_is_corrected(doubt: "PossibleCorrectionError") -> str | None:
+    """Return the reference of the event that a new one corrects; None if it is a further one."""
+    for original in doubt.originals:
+        if typer.confirm(f"{original.describe()}\nDoes this correct it?", default=None, err=True):
+            return original.reference
+    return None
 
 
 def _confirm_disputed(name: str) -> bool:
@@ -266,6 +293,17 @@ def update(
         str | None,
         typer.Option("--pollster", metavar="NAME", help="Who made the polls that name nobody."),
     ] = None,
+    key: Annotated[
+        str | None,
+        typer.Option(
+            "--key",
+            metavar="KEY",
+            help="The public key of an archive's publisher. It is remembered.",
+        ),
+    ] = None,
+    unsigned: Annotated[
+        bool, typer.Option("--unsigned", help="Install an archive that has no signature.")
+    ] = False,
     anyway: Anyway = False,
     yes: Annotated[bool, typer.Option("--yes", help="Accept every change without asking.")] = False,
 ) -> None:
@@ -279,11 +317,12 @@ def update(
     from formateur.storage.lookup import resolve_country
 
     if is_release(source):
-        unused = {"a country": places, "--service": service, "--anyway": anyway}
+        unused = {"a country": places, "--service": service}
         unused |= {"--party": parties, "--column": columns, "--pollster": pollster}
         reject_options(unused, "does not go with a whole record; leave it out")
-        update_release(source, yes=yes)
+        update_release(source, Trust(key, unsigned, anyway), yes=yes)
         return
+    reject_options({"--key": key, "--unsigned": unsigned}, "goes with the archive of a record")
     choices = parse_choices(parties or ())
     ask = _ask if is_interactive() and not yes else None
     if columns or pollster or is_poll_source(source, places or ()):

@@ -18,6 +18,7 @@ from formateur.cli.options import (
     print_text,
     save_page,
 )
+from formateur.cli.signing import Sign, signing
 from formateur.questions.arguments import reject_options, split_date, today
 
 
@@ -82,6 +83,10 @@ def page(
         str | None,
         typer.Option(metavar="ADDRESS", help="With --all: its address, for feeds and previews."),
     ] = None,
+    with_own: Annotated[
+        bool, typer.Option("--with-own", help="With --all: put your events into its archive.")
+    ] = False,
+    sign: Sign = None,
     workers: Workers = None,
     scheduler: Scheduler = None,
 ) -> None:
@@ -89,8 +94,9 @@ def page(
     if whole_site:
         unused = {"a place": place, "--date": date, "--overlay": overlay, "--print": for_print}
         reject_options(unused, "does not go with --all, which writes every page into -o FOLDER")
-        _write_site(output or Path("site"), url, workers, scheduler)
+        _write_site(output or Path("site"), url, workers, scheduler, sign, with_own=with_own)
     else:
+        reject_options({"--with-own": with_own, "--sign": sign}, "goes with --all")
         reject_options(
             {"--url": url, "--workers": workers, "--scheduler": scheduler}, "goes with --all"
         )
@@ -124,14 +130,26 @@ def _write_page(
     save_page(output or Path(f"{content.place}-{situation.day}.html"), content.html())
 
 
-def _write_site(folder: Path, url: str | None, workers: int | None, scheduler: str | None) -> None:
+def _write_site(
+    folder: Path,
+    url: str | None,
+    workers: int | None,
+    scheduler: str | None,
+    key_file: Path | None,
+    *,
+    with_own: bool,
+) -> None:
     from formateur.parallel import cpu_count
+    from formateur.storage.archive import ARCHIVE_NAME
     from formateur.web.site.build import write_site
 
     if workers is None and not scheduler:
         workers = cpu_count()
-    with job_runner("writing", workers, scheduler) as runner:
-        site = write_site(folder, today(), url=url, executor=runner)
+    with (
+        signing(folder / ARCHIVE_NAME, key_file),
+        job_runner("writing", workers, scheduler) as runner,
+    ):
+        site = write_site(folder, today(), url=url, executor=runner, with_own=with_own)
     print_text(
         f"{(folder / 'index.html').resolve().as_uri()}\n"
         f"{site.new} pages are new, {site.kept} are as they were."

@@ -3,19 +3,29 @@
 import os
 import re
 from collections.abc import Callable
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 import typer
 
 from formateur.cli.options import confirm, print_text, progress_bar
-from formateur.questions.arguments import today
+from formateur.questions.arguments import reject_options, today
 
 if TYPE_CHECKING:
     from formateur.record.catalog.release import Release
     from formateur.releases.store import Store
+    from formateur.storage.archive import Archive
+    from formateur.storage.signatures import Signer
 
 EARLIER = ("packaged", "previous")
 OTHER_ADDRESS = re.compile(r"wikipedia\.org|/wiki/.|\.(csv|json)$")
+
+
+class Trust(NamedTuple):
+    """The options ``--key``, ``--unsigned`` and ``--anyway``."""
+
+    key: str | None
+    unsigned: bool
+    anyway: bool
 
 
 def is_release(source: str) -> bool:
@@ -32,7 +42,7 @@ def is_release(source: str) -> bool:
     return "://" in source and not OTHER_ADDRESS.search(source)
 
 
-def update_release(source: str, *, yes: bool) -> None:
+def update_release(source: str, trust: Trust, *, yes: bool) -> None:
     """Show what another record changes, and switch to it if the user accepts."""
     from formateur.errors import FormateurError
     from formateur.formatting import format_date
@@ -52,22 +62,30 @@ def update_release(source: str, *, yes: bool) -> None:
             if not confirm(f"Use the record of {days}?", yes=yes):
                 raise typer.Exit(1)
 
-        switch = _go_back if source.lower() in EARLIER else _install
-        after = switch(store, source, ask)
+        if source.lower() in EARLIER:
+            unused = {"--key": trust.key, "--unsigned": trust.unsigned, "--anyway": trust.anyway}
+            reject_options(unused, "goes with an archive; leave it out")
+            after = _go_back(store, source, ask)
+        else:
+            after = _install(store, source, trust, ask)
     if after == before:
         print_text(f"Nothing differs: the record of {format_date(after.day)} is in use already.")
         return
     print_text(
         f"The record of {format_date(after.day)} is now in use. "
         "To undo this: formateur update --from previous\n"
-        "A running 'formateur serve' or assistant takes it up when it is started again."
+        "A running 'formateur serve' takes it up by itself, an assistant when it is started again."
     )
 
 
-def _install(store: "Store", source: str, ask: "Callable[[Release], None]") -> "Release":
+def _install(
+    store: "Store", source: str, trust: Trust, ask: "Callable[[Release], None]"
+) -> "Release":
     from formateur.errors import FormateurError
+    from formateur.formatting import join_list
     from formateur.record.catalog.library import user_record
-    from formateur.releases.installation import archive_address, fetch_archive, prepare
+    from formateur.releases.installation import archive_address, prepare
+    from formateur.storage.archive import ArchiveError
 
     if source.lower() == "record" and not (source := store.state().address):
         raise FormateurError(
@@ -76,20 +94,46 @@ def _install(store: "Store", source: str, ask: "Callable[[Release], None]") -> "
         )
     if address := source if "://" in source else "":
         typer.echo(f"asking {archive_address(address)} …", err=True)
+    archive, signer = _fetch(store, source, trust)
     with progress_bar() as progress:
-        candidate = prepare(store, fetch_archive(source), today(), progress)
+        candidate = prepare(store, archive, today(), progress, anyway=trust.anyway)
     for polity_id, lines in candidate.changes.items():
         print_text("\n  ".join(lines))
         if user_record(polity_id).is_file():
             print_text(
                 f"  Your own events are merged with it. Afterwards: formateur check {polity_id}"
             )
+    if candidate.moved_back and not trust.anyway:
+        raise ArchiveError(
+            f"ends on an earlier day than your record for {join_list(candidate.moved_back)}",
+            "fetch a newer one, or add --anyway if you want that",
+        )
     ask(candidate.release)
+    if signer:
+        store.remember(*signer)
+    if trust.key:
+        typer.echo("The key is remembered. Next time, leave out --key.", err=True)
     is_new_address = address not in ("", store.state().address)
     store.switch(candidate.release, address=address)
     if is_new_address:
         typer.echo("The address is remembered. Next time: formateur update --from record", err=True)
     return candidate.release
+
+
+def _fetch(store: "Store", source: str, trust: Trust) -> "tuple[Archive, Signer | None]":
+    """Return the archive at ``source``, if the key in ``trust`` or a remembered one signed it."""
+    from formateur.releases.installation import check_not_replayed, fetch_archive
+    from formateur.storage.signatures import read_public_key
+
+    keys = list(store.publishers())
+    if trust.key:
+        reject_options({"--unsigned": trust.unsigned}, "does not go with --key; give one of them")
+        keys = [read_public_key(trust.key)]
+    archive, signer = fetch_archive(source, keys, allow_unsigned=trust.unsigned)
+    if signer and not trust.anyway:
+        check_not_replayed(store, signer)
+    typer.echo(f"Signed with the key {signer.key}" if signer else "It is not signed.", err=True)
+    return archive, signer
 
 
 def _go_back(store: "Store", source: str, ask: "Callable[[Release], None]") -> "Release":

@@ -1,15 +1,26 @@
 """Parse a sentence into an event, and validate it for a user's file (see ``writing.py``)."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import date
-from itertools import chain, product
+from itertools import chain
 from pathlib import Path
 from typing import Any
 
+from formateur.editing.change_log import AT_COMMAND_LINE, Author, StaleEditError
+from formateur.editing.corrections import (
+    Original,
+    PossibleCorrectionError,
+    as_correction,
+    find_original,
+    is_recount,
+    similar_originals,
+    situation_before,
+)
 from formateur.editing.elections import complete_election
 from formateur.editing.file_entries import explicit_entry
-from formateur.editing.typed_events import TypedEvent
+from formateur.editing.typed_events import RecordEvent, TypedEvent
 from formateur.editing.writing import (
     Addition,
     Data,
@@ -23,13 +34,17 @@ from formateur.formatting import count, format_date
 from formateur.frozen import frozen_dataclass
 from formateur.record.derived.contradictions import QUALIFIERS, superseded_commitments
 from formateur.record.descriptions import describe_entry, describe_last_step
-from formateur.record.model.event import KINDS, entries_of
+from formateur.record.model.event import KINDS
 from formateur.record.polity import Situation
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import validate_event
-from formateur.storage.overlays.pairing import is_same_event, size_of_event
 from formateur.syntax.parser import ParsedSentence, add_people, build_event, parse_free_text
+from formateur.voting.references import find_references
 from formateur.voting.scalars import FrozenModel, Source, parse_date
+
+SAME_POLLING_DAY = (
+    "The election keeps its polling day. If that is wrong too, correct it afterwards."
+)
 
 
 @frozen_dataclass(slots=True)
@@ -51,6 +66,8 @@ class Proposal:
     objections
         Reasons to ask the user before writing: each duplicate on record for that day, and each
         later fact on record that the event would contradict.
+    original
+        The event that it replaces, if it is a correction.
     """
 
     draft: FileDraft
@@ -60,8 +77,9 @@ class Proposal:
     understood: str
     hints: tuple[str, ...] = ()
     objections: tuple[str, ...] = ()
+    original: Original | None = None
 
-    def write(self) -> None:
+    def write(self, author: Author = AT_COMMAND_LINE) -> None:
         """Add the event to the file as it is now; see `FileDraft.write`.
 
         Raises
@@ -75,10 +93,10 @@ class Proposal:
                 return self.draft
             proposal = self.repeat_on(draft)
             if len(proposal.objections) > len(self.objections):
-                raise FormateurError(f"it was added meanwhile. {proposal.objections[0]}")
+                raise StaleEditError(f"it was added meanwhile. {proposal.objections[0]}")
             return proposal.draft
 
-        self.draft.write(add_event)
+        self.draft.write(add_event, author, "corrected" if self.original else "added")
 
 
 def propose_event(
@@ -91,6 +109,8 @@ def propose_event(
     today: date,
     overlay: Path | None = None,
     previous: Proposal | None = None,
+    replaces: str | None = None,
+    is_new: bool = False,
 ) -> Proposal:
     """Prepare and validate the addition of an event to a file, without writing anything.
 
@@ -113,9 +133,15 @@ def propose_event(
     previous
         An unwritten proposal for the same file to build on, so that several events are written at
         once.
+    replaces
+        The event that it corrects, as `find_original` takes it.
+    is_new
+        The user has said that it corrects none of the similar events on record.
 
     Raises
     ------
+    PossibleCorrectionError
+        If the user has to say whether it corrects a similar event.
     FormateurError
         If the day is still to come, the sentence cannot be parsed, the source is invalid, or the
         event is impossible on its day; the message then quotes the record, with date and source.
@@ -126,36 +152,91 @@ def propose_event(
         raise FormateurError(f"{day} is still to come; correct the date, or assume it with --if")
     given_keys = {key: value for key, value in (extra_keys or {}).items() if value is not None}
 
-    def repeat_on(draft: FileDraft) -> Proposal:
-        return propose_on(previous.repeat_on(draft).draft if previous else draft)
+    first_draft = previous.draft if previous else FileDraft.open(name, overlay)
+    # In full, so that it cannot come to mean what a colleague writes meanwhile.
+    reference = find_original(first_draft, replaces).reference if replaces else None
 
-    def propose_on(draft: FileDraft) -> Proposal:
-        before = draft.on(day)
+    def repeat_on(draft: FileDraft) -> Proposal:
+        return propose_on(previous.repeat_on(draft).draft if previous else draft, day)
+
+    def propose_on(draft: FileDraft, day: date) -> Proposal:
+        original = find_original(draft, reference) if reference else None
+        before = situation_before(draft, original, day) if original else draft.on(day)
+        if original:
+            before = _without_misspelt(sentence, before, draft, original)
         wording, parsed = _interpret(sentence, before)
         source_id, new_source = _resolve_source(draft.sources_on(day), day, source)
         entries = _build_entries(wording, parsed, given_keys, before)
         events = [{**entry, "sources": [source_id]} for entry in entries]
         addition = Addition(events, *_definitions(parsed, before), new_source)
+        notes: list[str] = []
+        if original is None:
+            is_repeat = bool(_duplicates(parsed, {}, before))  # that corrects nothing
+            _refuse_possible_correction(draft, parsed, day, is_new=is_new or is_repeat)
+        elif is_recount(original, build_event(parsed.events[0], day)):
+            recount = propose_on(draft, original.event.day)
+            return replace(recount, hints=(*recount.hints, SAME_POLLING_DAY))
+        else:
+            is_complete = isinstance(sentence, RecordEvent)
+            addition, notes = as_correction(addition, original, before, is_complete=is_complete)
+            parsed = _as_written(parsed, addition)
+        hints = [*parsed.notes, *_open_ended_hints(parsed, given_keys, before), *notes]
         try:
             checked = check_addition(draft, addition, day)
         except RecordError as error:
             raise _quote_record(error.problems, parsed, before) from None
-        warnings = _new_warnings(before, checked.after)
-        hints = (*parsed.notes, *_open_ended_hints(parsed, given_keys, before), *warnings)
-        objections = (
-            *parsed.doubts,
-            *(
-                _duplicates(parsed, given_keys, before)
-                or checked.objections
-                or _near_repeats(parsed, before)
-            ),
-        )
-        understood = parsed.describe(before)
+        duplicates = () if original else _duplicates(parsed, given_keys, before)
         return Proposal(
-            checked.draft, repeat_on, before, checked.after, understood, hints, objections
+            checked.draft,
+            repeat_on,
+            checked.before,
+            checked.after,
+            parsed.describe(before),
+            (*hints, *_new_warnings(checked.before, checked.after)),
+            (*parsed.doubts, *(duplicates or checked.objections)),
+            original,
         )
 
-    return propose_on(previous.draft if previous else FileDraft.open(name, overlay))
+    return propose_on(first_draft, day)
+
+
+def _without_misspelt(
+    sentence: str | TypedEvent, situation: Situation, draft: FileDraft, original: Original
+) -> Situation:
+    """Hide a person of the ``draft`` whom ``sentence`` spells otherwise than the ``original``.
+
+    Names are matched loosely, so the right spelling would be taken for the wrong one.
+    """
+    period, own = situation.period, draft.document.data.get("people") or {}
+    for key in (reference.name for reference in find_references(original.event)):
+        if key not in own or key not in period.people:
+            continue
+        others = {name: person for name, person in period.people.items() if name != key}
+        hidden = replace(situation, period=replace(period, people=others))
+        with suppress(FormateurError, LookupError):  # the sentence needs that very person
+            for person in _interpret(sentence, hidden)[1].people.values():
+                if not {*person.name.split()} <= {*period.people[key].name.split()}:
+                    return hidden
+    return situation
+
+
+def _as_written(parsed: ParsedSentence, addition: Addition) -> ParsedSentence:
+    """Return a sentence with the details that its ``addition`` has taken over from an original."""
+    events = []
+    for entry in addition.events[-len(parsed.events) :]:
+        events.append({key: fields for key, fields in entry.items() if key in KINDS})
+    return replace(parsed, events=tuple(events))
+
+
+def _refuse_possible_correction(
+    draft: FileDraft, parsed: ParsedSentence, day: date, *, is_new: bool
+) -> None:
+    """Raise `PossibleCorrectionError` if a sentence is like an event, and may not be new."""
+    events = [build_event(event, day) for event in parsed.events]
+    if originals := similar_originals(draft, events):
+        doubt = PossibleCorrectionError(originals)
+        if not (is_new and doubt.may_be_new):
+            raise doubt
 
 
 def _new_warnings(before: Situation, after: Situation) -> list[str]:
@@ -164,6 +245,8 @@ def _new_warnings(before: Situation, after: Situation) -> list[str]:
         pledges = count(len(after.commitments), "pledge")
         return [f"Still counted from before the election: {pledges}."] if after.commitments else []
     problems = record_problems(after.period)
+    if after.polity.replaced:  # the sources of a corrected event stay in the library, unused
+        problems = [problem for problem in problems if not problem.where.startswith("sources.")]
     known = {problem.where for problem in record_problems(before.period)} if problems else ()
     return [str(problem) for problem in problems if problem.where not in known]
 
@@ -197,20 +280,6 @@ def _duplicates(
         for entry in (*situation.period.earlier, *situation.entries)
         if entry.day == situation.day and _content(entry.event.to_data()) in added
     )
-
-
-def _near_repeats(parsed: ParsedSentence, situation: Situation) -> list[str]:
-    """Describe the user's elections and moves of seats that a sentence may repeat."""
-    events = (build_event(event, situation.day) for event in parsed.events)
-    new = [
-        entry for entry in entries_of(events) if entry.event.kind in ("election", "seats", "split")
-    ]
-    return [
-        f"You have a like event already. {describe_entry(earlier, situation)}"
-        for entry, earlier in product(new, situation.polity.added)
-        if is_same_event(entry, earlier)
-        and size_of_event(entry.what) == size_of_event(earlier.what)
-    ]
 
 
 def _content(entry: Data) -> tuple[str, Any]:

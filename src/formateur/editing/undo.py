@@ -1,19 +1,28 @@
-"""List the events of a user's file, and delete or overrule one (see ``writing.py``)."""
+"""List the events of a user's file, delete or overrule one, and undo a change."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from itertools import takewhile
 from typing import Any
 
-from formateur.editing.writing import FileDraft
+from formateur.editing.change_log import (
+    AT_COMMAND_LINE,
+    Author,
+    FileChange,
+    StaleEditError,
+    read_history,
+)
+from formateur.editing.writing import DEFINITIONS, Addition, Data, FileDraft
 from formateur.errors import FormateurError, RecordError
+from formateur.formatting import format_date
 from formateur.frozen import frozen_dataclass
-from formateur.record.descriptions import describe_event
+from formateur.record.model.event import Authorship, Event, entries_of
 from formateur.record.model.merged_events import MergedEvent, MergeStatus
-from formateur.record.polity import Period
 from formateur.storage.checks.validation import raise_on_errors
-from formateur.storage.formats.yaml_edit import delete_entry, insert_before, replace_scalar
-from formateur.storage.formats.yaml_reader import parse_yaml
+from formateur.storage.event_data import unique_name
+from formateur.storage.formats.yaml_edit import insert_before, replace_scalar
+from formateur.storage.overlays.pairing import may_correct
 from formateur.voting.scalars import Source
 
 
@@ -28,6 +37,8 @@ class UserEvent:
         with the end of the commitments that it supersedes.
     status, reason
         What merging has made of it, and why.
+    reference, entered
+        The name by which it can be corrected, and who added it.
     """
 
     indices: tuple[int, ...]
@@ -36,37 +47,33 @@ class UserEvent:
     sources: tuple[Source, ...]
     status: MergeStatus = MergeStatus.KEPT
     reason: str = ""
+    reference: str = ""
+    entered: Authorship | None = None
 
 
 def user_events(draft: FileDraft) -> list[UserEvent]:
     """Return the events of a file in its order; raise `RecordError` if it is malformed."""
     period = draft.record.period_on(date.max)
-    merged = draft.record.merged if period.overlays else _events_of_file(draft, period)
-    own = [event for event in merged if event.file == str(draft.path)]
     groups: list[list[MergedEvent]] = []
-    for event in sorted(own, key=lambda event: event.position):
+    for event in draft.events:
         group = [event]
         while groups and _belongs_with(groups[-1][-1], event):
             group = groups.pop() + group
         groups.append(group)
-    return [_as_one(group, period.sources) for group in groups]
+    return [_as_one(group, draft, period.sources) for group in groups]
 
 
-def _as_one(group: Sequence[MergedEvent], sources: Mapping[str, Source]) -> UserEvent:
+def _as_one(
+    group: Sequence[MergedEvent], draft: FileDraft, sources: Mapping[str, Source]
+) -> UserEvent:
     last, positions = group[-1], dict.fromkeys(event.position for event in group)
     text = " ".join(event.text for event in group)
     cited = tuple(filter(None, map(sources.get, last.sources)))
-    return UserEvent(tuple(positions), last.day, text, cited, last.status, last.reason)
-
-
-def _events_of_file(draft: FileDraft, period: Period) -> Iterator[MergedEvent]:
-    """Yield the events of a self-contained file, all of which count."""
-    for entry in period.entries:
-        line, _ = period.documents[entry.origin].place(("events", entry.index))
-        text, event = describe_event(entry, period.on(entry.day, known=date.max)), entry.event
-        yield MergedEvent(
-            str(draft.path), entry.index, line, event.day, event.kind, text, event.sources
-        )
+    written = draft.written[last.position].get("entered")
+    entered = Authorship.model_validate(written) if written else None
+    return UserEvent(
+        tuple(positions), last.day, text, cited, last.status, last.reason, last.reference, entered
+    )
 
 
 def _belongs_with(previous: MergedEvent, event: MergedEvent) -> bool:
@@ -75,7 +82,9 @@ def _belongs_with(previous: MergedEvent, event: MergedEvent) -> bool:
     return is_same_report and (previous.kind, event.kind) == ("lifts", "commits")
 
 
-def overrule(draft: FileDraft, indices: Sequence[int], *, keep: bool) -> None:
+def overrule(
+    draft: FileDraft, indices: Sequence[int], author: Author = AT_COMMAND_LINE, *, keep: bool
+) -> None:
     """Write into an overlay that some events count whatever the library has, or are left out.
 
     Raises
@@ -97,20 +106,22 @@ def overrule(draft: FileDraft, indices: Sequence[int], *, keep: bool) -> None:
                 raise_on_errors(event.problems)
         return decided
 
-    draft.write(decide)
+    draft.write(decide, author, "counted" if keep else "left out")
 
 
 def _events_at(current: FileDraft, indices: Sequence[int], seen: FileDraft) -> list[Any]:
     """Return a file's events as plain data, if it is still as it was ``seen`` and has these."""
     if current.text != seen.text:
-        raise FormateurError("the file has changed meanwhile; look at its events again")
-    events: list[Any] = parse_yaml(current.text, str(current.path)).data.get("events") or []
+        raise StaleEditError("the file has changed meanwhile; look at its events again")
+    events = current.written
     if not indices or not {*indices} <= {*range(len(events))}:
         raise FormateurError(f"{current.path} has no such event; look at its events again")
     return events
 
 
-def delete_events(draft: FileDraft, indices: Sequence[int]) -> None:
+def delete_events(
+    draft: FileDraft, indices: Sequence[int], author: Author = AT_COMMAND_LINE
+) -> None:
     """Delete events from a user's file, with the sources, people and parties only they name.
 
     Everything else stays byte for byte. The write is that of `FileDraft.write`.
@@ -130,12 +141,12 @@ def delete_events(draft: FileDraft, indices: Sequence[int]) -> None:
     """
 
     def delete(current: FileDraft) -> FileDraft:
-        events = _events_at(current, indices, draft)
-        return replace(current, text=_without_events(current, events, indices))
+        _events_at(current, indices, draft)
+        return current.add(Addition(removes=indices))
 
     draft.on(draft.record.ends)  # so that problems it has already are not blamed on the deletion
     try:
-        draft.write(delete)
+        draft.write(delete, author, "deleted")
     except RecordError as error:
         reasons = "; ".join(problem.message for problem in error.problems)
         raise FormateurError(
@@ -143,35 +154,105 @@ def delete_events(draft: FileDraft, indices: Sequence[int]) -> None:
         ) from None
 
 
-def take_back(written: FileDraft) -> None:
-    """Delete the events that a draft added to its file, with the errors of `delete_events`."""
-    current = FileDraft.open(written.name, written.path)
-    old, new, present = (
-        parse_yaml(text, str(written.path)).data.get("events") or [] if text else []
-        for text in (written.old_text, written.text, current.text)
-    )
+def undo_change(draft: FileDraft, change_id: str, author: Author = AT_COMMAND_LINE) -> None:
+    """Reverse a change of a file's history. That is a change too, and can be undone in turn.
+
+    Raises
+    ------
+    StaleEditError
+        If it is undone already, or its events have been changed or entered again since.
+    FormateurError
+        If there is no such change, or the record would be impossible. The file is unchanged.
+    """
+
+    def reverse(current: FileDraft) -> FileDraft:
+        change = _open_change(current, change_id)
+        indices = _indices_now(current, change)
+        # Events before these may have gone since, and the order within a day matters.
+        shift = indices[0] - change.added[0].position if indices else 0
+        reverted = current.add(Addition(removes=indices))
+        # Undoing a correction puts one event in the place of another, so none counts twice.
+        later = [] if change.added else _entered_since(reverted, change)
+        for event in change.removed:
+            _refuse_rival(Event.model_validate(event.data), later)
+            position = max(event.position + shift, 0)
+            reverted = reverted.add(_restoration(reverted, event.data, change, position))
+        return reverted
+
+    try:
+        draft.write(reverse, author, "undone", change_id)
+    except RecordError as error:
+        reasons = "; ".join(problem.message for problem in error.problems)
+        raise FormateurError(f"a later change depends on it ({reasons}); undo that first") from None
+
+
+def changes_to(draft: FileDraft, reference: str) -> list[FileChange]:
+    """Return the changes that took an event away, and then its successors, the oldest first."""
+    references, found = {reference}, []
+    for change in reversed(read_history(draft.path)):
+        gone = {event.reference for event in change.removed}
+        gone.update(event.data.get("replaces", "") for event in change.added)
+        if change.is_saved and references & gone:
+            references.update(event.reference for event in change.added)
+            found.append(change)
+    return found
+
+
+def _open_change(draft: FileDraft, change_id: str) -> FileChange:
+    """Return the change with an id, unless it has been undone."""
+    for change in read_history(draft.path):
+        if change.is_saved and change.undoes == change_id:
+            raise StaleEditError(f"that is undone already. {change.describe()}")
+        if change.is_saved and change.id == change_id:
+            return change
+    raise FormateurError("the history has no such change; look at it again")
+
+
+def _indices_now(draft: FileDraft, change: FileChange) -> list[int]:
+    """Return where the events that a ``change`` added stand in a ``draft``."""
     indices: list[int] = []
-    for event in new[len(old) :]:
-        places = [i for i, other in enumerate(present) if other == event and i not in indices]
-        if not places:
-            raise FormateurError(
-                f"they have been edited in {written.path} since; look at them there"
+    for event in change.added:
+        found = [
+            i for i, data in enumerate(draft.written) if data == event.data and i not in indices
+        ]
+        if not found:
+            later = [item.describe() for item in changes_to(draft, event.reference)]
+            raise StaleEditError(" ".join(["it has been edited since; undo that first.", *later]))
+        indices.append(found[-1])
+    return indices
+
+
+def _entered_since(draft: FileDraft, change: FileChange) -> list[Event]:
+    """Return the events of a ``draft`` that came into its file after a ``change``."""
+    later = takewhile(lambda item: item.id != change.id, read_history(draft.path))
+    added = [event.data for item in later for event in item.added]
+    return [Event.model_validate(data) for data in draft.written if data in added]
+
+
+def _refuse_rival(restored: Event, later: Sequence[Event]) -> None:
+    """Raise `StaleEditError` if a ``later`` event has taken the place of one to be ``restored``."""
+    for event in later:
+        is_same = (event.day, event.what) == (restored.day, restored.what)
+        has_same_original = event.replaces and event.replaces == restored.replaces
+        if is_same or has_same_original or may_correct(*entries_of([restored, event])):
+            raise StaleEditError(
+                f"a like event has been entered since, for {format_date(event.day)}; "
+                "correct that one, or add this one anew"
             )
-        indices.append(places[-1])
-    delete_events(current, indices)
 
 
-def _without_events(draft: FileDraft, events: Sequence[Any], indices: Sequence[int]) -> str:
-    text, name = draft.text, str(draft.path)
-    for index in sorted({*indices}, reverse=True):
-        text = delete_entry(text, name, "events", index)
-    deleted = repr([events[index] for index in indices])
-    is_overlay = "overlay" in parse_yaml(text, name).data
-    sections = ("sources", "people", "parties") if is_overlay else ("sources",)
-    for section in sections:
-        rest = parse_yaml(text, name).data
-        kept = repr({**rest, section: None})  # an id can stand at any depth
-        for key in rest.get(section) or {}:
-            if repr(key) in deleted and repr(key) not in kept:
-                text = delete_entry(text, name, section, key)
-    return text
+def _restoration(draft: FileDraft, event: Data, change: FileChange, position: int) -> Addition:
+    """Return what puts an ``event`` that a ``change`` removed back into a ``draft``."""
+    missing: dict[str, Data] = {section: {} for section in DEFINITIONS}
+    for section, definitions in change.definitions.items():
+        present = draft.document.data.get(section) or {}
+        for key, definition in definitions.items():
+            if key not in present and repr(key) in repr(event):
+                missing[section][key] = definition
+            elif key in event.get("sources", ()) and present[key] != definition:
+                free = unique_name(key, present)  # another report has got its id meanwhile
+                missing[section][free] = definition
+                cited = [free if name == key else name for name in event["sources"]]
+                event = event | {"sources": cited}
+    addition = Addition([event], missing["people"], missing["parties"], missing["sources"])
+    return replace(addition, position=position) if position < len(draft.written) else addition

@@ -7,6 +7,7 @@ from datetime import date
 from functools import cached_property
 from typing import NamedTuple
 
+from formateur.editing.corrections import as_correction, originals_on
 from formateur.editing.elections import joint_seats, with_aftermath
 from formateur.editing.row_names import RowNames, cell_error
 from formateur.editing.table_rows import VACANT, Row
@@ -96,6 +97,17 @@ def find_updates(rows: Sequence[Row], today: date) -> Iterator[Update]:
         yield compare_rows(own_rows, today, FileDraft.open(polity_id))
 
 
+def _replacing_election(addition: Addition, draft: FileDraft) -> Addition:
+    """Let a result take the place of the one that a ``draft`` has for the same polling day."""
+    event = addition.events[-1]
+    if "election" not in event:
+        return addition
+    for original in originals_on(draft, event["date"]):
+        if original.event.kind == "election":
+            return as_correction(addition, original, draft.on(event["date"]), is_complete=True)[0]
+    return addition
+
+
 def compare_rows(rows: Sequence[Row], today: date, draft: FileDraft) -> Update:
     """Return the update that the rows of one polity make to a draft, validated event by event."""
     update = Update(rows, today, draft)
@@ -104,7 +116,8 @@ def compare_rows(rows: Sequence[Row], today: date, draft: FileDraft) -> Update:
         try:
             comparison = RowComparison(group, update.draft, current)
             if event := make_event(comparison):
-                checked = check_addition(update.draft, comparison.addition(event), event["date"])
+                addition = _replacing_election(comparison.addition(event), update.draft)
+                checked = check_addition(update.draft, addition, event["date"])
                 update.objections += checked.objections
                 update.draft, current = checked.draft, checked.draft.on(today)
                 update.new_parties += [party["name"] for party in comparison.names.parties.values()]
@@ -497,7 +510,7 @@ def _later_entries(situation: Situation, subjects: Sequence[Subject], day: date)
 
 def _are_own(entries: Sequence[Entry]) -> bool:
     """True for a user's own events: among these, an earlier one may arrive second."""
-    return bool(entries) and all(entry.overlay for entry in entries)
+    return bool(entries) and all(entry.is_own for entry in entries)
 
 
 def _government_omissions(names: RowNames) -> dict[str, str]:

@@ -8,14 +8,25 @@ import difflib
 import os
 import re
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import field, replace
 from datetime import date
 from functools import cached_property
+from itertools import pairwise
 from pathlib import Path
+from secrets import token_hex
 from typing import Any
 from urllib.parse import urlsplit
 
+from formateur.editing.change_log import (
+    AT_COMMAND_LINE,
+    Action,
+    Author,
+    FileChange,
+    LoggedEvent,
+    append_change,
+    checksum,
+)
 from formateur.errors import FormateurError, Problem, suggest
 from formateur.formatting import format_date
 from formateur.frozen import frozen_dataclass
@@ -27,43 +38,87 @@ from formateur.record.catalog.library import (
     user_record,
 )
 from formateur.record.catalog.release import PACKAGED
-from formateur.record.descriptions import describe_entry
-from formateur.record.model.event import Subject
+from formateur.record.descriptions import describe_entry, describe_event
+from formateur.record.model.event import Authorship, Entry, Subject, sort_entries
+from formateur.record.model.merged_events import MergedEvent
 from formateur.record.model.ranges import ONE_DAY
 from formateur.record.model.schema import FORMAT
-from formateur.record.polity import Polity, Situation
+from formateur.record.model.yaml_document import Document
+from formateur.record.polity import Period, Polity, Situation
 from formateur.storage.checks.validation import raise_on_errors
 from formateur.storage.event_data import unique_name
 from formateur.storage.files import load_period, load_polity, read_document
 from formateur.storage.formats.atomic_write import save
-from formateur.storage.formats.yaml_edit import append_events
+from formateur.storage.formats.yaml_edit import (
+    append_events,
+    delete_entry,
+    extend_events,
+    insert_before,
+    insert_events,
+)
 from formateur.storage.formats.yaml_reader import MAX_BYTES, parse_yaml
 from formateur.storage.lookup import is_period_id
-from formateur.storage.overlays.overlay import read_overlay
-from formateur.storage.polities import library_polity
+from formateur.storage.overlays.overlay import overlay_uid, read_overlay
+from formateur.storage.overlays.pairing import is_same_election
+from formateur.storage.polities import base_polity
 from formateur.voting.scalars import WEB_URL, Source
 
 Data = dict[Any, Any]
+DEFINITIONS = ("sources", "people", "parties")  # the sections whose ids an event may name
 
 
 @frozen_dataclass()
 class Addition:
-    """Entries for a file's ``events``, with the people, parties and sources that are new to it."""
+    """Entries for a file's ``events``, with the people, parties and sources that are new to it.
+
+    Attributes
+    ----------
+    position
+        The index of the event before which they go; by default they go last.
+    removes
+        The indices of the events that make way, with the definitions that only they name.
+    """
 
     events: Sequence[Data] = ()
     people: Data = field(default_factory=dict)
     parties: Data = field(default_factory=dict)
     sources: Data = field(default_factory=dict)
     patrons: Data = field(default_factory=dict)
+    position: int | None = None
+    removes: Sequence[int] = ()
 
     def with_keys(self, **keys: Any) -> "Addition":
         """Return it with more keys in each event."""
         return replace(self, events=[{**event, **keys} for event in self.events])
 
     def append_to(self, text: str, name: str) -> str:
-        """Return the text of the file with this name, with everything appended."""
+        """Return the text of the file with this name, with everything added and removed."""
+        appended, removed = self.events, list(self.removes)
+        if self.position is not None:
+            text, appended = insert_events(text, name, self.position, self.events), ()
+            removed = [i if i < self.position else i + len(self.events) for i in removed]
+        if self.removes:  # a correction may spell a name anew under its old id
+            for key in self.people.keys() & (parse_yaml(text, name).data.get("people") or ()):
+                text = delete_entry(text, name, "people", key)
         sections = {"parties": self.parties, "people": self.people, "patrons": self.patrons}
-        return append_events(text, name, self.events, **sections, sources=self.sources)
+        text = append_events(text, name, appended, **sections, sources=self.sources)
+        return _without_events(text, name, removed) if removed else text
+
+
+def _without_events(text: str, name: str, indices: Sequence[int]) -> str:
+    events = parse_yaml(text, name).data["events"]
+    for index in sorted({*indices}, reverse=True):
+        text = delete_entry(text, name, "events", index)
+    deleted = repr([events[index] for index in indices])
+    is_overlay = "overlay" in parse_yaml(text, name).data
+    sections = DEFINITIONS if is_overlay else ("sources",)
+    for section in sections:
+        rest = parse_yaml(text, name).data
+        kept = repr({**rest, section: None})  # an id can stand at any depth
+        for key in rest.get(section) or {}:
+            if repr(key) in deleted and repr(key) not in kept:
+                text = delete_entry(text, name, section, key)
+    return text
 
 
 @frozen_dataclass()
@@ -110,9 +165,27 @@ class FileDraft:
         return cls(name, path, text, new_overlay_text(path, polity_id))
 
     @cached_property
+    def document(self) -> Document:
+        """Its text, parsed; raises `RecordError` if that is no YAML."""
+        return parse_yaml(self.text, str(self.path))
+
+    @property
+    def written(self) -> list[Data]:
+        """Its events as plain data, with text for every scalar."""
+        return self.document.data.get("events") or []
+
+    @cached_property
+    def events(self) -> list[MergedEvent]:
+        """Its events in the order of the file, each in words and with its status."""
+        period = self.record.period_on(date.max)
+        merged = self.record.merged if period.overlays else _events_of_file(self.path, period)
+        own = [event for event in merged if event.file == str(self.path)]
+        return sorted(own, key=lambda event: event.position)
+
+    @cached_property
     def record(self) -> Polity:
         """The polity with the draft's events; raises `RecordError` if the draft is malformed."""
-        document = parse_yaml(self.text, str(self.path))
+        document = self.document
         if is_library_polity(self.name):
             return load_polity(self.name, overlays=[document])
         if self.path == Path(self.name):
@@ -127,6 +200,11 @@ class FileDraft:
             known[event.day, event.kind] -= 1
             problems += event.problems if known[event.day, event.kind] < 0 else ()
         raise_on_errors(problems)
+        if twice := _double_elections(self.record) - _double_elections(earlier.record):
+            raise FormateurError(
+                f"the election of {format_date(min(twice))} would count twice; correct its result "
+                f"instead, in its form or with: formateur add --replaces {min(twice)}-election"
+            )
 
     def on(self, day: date) -> Situation:
         """Return the situation at the end of a day, also after the record ends."""
@@ -140,8 +218,8 @@ class FileDraft:
         """Return the sources that an event of a day can cite: the library's, and this file's."""
         if not is_library_polity(self.name):
             return self.on(day).period.sources
-        own = read_overlay(parse_yaml(self.text, str(self.path))).sources
-        return {**library_polity(self.name).period_on(day).sources, **own}
+        own = read_overlay(self.document).sources
+        return {**base_polity(self.name).period_on(day).sources, **own}
 
     def add(self, addition: Addition) -> "FileDraft":
         """Return the draft with an addition; it is validated when a day is asked for."""
@@ -158,26 +236,140 @@ class FileDraft:
         )
         return "".join(line.rstrip("\r\n") + "\n" for line in lines)
 
-    def write(self, change: Callable[["FileDraft"], "FileDraft"]) -> None:
+    def write(
+        self,
+        change: Callable[["FileDraft"], "FileDraft"],
+        author: Author = AT_COMMAND_LINE,
+        action: Action = "added",
+        undoes: str | None = None,
+    ) -> str:
         """Lock the file, read it anew, change it, validate the result, and replace it atomically.
 
         ``change`` makes the additions again, so that they build on what others wrote meanwhile.
+        The other arguments go into the file's history, and new events get their ``author``.
+
+        Returns
+        -------
+        str
+            The id of the change in that history; empty if no event has changed.
 
         Raises
         ------
         FormateurError
             If they no longer fit the record. The file is then unchanged.
         """
+        change_id = ""
 
         def changed_text() -> str:
-            current = FileDraft.open(self.name, self.path)
+            nonlocal change_id
+            current, entered = FileDraft.open(self.name, self.path), author.now()
             draft = change(current)
+            if action in ("added", "corrected"):
+                draft = _with_authorship(draft, current, entered)
+            draft = _with_uid(draft, current)
             draft.require_fit(current)
+            logged = _describe_change(current, draft, entered, action, undoes)
+            if logged.added or logged.removed:
+                append_change(self.path, logged)
+                change_id = logged.id
             return draft.text
 
         if self.path.parent == user_record(self.name).parent:
             self.path.parent.mkdir(parents=True, exist_ok=True)
         save(self.path, changed_text)
+        return change_id
+
+
+def _events_of_file(path: Path, period: Period) -> Iterator[MergedEvent]:
+    """Yield the events of a self-contained file, all of which count."""
+    for entry in period.entries:
+        line, _ = period.documents[entry.origin].place(("events", entry.index))
+        text, event = describe_event(entry, period.on(entry.day, known=date.max)), entry.event
+        described = MergedEvent(str(path), entry.index, line, event.day, event.kind, text)
+        yield replace(described, sources=event.sources, reference=event.reference)
+
+
+def _double_elections(polity: Polity) -> Counter[date]:
+    """Count the elections, by day, that another follows too soon to be a new one."""
+    log = polity.period_on(date.max).entries if polity.is_single_file else polity.log
+    held = [entry for entry in log if entry.event.kind == "election"]
+    return Counter(first.day for first, second in pairwise(held) if is_same_election(first, second))
+
+
+def _only_in(draft: FileDraft, other: FileDraft) -> list[int]:
+    """Return the indices of the events that ``draft`` has and ``other`` has not."""
+    unmatched, indices = list(other.written), []
+    for index, event in enumerate(draft.written):
+        if event in unmatched:
+            unmatched.remove(event)
+        else:
+            indices.append(index)
+    return indices
+
+
+def _with_authorship(draft: FileDraft, earlier: FileDraft, entered: Authorship) -> FileDraft:
+    """Note in each event that ``draft`` adds to an ``earlier`` one who ``entered`` it."""
+    if not (new := _only_in(draft, earlier)):
+        return draft
+    text = extend_events(draft.text, new, "entered", entered.model_dump(mode="json"))
+    return replace(draft, text=text)
+
+
+def _with_uid(draft: FileDraft, earlier: FileDraft) -> FileDraft:
+    """Let the user's own record keep the identity under which it may have been published."""
+    is_own_record = draft.path.resolve() == user_record(draft.name).resolve()
+    if not is_own_record or "uid" in draft.document.data or "polity" not in draft.document.data:
+        return draft
+    uid = overlay_uid(earlier.document) if earlier.old_text else token_hex(8)
+    return replace(draft, text=insert_before(draft.text, ("polity",), "uid", uid))
+
+
+def _describe_change(
+    old: FileDraft, new: FileDraft, entered: Authorship, action: Action, undoes: str | None
+) -> FileChange:
+    """Return the entry for the history of a file that goes from ``old`` to ``new``."""
+    removed, added = _logged_events(old, new), _logged_events(new, old)
+    named = repr([event.data for event in (*removed, *added)])
+    definitions = {}
+    for section in DEFINITIONS:
+        defined = (new.document.data.get(section) or {}) | (old.document.data.get(section) or {})
+        definitions[section] = {key: item for key, item in defined.items() if repr(key) in named}
+    corrects = []
+    for position in sorted(new.record.replaced - old.record.replaced):
+        for entry in entries_on(old.record, position.day):
+            if entry.position == position:
+                corrects.append(describe_event(entry, old.on(entry.day)))
+    return FileChange(
+        entered=entered,
+        action=action,
+        removed=removed,
+        added=added,
+        definitions=definitions,
+        corrects=corrects,
+        undoes=undoes,
+        before=checksum(old.old_text),
+    )
+
+
+def _logged_events(draft: FileDraft, other: FileDraft) -> list[LoggedEvent]:
+    """Return the events that ``draft`` has and ``other`` has not."""
+    logged = []
+    for index in _only_in(draft, other):
+        event, data = draft.events[index], draft.written[index]
+        logged.append(
+            LoggedEvent(
+                position=index, day=event.day, text=event.text, reference=event.reference, data=data
+            )
+        )
+    return logged
+
+
+def entries_on(polity: Polity, day: date) -> list[Entry]:
+    """Return the events that count on a day, in order, with an election that opens its range."""
+    if day < polity.begins:
+        return []
+    entries = (*polity.period_on(day).entries, *polity.log)
+    return list(sort_entries({entry.key: entry for entry in entries if entry.day == day}.values()))
 
 
 @frozen_dataclass()
@@ -200,22 +392,26 @@ def check_addition(draft: FileDraft, addition: Addition, day: date) -> CheckedAd
     """
     if is_library_polity(draft.name):
         addition = _with_borrowed_names(addition, draft).with_keys(
-            seen=library_polity(draft.name).ends
+            seen=base_polity(draft.name).ends
         )
     extended = draft.add(addition)
-    known = {(event.file, event.position) for event in draft.record.merged}
-    new = [event for event in extended.record.merged if (event.file, event.position) not in known]
+    first = len(draft.written) if addition.position is None else addition.position
+    positions = range(first, first + len(addition.events))
+    own = (event for event in extended.record.merged if event.file == str(draft.path))
+    new = [event for event in own if event.position in positions]
     repeats = [event.reason for event in new if event.reason and not event.problems]
     if repeats:  # whoever insists wants it counted
         extended = draft.add(addition.with_keys(keep=True))
     extended.require_fit(draft)
     before, after = draft.on(day), extended.on(day)
-    return CheckedAddition(extended, before, after, (*repeats, *describe_conflicts(before, after)))
+    if not any("replaces" in event for event in addition.events):  # those are meant to differ
+        repeats += describe_conflicts(before, after)
+    return CheckedAddition(extended, before, after, tuple(repeats))
 
 
 def _with_borrowed_names(addition: Addition, draft: FileDraft) -> Addition:
     """Define in a file whom only another file of the user's has, so that it can be passed on."""
-    period, own = draft.record.period_on(date.max), parse_yaml(draft.text).data
+    period, own = draft.record.period_on(date.max), draft.document.data
     sections = {"people": dict(addition.people), "parties": dict(addition.parties)}
     for name, overlay in period.overlays.items():
         if period.documents[name].name == str(draft.path):

@@ -71,7 +71,7 @@ def _provenance(entry: Entry | None) -> Row:
     return {
         "confidence": event.confidence if event else None,
         "sources": list(event.sources) if event else [],
-        "overlay": (entry.overlay if entry else None) or None,
+        "overlay": entry.overlay if entry and entry.is_own else None,
         "unchecked": bool(event and event.unchecked),
     }
 

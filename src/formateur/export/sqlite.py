@@ -7,6 +7,7 @@ from pathlib import Path
 
 from formateur.errors import FormateurError
 from formateur.export.data_package import citation, declare_licences
+from formateur.formatting import join_list
 from formateur.report.document.codebook import Codebook, columns_of
 from formateur.report.document.columns import STORAGE_TYPES
 from formateur.report.document.csv_format import flatten_value
@@ -24,7 +25,7 @@ def write_database(path: Path, codebook: Codebook, tables: Iterable[tuple[str, T
     Raises
     ------
     FormateurError
-        If the path is taken by anything but an earlier export.
+        If the path is taken by anything but an earlier export to which nothing has been added.
     """
     if path.exists() and not _is_export(path):
         raise FormateurError(f"{path} exists, and is not an export of Formateur; name another file")
@@ -37,6 +38,10 @@ def write_database(path: Path, codebook: Codebook, tables: Iterable[tuple[str, T
                 _link_sources(database, name, codebook["tables"][name]["key"], table)
         _describe(database, codebook)
         database.commit()
+        if path.exists() and (foreign := _added_to(path, database)):
+            raise FormateurError(
+                f"{path} has {join_list(foreign)}, which would be lost; name another file"
+            )
         save(path, database.serialize())
 
 
@@ -45,6 +50,17 @@ def _is_export(path: Path) -> bool:
         return False
     with path.open("rb") as file:
         return file.read(72)[68:] == APPLICATION_ID
+
+
+def _added_to(path: Path, export: sqlite3.Connection) -> list[str]:
+    """Name the tables, views, indices and triggers in a file that a new ``export`` lacks."""
+    query = "SELECT type, name FROM sqlite_master WHERE name NOT LIKE 'sqlite%'"
+    with closing(sqlite3.connect(path)) as earlier:
+        try:
+            found = set(earlier.execute(query))
+        except sqlite3.DatabaseError as error:
+            raise FormateurError(f"{path} cannot be read ({error}); name another file") from None
+    return [f"the {kind} {name!r}" for kind, name in sorted(found - set(export.execute(query)))]
 
 
 def _quoted(names: Iterable[str]) -> str:

@@ -19,6 +19,8 @@ from formateur.record.catalog.library import (
     RECORD_DATE,
     constitution_files,
     library_polities,
+    polity_id_of,
+    user_record,
 )
 from formateur.record.derived.deals import portfolios_in
 from formateur.record.derived.party_classes import CLASSES
@@ -31,6 +33,7 @@ from formateur.record.events import (
     TenureEvent,
 )
 from formateur.record.model.event import Event, Subject
+from formateur.record.model.schema import Party
 from formateur.record.polity import Polity
 from formateur.report.document.codebook import WORLD, Codebook, columns_of, load_codebook
 from formateur.report.document.evidence import is_any_unchecked
@@ -41,10 +44,12 @@ from formateur.report.wording.fact_evidence import government_evidence
 from formateur.report.world.conditions import find_column
 from formateur.report.world.history_rows import cause_cells, library_key
 from formateur.report.world.polity_tables import TABLES as COMPARED
-from formateur.report.world.polity_tables import polity_tables
+from formateur.report.world.polity_tables import polity_tables, tables_of
 from formateur.report.world.query import Query, parse_conditions, select, sort_rows
 from formateur.report.world.rows import plain_cells
 from formateur.storage.endings import cabinet_endings
+from formateur.storage.files import load_polity, read_document
+from formateur.storage.overlays.overlay import read_overlay
 from formateur.storage.polities import PolityFolder, library_polity
 from formateur.storage.succession import (
     CabinetSpell,
@@ -53,12 +58,14 @@ from formateur.storage.succession import (
     first_chamber_of,
     person_of,
 )
+from formateur.voting.scalars import Source
 
+OWN_COLUMN = {"boolean": "true if events of the user's own have added or changed the row"}
 OTHER_ACTS = {"confidence_vote": "won vote", "dissolves": "dissolution"}  # by the kind of event
 
 
 def _person(polity: Polity, person_id: str | None) -> str | None:
-    return polity.file.people[person_id].name if person_id else None
+    return polity.period_on(date.max).known_people[person_id].name if person_id else None
 
 
 def _provenance(polity: Polity, event: Event) -> Row:
@@ -66,10 +73,33 @@ def _provenance(polity: Polity, event: Event) -> Row:
     return {"sources": sources, "unchecked": event.unchecked}
 
 
-def _compared(table: str, polity_id: str) -> Iterator[Row]:
-    """Yield a polity's rows of one of the tables that ``list`` shows."""
-    for row in polity_tables(polity_id, with_own=False).rows(table, RECORD_DATE):
+def _compared(table: str, polity: Polity | str) -> Iterator[Row]:
+    """Yield the rows in one of the tables of ``list``, of a polity or the library's with an id."""
+    if isinstance(polity, str):
+        rows = polity_tables(polity, with_own=False).rows(table, RECORD_DATE)
+    elif polity.merged:
+        rows = tables_of(polity).rows(table, max(RECORD_DATE, polity.ends))
+    else:
+        rows = polity_tables(polity.id, with_own=False).rows(table, RECORD_DATE)
+    for row in rows:
         yield plain_cells(row.cells)
+
+
+def _all_sources(polity: Polity) -> dict[str, Source]:
+    """Return the sources of a polity's history and of its overlays."""
+    sources = dict(polity.sources)
+    for overlay in polity.period_on(date.max).overlays.values():
+        sources |= overlay.sources
+    return sources
+
+
+def _all_parties(polity: Polity) -> Mapping[str, Party]:
+    """Return the parties of a polity, and those that its overlays define or found."""
+    parties = dict(polity.period_on(date.max).known_parties)
+    for day in sorted({entry.day for entry in polity.added}):
+        for party_id, party in polity.on(day, known=date.max).parties.items():
+            parties.setdefault(party_id, party)
+    return parties
 
 
 def _dated_cabinets(polity: Polity) -> Iterator[tuple[CabinetSpell, CabinetSpell | None]]:
@@ -82,7 +112,7 @@ def _dated_cabinets(polity: Polity) -> Iterator[tuple[CabinetSpell, CabinetSpell
 
 def _formations(polity: Polity) -> Iterator[Row]:
     """Yield a row for each cabinet of a polity."""
-    types = {row["formation"]: row["type"] for row in _compared("cabinets", polity.id)}
+    types = {row["formation"]: row["type"] for row in _compared("cabinets", polity)}
     forming = {entry.day for entry, result in elections_of(polity) if not result.continues}
     endings = {cabinet.began: ending for cabinet, ending in cabinet_endings(polity)}
     for cabinet, successor in _dated_cabinets(polity):
@@ -123,7 +153,7 @@ def _end_cells(cabinet: CabinetSpell, successor: CabinetSpell | None) -> Row:
 
 def _crises(polity: Polity) -> Iterator[Row]:
     """Yield a row for each vote, resignation, exit or other act of the history's crises."""
-    for entry in polity.history:
+    for entry in polity.log:
         event, facts = entry.what, entry.what.model_dump()
         if not (event.fate or isinstance(event, TenureEvent | EarlyElection)):
             continue
@@ -168,7 +198,7 @@ def _chambers(polity: Polity) -> Iterator[Row]:
 
 def _portfolios(polity: Polity) -> Iterator[Row]:
     """Yield a row for each party of each government whose posts or ministries are on record."""
-    for entry in polity.history:
+    for entry in polity.log:
         portfolios = portfolios_in(entry)
         if portfolios is None:
             continue
@@ -176,7 +206,7 @@ def _portfolios(polity: Polity) -> Iterator[Row]:
         if own := portfolios.sources:
             provenance = {
                 "sources": [library_key(polity, name) for name in own],
-                "unchecked": all(polity.sources[name].unreliable for name in own),
+                "unchecked": all(_all_sources(polity)[name].unreliable for name in own),
             }
         for row in portfolios.rows():
             party = library_key(polity, row["party"])
@@ -185,7 +215,7 @@ def _portfolios(polity: Polity) -> Iterator[Row]:
 
 def _are_seats_unchecked(polity: Polity, day: date) -> bool:
     """True if the last list of seats in the history of ``polity`` by a ``day`` is unchecked."""
-    for entry in reversed(polity.history):
+    for entry in reversed(polity.log):
         if entry.day <= day and Subject.SEATS in entry.what.subjects_on(day):
             return entry.event.unchecked
     return False
@@ -193,7 +223,7 @@ def _are_seats_unchecked(polity: Polity, day: date) -> bool:
 
 def _seats(polity: Polity) -> Iterator[Row]:
     """Yield a row for each party in each election or seat count."""
-    for event in (entry.event for entry in polity.history):
+    for event in (entry.event for entry in polity.log):
         if isinstance(event.what, Election | SeatsHeld):
             chamber = first_chamber_of(polity, event.what)
             for party, seats in chamber.seats.items():
@@ -209,7 +239,7 @@ def _seats(polity: Polity) -> Iterator[Row]:
 
 
 def _parties(polity: Polity) -> Iterator[Row]:
-    for party_id, party in polity.file.parties.items():
+    for party_id, party in _all_parties(polity).items():
         position = party.positions.get("left_right")
         yield {
             **party.model_dump(include={"name", "native", "family", "colour"}),
@@ -247,7 +277,7 @@ def _polities(polity: Polity) -> Iterator[Row]:
     file, latest = polity.file, polity.on(polity.ends)
     head, cabinet = latest.government.head, latest.cabinet
     head_of_state = last_election = next_election = None
-    for entry in polity.history:
+    for entry in polity.log:
         match entry.what:
             case HeadOfStateChange(who=who):
                 head_of_state = who
@@ -256,7 +286,8 @@ def _polities(polity: Polity) -> Iterator[Row]:
             case Scheduled(what="election", due=due):
                 next_election = str(due)
     yield {
-        **file.model_dump(include={"name", "system", "term_years", "as_of"}),
+        **file.model_dump(include={"name", "system", "term_years"}),
+        "as_of": max([file.as_of, *(entry.day for entry in polity.added if not entry.is_note)]),
         "office": file.head_of_government.title,
         "leader": head and latest.name(head),
         "cabinet": [library_key(polity, party) for party in latest.parties_of(cabinet.parties)],
@@ -319,8 +350,8 @@ def _systems(polity: Polity) -> Iterator[Row]:
 
 def _sources(polity: Polity) -> Iterator[Row]:
     """Yield the history's sources, and those of formations' files that a row cites."""
-    sources = dict(polity.sources)
-    for row in (*_compared("leaders", polity.id), *_compared("cabinets", polity.id)):
+    sources = _all_sources(polity)
+    for row in (*_compared("leaders", polity), *_compared("cabinets", polity)):
         for key in row["sources"]:
             formation, _, name = key.partition(":")[2].rpartition("/")
             if formation:
@@ -429,18 +460,61 @@ def _all_rows(table: str) -> Iterator[Row]:
     for polity_id in library_polities():
         if table in COMPARED:  # these are cached, so the polity need not be loaded
             yield from _compared(table, polity_id)
-            continue
-        polity = library_polity(polity_id)
-        for row in ROW_BUILDERS[table](polity):
-            yield {"country": polity.file.code, **row}
+        else:
+            yield from _rows_of(table, library_polity(polity_id))
 
 
-def export(folder: Path) -> tuple[Path, ...]:
-    """Write the tables and their codebook into a folder, and return the files written."""
-    texts = ((name, world_table(name).to_csv()) for name in TABLES)
-    return write_package(folder, world_codebook(), texts)
+def _rows_of(table: str, polity: Polity) -> Iterator[Row]:
+    if table in COMPARED:
+        yield from _compared(table, polity)
+        return
+    for row in ROW_BUILDERS[table](polity):
+        yield {"country": polity.file.code, **row}
 
 
-def export_database(path: Path) -> None:
-    """Write the tables, their keys and their codebook into one SQLite file."""
-    write_database(path, world_codebook(), ((name, world_table(name)) for name in TABLES))
+def polities_with_own(overlays: Iterable[Path] = ()) -> list[Polity]:
+    """Load each polity on which the user has a record or one of these overlays; see `load`."""
+    files: dict[str, list[Path]] = {}
+    for path in (*filter(Path.is_file, map(user_record, library_polities())), *overlays):
+        polity_id = polity_id_of(read_overlay(read_document(path)).polity)
+        files.setdefault(polity_id, []).append(path)
+    return [load_polity(polity_id, overlays=paths) for polity_id, paths in files.items()]
+
+
+def _contents(extended: Sequence[Polity]) -> tuple[Codebook, Iterator[tuple[str, Table]]]:
+    """Return the codebook and the tables, with the ``extended`` polities for the library's."""
+    if not extended:
+        return world_codebook(), ((name, world_table(name)) for name in TABLES)
+    codebook = deepcopy(world_codebook())
+    for table in codebook["tables"].values():
+        table["columns"]["is_assumed"] = OWN_COLUMN
+    return codebook, ((name, _extended_table(name, codebook, extended)) for name in TABLES)
+
+
+def _extended_table(name: str, codebook: Codebook, extended: Sequence[Polity]) -> Table:
+    """Return a table in which each row is marked that the library alone would not give."""
+    columns, own = columns_of(world_codebook(), name), {item.id: item for item in extended}
+    rows = []
+    for polity_id in library_polities():
+        current = recorded = [
+            _exported(row, columns) for row in _rows_of(name, library_polity(polity_id))
+        ]
+        if polity_id in own:
+            current = [_exported(row, columns) for row in _rows_of(name, own[polity_id])]
+        rows += [{**row, "is_assumed": row not in recorded} for row in current]
+    schema = columns_of(codebook, name)
+    return replace(build_table(name, rows, schema), schema=schema)
+
+
+def export(folder: Path, extended: Sequence[Polity] = ()) -> tuple[Path, ...]:
+    """Write the tables and their codebook into a folder, and return the files written.
+
+    ``extended`` is the result of `polities_with_own`, to take in the user's events.
+    """
+    codebook, tables = _contents(extended)
+    return write_package(folder, codebook, ((name, table.to_csv()) for name, table in tables))
+
+
+def export_database(path: Path, extended: Sequence[Polity] = ()) -> None:
+    """Write the tables, their keys and their codebook into one SQLite file; see `export`."""
+    write_database(path, *_contents(extended))

@@ -35,8 +35,8 @@ datasets:
     url: https://popu-list.org
     used_for: which parties are far right, far left or populist, all in the one file library/party-classes.yaml
     terms: >-
-      Redistributing that file needs its authors' permission. A package, a record's archive or a site that is built with it holds its
-      judgements too. Delete the file to build without them: every command still answers, and the classes are then unknown.
+      Redistributing that file needs its authors' permission. A package or a site that is built with it holds its
+      judgements too; a record's archive leaves it out. Delete the file to build without them: every command still answers, and the classes are then unknown.
     exports: []
   - title: Archigos 4.1
     by: Goemans, Gleditsch and Chiozza (2009)

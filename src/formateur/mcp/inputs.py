@@ -90,12 +90,15 @@ def as_assumption(item: Assumption) -> str | PartyFigures | Interpreter | None:
 
 
 class SourcedEvent(TypedInput):
-    """An event, its day, and the web address of a report of it that you have read.
+    """source: the URL of a report that you read.
 
-    event: as in what_if. {"kind": "complete"} says that nothing else happened until that day.
+    event: as in what_if. {"kind": "complete"}: nothing else happened.
+    replaces: the day of an event to correct.
     """
 
     day: dt.date
     event: Annotated[AnyEvent, WithJsonSchema({"type": "object"})]
     source: str
     source_title: str | None = None
+    replaces: str | None = None
+    is_new: bool | None = None

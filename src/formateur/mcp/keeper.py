@@ -7,8 +7,10 @@ from typing import Annotated
 from pydantic import BaseModel, Field
 
 from formateur.editing.add import Proposal, propose_event
+from formateur.editing.change_log import Action, Author
+from formateur.editing.corrections import PossibleCorrectionError
 from formateur.editing.typed_events import FreeSentence
-from formateur.editing.undo import take_back
+from formateur.editing.undo import undo_change
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
 from formateur.mcp.assistant import polity_named
@@ -20,6 +22,7 @@ from formateur.syntax.normalization import extract_date
 from formateur.web.server.tools import describe_error
 
 MAX_EVENTS, MAX_PREVIEWS = 20, 50
+ASSISTANT = Author("assistant")
 
 
 class EventsPreview(BaseModel):
@@ -38,26 +41,29 @@ class Keeper:
     """The MCP tools on the user's own record, with the drafts of one conversation by their ids."""
 
     allow_write: bool
-    previewed: dict[str, tuple[FileDraft, list[str]]] = field(default_factory=dict)
-    saved: dict[str, FileDraft] = field(default_factory=dict)
+    previewed: dict[str, tuple[FileDraft, list[str], Action]] = field(default_factory=dict)
+    saved: dict[str, tuple[FileDraft, str]] = field(default_factory=dict)  # with the change's id
 
     def preview_events(
         self,
         place: str,
         events: Annotated[list[SourcedEvent], Field(min_length=1, max_length=MAX_EVENTS)],
     ) -> EventsPreview:
-        """Check dated, sourced news against the record, and see the brief with it. Writes nothing.
+        """Check sourced news, and see the brief with it. Writes nothing.
 
-        Give outcomes: steps between them may be left out, but no election. New names are allowed.
+        Give outcomes: steps may be left out, elections not. Names may be new.
         """
         proposals = _propose(polity_named(place), events)
         draft, key = proposals[-1].draft, token_hex(4)
         objections = [text for item in proposals for text in item.objections]
-        self.previewed = dict([*self.previewed.items(), (key, (draft, objections))][-MAX_PREVIEWS:])
+        originals = [item.original for item in proposals if item.original]
+        self.previewed[key] = draft, objections, "corrected" if originals else "added"
+        self.previewed = dict([*self.previewed.items()][-MAX_PREVIEWS:])
+        notes = [f"It replaces the event of {original.describe()}" for original in originals]
         return EventsPreview(
             preview=key,
             understood=[f"{item.situation_after.day}: {item.understood}" for item in proposals],
-            notes=[text for item in proposals for text in item.hints],
+            notes=notes + [text for item in proposals for text in item.hints],
             objections=objections,
             brief=brief(draft.record.on(draft.record.ends), routes=False).render("md"),
             next=phrase("assistant-previewed", may_write=self.allow_write),
@@ -70,7 +76,7 @@ class Keeper:
         """
         if preview not in self.previewed:
             raise FormateurError("there is no such preview, or it is saved; call preview_events")
-        draft, objections = self.previewed[preview]
+        draft, objections, action = self.previewed[preview]
         if objections and not anyway:
             raise FormateurError(f"{' '.join(objections)} Ask the user; then give anyway: true.")
 
@@ -79,8 +85,8 @@ class Keeper:
                 raise FormateurError("the record has changed since; call preview_events again")
             return draft
 
-        draft.write(as_previewed)
-        self.saved[preview] = self.previewed.pop(preview)[0]
+        self.saved[preview] = draft, draft.write(as_previewed, ASSISTANT, action)
+        del self.previewed[preview]
         return phrase("assistant-saved", path=str(draft.path), preview=preview)
 
     def undo_events(self, preview: str) -> str:
@@ -89,8 +95,10 @@ class Keeper:
             raise FormateurError(
                 "nothing was saved from it; the user can take back any event in 'formateur serve'"
             )
-        take_back(self.saved[preview])
-        return phrase("assistant-undone", path=str(self.saved.pop(preview).path))
+        draft, change_id = self.saved[preview]
+        undo_change(draft, change_id, ASSISTANT)
+        del self.saved[preview]
+        return phrase("assistant-undone", path=str(draft.path))
 
 
 def _propose(polity_id: str, events: list[SourcedEvent]) -> list[Proposal]:
@@ -104,9 +112,19 @@ def _propose(polity_id: str, events: list[SourcedEvent]) -> list[Proposal]:
             _require_same_day(item)
             proposals.append(
                 propose_event(
-                    polity_id, item.day, item.event, source, today=today(), previous=previous
+                    polity_id,
+                    item.day,
+                    item.event,
+                    source,
+                    today=today(),
+                    previous=previous,
+                    replaces=item.replaces,
+                    is_new=bool(item.is_new),
                 )
             )
+        except PossibleCorrectionError as doubt:
+            options = doubt.explain('"replaces": "{}"', '"is_new": true')
+            errors.append(f"Event {number}, of {item.day}: {options}\nAsk the user.")
         except FormateurError as error:
             choices = getattr(error, "choices", ())
             errors.append(

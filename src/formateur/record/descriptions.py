@@ -191,7 +191,7 @@ def confidence_mark(entry: Entry) -> str:
     marks = [f"{entry.event.confidence} confidence"] if entry.event.confidence != "high" else []
     if entry.event.unchecked:
         marks.append("partly unchecked" if entry.event.sources else "unchecked")
-    if entry.overlay:
+    if entry.is_own:
         marks.append(f"from the overlay {entry.overlay}")
     return f" [{', '.join(marks)}]" if marks else ""
 

@@ -26,7 +26,7 @@ from formateur.formatting import format_date
 from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.library import is_library_polity
 from formateur.record.model.commitment_terms import Commitment
-from formateur.record.model.event import Entry, Subject, sort_entries
+from formateur.record.model.event import PUBLISHED, Entry, LogPosition, Subject, sort_entries
 from formateur.record.model.fates import Gravity
 from formateur.record.model.merged_events import MergedEvent
 from formateur.record.model.polity_files import (
@@ -93,7 +93,9 @@ class Polity:
         Builds the period of a range, with the events of its file and of any overlays. It is
         called when the range is first asked for.
     added
-        The events of users that count, in order.
+        The events of overlays that count, in order: the user's, and those that a desk published.
+    replaced
+        Where the events stood that these correct.
     merged
         What became of each event in the users' files: its ``status`` is ``kept``, ``paired``, …
     own_party_ids
@@ -119,6 +121,7 @@ class Polity:
     merged: tuple[MergedEvent, ...] = ()
     named_day: date | None = None
     own_party_ids: Mapping[str, str] = field(default_factory=dict)
+    replaced: frozenset[LogPosition] = frozenset()
 
     def __repr__(self) -> str:
         return f"<Polity {self.id}: on record from {self.begins}>"
@@ -161,6 +164,14 @@ class Polity:
     def log(self) -> tuple[Entry, ...]:
         """The `history` and the `added` events, in order."""
         return sort_entries([*self.history, *self.added])
+
+    @cached_property
+    def changed_days(self) -> frozenset[date]:
+        """The days on which an event was `added` or `replaced`.
+
+        :meta private:
+        """
+        return frozenset(entry.day for entry in self.added) | {item.day for item in self.replaced}
 
     def has_only_leader(self, day: date) -> bool:
         """Return whether the record for a day has only the leader, without seats or cabinet."""
@@ -308,6 +319,14 @@ class Period:
         """The last day of the record: that of the last event, or up to which sources were read."""
         days = (entry.day for entry in self.entries if not self.is_own_note(entry))
         return self.file.until or max(self.file.as_of or self.begins, *days, self.begins)
+
+    @property
+    def own_overlays(self) -> dict[str, OverlayFile]:
+        """The ``overlays`` that are the user's, and did not come with the record.
+
+        :meta private:
+        """
+        return {key: file for key, file in self.overlays.items() if not key.startswith(PUBLISHED)}
 
     def is_own_note(self, entry: Entry) -> bool:
         """True for a user's note, which makes the record no newer.
@@ -711,7 +730,7 @@ class Situation:
     @property
     def added_entries(self) -> tuple[Entry, ...]:
         """The events of users and the assumptions that it rests on, oldest first."""
-        return tuple(entry for entry in (*self.period.earlier, *self.entries) if entry.overlay)
+        return tuple(entry for entry in (*self.period.earlier, *self.entries) if entry.is_own)
 
     @property
     def days_since_election(self) -> int:

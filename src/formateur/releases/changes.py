@@ -3,13 +3,12 @@
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from fnmatch import filter as matching
-from pathlib import Path
 
 from formateur.formatting import capitalize, count, format_date, join_list
 from formateur.record.descriptions import describe_event
 from formateur.record.model.event import Entry
 from formateur.record.polity import Polity
-from formateur.storage.polities import read_polity
+from formateur.report.answers.brief import brief
 
 MAX_EVENTS = 10  # of one polity that are listed as new, and as removed
 POLITY_TOPICS = {"*/constitution*": "the rules", "polls/*": "the polls"}
@@ -23,22 +22,23 @@ SHARED_TOPICS = {
 Events = Mapping[tuple[date, str], Entry]
 
 
-def describe_polity(
-    new: Polity, old_folder: Path, files: Sequence[str], headline: str
-) -> list[str]:
-    """Return a heading, and lines on how a polity differs from its former folder.
+def describe_polity(new: Polity, old: Polity | None, files: Sequence[str]) -> list[str]:
+    """Return a heading, and lines on how a polity differs from its ``old`` self, if any.
 
     ``files`` are the paths that differ. A corrected event is told as removed and as new. If any
-    event differs, the ``headline`` of the polity's latest brief comes last.
+    event or the headline of the latest brief differs, that headline comes last.
     """
     heading = f"{capitalize(new.name)}: on record until {format_date(new.ends)}"
-    if not old_folder.is_dir():
+    headline = brief(new.on()).headline
+    if old is None:
         return [f"{heading} (new in the record)", f"Now: {headline}"]
-    old = read_polity(old_folder)
     if old.ends != new.ends:
         heading += f" (was {format_date(old.ends)})"
     before, after = _events(old), _events(new)
     lines = [*_event_lines("Removed", old, before, after), *_event_lines("New", new, after, before)]
+    lines += _renamings(old, new)
+    if (old_headline := brief(old.on()).headline) != headline:
+        lines.append(f"Was: {old_headline}")
     if lines:
         lines.append(f"Now: {headline}")
     topics = _topics(POLITY_TOPICS, files)
@@ -64,13 +64,33 @@ def describe_shared(files: Sequence[str]) -> list[str]:
     return ["All countries", f"Changed: {'; '.join(_topics(SHARED_TOPICS, files)) or 'polls'}."]
 
 
+def _renamings(old: Polity, new: Polity) -> Iterator[str]:
+    """Yield a line for each person or party with another name, which changes past headlines too."""
+    before, after = _names(old), _names(new)
+    changed = {(name, after[key]) for key, name in before.items() if after.get(key, name) != name}
+    for name, other in sorted(changed):
+        yield f"Renamed: {name} is now {other}."
+
+
+def _names(polity: Polity) -> dict[tuple[str, str, str], str]:
+    """Return the names of a polity's people and parties, by their formation, kind and id."""
+    names = {}
+    for period in (*polity.formations(), polity.period_on(date.max)):
+        scope = period.id if period.file.until else ""
+        for key, person in period.known_people.items():
+            names[scope, "person", key] = person.name
+        for key, party in period.known_parties.items():
+            names[scope, "party", key] = party.label
+    return names
+
+
 def _topics(topics: Mapping[str, str], files: Sequence[str]) -> list[str]:
     return [topic for pattern, topic in topics.items() if matching(files, pattern)]
 
 
 def _events(polity: Polity) -> Events:
     """Return a polity's events by their day and what happened, oldest first."""
-    entries = list(polity.history)
+    entries = list(polity.log)
     for days in polity.ranges:
         if days.is_day_by_day:
             entries += polity.period(days.id).entries

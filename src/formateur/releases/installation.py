@@ -5,27 +5,31 @@ import os
 import re
 import subprocess
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from datetime import date, timedelta
 from pathlib import Path
 from posixpath import dirname
+from time import time
 
 from formateur.editing.importers import printable
 from formateur.errors import MAX_NAMES_LISTED, FormateurError
 from formateur.formatting import format_date
 from formateur.frozen import frozen_dataclass
-from formateur.record.catalog.release import OVERRIDE, PACKAGED, Release, read_release
+from formateur.record.catalog.release import OVERRIDE, PACKAGED, Release
 from formateur.releases.store import Store
 from formateur.storage.archive import (
     ARCHIVE_NAME,
     MAX_PACKED_BYTES,
+    WITHHELD_FILES,
     Archive,
     ArchiveError,
     parse_archive,
 )
+from formateur.storage.formats.yaml_reader import read_bytes
+from formateur.storage.signatures import MAX_SIGNATURE_BYTES, SIGNATURE_SUFFIX, Signer, verify
 
 # Users' files and links name polities, formations and constitutions, so these may not vanish.
-OPTIONAL_FILE = re.compile(r".*(\.csv|\.examples\.yaml|/constitution\.yaml)")
+OPTIONAL_FILE = re.compile(r".*(\.csv|\.examples\.yaml|/(constitution|published-\d\d)\.yaml)")
 Progress = Callable[[str, float], None]  # a step, and how much of its stage is then done, of 1
 
 
@@ -33,11 +37,13 @@ Progress = Callable[[str, float], None]  # a step, and how much of its stage is 
 class Candidate:
     """A checked release, and what it changes: by polity's id, a heading and lines for a reader.
 
-    Changes that belong to no polity have the empty id.
+    Changes that belong to no polity have the empty id. ``moved_back`` names the polities whose
+    record would end on an earlier day.
     """
 
     release: Release
     changes: dict[str, list[str]]
+    moved_back: tuple[str, ...] = ()
 
 
 def archive_address(address: str) -> str:
@@ -55,31 +61,75 @@ def archive_address(address: str) -> str:
     return f"{site}/{ARCHIVE_NAME}"
 
 
-def fetch_archive(source: str) -> Archive:
-    """Read an archive from a file, or download that of a site.
+def fetch_archive(
+    source: str, keys: Iterable[str], *, allow_unsigned: bool = False
+) -> tuple[Archive, Signer | None]:
+    """Read an archive from a file, or download that of a site, and say which of ``keys`` signed it.
+
+    Nothing is unpacked before its signature holds.
 
     Raises
     ------
     FormateurError
-        If there is no such file, the address is not secure or gives no answer, or as for
-        `parse_archive`.
+        If there is no such file, the address is not secure or gives no answer, the signature is
+        missing or does not hold, or as for `parse_archive`.
     """
-    if "://" in source:
-        from formateur.editing.importers.http import get_file
+    content, signature = _download(source) if "://" in source else _read_files(source)
+    if signature is None and not allow_unsigned:
+        raise ArchiveError(
+            f"is not signed: there is no file of its name and {SIGNATURE_SUFFIX} beside it",
+            "ask its publisher for that file, or add --unsigned if you trust how it reached you",
+        )
+    signer = None if signature is None else verify(content, signature, keys)
+    return parse_archive(content), signer
 
-        return parse_archive(get_file(archive_address(source), MAX_PACKED_BYTES))
-    if not Path(source).is_file():
+
+def _download(source: str) -> tuple[bytes, bytes | None]:
+    """Return the archive of the site at ``source``, and its signature if it has one."""
+    from formateur.editing.importers.http import get_file
+
+    address = archive_address(source)
+    beside = re.sub(r"(?=[?#])|$", SIGNATURE_SUFFIX, address, count=1)
+    content = get_file(address, MAX_PACKED_BYTES) or b""
+    return content, get_file(beside, MAX_SIGNATURE_BYTES, missing_ok=True)
+
+
+def _read_files(source: str) -> tuple[bytes, bytes | None]:
+    """Return the archive at the path ``source``, and its signature if it has one."""
+    path, beside = Path(source), Path(source + SIGNATURE_SUFFIX)
+    if not path.is_file():
         raise FormateurError(f"there is no file {source!r}; an address begins with https://")
-    with Path(source).open("rb") as file:
-        return parse_archive(file.read(MAX_PACKED_BYTES + 1))
+    signature = read_bytes(beside, MAX_SIGNATURE_BYTES) if beside.is_file() else None
+    return read_bytes(path, MAX_PACKED_BYTES + 1), signature
+
+
+def check_not_replayed(store: Store, signer: Signer) -> None:
+    """Raise `ArchiveError` if a later archive of the same publisher may have been installed."""
+    is_undated = not signer.timestamp and signer.key in store.publishers()
+    if is_undated or signer.timestamp > time() + timedelta(days=1).total_seconds():
+        raise ArchiveError(
+            "has a signature without a time, or with one that is still to come",
+            "ask its publisher to sign it with minisign's own comment, or add --anyway",
+        )
+    if signer.timestamp < store.publishers().get(signer.key, 0):
+        raise ArchiveError(
+            "was signed before another of its publisher's that you have installed",
+            "fetch a newer one, or add --anyway to go back",
+        )
 
 
 def prepare(
-    store: Store, archive: Archive, today: date, progress: Progress = lambda *_: None
+    store: Store,
+    archive: Archive,
+    today: date,
+    progress: Progress = lambda *_: None,
+    *,
+    anyway: bool = False,
 ) -> Candidate:
     """Unpack and check an archive; `Store.switch` then installs the candidate's release.
 
-    If the archive is the record in use, that release is the candidate.
+    If the archive is the record in use, that release is the candidate. With ``anyway`` it may be
+    older than an installed record, though not than the packaged one.
 
     Raises
     ------
@@ -95,29 +145,35 @@ def prepare(
     {}
     """
     in_use = store.in_use()
-    _check_date(archive.day, max(in_use.day, read_release(PACKAGED).day), today)
+    packaged = Archive.from_folder(PACKAGED)
+    _check_date(archive.day, packaged.day, today)
+    if not anyway:
+        _check_date(archive.day, in_use.day, today, "fetch a newer one, or add --anyway")
+    withheld = {name: data for name, data in packaged.files.items() if name in WITHHELD_FILES}
+    archive = Archive(archive.day, {**archive.redistributable().files, **withheld})
     present = Archive.from_folder(in_use.folder)
     if archive == present:
         return Candidate(in_use, {})
-    for name in (*present.files, *Archive.from_folder(PACKAGED).files):
+    for name in (*present.redistributable().files, *packaged.files):
         if name not in archive.files and not OPTIONAL_FILE.fullmatch(name):
             raise ArchiveError(f"lacks {name}, which your record has", "tell its publisher")
     release = store.unpack(archive)
-    return Candidate(release, _inspect(in_use.folder, release.folder, progress))
+    return _inspect(in_use.folder, release, progress)
 
 
-def _check_date(day: date, newest: date, today: date) -> None:
+def _check_date(day: date, newest: date, today: date, remedy: str = "fetch a newer one") -> None:
     if day < newest:
         dates = f"it is of {format_date(day)}, and you have that of {format_date(newest)}"
-        raise ArchiveError(f"has an older record: {dates}", "fetch a newer one")
+        raise ArchiveError(f"has an older record: {dates}", remedy)
     # It would bar every later update. One day is allowed for time zones.
     if day > today + timedelta(days=1):
         reason = f"is dated {format_date(day)}, which is still to come"
         raise ArchiveError(reason, "check your computer's clock, or tell its publisher")
 
 
-def _inspect(old: Path, new: Path, progress: Progress) -> dict[str, list[str]]:
+def _inspect(old: Path, release: Release, progress: Progress) -> Candidate:
     """Run ``trial.py`` in a process that has the new record, and none of the user's files."""
+    new, moved_back = release.folder, []
     command = [sys.executable, "-P", "-m", "formateur.releases.trial", str(old), str(new)]
     environment = os.environ | {OVERRIDE: str(new), "FORMATEUR_HOME": str(new / ".home")}
     changes, problems, step = {}, [], "its files"
@@ -130,6 +186,8 @@ def _inspect(old: Path, new: Path, progress: Progress) -> dict[str, list[str]]:
                     progress(step, done)
                 case {"problem": problem}:
                     problems.append(printable(problem))
+                case {"moved_back": name}:
+                    moved_back.append(printable(name))
                 case {"polity": polity_id, "lines": lines}:
                     changes[polity_id] = [*map(printable, lines)]
     if process.returncode:
@@ -139,4 +197,4 @@ def _inspect(old: Path, new: Path, progress: Progress) -> dict[str, list[str]]:
         rest = [f"and {len(problems) - len(shown)} more"] if problems != shown else []
         reason = "\n  ".join(["has errors:", *shown, *rest])
         raise ArchiveError(reason, "it may need a newer Formateur, or else tell its publisher")
-    return changes
+    return Candidate(release, changes, tuple(moved_back))

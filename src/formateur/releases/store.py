@@ -1,6 +1,7 @@
 """The user's folder of releases. Replacing its one file of state is the only step that counts."""
 
 import json
+import re
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
@@ -27,6 +28,8 @@ from formateur.record.catalog.release import (
 )
 from formateur.storage.archive import Archive
 from formateur.storage.formats.atomic_write import save
+
+PUBLISHERS_FILE = "publishers.txt"
 
 
 @frozen_dataclass(slots=True)
@@ -72,6 +75,18 @@ class Store:
         previous = before.previous if release == in_use else _name(in_use)
         state = StoreState(_name(release), previous, is_pinned, address or before.address)
         save(self.folder / STATE_FILE, json.dumps(state._asdict(), indent=1))
+
+    def publishers(self) -> dict[str, int]:
+        """Return each public key that the user has given, and when its last archive was signed."""
+        path = self.folder / PUBLISHERS_FILE
+        text = path.read_text("utf-8", errors="replace") if path.exists() else ""
+        return {key: int(time) for key, time in re.findall(r"(?m)^(\S+) ([0-9]+)$", text)}
+
+    def remember(self, key: str, timestamp: int) -> None:
+        """Trust a public key from now on, for archives that were signed no earlier than this."""
+        publishers = self.publishers() | {key: timestamp}
+        lines = [f"{known} {time}\n" for known, time in publishers.items()]
+        save(self.folder / PUBLISHERS_FILE, "".join(lines))
 
     def prune(self) -> None:
         """Delete the releases that are neither current, nor previous, nor in use by a process."""

@@ -36,10 +36,9 @@ from formateur.record.derived.party_classes import classification
 from formateur.record.model.polls import Poll, list_members
 from formateur.releases.changes import describe_polity, describe_shared
 from formateur.releases.prefill import fill_polity, fill_shared
-from formateur.report.answers.brief import brief
 from formateur.storage.archive import Archive
 from formateur.storage.file_checks import check_file
-from formateur.storage.files import load_period
+from formateur.storage.files import load_period, load_polity
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.polities import library_polity
 from formateur.storage.poll_files import LICENCES, shipped_averages, shipped_polls
@@ -174,8 +173,10 @@ def _try(polity_id: str, files: Sequence[str], old: Path) -> None:
     polity = library_polity(polity_id)
     situation = polity.on(polity.ends)
     PolityPage(situation).html()
-    lines = describe_polity(polity, old / polity_id, files, brief(situation).headline)
-    _send(polity=polity_id, lines=lines)
+    before = load_polity(old / polity_id, validate=False) if (old / polity_id).is_dir() else None
+    _send(polity=polity_id, lines=describe_polity(polity, before, files))
+    if before and polity.ends < before.ends:
+        _send(moved_back=polity.name)
 
 
 if __name__ == "__main__":

@@ -19,16 +19,18 @@ from formateur.errors import MAX_QUOTED, FormateurError
 from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.cache import files_in
 from formateur.record.catalog.release import MANIFEST, RECORD_FORMAT, UNREADABLE, read_release
-from formateur.storage.formats.atomic_write import save
 from formateur.storage.formats.yaml_reader import MAX_BYTES as MAX_FILE_BYTES
 
 ARCHIVE_NAME = "record.zip"  # on a site
+# No licence allows passing these on; an installation takes them from its own package.
+WITHHELD_FILES = ("party-classes.yaml",)
 MAX_FILES, MAX_PACKED_BYTES, MAX_UNPACKED_BYTES = 5000, 20_000_000, 60_000_000
 RECORD_FILE = re.compile(
     r"""LICENSE\.txt | (front|party-classes|places|world-regions)\.yaml
     | polls/(README\.txt | [a-z-]{1,60}\.(newest|weekly)\.csv)
     | (?!(cached|forecast|polls|schema|templates)/) [a-z][a-z-]{0,59}/
-      (polity | history | constitution(-\d{4}(\.examples)?)? | \d{4}(-\d\d){0,2})\.yaml""",
+      (polity | history | published-\d\d | constitution(-\d{4}(\.examples)?)?
+       | \d{4}(-\d\d){0,2})\.yaml""",
     re.VERBOSE | re.ASCII,
 )
 CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]")
@@ -50,7 +52,7 @@ class Archive:
 
     @classmethod
     def from_folder(cls, folder: Path, day: date | None = None) -> "Archive":
-        """Collect the record's files from a library's folder; see `write_archive`."""
+        """Collect the record's files from a library's folder; by default under its own date."""
         try:
             release = read_release(folder)
         except UNREADABLE:
@@ -60,6 +62,11 @@ class Archive:
             name: (folder / name).read_bytes() for name in filter(RECORD_FILE.fullmatch, names)
         }
         return cls(day or release.day, files)
+
+    def redistributable(self) -> "Archive":
+        """Return it without the `WITHHELD_FILES`."""
+        files = {name: data for name, data in self.files.items() if name not in WITHHELD_FILES}
+        return Archive(self.day, files)
 
     def checksums(self) -> dict[str, str]:
         """Return the SHA-256 digest of each file, in hexadecimal."""
@@ -79,30 +86,6 @@ class Archive:
                 member.external_attr = (stat.S_IFREG | 0o644) << 16
                 packed.writestr(member, content, ZIP_DEFLATED)
         return buffer.getvalue()
-
-
-def write_archive(folder: Path, path: Path, day: date | None = None) -> None:
-    """Write the record in a library's folder as an archive. Its facts are not checked.
-
-    Parameters
-    ----------
-    day
-        The record's date; by default that in the folder's ``record.json``.
-
-    Raises
-    ------
-    FormateurError
-        If the folder is no library.
-
-    Examples
-    --------
-    >>> from formateur.record.catalog.library import LIBRARY
-    >>> path = getfixture("tmp_path") / "record.zip"
-    >>> write_archive(LIBRARY, path)
-    >>> "iraq/2021.yaml" in parse_archive(path.read_bytes()).files
-    True
-    """
-    save(path, Archive.from_folder(folder, day).to_bytes())
 
 
 def parse_archive(content: bytes) -> Archive:

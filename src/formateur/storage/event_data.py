@@ -86,6 +86,8 @@ def checked_event_data(data: Mapping[str, Any], situation: Situation) -> Data:
     # Seats are moved before names are validated, so an unknown party must not get that far.
     for name, kind, path, _ in find_references(event.what):
         is_new = not {"forms", "into"}.isdisjoint(path)
+        if event.kind in ("election", "count"):  # they may seat any party of the polity
+            is_new = name in situation.period.known_parties
         if kind is ReferenceKind.PARTY and name not in situation.parties and not is_new:
             raise UnknownNameError("party", name, situation.parties)
         if (

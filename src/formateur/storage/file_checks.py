@@ -28,7 +28,7 @@ from formateur.storage.files import (
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.lookup import find_period
 from formateur.storage.overlays.overlay import read_overlay
-from formateur.storage.polities import library_polity
+from formateur.storage.polities import base_polity
 from formateur.storage.polity_checks import polity_problems
 
 
@@ -135,7 +135,7 @@ def base_of_overlay(document: Document, other_files: Iterable[Path]) -> Polity:
     if user_file := _find_own_record(name, (*other_files, Path(document.name).parent)):
         return load_unchecked(user_file).polity
     try:
-        return library_polity(polity_id_of(find_period(name)[0]))
+        return base_polity(polity_id_of(find_period(name)[0]))
     except UnknownNameError as error:
         raise _unknown_polity(document, error) from None
 

@@ -30,6 +30,7 @@ from formateur.record.catalog.library import (
     library_constitutions,
     library_path,
     polity_id_of,
+    published_files,
     user_record,
 )
 from formateur.record.model.ranges import DayRange
@@ -123,6 +124,10 @@ def load_polity(name: str | Path, *, overlays: Overlays = (), validate: bool = T
         from formateur.storage.polity_checks import read_checked_polity
 
         polity = (read_checked_polity if validate else read_polity)(Path(name))
+        if published_files(Path(name)) and not files:
+            from formateur.storage.overlays.merge import merge
+
+            return merge(polity, ())
         if files or not validate:
             return _with_overlays(polity, files)
         return replace(polity, read_period=partial(_read_valid, polity))

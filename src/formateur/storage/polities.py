@@ -25,6 +25,7 @@ from formateur.record.catalog.library import (
     POLITY_FILE,
     constitution_files,
     formation_files,
+    published_files,
 )
 from formateur.record.derived.opening import (
     Data,
@@ -52,7 +53,21 @@ from formateur.voting.scalars import Day, FileId, FrozenModel, parse_date
 
 @cache
 def library_polity(polity_id: str) -> Polity:
-    """Return a polity of the library as it is shipped, without any of the user's events."""
+    """Return a polity of the record in use, without any of the user's events."""
+    base, folder = base_polity(polity_id), LIBRARY / polity_id
+    if not published_files(folder):
+        return base
+    # Merging builds on this module, and few records need it.
+    from formateur.storage.overlays.log import dump_merged, restore_merged
+    from formateur.storage.overlays.merge import merge
+
+    data = cached(f"{polity_id}.published", files_in(folder), lambda: dump_merged(merge(base, ())))
+    return restore_merged(base, data)
+
+
+@cache
+def base_polity(polity_id: str) -> Polity:
+    """Return a polity of the record in use without any overlay, not even a published one."""
     return PolityFolder(LIBRARY / polity_id, is_cached=True).polity()
 
 
@@ -155,6 +170,10 @@ class PolityFolder:
             read = partial(self._read, file_name)
             self._documents[file_name] = self._cached_document(file_name, read)
         return self._documents[file_name]
+
+    def published(self) -> list[Document]:
+        """Return the overlays that desks have published with it."""
+        return [self._read(path.name) for path in published_files(self.path)]
 
     def _read(self, file_name: str) -> Document:
         path = self.path / file_name

@@ -8,12 +8,19 @@ from formateur.constitution.checks.cross_references import check_keys, check_nam
 from formateur.constitution.outline import FULL_SECTIONS, expand_outline
 from formateur.constitution.procedure import Procedure
 from formateur.errors import Problem, suggest
-from formateur.record.catalog.library import HISTORY_FILE, OUTLINE_FILE, POLITY_FILE
+from formateur.record.catalog.library import (
+    HISTORY_FILE,
+    OUTLINE_FILE,
+    POLITY_FILE,
+    published_files,
+)
+from formateur.record.events import Election
 from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Period, Polity
 from formateur.record.state.chambers import UPPER
 from formateur.storage.checks.header_checks import RESERVED_IDS
 from formateur.storage.checks.validation import raise_on_errors, record_problems
+from formateur.storage.overlays.merge import published_problems
 from formateur.storage.polities import PolityFolder
 from formateur.voting.references import ReferenceKind, find_references
 
@@ -41,6 +48,9 @@ def polity_problems(path: Path) -> list[Problem]:
         for period in polity.periods():
             problems += record_problems(period)
             problems += _source_problems(polity, period)
+            problems += _stray_elections(period)
+    if published_files(path) and all(problem.warning for problem in problems):
+        problems += published_problems(polity)
     return sorted(set(problems))
 
 
@@ -140,6 +150,14 @@ def _history_problems(polity: Polity, document: Document) -> Iterator[Problem]:
     for name in polity.sources.keys() - cited:
         message = "this source is never used; delete it, or name it where it belongs"
         yield document.problem(("sources", name), message, key=True, warning=True)
+
+
+def _stray_elections(period: Period) -> Iterator[Problem]:
+    """Yield each election of a chamber in a formation's file, where no table would find it."""
+    for index, event in enumerate(period.file.events):
+        if isinstance(event.what, Election) and not event.what.presidential:
+            message = f"an election belongs to the polity's history; move it to {HISTORY_FILE}"
+            yield period.documents[""].problem(("events", index, event.kind), message, key=True)
 
 
 def _source_problems(polity: Polity, period: Period) -> Iterator[Problem]:

@@ -30,7 +30,7 @@ from formateur.record.polity import Polity, Situation
 from formateur.record.replay.builder import StateBuilder
 from formateur.storage.files import load_constitution
 from formateur.storage.overlays.log import OverlayReader
-from formateur.storage.polities import library_polity
+from formateur.storage.polities import base_polity, library_polity
 
 PARLGOV_ENDS = date(2023, 6, 30)
 # Provisional cabinets of Israel and Portugal, whose parties ParlGov leaves out.
@@ -204,10 +204,10 @@ def source_ids(polity: Polity, entry: Entry) -> tuple[str, ...]:
 @lru_cache(maxsize=32)
 def _spells(polity: Polity) -> tuple[CabinetSpell, ...]:
     if isinstance(polity.read_period, OverlayReader):  # users' events change no earlier day
-        since = polity.added[0].day if polity.added else date.max
+        since = min(polity.changed_days, default=date.max)
         earlier = [spell for spell in _spells(polity.read_period.base) if spell.began < since]
         return tuple(_find_spells(polity, since, earlier))
-    if polity.id not in library_polities() or polity is not library_polity(polity.id):
+    if polity.id not in library_polities() or polity is not base_polity(polity.id):
         return tuple(_find_spells(polity))
     rows = cached(
         f"{polity.id}.succession",
@@ -289,7 +289,7 @@ def _spell(situation: Situation, entry: Entry, previous: CabinetSpell | None) ->
         is_emergency=stated.emergency,
         is_observed=entry.event.observed,
         is_unchecked=entry.event.unchecked,
-        is_own=bool(entry.overlay),
+        is_own=entry.is_own,
         sources=source_ids(situation.polity, entry),
     )
 

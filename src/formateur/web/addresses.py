@@ -3,6 +3,7 @@
 import re
 from datetime import date, timedelta
 
+from formateur.errors import FormateurError
 from formateur.record.catalog.library import is_library_polity, library_formations
 from formateur.record.events import HeldBallot, LostSitting
 from formateur.record.polity import Period
@@ -109,3 +110,16 @@ def redirect_target(name: str) -> str | None:
     if match and is_library_polity(match[1]) and name not in library_formations():
         return year_address(match[1], int(match[2]))
     return None
+
+
+def site_address(url: str) -> str:
+    """Return the address of a site so that the name of a page can follow.
+
+    >>> site_address("https://example.org/politics")
+    'https://example.org/politics/'
+    """
+    if not re.fullmatch(r"https?://[^\s/?#][^\s?#]*", url):
+        raise FormateurError(
+            f"--url: {url!r} is not the address of a site; write it whole: https://example.org/politics/"
+        )
+    return f"{url.rstrip('/')}/"

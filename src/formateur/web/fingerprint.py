@@ -20,14 +20,18 @@ from formateur.record.catalog.library import (
     user_poll_file,
     user_record,
 )
+from formateur.record.model.event import PUBLISHED
 
 ALL = "all"  # the facts of all countries, for a page that sets them side by side
+LIBRARY_ALONE = "library"  # the same, for a page that shows none of the user's events or polls
 SHARED = ""  # what every page is made from
 
 
 def fingerprint(scope: str, *arguments: object) -> str:
     """Return a hash of the program, the files of a polity (or ``ALL``) and some arguments."""
     polities = library_polities() if scope == ALL else (scope,)
+    if scope == LIBRARY_ALONE:
+        scope, polities = ALL, ()
     own_files = (*map(user_record, polities), *map(user_poll_file, polities))
     own = digest(path for path in own_files if path.is_file())
     parts = (_digests()[SHARED], _digests().get(scope), own, arguments)
@@ -48,5 +52,5 @@ def _owner(path: Path) -> str:
     if path.name.endswith(EXAMPLES):
         return ALL
     # A history is shared: a wait is compared with those of all countries.
-    is_own = path.parent.parent == LIBRARY and path.name != HISTORY_FILE
+    is_own = path.parent.parent == LIBRARY and not path.name.startswith((HISTORY_FILE, PUBLISHED))
     return path.parent.name if is_own and is_library_polity(path.parent.name) else SHARED

@@ -90,7 +90,9 @@ class Footnotes:
             labels.append(phrase("evidence-basis", basis=item.basis))
         if item.is_unchecked:
             labels.append(phrase("evidence-unchecked"))
-        if item.is_assumed:
+        if item.added_by:
+            labels.append(phrase("evidence-added", who=item.added_by))
+        elif item.is_assumed:
             labels.append(phrase("evidence-assumed"))
         return " · ".join(labels)
 

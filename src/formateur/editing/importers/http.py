@@ -70,8 +70,10 @@ def get_bytes(
         raise FormateurError(f"{error}; nothing is changed, try again later") from None
 
 
-def get_file(address: str, max_bytes: int) -> bytes:
+def get_file(address: str, max_bytes: int, *, missing_ok: bool = False) -> bytes | None:
     """Download a file that nobody on the way may change: by HTTPS, or from this machine.
+
+    With ``missing_ok``, the result is None for a file that the server does not hand out.
 
     Raises
     ------
@@ -87,7 +89,9 @@ def get_file(address: str, max_bytes: int) -> bytes:
     if not is_secure:
         raise FormateurError(f"{address!r} is no secure address; give one with https://")
     try:
-        return call_with_timeout(lambda: _download_file(url, max_bytes), address, FILE_SECONDS)
+        return call_with_timeout(
+            lambda: _download_file(url, max_bytes, missing_ok=missing_ok), address, FILE_SECONDS
+        )
     except FormateurError as error:
         raise FormateurError(
             f"{printable(str(error))}; nothing is changed, check the address or try again later"
@@ -100,7 +104,7 @@ def _is_secure(url: httpx.URL, origin: httpx.URL) -> bool:
     return url.scheme == "https"
 
 
-def _download_file(url: httpx.URL, max_bytes: int) -> bytes:
+def _download_file(url: httpx.URL, max_bytes: int, *, missing_ok: bool) -> bytes | None:
     """Follow redirects by hand, and decode nothing: httpx would do both with no limit on size."""
     for _ in range(MAX_REDIRECTS + 1):
         with httpx.stream(
@@ -111,6 +115,8 @@ def _download_file(url: httpx.URL, max_bytes: int) -> bytes:
             verify=_certificates(),
             trust_env=not LOOPBACK.fullmatch(url.host),  # a proxy is another machine
         ) as response:
+            if missing_ok and response.is_client_error:  # some hosts say 403 in place of 404
+                return None
             if not (redirect := response.next_request):
                 return _read_body(response, response.iter_raw(), max_bytes)
         if not _is_secure(redirect.url, url):

@@ -17,7 +17,7 @@ from pathlib import Path
 from threading import get_ident
 from typing import Any, NamedTuple
 
-from formateur.record.catalog.library import LIBRARY, cache_folder, user_folder
+from formateur.record.catalog.library import LIBRARY, cache_folder, is_shared, user_folder
 from formateur.record.catalog.release import CACHE_NAME, PACKAGED
 from formateur.version import __version__
 
@@ -60,6 +60,8 @@ def cached_row(
     if own_file:
         sources.append(own_file)
         folders.append(cache_folder() / "merged")
+        if is_shared():  # its wording differs
+            table += "-shared"
     language = os.environ.get("FORMATEUR_LANGUAGE", "")
     heading = f"{_program_digest()} {_shared_digest(LIBRARY)} {digest(sources)} {language}\n"
     return _cached(f"{polity_id}.{table}", heading, compute, folders)

@@ -15,6 +15,7 @@ from formateur.version import __version__
 POLITY_FILE, HISTORY_FILE, OUTLINE_FILE = "polity.yaml", "history.yaml", "constitution.yaml"
 EXAMPLES = ".examples.yaml"  # the ending of the file that tests a constitution
 OWN_RECORD = "your-record"  # the id of the overlay in a user's folder
+SHARED_SERVER = "FORMATEUR_SHARED_SERVER"  # set by such a server for its workers
 DATED_ID = re.compile(r"(?P<polity>[a-z-]+?)-(?P<date>\d{4}(?:-\d\d){0,2})")
 
 
@@ -25,6 +26,11 @@ def user_folder() -> Path:
     from platformdirs import user_data_path
 
     return user_data_path("formateur")
+
+
+def is_shared() -> bool:
+    """Return whether this process answers for a shared server, whose readers are several."""
+    return bool(os.environ.get(SHARED_SERVER))
 
 
 def releases_folder() -> Path:
@@ -112,6 +118,11 @@ def constitution_files(folder: Path) -> dict[str, Path]:
     """Return a polity's files of full constitutions by their ids, oldest first."""
     paths = sorted(folder.glob("constitution-[0-9][0-9][0-9][0-9].yaml"))
     return {f"{folder.name}-{path.stem[-4:]}": path for path in paths}
+
+
+def published_files(folder: Path) -> list[Path]:
+    """Return the overlays that desks have published with a polity's folder, the earliest first."""
+    return sorted(folder.glob("published-[0-9][0-9].yaml"))
 
 
 def polity_id_of(name: str) -> str:

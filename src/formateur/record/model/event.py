@@ -6,13 +6,17 @@ and the pages follow from that. Its sentence pattern belongs in ``syntax/``.
 """
 
 import datetime as dt
+import json
 import re
 from collections.abc import Iterable, Mapping
 from enum import IntEnum, StrEnum
 from functools import partial
-from typing import Annotated, Any, ClassVar, Literal, Union
+from hashlib import sha256
+from typing import Annotated, Any, ClassVar, Literal, NamedTuple, Union
 
 from pydantic import (
+    AfterValidator,
+    AwareDatetime,
     BeforeValidator,
     Discriminator,
     Tag,
@@ -35,6 +39,7 @@ from formateur.voting.scalars import (
     LazyUnion,
     Source,
     Text,
+    parse_date,
 )
 
 Confidence = Literal["high", "medium", "low"]
@@ -42,6 +47,8 @@ DATES_TO_COME = ("scheduled", "calls", "term")  # kinds that may be entered long
 # The kinds that can record a deal: on a coalition, on votes, or on the end of a dispute.
 DEALS = ("agreement", "talks", "cabinet", "commits", "changes", "lifts", "settles")
 HISTORY = "history.yaml"  # the origin of a history's events; no overlay can have this id
+PUBLISHED = "published-"  # begins the id of an overlay that came with the record, and of no other
+Channel = Literal["form", "command", "assistant"]
 
 
 class Rank(IntEnum):
@@ -193,6 +200,27 @@ class DealTerm(FrozenModel):
     """Where it was read, if not in the sources of its event."""
 
 
+class Authorship(FrozenModel):
+    """Who made a change to a user's file, when, and through which channel."""
+
+    by: Text
+    """The author's name."""
+    at: AwareDatetime
+    """The time, with its zone: 2026-12-20T09:30:00Z."""
+    via: Channel
+    """A form in the browser, a command, or an assistant."""
+
+
+def day_of_reference(reference: str) -> dt.date:
+    """Return the day with which an `Event.reference` begins; raise `ValueError` without one."""
+    return parse_date(reference[:10])
+
+
+def _check_reference(reference: str) -> str:
+    day_of_reference(reference)
+    return reference
+
+
 class Event(FrozenModel):
     """One dated, sourced fact.
 
@@ -218,6 +246,10 @@ class Event(FrozenModel):
     """In an overlay: the last day of the library's record when this was added."""
     keep: Bool | None = None
     """In an overlay: true counts it whatever the library has, and false leaves it out."""
+    replaces: Annotated[Text, AfterValidator(_check_reference)] | None = None
+    """In an overlay: the library's event that this one corrects, as `add --replaces` names it."""
+    entered: Authorship | None = None
+    """In a user's file: who added or last corrected it."""
     overlay: FileId | None = None
     """Among the earlier events of a header: the overlay that added it."""
     what: Annotated[EventBody, LazyUnion(_parse_body, _union_of_kinds)]
@@ -297,6 +329,18 @@ class Event(FrozenModel):
         return min(self.reported_days) if self.what.fate else self.date.used
 
     @property
+    def reference(self) -> str:
+        """Its day, its kind and a checksum, such as ``2023-07-23-election-3fa9c1``.
+
+        A correction names an event by this, and so notices if it has changed meanwhile. Better
+        sources or notes in the library leave it as it is.
+        """
+        facts = self.what.model_dump(mode="json", by_alias=True, exclude_defaults=True)
+        entered = self.entered and self.entered.model_dump(mode="json")
+        checksum = sha256(json.dumps([facts, entered], sort_keys=True).encode()).hexdigest()
+        return f"{self.day}-{self.kind}-{checksum[:6]}"
+
+    @property
     def reported_days(self) -> tuple[dt.date, ...]:
         """Every day that a source gives for it, the earliest first."""
         if not isinstance(self.date, DateInConflict):
@@ -337,6 +381,15 @@ def all_published_before(day: dt.date, published: Iterable[dt.date | None]) -> b
     return bool(dates) and all(date and date < day for date in dates)
 
 
+class LogPosition(NamedTuple):
+    """Where an event stands in a polity's log: its `Entry.order`, and its `Entry.key`."""
+
+    day: dt.date
+    rank: Rank
+    origin: str
+    number: int
+
+
 @frozen_dataclass(slots=True)
 class Entry:
     """An event with its origin and its position in the record.
@@ -355,6 +408,8 @@ class Entry:
         The day on which a court annulled it, if one has.
     is_history
         True if it comes from a polity's history.
+    replaced
+        For a correction: where the event stood whose place it takes.
     """
 
     index: int
@@ -363,6 +418,17 @@ class Entry:
     overlay: str = ""
     annulled: dt.date | None = None
     is_history: bool = False
+    replaced: LogPosition | None = None
+
+    @property
+    def is_own(self) -> bool:
+        """True if the user added or assumed it; False if it came with the record."""
+        return bool(self.overlay) and not self.overlay.startswith(PUBLISHED)
+
+    @property
+    def position(self) -> LogPosition:
+        """What tells it from every other event of its polity."""
+        return LogPosition(*self.order, *self.key)
 
     @property
     def origin(self) -> str:
@@ -372,13 +438,16 @@ class Entry:
     @property
     def is_first_of_day(self) -> bool:
         """True for a history's election or seat count, which precedes its day's other events."""
-        return self.is_history and self.event.kind in ("election", "count")
+        is_history = self.replaced.rank is Rank.SEATS if self.replaced else self.is_history
+        return is_history and self.event.kind in ("election", "count")
 
     @property
     def order(self) -> tuple[dt.date, Rank]:
         """Its day, and its rank within that day."""
         if self.is_first_of_day:
             return self.day, Rank.SEATS
+        if self.replaced:
+            return self.day, self.replaced.rank
         if self.is_history:
             return self.day, Rank.HISTORY
         return self.day, Rank.OVERLAY if self.overlay else Rank.FORMATION

@@ -47,6 +47,8 @@ class MergedEvent:
         Why it has its status, with what the record says; empty if it is simply kept.
     problems
         The errors that make it invalid.
+    reference
+        The name by which it can be corrected.
     """
 
     file: str
@@ -59,6 +61,7 @@ class MergedEvent:
     status: MergeStatus = MergeStatus.KEPT
     reason: str = ""
     problems: tuple[Problem, ...] = ()
+    reference: str = ""
 
     @classmethod
     def from_data(cls, data: dict[str, Any]) -> Self:

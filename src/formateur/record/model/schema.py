@@ -365,6 +365,8 @@ class OverlayFile(FrozenModel):
     format: Int = FORMAT
     overlay: FileId
     polity: FileId
+    uid: Text | None = None
+    """Tells this file from all others, so that its published copy does not count beside it."""
     title: Text | None = None
     parties: dict[Id, Party] = {}
     """Parties that the record does not have yet, or whose positions it lacks."""

@@ -53,6 +53,7 @@ class EvidenceItem:
     confidence: str = "high"
     is_unchecked: bool = False
     is_assumed: bool = False
+    added_by: str | None = None  # the author of a desk's event, on a shared server only
 
     @classmethod
     def from_data(cls, data: Mapping[str, Any]) -> "EvidenceItem":

@@ -164,7 +164,8 @@ class Typesetter:
         marked = (item for item in self.report.sentences if item not in note.sentences)
         is_explained = any(item.tag is Tag.ASSUMED_MARK for item in self.report.sentences)
         if any(item.is_assumed for item in marked) and not is_explained:
-            groups.append([Span(phrase("layout-assumed", mark=ASSUMED, marks=self.report.marks))])
+            marks, who = self.report.marks, phrase("common-you")
+            groups.append([Span(phrase("layout-assumed", mark=ASSUMED, marks=marks, who=who))])
         is_calculated = any(item.kind == "calculation" for item in self.report.sentences)
         if is_calculated and self.report.sources:
             groups.append([Span(phrase("layout-calculated"))])

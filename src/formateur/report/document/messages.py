@@ -22,6 +22,7 @@ from fluent.syntax import FluentParser
 
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize
+from formateur.record.catalog.library import is_shared
 from formateur.report.document.evidence import SUM, Evidence, EvidenceItem
 from formateur.report.document.sections import Sentence
 
@@ -91,6 +92,7 @@ class Catalog:
         functions: dict[str, Any] = {
             "AGREE": self._agree,
             "GENDER": lambda name: getattr(name, "pronoun", "they"),
+            "KEEPER": lambda: "desk" if is_shared() else "user",
             "ON": _on,
             "POSSESSIVE": self._possessive,
             "SHORT": _shorten,

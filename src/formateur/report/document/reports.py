@@ -25,7 +25,7 @@ from formateur.report.document.sections import (
 
 SectionT = TypeVar("SectionT")
 # Fields that JSON leaves out.
-UNPUBLISHED = ("display_rows", "schema", "cells", "tag", "is_note", "_distribution")
+UNPUBLISHED = ("display_rows", "schema", "cells", "tag", "is_note", "added_by", "_distribution")
 
 
 @frozen_dataclass()

@@ -39,7 +39,7 @@ from formateur.report.document.sections import (
     Tag,
     Threshold,
 )
-from formateur.report.wording.assemble import date_count, marks_of
+from formateur.report.wording.assemble import authors_of, date_count, marks_of
 from formateur.report.wording.fact_evidence import event_evidence, seat_evidence
 from formateur.report.wording.naming import Names, color_of
 from formateur.voting.chamber import Composition
@@ -229,9 +229,9 @@ def _explain_marks(situation: Situation, parties: Sequence[PartySeats]) -> Itera
         ids = [name for party in unchecked for name in party.parties]
         yield say_note("seats-unchecked", parties=Names(situation).parties(ids))
     if any(party.is_assumed for party in parties):
-        yield say_note("layout-assumed", mark=ASSUMED, marks=marks_of(situation)).tagged(
-            Tag.ASSUMED_MARK
-        )
+        who = authors_of(situation) or phrase("common-you")
+        note = say_note("layout-assumed", mark=ASSUMED, marks=marks_of(situation), who=who)
+        yield note.tagged(Tag.ASSUMED_MARK)
 
 
 def _non_voting(situation: Situation, composition: Composition) -> Iterator[Sentence]:
@@ -328,7 +328,7 @@ def _party_seats(
             position.is_conditional and position.kind not in (Position.FOR, Position.AGAINST)
             for position in own
         ),
-        is_assumed=any(entry.overlay for entry in grounds.values()),
+        is_assumed=any(entry.is_own for entry in grounds.values()),
         since=max((entry.day for entry in grounds.values()), default=None),
         commitments=tuple(grounds),
         evidence=event_evidence(situation, *grounds.values(), *sides),

@@ -91,7 +91,7 @@ def deal_evidence(
     if not sources:
         return event_evidence(situation, entry)
     (item,) = sourced_evidence(situation, "deal", text, sources, entry.day)
-    return (replace(item, is_assumed=bool(entry.overlay)),)
+    return (replace(item, is_assumed=entry.is_own),)
 
 
 def describe_picks(order: PickOrder, situation: Situation) -> Draft:

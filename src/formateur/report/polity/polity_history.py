@@ -227,7 +227,7 @@ def _end(ending: Ending | None, situation: Situation) -> Row:
     (item,) = sourced_evidence(situation, event.kind, text, cited, event.day)
     if event.postdates(source.date for source in item.sources):
         item = replace(item, sources=())
-    item = replace(item, is_unchecked=event.unchecked, is_assumed=bool(ending.entry.overlay))
+    item = replace(item, is_unchecked=event.unchecked, is_assumed=ending.entry.is_own)
     end = statement(capitalize(text), "page-end", (item,))
     return {"cause": str(ending.cause), "end": end, "has_fallen": isinstance(ending.cause, Fate)}
 

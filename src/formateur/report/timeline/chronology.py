@@ -336,5 +336,5 @@ def _say_of_countries(
     if len(group) > MAX_NAMED:
         places = phrase("timeline-countries", number=len(group))
     text = phrase(f"timeline-{key}", places=places, number=len(group), **arguments)
-    is_assumed = any(line.entry.overlay for country in group for line in country.lines)
+    is_assumed = any(line.entry.is_own for country in group for line in country.lines)
     return Sentence(text, f"timeline-{key}", sum_evidence("evidence-record"), is_assumed)

@@ -12,7 +12,7 @@ from formateur.analysis.results import Analysis
 from formateur.analysis.stability import governing_parties
 from formateur.analysis.status import status_of
 from formateur.formatting import join_list
-from formateur.record.catalog.library import user_record
+from formateur.record.catalog.library import is_shared, user_record
 from formateur.record.derived.completeness import (
     LastSeen,
     count_date,
@@ -126,7 +126,7 @@ def date_standing(standing: Sentence, situation: Situation) -> Sentence:
     if day is None or standing.tag is Tag.UNCONFIRMED:
         return standing
     conditional = _introduce(standing, "record-unconfirmed", date=Names(situation).day(day))
-    return replace(conditional, tag=Tag.UNCONFIRMED, is_assumed=True)
+    return replace(conditional, tag=Tag.UNCONFIRMED, is_assumed=bool(situation.added_entries))
 
 
 def _introduce(sentence: Sentence, key: str, **arguments: Any) -> Sentence:
@@ -204,6 +204,18 @@ def marks_of(situation: Situation, *, is_scenario: bool = False) -> Marks:
     return "both" if has_own_events(situation) else "assumed"
 
 
+def authors_of(situation: Situation) -> str | None:
+    """Name who added a situation's events, on a shared server; None unless all are known."""
+    authors = set()
+    for entry in situation.added_entries:
+        if entry.overlay not in situation.period.overlays or entry.is_note:
+            continue
+        if not (entry.event.entered and is_shared()):
+            return None
+        authors.add(entry.event.entered.by)
+    return join_list(sorted(authors)) if authors else None
+
+
 def provenance_of(situation: Situation) -> Literal["record", "file", "own", "scenario"]:
     """Return whose facts a situation has: the library's, or a user's file, events or scenario."""
     basis, polity = basis_of(situation), situation.polity
@@ -261,7 +273,7 @@ def _describe_record(
     shown = {Subject.SEATS: is_counted, Subject.CABINET: is_governed}
     shown[Subject.GOVERNMENT] = bool(situation.state.government_since) and not is_counted
     basis = {key: entry for key, entry in situation.basis.items() if shown.get(key)}
-    if (seats := basis.get(Subject.SEATS)) and not seats.overlay:
+    if (seats := basis.get(Subject.SEATS)) and not seats.is_own:
         yield say_note(
             "record-seats"
             if isinstance(seats.what, Election | SeatsHeld)
@@ -273,7 +285,7 @@ def _describe_record(
         )
     if is_counted and situation.state.government_since and not is_count_current(situation):
         yield say_note("record-incomplete")
-    overlays = situation.period.overlays
+    overlays = situation.period.own_overlays
     if own := {key: entry for key, entry in basis.items() if entry.overlay in overlays}:
         subjects = [phrase("record-subject", subject=key.name.lower()) for key in sorted(own)]
         yield say_note(
@@ -281,7 +293,7 @@ def _describe_record(
         )
     for subject, entry in sorted(basis.items()):
         facts = subject.name.lower()
-        if entry.event.unchecked and not entry.overlay:
+        if entry.event.unchecked and not entry.is_own:
             yield say_note("record-unchecked", subject=facts, is_partly=bool(entry.event.sources))
 
 
@@ -308,7 +320,13 @@ def _describe_additions(situation: Situation) -> Iterator[Sentence]:
     """Say where the user's events leave a gap, and which of them do not count as written."""
     gap, polity, names = situation.gap, situation.polity, Names(situation)
     if gap.has_begun_by(situation.day):
-        yield say_note("record-gap", date=names.day(gap.after), has_skipped=gap.has_skipped_steps)
+        is_published = any(not entry.is_own and entry.day in gap for entry in polity.added)
+        yield say_note(
+            "record-gap",
+            date=names.day(gap.after),
+            is_published=is_published,
+            has_skipped=gap.has_skipped_steps,
+        )
     last_day = situation.day if situation.is_past else date.max
     merged = [event for event in polity.merged if event.day <= last_day]
     if paired := sum(event.status is MergeStatus.PAIRED for event in merged):

@@ -6,6 +6,7 @@ from datetime import date
 from formateur.constitution.decisions import Decision
 from formateur.constitution.procedure import Amendment
 from formateur.formatting import sentence
+from formateur.record.catalog.library import is_shared
 from formateur.record.derived.provenance import (
     head_events,
     naming_event,
@@ -105,7 +106,8 @@ def _event_item(situation: Situation, entry: Entry) -> EvidenceItem:
         sources=sources,
         confidence=event.confidence,
         is_unchecked=event.unchecked and not is_scenario,
-        is_assumed=bool(entry.overlay),
+        is_assumed=entry.is_own,
+        added_by=event.entered.by if event.entered and entry.is_own and is_shared() else None,
     )
 
 
@@ -125,7 +127,9 @@ def sourced_evidence(
         date=day,
         sources=cited,
         is_unchecked=all(source.is_unreliable for source in cited),
-        is_assumed=any(foreign & overlay.sources.keys() for overlay in period.overlays.values()),
+        is_assumed=any(
+            foreign & overlay.sources.keys() for overlay in period.own_overlays.values()
+        ),
     )
     return (item,)
 

@@ -150,8 +150,8 @@ def list_obstacles(title: str, keys: Iterable[str], situation: Situation) -> Obs
 def _basis(group: list[ActiveCommitment], situation: Situation) -> str:
     """Return how some like commitments are known, which selects their message."""
     period, first = situation.period, group[0]
-    if overlay := first.latest.overlay:
-        return "own" if overlay in period.overlays else "assumed"
+    if first.latest.is_own:
+        return "own" if first.latest.overlay in period.overlays else "assumed"
     for entry in (active.latest for active in group if active.commitment.basis == "stated"):
         published = earliest_source_date(entry.event.sources, period.sources) or entry.day
         is_election = entry.day == situation.state.election_day

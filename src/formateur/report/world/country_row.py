@@ -86,7 +86,7 @@ def country_cells(situation: Situation) -> Cells:
         "begins": polity.begins,
         "as_of": unconfirmed_since(situation) or situation.day,
         "is_day_by_day": situation.period.is_day_by_day,
-        "is_assumed": bool(polity.added),
+        "is_assumed": any(entry.is_own for entry in polity.added),
         "days_waited": _days_waited(situation) if state == "forming" else NOT_APPLICABLE,
         "fragmentation": fragmentation(situation.composition().parties, situation.parties),
         "risk": _risk(situation),

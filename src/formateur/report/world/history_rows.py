@@ -66,7 +66,7 @@ def _tenure_cells(
     lost = lost_votes(polity, first, last_day)[-1:]
     acts = [*lost, *([ending.entry] if ending else [])]
     cited = [*first.sources, *(name for act in acts for name in source_ids(polity, act))]
-    has_own_end = bool(successor and successor.is_own) or any(act.overlay for act in acts)
+    has_own_end = bool(successor and successor.is_own) or any(act.is_own for act in acts)
     cells = leader_cells(polity, first) | {
         "person": library_key(polity, first.head),
         "started": started,
@@ -163,7 +163,9 @@ def cabinet_rows(polity: Polity, days: Sequence[Situation]) -> Iterator[WorldRow
         if own[0].day == cabinet.began:
             cells |= rule_cells(own[0])
         cells |= _exit_cells(_left_parties(cabinet, next_day, days), cells.get("cause"))
-        cells["is_assumed"] |= any(str(entry.day) in dict(changes) for entry in polity.added)
+        cells["is_assumed"] |= any(
+            entry.is_own and str(entry.day) in dict(changes) for entry in polity.added
+        )
         cells |= changes[0][1] if successor else _last_counted(changes)
         yield WorldRow(cells, str(cabinet.began), str(next_day), changes if changes[1:] else ())
 
@@ -231,7 +233,7 @@ def election_rows(polity: Polity, days: Sequence[Situation]) -> Iterator[WorldRo
             "latest": following is None,
             "sources": [library_key(polity, name) for name in source_ids(polity, entry)],
             "unchecked": entry.event.unchecked,
-            "is_assumed": bool(entry.overlay),
+            "is_assumed": entry.is_own,
             **_result_cells(polity, chamber, entry.day),
         }
         if entry.day in situations:

@@ -3,7 +3,7 @@
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from datetime import date
-from functools import cache
+from functools import cache, lru_cache
 from typing import TYPE_CHECKING, Any
 
 from formateur.frozen import frozen_dataclass
@@ -91,6 +91,12 @@ def polity_tables(polity_id: str, *, with_own: bool = True) -> PolityTables:
     ['Dimitar Glavchev']
     """
     return PolityTables(**cached_for_polity("tables", polity_id, _work_out, with_own=with_own))
+
+
+@lru_cache(maxsize=32)
+def tables_of(polity: "Polity") -> PolityTables:
+    """Return the tables of a polity with any overlays, in the form that the cache would give."""
+    return PolityTables(**json.loads(json.dumps(_work_out(polity), default=str)))
 
 
 def world_tables(

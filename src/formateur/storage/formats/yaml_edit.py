@@ -24,7 +24,8 @@ class _UntypedDumper(_PlainDumper):
 
     def represent_text(self, text: str) -> Any:
         tag = self.resolve(yaml.ScalarNode, text, (True, False))
-        if text in ("true", "false") or tag.endswith((":int", ":timestamp")):
+        is_figure = tag.endswith((":int", ":timestamp")) and re.fullmatch(r"[\d-]+", text)
+        if is_figure or text in ("true", "false"):
             return self.represent_scalar(tag, text)
         return self.represent_str(text)
 
@@ -83,17 +84,53 @@ def append_events(
         If a section to extend is written in flow style, in brackets.
     """
     newline = newline_of(text)
-    entries = []
-    for event in events:
-        first, *rest = (to_yaml_line(key, value) for key, value in event.items())
-        entries += [f"- {first}", *(f"  {line}" for line in rest)]
-    if entries:
+    if entries := _event_lines(events):
         text = _append_to_section(text, name, "events", entries, newline)
     for section, additions in sections.items():
         if additions:
             lines = [to_yaml_line(key, value) for key, value in additions.items()]
             text = _append_to_section(text, name, section, lines, newline)
     return text
+
+
+def insert_events(text: str, name: str, index: int, events: Iterable[Mapping[Any, Any]]) -> str:
+    r"""Like `append_events`, but put them before the event at ``index``, which must exist.
+
+    >>> print(insert_events("events:\n  - a: 1", "mine.yaml", 0, [{"b": 2}]))
+    events:
+      - b: 2
+      - a: 1
+    """
+    section = find_entry(text, ("events",))[1]
+    if section.flow_style:
+        raise FormateurError(f"{name}: events: {IN_BRACKETS}")
+    start = _item_start(mask_scalars(text), section.value[index])
+    indent, newline = " " * section.start_mark.column, newline_of(text)
+    block = "".join(f"{indent}{line}{newline}" for line in _event_lines(events))
+    return text[:start] + block + text[start:]
+
+
+def extend_events(text: str, indices: Iterable[int], key: str, value: Any) -> str:
+    """Return YAML text with one more key in some events, as `append_events` has written them."""
+    nodes = find_entry(text, ("events",))[1].value
+    for index in sorted(indices, reverse=True):
+        end, indent = node_end(text, nodes[index]), " " * nodes[index].start_mark.column
+        text = f"{text[:end]}{newline_of(text)}{indent}{to_yaml_line(key, value)}{text[end:]}"
+    return text
+
+
+def _event_lines(events: Iterable[Mapping[Any, Any]]) -> list[str]:
+    lines = []
+    for event in events:
+        first, *rest = (to_yaml_line(key, value) for key, value in event.items())
+        lines += [f"- {first}", *(f"  {line}" for line in rest)]
+    return lines
+
+
+def _item_start(masked: str, item: Any) -> int:
+    """Return where the line with a list ``item``'s dash begins; it may be a line of its own."""
+    dashes = re.finditer(r"(?m)^ *-", masked[: item.start_mark.index])
+    return [*dashes][-1].start()
 
 
 def add_to_section(text: str, section: str, key: str, value: Any) -> str:
@@ -115,7 +152,7 @@ def to_yaml_line(key: Any, value: Any) -> str:
     """Return ``key: value`` as one line of YAML, collapsing the whitespace in a string value."""
     return (
         f"{to_flow_yaml(key)}: "
-        f"{to_flow_yaml(' '.join(value.split()) if isinstance(value, str) else value)}"
+        f"{to_untyped_yaml(' '.join(value.split()) if isinstance(value, str) else value)}"
     )
 
 
@@ -192,11 +229,7 @@ def delete_entry(text: str, name: str, section: str, key: str | int) -> str:
         raise FormateurError(f"{name}: {section}: {IN_BRACKETS}")
     key_node, value = find_entry(text, (section, key))
     masked = mask_scalars(text)
-    if key_node:
-        first = key_node.start_mark.index
-    else:  # the dash of a list may stand on a line of its own
-        dashes = re.finditer(r"(?m)^ *-", masked[: value.start_mark.index])
-        first = [*dashes][-1].start()
+    first = key_node.start_mark.index if key_node else _item_start(masked, value)
     spans = [(first, node_end(text, value))]
     if len(node.value) == 1:
         spans.append((heading.start_mark.index, heading.end_mark.index))

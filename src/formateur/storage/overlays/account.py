@@ -48,6 +48,7 @@ def describe_events(
                 replace(problem, message=f"{problem.message}. {quoted}") if quoted else problem
                 for problem in pending.problems
             ),
+            entry.event.reference,
         )
 
 
@@ -62,7 +63,7 @@ def _quote(entry: Entry | None, situation: Situation) -> str:
     if entry is None:
         return ""
     period, text = situation.period, _describe(entry, situation).removesuffix(".")
-    file = Path(period.documents[entry.overlay].name).name if entry.overlay else None
+    file = Path(period.documents[entry.overlay].name).name if entry.is_own else None
     sources = filter(None, map(period.sources.get, entry.event.sources))
     cited = next((source.publisher or source.label for source in sources), "unchecked")
     holder = f"The file {file}" if file else "The library"

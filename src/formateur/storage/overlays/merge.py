@@ -8,12 +8,13 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import timedelta
 from itertools import chain
+from pathlib import Path
 from typing import cast
 
-from formateur.errors import RecordError
+from formateur.errors import Problem, RecordError
 from formateur.record.catalog.library import OWN_RECORD, polity_id_of
 from formateur.record.events import Split
-from formateur.record.model.event import Entry, Event, sort_entries
+from formateur.record.model.event import PUBLISHED, Entry, Event, day_of_reference, sort_entries
 from formateur.record.model.merged_events import MergeStatus
 from formateur.record.model.schema import OverlayFile
 from formateur.record.model.yaml_document import Document
@@ -22,13 +23,14 @@ from formateur.storage.checks.validation import raise_on_errors
 from formateur.storage.event_data import unique_name
 from formateur.storage.overlays.account import describe_events
 from formateur.storage.overlays.identities import Identities
-from formateur.storage.overlays.log import OverlayReader
+from formateur.storage.overlays.log import OverlayReader, without_overlays
 from formateur.storage.overlays.misfits import reject_misfit
 from formateur.storage.overlays.overlay import (
     Overlay,
     PendingEvent,
     default_seen,
     is_handwritten,
+    overlay_uid,
     read_overlay,
     redefinitions,
 )
@@ -43,6 +45,7 @@ from formateur.storage.overlays.pairing import (
     same_parties,
     size_of_event,
 )
+from formateur.storage.polities import PolityFolder
 
 WINDOW = timedelta(days=WINDOW_DAYS)
 # The kinds of which the library has every event: everywhere, and where it follows a formation.
@@ -53,26 +56,46 @@ COMPLETE_IF_FOLLOWED = ("act", "ballot", "lost_sitting", "office", "resigns", "d
 def merge(base: Polity, documents: Sequence[Document]) -> Polity:
     """Return a polity with the events of some overlays; `Polity.merged` accounts for each.
 
+    The overlays that were published with the record come first, except a copy of one of these.
+
     Raises
     ------
     RecordError
         If a file is malformed or is for another polity; and if an event does not fit a record that
         cannot have overtaken it: a self-contained file, or see `is_handwritten`.
     """
-    files = {document: read_overlay(document) for document in documents}
+    return _merge(without_overlays(base), documents)[0]
+
+
+def published_problems(base: Polity) -> list[Problem]:
+    """Return what makes an event impossible that a desk has published with a polity."""
+    return [problem for event in _merge(base, ())[1] for problem in event.problems]
+
+
+def _merge(base: Polity, documents: Sequence[Document]) -> tuple[Polity, list[PendingEvent]]:
+    published = _published_beside(base, documents)
+    files = {document: read_overlay(document) for document in (*published, *documents)}
     written = [event for file in files.values() for event in file.events]
     is_strict = base.is_single_file or (
-        len(files) == 1 and is_handwritten(files[documents[0]], base.ends)
+        len(files) == len(documents) == 1 and is_handwritten(files[documents[0]], base.ends)
     )
     unfit: set[tuple[str, int]] = set()
     while True:
         merging = OverlayMerge(base, written, unfit, is_strict=is_strict)
         for document, file in files.items():
-            merging.add_file(document, file)
+            merging.add_file(document, file, is_published=document in published)
         polity = merging.run()
         if not (lost := merging.lost_twins() - unfit):
-            return polity
+            return polity, merging.events
         unfit |= lost
+
+
+def _published_beside(base: Polity, documents: Sequence[Document]) -> list[Document]:
+    """Return the published overlays of ``base`` that are no copy of one of the ``documents``."""
+    if not isinstance(base.read_period, PolityFolder):
+        return []
+    originals = set(map(overlay_uid, documents))
+    return [copy for copy in base.read_period.published() if overlay_uid(copy) not in originals]
 
 
 class OverlayMerge:
@@ -90,6 +113,7 @@ class OverlayMerge:
         is_strict: bool,
     ) -> None:
         days = {min(event.day, base.ends + WINDOW) for event in written if event.day >= base.begins}
+        days |= {day_of_reference(event.replaces) for event in written if event.replaces}
         seen = min((event.seen or default_seen(base.ends) for event in written), default=base.ends)
         near = {day + shift for day in days for shift in (-WINDOW, timedelta(), WINDOW)}
         ranges = dict.fromkeys(base.range_on(max(day, base.begins)) for day in sorted(near))
@@ -105,14 +129,21 @@ class OverlayMerge:
         self.overlays: dict[str, Overlay] = {}
         self.events: list[PendingEvent] = []
 
-    def add_file(self, document: Document, file: OverlayFile) -> None:
+    def add_file(
+        self, document: Document, file: OverlayFile, *, is_published: bool = False
+    ) -> None:
         """Take in a file's people, parties and sources, with the errors of `merge`."""
         if self.base.id not in (file.polity, polity_id_of(file.polity)):
             message = f"this overlay is for {file.polity!r}, not for {self.base.id!r}"
             raise RecordError([document.problem(("polity",), message)])
         if self.is_strict and not self.overlays:
             raise_on_errors(redefinitions(self.identities, file, document))
-        name = unique_name(file.overlay, self.overlays)
+        name = file.overlay
+        if is_published:
+            name = Path(document.name).stem
+        elif f"{name}-".startswith(PUBLISHED):  # it would pass for the record
+            name = f"own-{name}"
+        name = unique_name(name, self.overlays)
         self.overlays[name] = Overlay(
             name, document, *self.identities.adopt(file), default_seen(self.base.ends)
         )
@@ -129,10 +160,11 @@ class OverlayMerge:
         if self.is_strict:
             raise_on_errors(problem for item in self.events for problem in item.problems)
         polity = self.without_misfits(is_strict=self.is_strict)
-        merged = describe_events(self.events, polity, self.identities)
+        users = [item for item in self.events if item.entry.is_own]
+        merged = tuple(describe_events(users, polity, self.identities))
         own = self.overlays.get(OWN_RECORD)
-        polity = cast("OverlayReader", polity.read_period).polity(polity.added, merged)
-        return replace(polity, own_party_ids=own.renaming.parties if own else {})
+        polity = cast("OverlayReader", polity.read_period).polity(polity.added, polity.replaced)
+        return replace(polity, merged=merged, own_party_ids=own.renaming.parties if own else {})
 
     def lost_twins(self) -> set[tuple[str, int]]:
         """Return the keys of the events that others gave way to, and that do not count."""
@@ -149,6 +181,9 @@ class OverlayMerge:
             pending.reject(f"{written.day} is before {begins}; correct the date")
             self.events.append(pending)
             return
+        original = self._find_original(written.event)
+        if original and written.id and written.id == original.id:
+            overlay.renaming.events[written.id] = written.id  # later events know it by that id
         if written.id:
             overlay.renaming.events.setdefault(written.id, unique_name(written.id, self.used_ids))
         pending.entry = replace(written, event=overlay.renaming.apply(written.event))
@@ -156,13 +191,33 @@ class OverlayMerge:
         self.identities.complete(overlay.file, pending.entry.event)
         if written.event.keep is False:
             pending.decide(MergeStatus.DROPPED, "you have left it out")
+        elif original:
+            pending.entry = replace(pending.entry, replaced=original.position)
         elif twin := self.find_twin(pending):
             self._pair(pending, twin, written.id)
+        elif written.event.replaces and not written.event.keep:
+            pending.decide(MergeStatus.SET_ASIDE, "the event that it corrects has changed since")
         elif not (pending.is_deliberate or self.base.is_single_file):
             self._set_aside_if_covered(pending)
         if pending.status.counts:
             self._join_if_founded(pending)
         self.events.append(pending)
+
+    def _find_original(self, correction: Event) -> Entry | None:
+        """Return the library's event that a ``correction`` names, unless another has taken it."""
+        if not correction.replaces:
+            return None
+        day = day_of_reference(correction.replaces)
+        entries = [entry for entry in self.recorded if entry.day == day]
+        decided = {item.entry.key: item.entry for item in self.events}
+        for item in self.pending_events():
+            if item.entry.day == day and not item.entry.is_own:
+                entries.append(decided.get(item.entry.key, item.entry))
+        taken = {item.entry.replaced for item in self.events}
+        for entry in entries:
+            if entry.event.reference == correction.replaces and entry.position not in taken:
+                return entry
+        return None
 
     def _join_if_founded(self, pending: PendingEvent) -> None:
         """Let members join a party that they were to found, if a newer record has it earlier."""

@@ -48,7 +48,7 @@ def reject_misfit(
 
 def _changed_periods(polity: Polity, base: Polity) -> Iterator[Period]:
     """Yield each range that the users' events change, with the election that opens the next."""
-    first_day = polity.added[0].day - ONE_DAY if polity.added else date.max
+    first_day = min(polity.changed_days) - ONE_DAY if polity.added else date.max
     for days, following in zip_longest(polity.ranges, polity.ranges[1:]):
         if (days.until or date.max) < first_day:
             continue

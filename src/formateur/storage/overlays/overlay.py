@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from datetime import date
+from hashlib import sha256
 from pathlib import Path
 
 from formateur.errors import Problem
@@ -32,6 +33,11 @@ def read_overlay(file: Path | Document) -> OverlayFile:
     if not document.data.get("events"):
         document = replace(document, data={**document.data, "events": []})
     return validate_file(document, OverlayFile, "overlay")
+
+
+def overlay_uid(document: Document) -> str:
+    """Return what identifies an overlay: its ``uid``, or until it has one, a digest of its data."""
+    return str(document.data.get("uid") or sha256(repr(document.data).encode()).hexdigest()[:16])
 
 
 @dataclass(eq=False)

@@ -9,6 +9,7 @@ from formateur.record.model.event import Entry, EventBody
 from formateur.record.model.schema import split_of
 
 WINDOW_DAYS = 7  # by which two sources may differ on the day of one event
+MIN_DAYS_BETWEEN_ELECTIONS = 30  # Greece voted again after 35 days in 2023
 # Ids, wording and a coder's judgements.
 DETAILS = {
     "id", "ids", "name", "aliases", "says", "firmness", "basis", "depth", "cite", "claims",
@@ -104,6 +105,27 @@ def is_same_event(own: Entry, other: Entry, censures: Collection[str] = ()) -> b
     if isinstance(own.what, OPTIONAL_FIELDS):
         return all(first[key] == second[key] for key in first.keys() & second.keys())
     return first == second
+
+
+def is_same_election(first: Entry, second: Entry) -> bool:
+    """True for two elections of a chamber that are too close in time to be two."""
+    for event in (first.what, second.what):
+        if not isinstance(event, events.Election) or event.presidential:
+            return False
+    return abs((first.day - second.day).days) < MIN_DAYS_BETWEEN_ELECTIONS
+
+
+def may_correct(new: Entry, recorded: Entry) -> bool:
+    """True for a second result of an election, a rival government, or a like move of seats."""
+    if isinstance(new.what, events.Election):
+        return is_same_election(new, recorded)
+    if isinstance(new.what, events.GovernmentChange) and isinstance(
+        recorded.what, events.GovernmentChange
+    ):
+        return new.day == recorded.day or is_same_event(new, recorded)
+    if not isinstance(new.what, (events.GovernmentChange, *MOVES)):
+        return False
+    return is_same_event(new, recorded) or is_same_event(recorded, new)
 
 
 def _has_other_head(own: EventBody, other: EventBody) -> bool:

@@ -262,7 +262,8 @@ class ForecastSection:
         """The track record and the caveats, less the credit that the figures have."""
         notes = [note for note in self._notes if note.tag is not Tag.CREDIT]
         if self.assumption or any(sentence.is_assumed for sentence in self.report.lead):
-            notes.append(say_note("layout-assumed", mark=ASSUMED, marks=self.report.marks))
+            marks, who = self.report.marks, phrase("common-you")
+            notes.append(say_note("layout-assumed", mark=ASSUMED, marks=marks, who=who))
         return notes
 
 

@@ -1,7 +1,6 @@
 """The site of the whole library: plain files for any host, written anew only where they change."""
 
 import json
-import re
 from collections.abc import Collection, Iterable, Mapping
 from concurrent.futures import Executor
 from contextlib import closing, suppress
@@ -9,13 +8,13 @@ from datetime import date
 from pathlib import Path
 from time import monotonic
 
-from formateur.errors import FormateurError
 from formateur.frozen import frozen_dataclass
 from formateur.parallel import JobRunner
 from formateur.storage.formats.atomic_write import save
+from formateur.web.addresses import site_address
 from formateur.web.redirects import Redirects
 from formateur.web.render import STATIC
-from formateur.web.site.pages import Page, pages
+from formateur.web.site.pages import Page, archive_page, pages
 
 MANIFEST = "build-manifest.json"
 STATIC_FILES = ""  # the entry in the manifest for styles, scripts and the font
@@ -98,13 +97,17 @@ def write_site(
     *,
     url: str | None = None,
     executor: Executor | JobRunner | None = None,
+    with_own: bool = False,
 ) -> BuildCounts:
     """Write the site of the library into a folder, and delete the pages that it has no more.
 
-    ``url`` is the address at which it will stand.
+    ``url`` is the address at which it will stand. Its archive may be ``with_own`` events.
     """
     url = site_address(url) if url else None
-    site_pages = [*pages(today, url).values(), Redirects()]
+    table = pages(today, url)
+    if with_own:
+        table["record"] = archive_page(today, with_own=True)
+    site_pages = [*table.values(), Redirects()]
     site = write_pages(folder, site_pages, url=url, executor=executor)
     Manifest(folder).keep_only([page.name for page in site_pages])
     return site
@@ -134,19 +137,6 @@ def write_pages(
     finally:  # what is done stays done if the work is broken off
         manifest.save()
     return BuildCounts(len(outdated), len(selection) - len(outdated))
-
-
-def site_address(url: str) -> str:
-    """Return the address of a site so that the name of a page can follow.
-
-    >>> site_address("https://example.org/politics")
-    'https://example.org/politics/'
-    """
-    if not re.fullmatch(r"https?://[^\s/?#][^\s?#]*", url):
-        raise FormateurError(
-            f"--url: {url!r} is not the address of a site; write it whole: https://example.org/politics/"
-        )
-    return f"{url.rstrip('/')}/"
 
 
 def _is_inside(file: str) -> bool:

@@ -12,6 +12,7 @@ from typing import Any
 from formateur.record.catalog.countries import country
 from formateur.record.catalog.library import (
     LIBRARY,
+    RECORD_DATE,
     library_constitutions,
     library_formations,
     polity_id_of,
@@ -22,13 +23,14 @@ from formateur.report.listings.track_record_report import track_record_report
 from formateur.report.parts.constitution_report import constitution_data
 from formateur.report.timeline.follow import countries_on_record
 from formateur.report.world.wait_statistics import wait_statistics_report
-from formateur.storage.archive import ARCHIVE_NAME, Archive
+from formateur.storage.archive import ARCHIVE_NAME
 from formateur.storage.files import load_constitution, load_formation, load_or_library
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.lookup import formation_headers
+from formateur.storage.publication import record_archive
 from formateur.web.addresses import FEED_PREFIX, POLL_SUFFIX, day_page, published_days
 from formateur.web.figures.pictures import preview_png
-from formateur.web.fingerprint import ALL, fingerprint
+from formateur.web.fingerprint import ALL, LIBRARY_ALONE, fingerprint
 from formateur.web.render import templates
 from formateur.web.search import index_scripts
 from formateur.web.views.about import corrections_page, coverage_page, llms_text, method_page
@@ -50,12 +52,16 @@ Files = Iterable[tuple[str, str | bytes]]
 class Page:
     """A page of the site, whose files are yielded by ``build(*arguments)``.
 
-    ``scope`` is the id of the polity whose data it shows, or ``ALL``. Whatever else it depends on,
-    such as the day, must be among the arguments, so that it enters the fingerprint.
+    ``scope`` is the id of the polity whose data it shows, ``ALL`` or ``LIBRARY_ALONE``. Whatever
+    else it depends on, such as the day, must be among the arguments, to enter the fingerprint.
     """
 
     def __init__(
-        self, name: str, scope: str, build: Callable[..., Files], *arguments: str | date | None
+        self,
+        name: str,
+        scope: str,
+        build: Callable[..., Files],
+        *arguments: str | date | bool | None,
     ) -> None:
         self.name, self.scope, self.build, self.arguments = name, scope, build, arguments
 
@@ -83,18 +89,18 @@ def pages(today: date, url: str | None = None) -> dict[str, Page]:
     table = (
         Page("index", ALL, _home, today),
         Page("names", ALL, index_scripts),
-        Page("method", ALL, _method),
-        Page("coverage", ALL, _coverage, today),
-        Page("record", ALL, _archive),
-        Page("corrections", ALL, _corrections),
+        Page("method", LIBRARY_ALONE, _method),
+        Page("coverage", LIBRARY_ALONE, _coverage, today),
+        archive_page(today, with_own=False),
+        Page("corrections", LIBRARY_ALONE, _corrections),
         Page("404", ALL, _missing),
         Page("compare", ALL, _compare, today),
         Page("formations", ALL, _formations, today),
         Page("follow", ALL, world_files, today, url),
-        Page("llms", ALL, _llms_file),
-        Page("laws", ALL, _constitutions),
-        Page("since-1945", ALL, _waits_since_1945),
-        Page("track-record", ALL, _track_record),
+        Page("llms", LIBRARY_ALONE, _llms_file),
+        Page("laws", LIBRARY_ALONE, _constitutions),
+        Page("since-1945", LIBRARY_ALONE, _waits_since_1945),
+        Page("track-record", LIBRARY_ALONE, _track_record),
         *(Page(name, polity_id_of(name), _formation, name) for name in library_formations()),
         *(
             Page(f"law-{name}", polity_id_of(name), _constitution, name)
@@ -164,8 +170,15 @@ def _coverage(today: date) -> Files:
     yield ".json", report.render("json")
 
 
-def _archive() -> Files:
-    yield ARCHIVE_NAME, Archive.from_folder(LIBRARY).to_bytes()
+def archive_page(today: date, *, with_own: bool) -> Page:
+    """Return the page whose one file is the record's archive, perhaps ``with_own`` events."""
+    if with_own:
+        return Page("record", ALL, _archive, today, with_own)
+    return Page("record", LIBRARY_ALONE, _archive, RECORD_DATE, with_own)
+
+
+def _archive(today: date, with_own: bool) -> Files:
+    yield ARCHIVE_NAME, record_archive(today, with_own=with_own).to_bytes()
 
 
 def _corrections() -> Files:

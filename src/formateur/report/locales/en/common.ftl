@@ -6,6 +6,7 @@
 ###                                         without forms, the category, for use as a selector
 ###   GENDER($who)       he, she, or they where the record does not say
 ###   SHORT($who)        the surname
+###   KEEPER()           desk on a shared server, and user elsewhere
 ###   POSSESSIVE($who)   see common-possessive
 ###   SPELL($number)     see common-number
 ### A flag arrives as "yes" or "no", and a missing value as "none". Line breaks become spaces.
@@ -161,4 +162,14 @@ common-with-support = { $support ->
 common-partners-have = { $support ->
     [none] have
    *[other] would have
+}
+
+# Whose the added events are: the reader's, or on a shared server the desk's.
+common-you = { KEEPER() ->
+    [desk] the desk
+   *[user] you
+}
+common-your = { KEEPER() ->
+    [desk] the desk's
+   *[user] your
 }

@@ -83,4 +83,5 @@ evidence-basis = { $basis ->
 }
 evidence-mark = Evidence { $label }
 evidence-unchecked = unverified
+evidence-added = Added by { $who }
 evidence-assumed = not on the library's record

@@ -260,7 +260,7 @@ forecast-pledges = { $number ->
    *[other] The chances allow for { SPELL($number) } { AGREE($number, one: "pledge", other: "pledges") } on record.
 }
 forecast-polls = { $is_own ->
-    [yes] Polls, your own among them
+    [yes] Polls, { common-your } own among them
    *[no] Polls
 }: { SPELL($number) } { AGREE($number, one: "pollster", other: "pollsters") }, the newest from { $newest }; on { $day } their mean age is { common-days }.
 forecast-typed = One poll, typed by hand, with the error of an average{ $rest ->
@@ -271,10 +271,10 @@ forecast-credit = { $credits }.
 forecast-unlisted = Chances that are too small or too unsure to quote are listed with --full.
 forecast-no-position = { $parties } { AGREE($parties, one: "has", other: "have") } no left-right position on record
 forecast-left-out = { forecast-no-position }, and so { AGREE($parties, one: "counts", other: "count") } for seats but for no cabinet.
-forecast-own-positions = The chances rest on where you placed { $parties }.
+forecast-own-positions = The chances rest on where { common-you } placed { $parties }.
 forecast-supply = { $has_remedy ->
     [yes] To get odds, save { $file } as positions.yaml, with N from 0 (left) to 10 (right), and add --overlay positions.yaml.
-   *[no] To get odds, give the position under parties in your own record, as the manual shows in “Supply a missing position”.
+   *[no] To get odds, give the position under parties in { common-your } own record, as the manual shows in “Supply a missing position”.
 }
 forecast-alliance = { $party } is counted as one list{ $threshold ->
     [0] { "" }
@@ -348,14 +348,14 @@ forecast-figure-ruled-out = Ruled out by { $parties }
 forecast-figure-unlikely = { forecast-edge } each:
 forecast-figure-source = Source: Formateur's forecast{ $basis ->
     [typed] , from a poll typed by hand
-    [own_polls] , with polls of your own
-    [own_events] , with events of your own
+    [own_polls] , with polls of { common-your } own
+    [own_events] , with events of { common-your } own
     [scenario] , under an assumption
    *[record] { "" }
 }.
 forecast-figure-assumption = { $basis ->
-    [own_polls] With polls of your own, not on record.
-    [own_events] With events of your own, not on record.
+    [own_polls] With polls of { common-your } own, not on record.
+    [own_events] With events of { common-your } own, not on record.
    *[scenario] An assumption, not the record.
 }
 forecast-figure-track-record = How past forecasts did

@@ -13,8 +13,8 @@ layout-via = { $via ->
 layout-unreliable = (read only in machine-written text or a game's notes)
 layout-calculated = Calculations: Formateur.
 layout-assumed = { $mark } { $marks ->
-    [added] Added by you.
-    [both] Assumed, or added by you.
+    [added] Added by { $who }.
+    [both] Assumed, or added by { $who }.
    *[assumed] Assumed, not on record.
 }
 layout-place = { $place }:

@@ -44,7 +44,7 @@ list-next = { $is_fixed ->
    *[no] { "" }
 }
 list-note = Seats are those of the government and its outside support; a majority says nothing of how freely it was elected.
-list-own = ‡ With events of your own.
+list-own = ‡ With events of { common-your } own.
 
 ## Formations
 

@@ -55,8 +55,8 @@ page-key-others = the rest
 page-mark = { $mark ->
     [inferred] inferred
     [conditional] on conditions
-    [added] added by you
-    [both] assumed, or added by you
+    [added] added by { common-you }
+    [both] assumed, or added by { common-you }
    *[assumed] not on record
 }
 page-source = { $publishers ->
@@ -71,8 +71,8 @@ page-headline = { $basis ->
 }
 page-seats-dated = Seats{ common-as-counted }.
 page-caveat = { $basis ->
-    [own] With the user's own events, which are not on Formateur's record.
-    [file] From the user's own file, not from Formateur's record.
+    [own] With { page-whose } own events, which are not on Formateur's record.
+    [file] From { page-whose } own file, not from Formateur's record.
    *[scenario] An assumption, not the record.
 }
 
@@ -304,4 +304,8 @@ page-end = { $cause ->
 page-span = { $until ->
     [none] since { $since }
    *[other] { $since } to { $until }
+}
+page-whose = { KEEPER() ->
+    [desk] the desk's
+   *[user] the user's
 }

@@ -63,7 +63,7 @@ pledge-reported = Reports { pledge-when }{ pledge-age } said that { $who } would
 pledge-reported-earlier = Reports had said by { $date }{ pledge-age } that { $who } would { pledge-terms }{ $conditions }.
 pledge-inferred = { $who } would probably { pledge-terms }{ $conditions }, though this is unconfirmed.
 pledge-assumed = It is assumed that { $who } will { pledge-terms }{ $conditions }.
-pledge-own = By your own entry of { $date }, { $who } will { pledge-terms }{ $conditions }.
+pledge-own = By { common-your } own entry of { $date }, { $who } will { pledge-terms }{ $conditions }.
 pledge-lifted = { $who } { $kind ->
     [backs] withdrew { pledge-its } support for { $whom }
     [refuses] dropped { pledge-its } opposition to { $whom }
@@ -113,7 +113,7 @@ pledge-date = { $basis ->
     [reported-earlier] by { $date }
     [inferred] inferred for { $date }
     [assumed] assumed
-    [own] your entry of { $date }
+    [own] { common-your } entry of { $date }
    *[other] { $first ->
         [none] { $date }
        *[other] { $first } to { $date }

@@ -2,7 +2,7 @@
 
 record-dateline = { $basis ->
     [scenario] { $place }, { $date }: a scenario, not the record
-    [own] { $place }, { $date }, with events of your own
+    [own] { $place }, { $date }, with events of { common-your } own
     [latest] { $place }, as of { $date }, the latest day on record
    *[record] { $place }, { $date }
 }
@@ -26,14 +26,23 @@ record-unchecked = { $is_partly ->
     [yes] The { record-facts } could be verified only in part.
    *[no] The { record-facts } could not be verified.
 }
-record-own = You supplied the latest on { $subjects }.
+record-own = { KEEPER() ->
+    [desk] The desk
+   *[user] You
+} supplied the latest on { $subjects }.
 record-unconfirmed = If nothing else has changed since { $date }, { $text }
-record-gap = After { $date } only your events are known{ $has_skipped ->
+record-gap = After { $date } only { $is_published ->
+    [yes] some
+   *[no] { common-your }
+} events are known{ $has_skipped ->
     [yes] ; the steps between them are not on record.
    *[no] .
 }
-record-paired = { SPELL($number) } of your events { AGREE($number, one: "seems", other: "seem") } to be on record now, and { AGREE($number, one: "counts", other: "count") } once.
-record-set-aside = Your event of { $date }, “{ $text }”, { $status ->
+record-paired = { SPELL($number) } of { common-your } events { AGREE($number, one: "seems", other: "seem") } to be on record now, and { AGREE($number, one: "counts", other: "count") } once.
+record-set-aside = { KEEPER() ->
+    [desk] The desk's
+   *[user] Your
+} event of { $date }, “{ $text }”, { $status ->
     [in_doubt] is in doubt
     [differs] gives way
    *[other] is set aside

@@ -1,0 +1,179 @@
+"""An event of the record as one would enter it, so that its form can be filled in to correct it."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Any
+
+from pydantic import TypeAdapter, ValidationError
+
+from formateur.editing import typed_events as typed
+from formateur.editing.elections import elected_chamber
+from formateur.errors import FormateurError
+from formateur.record import events
+from formateur.record.model.event import EventBody
+from formateur.record.polity import Situation
+from formateur.syntax.parser import build_event, drop_none
+
+Data = dict[str, Any]
+TYPED_EVENT: TypeAdapter[typed.TypedEvent] = TypeAdapter(typed.AnyEvent)
+
+
+def fields_of(event: EventBody) -> Any:
+    """Return what a file has under the key of an event's kind, without defaults."""
+    fields = event.model_dump(mode="json", by_alias=True, exclude_defaults=True)
+    return fields[event.PLAIN] if event.PLAIN else fields
+
+
+def as_typed(event: EventBody, situation: Situation) -> tuple[typed.TypedEvent, Data]:
+    """Return an event as a typed one, and those of its fields which that cannot express.
+
+    A form's event is tried first, and then a sentence. Either is taken only if it reads back as the
+    event in the ``situation`` before it. Failing both, the result has the keys of a file.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> leaving = events.CabinetChange(parties=("fdp",), do="leave")
+    >>> as_typed(leaving, fm.load("Germany").on("2024-11-01"))
+    (CabinetMove(kind='cabinet', party='fdp', move='leaves'), {})
+    """
+    fields = fields_of(event)
+    for data in _candidates(event, situation):
+        with suppress(FormateurError, ValidationError):
+            candidate = TYPED_EVENT.validate_python(drop_none(data))
+            parsed = candidate.interpret(situation)
+            read = build_event(parsed.events[0], situation.day).what
+            if len(parsed.events) > 1 or read.KEY != event.KEY or parsed.parties:
+                continue
+            if read == event:
+                return candidate, {}
+            if isinstance(fields, dict) and _agrees(given := fields_of(read), fields):
+                return candidate, {key: fields[key] for key in fields if key not in given}
+    return as_keys(event), {}
+
+
+def as_keys(event: EventBody) -> typed.RecordEvent:
+    """Return an event with all the keys that a file has."""
+    return typed.RecordEvent(kind="event", event={event.KEY: fields_of(event)})
+
+
+def _agrees(given: Data, fields: Data) -> bool:
+    """True if ``given`` says only what ``fields`` do, or what is always filled in."""
+    return all(
+        fields.get(key) == value
+        or key == "id"
+        or (key in ("members", "depth") and key not in fields)
+        for key, value in given.items()
+    )
+
+
+def _candidates(event: EventBody, situation: Situation) -> Iterator[Data]:
+    with suppress(LookupError):  # it names somebody whom the record does not have
+        for form in (_seat_form, _government_form, _other_form):
+            if data := form(event, situation):
+                yield data
+        if isinstance(event, events.Commit):
+            yield from _position_forms(fields_of(event), situation)
+        if isinstance(event, events.Incident):
+            yield {"kind": "sentence", "text": f"Note: {event.text}"}
+        yield {"kind": "sentence", "text": event.describe(situation)}
+
+
+def _seat_form(event: EventBody, situation: Situation) -> Data | None:
+    match event:
+        case events.Election():
+            results = {_list_name(key, situation): seats for key, seats in event.seats.items()}
+            if event.vacant:
+                results["vacant"] = event.vacant
+            return {"kind": "election", "results": results, "members": event.members}
+        case events.Split():
+            to = "independents" if event.independents else event.name or situation.name(event.into)
+            return {"kind": "seats", "party": event.party, "seats": event.members, "to": to}
+        case events.SeatMove(moves={"vacant": seats, **others}) if len(others) == 1:
+            return {"kind": "seats", "party": next(iter(others)), "seats": seats}
+    return None
+
+
+def _list_name(party: str, situation: Situation) -> str:
+    """Return the id of a ``party`` that has a field in the election's form, and else its name."""
+    if party in elected_chamber(situation).parties:
+        return party
+    return situation.period.known_parties[party].name
+
+
+def _government_form(event: EventBody, situation: Situation) -> Data | None:
+    match event:
+        case events.GovernmentChange(head=str(head)):
+            sides = event.model_dump(include={"party", "cabinet", "support", "status"})
+            return {"kind": "government", "head": situation.name(head), **sides}
+        case events.CabinetChange(parties=[party]):
+            moves = {action: move for move, action in typed.CABINET_ACTIONS.items()}
+            return {"kind": "cabinet", "party": party, "move": moves.get(event.do, "supports")}
+        case events.Resignation(who=str(who)):
+            return {"kind": "resigns", "person": situation.name(who)}
+        case events.Act(whom=str(whom)):
+            change = {"change": event.outcome, "until": event.until, "because": event.why}
+            return {"kind": "mandate", "person": situation.name(whom), "party": event.of, **change}
+        case events.PutForward():
+            return {"kind": "mandate", "person": situation.name(event.candidate)}
+        case events.EarlyElection():
+            return {"kind": "dissolution", "election": event.election}
+    return None
+
+
+def _other_form(event: EventBody, situation: Situation) -> Data | None:
+    match event:
+        case events.HeldBallot():
+            vote: Data = {"kind": "vote", "on": event.step, "outcome": event.outcome}
+            for cell in ("in_favour", "against", "abstaining", "present"):
+                if figure := getattr(event, cell):
+                    vote[cell] = figure.used
+            return vote | {"candidate": event.candidate and situation.name(event.candidate)}
+        case events.ConfidenceVote():
+            return _confidence_form(event)
+        case events.LostSitting():
+            present = event.present and event.present.used
+            return {"kind": "vote", "on": event.step, "outcome": "no_quorum", "present": present}
+        case events.Talks():
+            talks = event.model_dump(include={"parties", "do", "stage", "nickname"})
+            by = event.by and situation.name(event.by)
+            return {"kind": "talks", "by": by, "because": event.why, **talks}
+        case events.Dispute():
+            return {
+                "kind": "dispute",
+                **event.model_dump(include={"between", "over", "about", "says"}),
+            }
+        case events.Settlement():
+            return {"kind": "settles", "dispute": event.dispute}
+        case events.Lift():
+            return {"kind": "drop", "id": event.id}
+        case events.CompleteRecord():
+            return {"kind": "complete"}
+    return None
+
+
+def _confidence_form(vote: events.ConfidenceVote) -> Data:
+    """Return the form of a ``vote``, whose outcome and figures are those of the motion."""
+    on, passes_if = "confidence", "won"
+    figures = {"in_favour": vote.for_government, "against": vote.against_government}
+    if vote.motion == "censure":
+        on, passes_if = "censure", "lost"
+        figures = {"in_favour": vote.against_government, "against": vote.for_government}
+    outcome = "passed" if vote.outcome == passes_if else "failed"
+    return {"kind": "vote", "on": on, "outcome": outcome, **figures}
+
+
+def _position_forms(terms: Data, situation: Situation) -> Iterator[Data]:
+    """Yield the pledges of the form that may have given a commitment with these ``terms``."""
+    pledge = {"kind": "position", "party": terms["by"][0]}
+    for partner in terms.get("never_with", ()):
+        yield pledge | {"position": "rules_out", "partner": partner}
+    for position, key in typed.ON_CANDIDATE.items():
+        for person in terms.get(key, {}).get("candidate", ()):
+            yield pledge | {"position": position, "candidate": situation.name(person)}
+    for position, key in typed.ON_SITTING.items():
+        if key in terms:
+            yield pledge | {"position": position}
+    for position, vote in typed.ON_MOTION.items():
+        if terms.get("votes") == vote:
+            yield pledge | {"position": position}
