@@ -7,8 +7,10 @@ import sys
 from collections.abc import Iterator
 from datetime import date, timedelta
 from pathlib import Path
+from time import monotonic, sleep
 
 import pytest
+from server_load import as_user, shared
 
 from formateur.cli import run
 from formateur.record.catalog.library import LIBRARY, RECORD_DATE, releases_folder, user_record
@@ -170,3 +172,20 @@ def test_the_preview_shows_a_headline_that_only_a_name_changes(
         == 0
     )
     assert re.search(r"Was: .*Ruto.*\n  Now: .*Amber", capsys.readouterr().out)
+
+
+def test_a_running_server_takes_up_a_record_which_does_not_move_back_unasked(
+    tmp_path: Path, capfd: pytest.CaptureFixture[str]
+) -> None:
+    with shared(tmp_path / "home") as (server, address), as_user(address, "rita") as client:
+        assert "Amber" not in client.get("/kenya.html").text
+        assert update(publish(tmp_path, NEWS)) == 0
+        deadline = monotonic() + 120
+        while "Amber" not in client.get("/kenya.html").raise_for_status().text:
+            assert monotonic() < deadline
+            sleep(0.1)
+        server.terminate()
+        assert server.wait() == 0 or sys.platform == "win32"  # which has no SIGTERM to catch
+    assert 'rita "GET /kenya.html" 200' in capfd.readouterr().err
+    assert update(publish(tmp_path, {}, DAY + timedelta(1))) == 2
+    assert "earlier day than your record for Kenya" in capfd.readouterr().err

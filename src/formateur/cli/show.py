@@ -1,5 +1,6 @@
 """The commands ``serve``, ``page`` and ``mcp``."""
 
+import os
 from pathlib import Path
 from typing import Annotated
 
@@ -32,23 +33,79 @@ def serve(
         ),
     ] = None,
     port: Annotated[
-        int | None, typer.Option(min=0, max=65535, metavar="NUMBER", help="The port to listen on.")
+        int | None,
+        typer.Option(
+            min=0,
+            max=65535,
+            metavar="NUMBER",
+            envvar="FORMATEUR_PORT",
+            help="The port to listen on.",
+        ),
     ] = None,
     no_browser: Annotated[
         bool, typer.Option("--no-browser", help="Only print the address.")
     ] = False,
     url: Annotated[
         str | None,
-        typer.Option(metavar="ADDRESS", help="Your public site, for links that are shared."),
+        typer.Option(
+            metavar="ADDRESS",
+            envvar="FORMATEUR_URL",
+            help="Your public site, for links that are shared.",
+        ),
+    ] = None,
+    host: Annotated[
+        str | None,
+        typer.Option(
+            metavar="IP", envvar="FORMATEUR_HOST", help="Listen here, so that others can read."
+        ),
+    ] = None,
+    address: Annotated[
+        str | None,
+        typer.Option(
+            metavar="URL", envvar="FORMATEUR_ADDRESS", help="Where your desk reaches this server."
+        ),
+    ] = None,
+    proxy: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="IP", envvar="FORMATEUR_PROXY", help="Answer only the proxy at this address."
+        ),
+    ] = None,
+    user_header: Annotated[
+        str | None,
+        typer.Option(
+            metavar="NAME",
+            envvar="FORMATEUR_USER_HEADER",
+            help="Where the proxy names the user. Default: Remote-User.",
+        ),
+    ] = None,
+    editor: Annotated[
+        list[str] | None,
+        typer.Option(metavar="NAME", help="A user who may write. Default: FORMATEUR_EDITORS."),
     ] = None,
 ) -> None:
     """All pages in your browser, with scenarios and your own events."""
     import webbrowser
     from threading import Thread
 
+    from formateur.web.server.access import PROOF_VARIABLE, Access
     from formateur.web.server.start import serve as run_server
 
+    access = Access(
+        host=host,
+        address=address,
+        proxies=_split_at_commas(proxy),
+        secret=os.environ.get(PROOF_VARIABLE, ""),
+        user_header=user_header,
+        # Typer would split the variable at spaces, and so make "rita" an editor for "rita meyer".
+        editors=_split_at_commas(editor or [os.environ.get("FORMATEUR_EDITORS", "")]),
+    )
+
     def announce(address: str) -> None:
+        if access.is_shared:
+            editors = ", ".join(access.editors) or "none, so it is read-only"
+            print_text(f"{address}\nThis server is shared. Editors: {editors}.")
+            return
         print_text(
             f"{address}\nOnly this computer can see it. Leave this window open; Ctrl+C ends it."
         )
@@ -57,7 +114,11 @@ def serve(
 
     text = " ".join(place or ())
     words, day = split_date([text] if Path(text).is_file() else text.split())
-    run_server(" ".join(words), day, announce, port=port, url=url)
+    run_server(" ".join(words), day, announce, access, port=port, url=url)
+
+
+def _split_at_commas(values: list[str] | None) -> tuple[str, ...]:
+    return tuple(part.strip() for part in ",".join(values or ()).split(",") if part.strip())
 
 
 def page(

@@ -134,7 +134,7 @@ def test_an_event_counts_from_when_it_is_kept_until_it_is_taken_back(
     assert [answer.status_code for answer in answers] == [303, 422]
     assert client.get("/germany.json").json() != before
     form = undo_form(client.get(answers[0].headers["location"]).text)
-    assert [client.post("/undo", data=form).status_code for _ in range(2)] == [303, 422]
+    assert [client.post("/undo", data=form).status_code for _ in range(2)] == [303, 409]
     assert client.get("/germany.json").json() == before
 
 
@@ -145,7 +145,7 @@ def test_undo_restores_a_formation_file_and_refuses_a_stale_page(
     stale = undo_form(client.get("/mine.html").text)
     client.post("/keep", data={**EVENT, "page": "mine"})
     assert mine.read_bytes() != before
-    assert client.post("/undo", data=stale).status_code == 422
+    assert client.post("/undo", data=stale).status_code == 409
     client.post("/undo", data=undo_form(client.get("/mine.html").text))
     assert mine.read_bytes() == before
 

@@ -1,8 +1,10 @@
 """The server's work is bounded in size and time, and stops when the client leaves."""
 
+import asyncio
 import os
 import socket
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from functools import partial
@@ -18,8 +20,9 @@ from httpx2 import Client
 
 from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
 from formateur.web.server.app import MAX_FORM_BYTES, application
+from formateur.web.server.replies import Reply
 from formateur.web.server.user_files import UserFiles
-from formateur.web.server.workers import MAX_WORKERS, Workers
+from formateur.web.server.workers import MAX_JOBS, MAX_WORKERS, Workers
 
 ENDLESS = "import os, pathlib, time; pathlib.Path({!r}, str(os.getpid())).touch(); time.sleep(600)"
 
@@ -31,9 +34,14 @@ class EndlessWorkers(Workers):
         super().__init__()
         self.folder, self.calls = folder, 0
 
-    async def run(self, request: Request, task: Callable[[], Any]) -> Any:  # noqa: ARG002
+    async def _result_of(self, job: Any, request: Request) -> Any:
         self.calls += 1
-        return await super().run(request, partial(exec, ENDLESS.format(str(self.folder)), {}))
+        return await super()._result_of(job, request)
+
+    async def _in_worker(self, _task: Callable[[], Any], **options: bool) -> Any:
+        return await super()._in_worker(
+            partial(exec, ENDLESS.format(str(self.folder)), {}), **options
+        )
 
     def alive(self) -> int:
         return sum(is_alive(int(path.name)) for path in self.folder.iterdir())
@@ -113,8 +121,8 @@ def test_scripts_and_styles_have_their_media_type_whatever_the_system_says(
 @pytest.mark.skipif(os.name == "nt", reason="signal 0 does not probe a process there")
 def test_busy_workers_block_nothing_else_and_die_when_their_clients_leave(server: Running) -> None:
     with ExitStack() as connections:
-        for _ in range(MAX_WORKERS + 1):
-            connections.enter_context(server.send("GET /iraq-2021.html"))
+        for day in range(MAX_WORKERS + 1):
+            connections.enter_context(server.send(f"GET /iraq-2022-02-1{day}.html"))
         wait_until(lambda: server.workers.alive() >= MAX_WORKERS)
         assert server.client.get("/server.css").status_code == 200
         assert server.client.get("/iraq-2021.a").status_code == 404
@@ -144,3 +152,40 @@ def test_a_chunked_body_is_refused_before_it_ends(server: Running, path: str, li
             connection.sendall(b"%x\r\n%s\r\n" % (len(chunk), chunk))
         assert connection.recv(100).startswith(b"HTTP/1.1 413")
     assert server.workers.calls == 0
+
+
+@pytest.mark.skipif(os.name == "nt", reason="signal 0 does not probe a process there")
+def test_scenarios_in_bulk_are_turned_away_and_leave_a_worker_for_pages(server: Running) -> None:
+    with ExitStack() as connections:
+        for number in range(MAX_JOBS["scenario"]):
+            connections.enter_context(server.send(f"GET /iraq.html?if={number}"))
+        wait_until(lambda: server.workers.calls == MAX_JOBS["scenario"])
+        answer = server.client.get("/iraq.json?if=more")
+        assert (answer.status_code, answer.headers["retry-after"]) == (503, "5")
+        wait_until(lambda: server.workers.alive() == MAX_WORKERS - 1)
+        connections.enter_context(server.send("GET /iraq.html"))
+        wait_until(lambda: server.workers.alive() == MAX_WORKERS)
+
+
+def test_a_page_is_worked_out_once_until_its_own_polity_changes(
+    server: Running, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    jobs = []
+
+    async def work(*_: Any, **__: Any) -> Reply:
+        jobs.append(1)
+        while server.workers.calls < 20:
+            await asyncio.sleep(0.01)
+        return Reply("{}", valid_text="")
+
+    monkeypatch.setattr("formateur.web.server.workers.run_sync", work)
+    monkeypatch.setenv("FORMATEUR_HOME", str(tmp_path))
+    (tmp_path / "records").mkdir()
+    with ThreadPoolExecutor(20) as pool:
+        assert all(answer.is_success for answer in pool.map(server.client.get, ["/iraq.html"] * 20))
+    assert len(jobs) == 1
+    for written, expected in (("kenya", 2), ("spain", 2), ("iraq", 4)):
+        (tmp_path / "records" / f"{written}.yaml").write_text("# changed")
+        server.client.get("/iraq.html")
+        server.client.get("/api/v1/polities/Iraq/brief")
+        assert len(jobs) == expected

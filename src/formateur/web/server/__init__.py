@@ -1,7 +1,8 @@
-"""The local server: the pages of the site for any day, with scenarios and the user's own events.
+"""The server: the pages of the site for any day, with scenarios and the user's own events.
 
 The server's own process only routes (``app.py``, ``routing.py``). Whatever needs the engine
 (``views.py``, ``paste.py``) runs in a worker process that can be killed (``workers.py``).
+``access.py`` says who may read and write, and ``supervisor.py`` follows the installed record.
 """
 
 LOOPBACK, PORT = "127.0.0.1", 8642

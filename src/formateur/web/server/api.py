@@ -21,7 +21,7 @@ from formateur.errors import (
 )
 from formateur.export.world import TABLES, select_rows, world_codebook
 from formateur.questions.arguments import LibraryName, place_and_day, today
-from formateur.record.catalog.library import polity_id_of
+from formateur.record.catalog.library import is_library_polity, polity_id_of
 from formateur.record.catalog.release import PACKAGED
 from formateur.report.document.codebook import columns_of
 from formateur.storage.lookup import find_in_library, similar_polities
@@ -51,6 +51,7 @@ RESPONSES: Responses = {
     422: {"description": "A parameter is unknown or wrong", **PROBLEM},
     403: {"description": "The request comes from another site"},
     414: {"description": "The address is too long"},
+    503: {"description": "The server is too busy; see Retry-After", **PROBLEM},
 }
 Place = Annotated[
     str,
@@ -163,16 +164,28 @@ async def _ask(
     request: Request, question: Callable[..., fm.Report], place: str, query: models.DateQuery
 ) -> Response:
     opened = request.app.state.server.files.opened
-    return await _respond(request, partial(_answer, question, LibraryName(place), query, opened))
+    task = partial(_answer, question, LibraryName(place), query, opened)
+    return await _respond(request, task, _scope_of(place))
 
 
-async def _respond(request: Request, task: Callable[[], Reply]) -> Response:
+def _scope_of(place: str) -> str:
+    """Return the polity whose files an answer on a ``place`` rests on; ``ALL`` if in doubt."""
+    name = polity_id_of(place.lower().replace(" ", "-"))
+    return name if is_library_polity(name) else ALL
+
+
+async def _respond(request: Request, task: Callable[[], Reply], scope: str = ALL) -> Response:
     """Answer by a worker's ``task``, or say that the client has that answer already."""
     server = request.app.state.server
     opened = server.files.opened
     address = request.scope["path"], request.scope["query_string"]
-    key = fingerprint(ALL, address, today(), opened and opened.version())
-    reply = await server.workers.cached(request, key, partial(_work_out, task))
+    is_plain = request.query_params.keys() <= {"date"}
+    reply = await server.workers.cached(
+        request,
+        lambda: fingerprint(scope, address, today(), opened and opened.version()),
+        partial(_work_out, task),
+        "page" if is_plain else "scenario",
+    )
     headers = dict(reply.headers)
     if reply.status == HTTPStatus.OK:
         tag = f'"{sha256(reply.content.encode()).hexdigest()[:32]}"'

@@ -1,7 +1,7 @@
 """The routes of the server; ``/openapi.json`` describes them."""
 
 import json
-from dataclasses import field
+from dataclasses import field, replace
 from functools import partial
 from http import HTTPStatus
 from pathlib import Path, PurePosixPath
@@ -17,18 +17,30 @@ from fastapi.staticfiles import StaticFiles
 from pydantic import BaseModel
 from starlette.exceptions import HTTPException
 
+from formateur.editing.change_log import Author
 from formateur.errors import FormateurError
 from formateur.frozen import frozen_dataclass
 from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
 from formateur.questions.arguments import today
-from formateur.record.catalog.library import polity_id_of
+from formateur.record.catalog.library import RECORD_DATE, polity_id_of
+from formateur.storage.archive import ARCHIVE_NAME
 from formateur.version import __version__
 from formateur.web.addresses import day_page, redirect_target
 from formateur.web.fingerprint import ALL, fingerprint
 from formateur.web.render import STATIC
-from formateur.web.server import api, paste, views
+from formateur.web.server import api, edits, paste, views
+from formateur.web.server.access import Access
 from formateur.web.server.event_forms import PREFIX
-from formateur.web.server.forms import Day, Name, NewEvent, PageName, PageQuery, ScenarioQuery, Undo
+from formateur.web.server.forms import (
+    Day,
+    Name,
+    NewEvent,
+    PageName,
+    PageQuery,
+    Revert,
+    ScenarioQuery,
+    Undo,
+)
 from formateur.web.server.replies import Reply, notice, page_address, redirect
 from formateur.web.server.routing import (
     Target,
@@ -37,10 +49,11 @@ from formateur.web.server.routing import (
     page_of_file,
     site_pages,
 )
-from formateur.web.server.security import Guard
+from formateur.web.server.security import HEALTH, Guard
 from formateur.web.server.tools import describe_error
 from formateur.web.server.user_files import UserFiles
 from formateur.web.server.workers import Workers
+from formateur.web.site.pages import Page, archive_page
 
 MAX_FORM_BYTES = 64_000
 STATIC_FILES = {
@@ -61,6 +74,11 @@ MEDIA_TYPES = {
 REMEDIES = {
     "extra_forbidden": "this address has no such parameter; /openapi.json lists those that it has",
     "string_pattern_mismatch": "it is empty; give a value, or leave it out",
+}
+TITLES = {
+    HTTPStatus.FORBIDDEN: "Nothing was changed.",
+    HTTPStatus.NOT_FOUND: "There is no page at this address.",
+    HTTPStatus.SERVICE_UNAVAILABLE: "There is no answer yet.",
 }
 NOT_FOUND = "Check the address, or look for the country on the home page."
 
@@ -94,10 +112,16 @@ class Server:
         filled = {
             key.removeprefix(PREFIX): sent.getlist(key) for key in sent if key.startswith(PREFIX)
         }
-        view = views.PlaceView(target, query, today(), self.url, valid_texts.get(path), filled)
+        may_write = request.state.visitor.may_write
+        view = views.PlaceView(target, query, today(), self.url, filled=filled, may_write=may_write)
         scope = target.file.place if target.file.is_overlay else ALL
-        key = fingerprint(scope, view, target.file.version(), as_json)
-        reply = await self.workers.cached(request, key, view.json if as_json else view.html)
+        reply = await self.workers.cached(
+            request,
+            lambda: fingerprint(scope, view, target.file.version(), as_json),
+            view.json if as_json else replace(view, valid_text=valid_texts.get(path)).html,
+            "scenario" if query.assumptions or query.party else "page",
+            is_lasting=lambda reply: as_json or reply.valid_text is not None,
+        )
         if reply.valid_text is not None:
             valid_texts[path] = reply.valid_text
         return reply
@@ -109,25 +133,47 @@ class Server:
         if page := (await run_in_threadpool(site_pages, self.url)).get(name):
             if file.suffix != ".html":
                 _allow_only(request)
-            task = partial(views.site_files, page, self.url)
-            files = await self.workers.cached(request, page.fingerprint(self.url), task)
-            if file.name in files:
-                return Reply(files[file.name], media_type=MEDIA_TYPES[file.suffix])
+            return await self.file_of(request, page, file)
         return None
+
+    async def file_of(self, request: Request, page: Page, file: PurePosixPath) -> Reply | None:
+        """Return one of the files of a page; None if it has no such file."""
+        task = partial(views.site_files, page, self.url)
+        files = await self.workers.cached(request, partial(page.fingerprint, self.url), task)
+        if file.name not in files:
+            return None
+        return Reply(files[file.name], media_type=MEDIA_TYPES[file.suffix])
 
 
 async def _server(request: Request) -> Any:
     return request.app.state.server
 
 
+async def _editor(request: Request) -> Author:
+    """Return the author of a write; raise `HTTPException` for somebody who may only read."""
+    visitor = request.state.visitor
+    if not visitor.may_write:
+        text = "Only editors can change the record. Ask whoever runs this server to make you one."
+        raise HTTPException(HTTPStatus.FORBIDDEN, text)
+    return Author("form", visitor.name)
+
+
 ServerState = Annotated[Server, Depends(_server)]
+Editor = Annotated[Author, Depends(_editor)]
 TEXT = {"schema": {"type": "string"}}
 REDIRECT: dict[int | str, dict[str, Any]] = {303: {"description": "The page to go on to"}}
 REFUSAL = {
     "description": "Why there is no answer: JSON where JSON was asked for, else a page or text",
     "content": {**api.PROBLEM["content"], "text/html": TEXT, "text/plain": TEXT},
 }
-routes = APIRouter(responses={"4XX": REFUSAL})
+routes = APIRouter(responses={"4XX": REFUSAL, 503: REFUSAL})
+
+
+@routes.head(HEALTH, include_in_schema=False)
+@routes.get(HEALTH)
+async def health() -> dict[str, str]:
+    """Says that the server answers, and the date of the record that it has."""
+    return {"status": "ok", "record": str(RECORD_DATE)}
 
 
 @routes.get("/api/version", dependencies=[Depends(api.refuse_repeats)])
@@ -139,18 +185,48 @@ async def file_version(page: PageName, request: Request, server: ServerState) ->
 
 @routes.post("/keep", status_code=303, response_class=Response)
 async def keep(
-    form: Annotated[NewEvent, Form()], request: Request, server: ServerState
+    form: Annotated[NewEvent, Form()], request: Request, server: ServerState, author: Editor
 ) -> Response:
     """Write an event into your file for the place of a page."""
-    task = partial(views.keep_event, server.target(form.page), form, today())
-    return _respond(await server.workers.run(request, task))
+    task = partial(edits.keep_event, server.target(form.page), form, author, today())
+    return _respond(await server.workers.run(request, task, "write"))
 
 
 @routes.post("/undo", status_code=303, response_class=Response)
-async def undo(form: Annotated[Undo, Form()], request: Request, server: ServerState) -> Response:
+async def undo(
+    form: Annotated[Undo, Form()], request: Request, server: ServerState, author: Editor
+) -> Response:
     """Delete an event from your file for the place of a page."""
-    task = partial(views.undo_event, server.target(form.page), form)
-    return _respond(await server.workers.run(request, task))
+    task = partial(edits.undo_event, server.target(form.page), form, author)
+    return _respond(await server.workers.run(request, task, "write"))
+
+
+@routes.post("/revert", status_code=303, response_class=Response)
+async def revert(
+    form: Annotated[Revert, Form()], request: Request, server: ServerState, author: Editor
+) -> Response:
+    """Undo a change that the history lists."""
+    task = partial(edits.revert_change, server.target(form.page), form, author)
+    return _respond(await server.workers.run(request, task, "write"))
+
+
+@routes.get("/history.html", response_class=HTMLResponse)
+async def history(
+    request: Request, server: ServerState, place: Name = "", page: Annotated[int, Query(ge=1)] = 1
+) -> str:
+    """Who added, corrected or deleted which event: in one `place`, or in all."""
+    files = [server.target(place).file] if place else server.files.of_all_places()
+    may_write = request.state.visitor.may_write
+    task = partial(edits.history_page, files, place, page, may_write=may_write)
+    return await server.workers.run(request, task, "page")
+
+
+@routes.get(f"/{ARCHIVE_NAME}", response_class=Response, responses={200: {"content": {"*/*": {}}}})
+async def archive(request: Request, server: ServerState, *, with_own: bool = False) -> Response:
+    """The record as an unsigned archive; `with_own` events, but without their authors."""
+    _allow_only(request, "with_own")
+    page = archive_page(today(), with_own=with_own)
+    return _respond(await server.file_of(request, page, PurePosixPath(ARCHIVE_NAME)))
 
 
 @routes.get("/read.html", response_class=HTMLResponse)
@@ -171,7 +247,7 @@ async def read_report(
     """A news report beside the record, from its `text` or a `file`. Nothing is kept."""
     content = await file.read() if file and file.filename else None
     task = partial(paste.reading_page, text, content, day, country, today())
-    return await server.workers.run(request, task)
+    return await server.workers.run(request, task, "scenario")
 
 
 @routes.get("/favicon.ico", status_code=204, include_in_schema=False)
@@ -286,13 +362,12 @@ async def _refuse(request: Request, error: Exception) -> Response:
         if not _is_api(request):
             details["error"] = text  # where version 1 had it
         return JSONResponse(details, status, headers, api.PROBLEM_JSON)
-    is_missing = status == HTTPStatus.NOT_FOUND
-    title = "There is no page at this address." if is_missing else "There is no answer to that."
+    title = TITLES.get(status, "There is no answer to that.")
     reply = notice(status, title, text, exits={"index.html": "All countries"})
     return HTMLResponse(reply.content, status, headers)
 
 
-def application(files: UserFiles, url: str | None = None) -> FastAPI:
+def application(files: UserFiles, url: str | None = None, access: Access | None = None) -> FastAPI:
     """Return the ASGI application. It has no telemetry, and loads nothing from elsewhere."""
     app = FastAPI(
         title="Formateur",
@@ -304,7 +379,7 @@ def application(files: UserFiles, url: str | None = None) -> FastAPI:
     )
     app.state.server = Server(files, url)
     app.add_middleware(GZipMiddleware, compresslevel=5)
-    app.add_middleware(Guard)
+    app.add_middleware(Guard, access=access or Access())
     app.include_router(api.routes)
     app.include_router(routes)
     app.openapi()["components"]["schemas"].update(api.extra_schemas())

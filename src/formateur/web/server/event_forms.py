@@ -17,11 +17,15 @@ from formateur.frozen import frozen_dataclass
 from formateur.record.events import Commit
 from formateur.record.polity import Situation
 from formateur.report.parts.upcoming import is_mandate, scheduled_dates
+from formateur.storage.formats.yaml_edit import to_yaml_line
+from formateur.storage.formats.yaml_reader import parse_yaml
 from formateur.syntax.dispute_patterns import open_disputes
 from formateur.syntax.step_slots import voting_steps_for_office
 
 PREFIX = "e-"  # of an event's fields in the query of a page
 OVERDUE = "overdue"  # in place of a form's kind: the one for the outcome that is not on record
+CORRECT = "correct"  # the same, for the list of events that can be corrected
+KEYS = "event"  # the form for correcting an event that no other can express
 NEW_PARTY_ROWS = 3
 Values = Mapping[str, Sequence[str]]
 
@@ -124,6 +128,7 @@ FORMS = {
         {"party": "From", "to": "To (empty: vacant)", "seats": "Seats"},
     ),
     "complete": FormKind("Nothing else happened", typed.NothingElse, {}),
+    KEYS: FormKind("As a file has it", typed.RecordEvent, {"event": "The event, in keys and ids"}),
 }
 # The values of the typed events that do not speak for themselves.
 CHOICE_LABELS = {
@@ -155,11 +160,12 @@ PERSON_FIELDS = ("person", "head", "candidate")
 TEXT_WIDGETS = dict.fromkeys((*PERSON_FIELDS, "to", "by"), "name") | dict.fromkeys(
     ("about", "says", "because", "nickname"), "text"
 )
+TEXT_WIDGETS[KEYS] = "keys"
 WIDGETS = {"integer": "number", "array": "checkboxes", "object": "seats"}
 
 
 class FormField(NamedTuple):
-    """A control: ``select``, ``checkboxes``, ``seats``, ``name``, or the type of an input."""
+    """A control: ``select``, ``checkboxes``, ``seats``, ``name``, ``keys``, or an input's type."""
 
     name: str
     label: str
@@ -220,7 +226,12 @@ class EventForm:
                 key: Commit(terms=active.commitment).describe(self.situation)
                 for key, active in pledges
             }
-        return self._votes() if name == "on" else self.parties
+        if name == "on":
+            return self._votes()
+        # The event that is corrected may name a party without seats, or a bloc.
+        known = {*self.situation.parties, *self.situation.blocs}
+        filled = [key for key in self.values.get(name, ()) if key in known]
+        return self.parties | {key: self.situation.name(key) for key in filled}
 
     @property
     def parties(self) -> dict[str, str]:
@@ -263,6 +274,8 @@ class EventForm:
             )
             if control.widget == "seats":
                 data[name] = self._seats()
+            elif control.widget == "keys" and given:
+                data[name] = parse_yaml(given[0], "The event").data
             elif given:
                 data[name] = given if control.widget == "checkboxes" else given[0]
         try:
@@ -286,6 +299,30 @@ def _enum_choices(name: str, definition: Mapping[str, Any]) -> dict[str, str]:
         plain = capitalize(key.replace("_", " "))
         choices[key] = CHOICE_LABELS.get(f"{name}.{key}") or CHOICE_LABELS.get(key, plain)
     return choices
+
+
+def filled_in(event: str | typed.TypedEvent) -> tuple[dict[str, str], Values]:
+    """Return the parameters of the page's query that show an event, and the values of its form.
+
+    Examples
+    --------
+    >>> filled_in(typed.ResignationInput(kind="resigns", person="Fico"))
+    ({'form': 'resigns'}, {'person': ['Fico']})
+    """
+    if isinstance(event, typed.FreeSentence):
+        event = event.text
+    if isinstance(event, str):
+        return {"form": "sentence", "event": event}, {}
+    data = event.model_dump(mode="json", exclude_none=True)
+    query, values = {"form": data.pop("kind")}, {}
+    for name, value in data.items():
+        if name == "results":
+            values["list"], values[name] = list(value), [f"{seats:g}" for seats in value.values()]
+        elif name == KEYS:
+            values[name] = [to_yaml_line(kind, fields) for kind, fields in value.items()]
+        else:
+            values[name] = value if isinstance(value, list) else [str(value)]
+    return query, values
 
 
 def overdue_form(situation: Situation, today: date) -> EventForm:

@@ -3,9 +3,10 @@
 import datetime as dt
 from typing import Annotated, Any
 
-from pydantic import BaseModel, Field, TypeAdapter, ValidationError, model_validator
+from pydantic import BaseModel, Field, ValidationError, model_validator
 
-from formateur.editing.typed_events import AnyEvent, TypedEvent
+from formateur.editing.form_values import TYPED_EVENT
+from formateur.editing.typed_events import TypedEvent
 from formateur.errors import FormateurError
 from formateur.web.server.routing import FIRST_DAY, LAST_DAY, MAX_NAME
 
@@ -39,6 +40,8 @@ class PageQuery(ScenarioQuery):
     form: Name = Field("", description="The kind of a typed event, whose fields begin with `e-`.")
     source: SourceAddress = ""
     day: Day | None = None
+    replaces: Name = Field("", description="The event that is to be corrected.")
+    is_new: bool = Field(default=False, description="The event corrects no similar one.")
 
     @property
     def poll_rows(self) -> list[tuple[str, str]]:
@@ -56,11 +59,14 @@ class NewEvent(BaseModel):
     source: SourceAddress
     day: Day
     objections: int = Field(0, description="How many objections the preview showed.")
+    version: Name = Field("", description="That of your file, when the preview was shown.")
+    replaces: Name = Field("", description="The event that it corrects.")
+    is_new: bool = Field(default=False, description="It corrects no similar event.")
 
     def what(self) -> str | TypedEvent:
         """Return the sentence or the typed event; raise `FormateurError` if that is malformed."""
         try:
-            return TypeAdapter(AnyEvent).validate_json(self.typed) if self.typed else self.event
+            return TYPED_EVENT.validate_json(self.typed) if self.typed else self.event
         except ValidationError:
             raise FormateurError("that is no event; fill in the form again") from None
 
@@ -72,3 +78,10 @@ class Undo(BaseModel):
     version: Name
     index: list[Annotated[int, Field(ge=0)]] = Field(min_length=1, max_length=100)
     keep: bool | None = Field(None, description="If given, it is not deleted but counted, or not.")
+
+
+class Revert(BaseModel):
+    """A change in the history of the user's file for a page."""
+
+    page: PageName
+    change: Name

@@ -7,6 +7,7 @@ from formateur.errors import FormateurError
 from formateur.news.article import parse_article
 from formateur.news.reading import read_article
 from formateur.record.catalog.countries import normalize_name
+from formateur.record.catalog.library import is_shared
 from formateur.storage.files import load_period
 from formateur.storage.lookup import find_period
 from formateur.web.render import render, templates
@@ -15,10 +16,8 @@ from formateur.web.views.report_page import report_page
 
 def form_page(**filled: object) -> str:
     """Render the page that asks for a report."""
-    description = (
-        "Paste a report on a vote or a government, and see it beside the record. "
-        "It stays on this machine."
-    )
+    description = "Paste a report on a vote or a government, and see it beside the record. "
+    description += "The server keeps nothing of it." if is_shared() else "It stays on this machine."
     return render(
         "read.html.j2",
         in_site=True,

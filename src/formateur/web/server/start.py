@@ -1,36 +1,37 @@
-"""Starting the server, on this machine alone."""
+"""Starting the server."""
 
 import socket
 from collections.abc import Callable
 from datetime import date
+from errno import EACCES, EADDRINUSE
+from functools import partial
 from pathlib import Path
-
-import uvicorn
+from typing import Any
 
 from formateur.errors import FormateurError
 from formateur.record.catalog.library import (
     library_formations,
     polity_id_of,
-    same_record_in_workers,
 )
 from formateur.storage.lookup import find_period, is_period_id
 from formateur.storage.polities import library_polity
-from formateur.web.addresses import day_page
+from formateur.web.addresses import day_page, site_address
 from formateur.web.server import LOOPBACK, PORT
-from formateur.web.server.app import application
-from formateur.web.server.user_files import UserFile, UserFiles
-from formateur.web.site.build import site_address
+from formateur.web.server.access import Access
+from formateur.web.server.supervisor import supervise
+from formateur.web.server.user_files import UserFile
 
 
 def serve(
     place: str,
     day: date | None,
     announce: Callable[[str], None],
+    access: Access,
     *,
     port: int | None = None,
     url: str | None = None,
 ) -> None:
-    """Run the local web server until it is interrupted.
+    """Run the web server until it is interrupted.
 
     Parameters
     ----------
@@ -38,6 +39,8 @@ def serve(
         What the first page shows: a country, a formation or a file; if empty, the home page.
     announce
         Called with the address of that page, once the server listens.
+    access
+        Who may read and write.
     port
         By default the usual one, or any if that is taken.
     url
@@ -46,23 +49,25 @@ def serve(
     Raises
     ------
     FormateurError
-        If there is no such place, the port is taken, or ``url`` is not the address of a site.
+        If there is no such place, the port is taken, ``url`` is not the address of a site, or the
+        ``access`` is not safe.
     """
+    access.check()
     url = site_address(url) if url else None
     name, file = first_page(place, day) if place else ("", None)
-    config = uvicorn.Config(
-        application(UserFiles(file), url),
-        log_level="warning",
-        proxy_headers=False,
-        lifespan="off",
-        ws="none",
-        timeout_graceful_shutdown=1,
-    )
-    with _listen(port) as listener, same_record_in_workers():
+    with _listen(access, port) as listener:
         listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        path = f"{name}.html" if name else ""
-        announce(f"http://{LOOPBACK}:{listener.getsockname()[1]}/{path}")
-        uvicorn.Server(config).run([listener])
+        host, number = listener.getsockname()[:2]
+        host = f"[{host}]" if ":" in host else host
+        origin, path = access.origin or f"http://{host}:{number}", name and f"{name}.html"
+        announce(f"{origin}/{path}")
+        supervise(partial(_answer_requests, listener, file, url, access))
+
+
+def _answer_requests(*arguments: Any) -> None:
+    from formateur.web.server.serving import answer_requests  # only the child needs the application
+
+    answer_requests(*arguments)
 
 
 def first_page(place: str, day: date | None) -> tuple[str, UserFile | None]:
@@ -85,13 +90,17 @@ def first_page(place: str, day: date | None) -> tuple[str, UserFile | None]:
     return day_page(page, day) if day else page, file
 
 
-def _listen(port: int | None) -> socket.socket:
+def _listen(access: Access, port: int | None) -> socket.socket:
     """Listen at a port; by default at the usual one, so that bookmarks hold, else at any."""
+    host, number = access.host or LOOPBACK, PORT if port is None else port
+    family = socket.AF_INET6 if ":" in host else socket.AF_INET
     try:
-        return socket.create_server((LOOPBACK, PORT if port is None else port))
-    except OSError:
-        if port is not None:
+        return socket.create_server((host, number), family=family)
+    except OSError as error:
+        if access.host and error.errno not in (EADDRINUSE, EACCES):
             raise FormateurError(
-                f"--port: {port} is not free; name another, or leave the option out"
+                f"--host: {host!r} is no address of this machine; give one, or 0.0.0.0 for all"
             ) from None
+        if port is not None or access.is_shared:  # a proxy would not find another
+            raise FormateurError(f"--port: {number} is not free; name another") from None
         return socket.create_server((LOOPBACK, 0))

@@ -2,10 +2,13 @@
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
+from http import HTTPStatus
+from urllib.parse import urlencode
 
 from formateur.editing.add import Proposal, propose_event
+from formateur.editing.corrections import Original, PossibleCorrectionError
 from formateur.editing.typed_events import TypedEvent
 from formateur.editing.undo import UserEvent
 from formateur.errors import RecordError, SentenceError
@@ -14,12 +17,13 @@ from formateur.formatting import format_date, sentence
 from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import electoral_system_of, known_parties, reference_polity
 from formateur.polling.list_names import list_label
+from formateur.record.catalog.library import is_shared
 from formateur.record.model.polls import list_members
 from formateur.record.polity import Situation
 from formateur.report.answers.scenario_report import describe_effect
 from formateur.syntax.normalization import extract_date
-from formateur.web.server.event_forms import FORMS, EventForm
-from formateur.web.server.forms import MAX_SENTENCE, PageQuery
+from formateur.web.server.event_forms import FORMS, PREFIX, EventForm, Values
+from formateur.web.server.forms import MAX_SENTENCE, NewEvent, PageQuery
 from formateur.web.server.replies import page_address
 from formateur.web.server.user_files import UserFile
 
@@ -30,6 +34,7 @@ PAGE_WORDING = {
         "or begin with 'Note:'"
     ),
     r"^--source:": "The source",
+    r" or with: formateur add --replaces \S+": "",
     r"with --if": "under “What if”",
     r"an --if of its own": "a sentence of its own",
 }
@@ -80,6 +85,16 @@ class Tools:
         For each ruling that can be switched off, the sentence that does so and what it says.
     polled
         The parties of the poll form; empty if there is no such form.
+    original, correctable
+        The event that is being corrected, and those to choose one from.
+    doubt
+        The question whether the typed event corrects another.
+    conflict
+        What a colleague has changed since the editor saw the page.
+    authors
+        Who added the events that the page rests on, if the server is shared.
+    filled
+        The values of the event's form, by field.
     """
 
     page: str
@@ -99,6 +114,14 @@ class Tools:
     preview: Preview | None = None
     rejected_event: Rejection | None = None
     form: EventForm | None = None
+    original: Original | None = None
+    correctable: Sequence[Original] = ()
+    doubt: PossibleCorrectionError | None = None
+    conflict: str = ""
+    authors: str | None = None
+    filled: Values = field(default_factory=dict)
+    may_write: bool = True
+    is_shared: bool = field(default_factory=is_shared)
     form_kinds = FORMS
     max_sentence = MAX_SENTENCE
 
@@ -106,6 +129,20 @@ class Tools:
     def has_rejection(self) -> bool:
         """True if something that was typed was not accepted."""
         return bool(self.rejected_assumption or self.rejected_poll or self.rejected_event)
+
+    @property
+    def status(self) -> HTTPStatus:
+        """The status of the page."""
+        if self.conflict:
+            return HTTPStatus.CONFLICT
+        return HTTPStatus.UNPROCESSABLE_ENTITY if self.has_rejection else HTTPStatus.OK
+
+    def event_address(self, **changes: str) -> str:
+        """Return the address that previews the typed event again, with some other parameters."""
+        names = {"form", "event", "source", "day", "replaces"}
+        query = self.query.model_dump(include=names, exclude_defaults=True) | changes
+        query |= {PREFIX + name: values for name, values in self.filled.items()}
+        return f"{self.page}.html?{urlencode(query, doseq=True)}"
 
     def address(self, *inserted: str, without: int | None = None) -> str:
         """Return the page's address with a sentence in place of the rejected one, or one fewer."""
@@ -167,13 +204,22 @@ def polled_parties(situation: Situation) -> list[str]:
 
 
 def propose(
-    file: UserFile, event: str | TypedEvent, source: str, day: date, today: date
+    file: UserFile, event: str | TypedEvent, sent: PageQuery | NewEvent, day: date, today: date
 ) -> Proposal:
     """Validate an event for the user's file, with the errors of `propose_event`."""
     draft = file.open()
     if isinstance(event, str):
         day, event = extract_date(event, day)
-    return propose_event(draft.name, day, event, {"url": source}, today=today, overlay=draft.path)
+    return propose_event(
+        draft.name,
+        day,
+        event,
+        {"url": sent.source},
+        today=today,
+        overlay=draft.path,
+        replaces=sent.replaces,
+        is_new=sent.is_new,
+    )
 
 
 def preview(proposal: Proposal, event: str | TypedEvent) -> Preview:

@@ -9,7 +9,9 @@ from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
 from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.library import (
+    LIBRARY,
     is_library_polity,
+    library_polities,
     polity_id_of,
     user_folder,
     user_record,
@@ -56,10 +58,11 @@ class UserFile:
         return FileDraft.open(self.place if self.is_overlay else str(self.path), self.path)
 
     def version(self) -> str:
-        """Return a hash of its content and of the files that are read with it."""
+        """Return a hash of its content, the files that are read with it, and the record's name."""
         folder, rules = self.path.parent, f"{_read_header(self.path).get('constitution')}.yaml"
         related = (user_record(self.place), folder / rules, folder.parent / "constitutions" / rules)
-        return sha256(repr([*map(_read_text, (self.path, *related))]).encode()).hexdigest()[:16]
+        texts = [*map(_read_text, (self.path, *related))]
+        return sha256(repr([LIBRARY, texts]).encode()).hexdigest()[:16]
 
 
 @dataclass
@@ -81,8 +84,19 @@ class UserFiles:
             return self.opened
         if is_library_polity(place):
             return UserFile(place, user_record(place))
-        paths = {path.stem: path for path in (user_folder() / "formations").glob("[!.]*.yaml")}
+        paths = _own_formations()
         return UserFile(place, paths[place], is_overlay=False) if place in paths else None
+
+    def of_all_places(self) -> list[UserFile]:
+        """Return the file of each place, whether or not it exists."""
+        places = {*library_polities(), *_own_formations()}
+        if self.opened:
+            places.add(self.opened.place)
+        return [file for file in map(self.find, sorted(places)) if file]
+
+
+def _own_formations() -> dict[str, Path]:
+    return {path.stem: path for path in (user_folder() / "formations").glob("[!.]*.yaml")}
 
 
 def _read_header(path: Path) -> dict[str, str]:

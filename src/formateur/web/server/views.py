@@ -7,7 +7,17 @@ from datetime import date
 from http import HTTPStatus
 from pathlib import Path
 
-from formateur.editing.undo import delete_events, overrule, user_events
+from formateur.editing.change_log import StaleEditError
+from formateur.editing.corrections import (
+    Original,
+    PossibleCorrectionError,
+    find_original,
+    latest_originals,
+    situation_before,
+    successor_of,
+)
+from formateur.editing.form_values import as_keys, as_typed
+from formateur.editing.undo import user_events
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import format_date
@@ -16,14 +26,24 @@ from formateur.polling.typed_poll import looks_like_poll
 from formateur.record.catalog.library import library_polities, user_record
 from formateur.record.polity import Period, Polity, Situation
 from formateur.report.answers.assumptions import assume
+from formateur.report.wording.assemble import authors_of
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.files import load_polity, load_tolerantly
 from formateur.storage.formats.versions import SentencesInFileError
 from formateur.storage.polities import library_polity
 from formateur.web.addresses import day_page
 from formateur.web.render import templates
-from formateur.web.server.event_forms import FORMS, OVERDUE, EventForm, Values, overdue_form
-from formateur.web.server.forms import NewEvent, PageQuery, Undo
+from formateur.web.server.event_forms import (
+    CORRECT,
+    FORMS,
+    KEYS,
+    OVERDUE,
+    EventForm,
+    Values,
+    filled_in,
+    overdue_form,
+)
+from formateur.web.server.forms import PageQuery
 from formateur.web.server.replies import Reply, notice, page_address, redirect
 from formateur.web.server.routing import Target
 from formateur.web.server.tools import (
@@ -38,6 +58,8 @@ from formateur.web.server.tools import (
 from formateur.web.site.pages import Page
 from formateur.web.views.polity_page import PolityPage
 from formateur.web.views.poll_page import poll_address, poll_page, takes_polls
+
+CORRECTABLE_DAYS = 15  # with events, in the list to choose from
 
 
 def site_files(page: Page, url: str | None) -> dict[str, bytes]:
@@ -65,6 +87,10 @@ class PlaceView:
         What the user's file held when it was last valid.
     filled
         The values of an event's form, by field.
+    may_write
+        False for a reader, who gets no forms that write.
+    conflict
+        Why the event of the query was not saved, if a colleague was quicker.
     """
 
     target: Target
@@ -73,6 +99,8 @@ class PlaceView:
     url: str | None = None
     valid_text: str | None = None
     filled: Values = field(default_factory=dict)
+    may_write: bool = True
+    conflict: str = ""
 
     def json(self) -> Reply:
         """Return the page's report as JSON; raise `FormateurError` if there is none."""
@@ -89,6 +117,7 @@ class PlaceView:
         templates().globals.update(url=self.url, page_name=target.name)
         page = file.place if target.is_poll else target.name
         tools = Tools(page, file, self.query, self.today, file.version())
+        tools.filled, tools.may_write, tools.conflict = self.filled, self.may_write, self.conflict
         try:
             record, valid_text = self._read_record(tools)
         except (FormateurError, OSError) as error:
@@ -100,7 +129,7 @@ class PlaceView:
         try:
             reply = self._render(self._situation(record), tools)
         except FormateurError as error:
-            reply = _refusal("This page cannot be worked out.", error, page)
+            reply = refusal("This page cannot be worked out.", error, page)
         return replace(reply, valid_text=valid_text)
 
     def _read_record(self, tools: Tools) -> tuple[Polity, str | None]:
@@ -157,7 +186,15 @@ class PlaceView:
         if self._is_past:
             tools.day = self.target.day or situation.day
         tools.problems = tools.problems or _warnings(situation.period, self.target.file.path)
-        tools.form = self._form(situation)
+        tools.authors = authors_of(situation)
+        if not self.may_write:
+            return
+        if self.query.form == CORRECT:
+            last_day = max(tools.day, situation.day)
+            tools.correctable = latest_originals(tools.file.open(), last_day, CORRECTABLE_DAYS)
+        if self.query.replaces:
+            situation = _begin_correction(tools) or situation
+        tools.form = self._form(situation, tools)
         if self.query.event or (tools.form and self.query.source):
             self._preview_event(tools)
 
@@ -172,8 +209,9 @@ class PlaceView:
         if self.target.is_poll and not tools.has_rejection:
             return Reply(poll_page(situation, *tools.assumptions, server=tools))
         assumptions = () if tools.rejected_assumption else tools.assumptions
-        status = HTTPStatus.UNPROCESSABLE_ENTITY if tools.has_rejection else HTTPStatus.OK
-        return Reply(PolityPage(situation, assumptions).html(in_site=True, server=tools), status)
+        return Reply(
+            PolityPage(situation, assumptions).html(in_site=True, server=tools), tools.status
+        )
 
     def _typed_poll(self) -> str | None:
         """Return the poll of the form, or the only assumption if that is a poll."""
@@ -198,23 +236,54 @@ class PlaceView:
                 tools.rejected_assumption = Rejection.of(poll, error)
             return None
 
-    def _form(self, situation: Situation) -> EventForm | None:
-        if self.query.form == OVERDUE:
+    def _form(self, situation: Situation, tools: Tools) -> EventForm | None:
+        kind = tools.query.form
+        if kind == OVERDUE:
             return overdue_form(situation, self.today)
-        return (
-            EventForm(self.query.form, situation, self.filled) if self.query.form in FORMS else None
-        )
+        return EventForm(kind, situation, tools.filled) if kind in FORMS else None
 
     def _preview_event(self, tools: Tools) -> None:
-        query = self.query
+        query = tools.query
         try:
             day = query.day or tools.day
             event = tools.form.event() if tools.form else query.event
-            tools.preview = preview(
-                propose(tools.file, event, query.source, day, self.today), event
-            )
+            tools.preview = preview(propose(tools.file, event, query, day, self.today), event)
+        except PossibleCorrectionError as doubt:
+            tools.doubt = doubt
         except (FormateurError, OSError) as error:
             tools.rejected_event = Rejection.of(query.event, error)
+
+
+def _begin_correction(tools: Tools) -> Situation | None:
+    """Note in ``tools`` the event to correct, and return the situation before it, if it exists.
+
+    If nothing has been typed yet, its form is filled in.
+    """
+    draft, query = tools.file.open(), tools.query
+    try:
+        original: Original | None = find_original(draft, query.replaces)
+    except StaleEditError as error:
+        tools.conflict, original = str(error), successor_of(draft, query.replaces)
+    except FormateurError:
+        tools.conflict, original = "The event that you were correcting is no longer there.", None
+    tools.original = original
+    tools.query = query.model_copy(update={"replaces": original.reference if original else ""})
+    if original is None:
+        return None
+    event = original.event
+    situation = situation_before(draft, original, event.day)
+    if query.source:
+        return situation
+    update: dict[str, object] = {"day": event.day}
+    if original.indices and event.sources:  # the library's source says what is to be corrected
+        source = draft.sources_on(event.day).get(event.sources[0])
+        update["source"] = (source and source.address) or event.sources[0]
+    if query.form in ("", KEYS):
+        typed = as_keys(event.what) if query.form else as_typed(event.what, situation)[0]
+        shown, tools.filled = filled_in(typed)
+        update |= shown
+    tools.query = tools.query.model_copy(update=update)
+    return situation
 
 
 def _try_assumptions(situation: Situation, assumptions: Sequence[str], tools: Tools) -> None:
@@ -234,48 +303,17 @@ def _try_assumptions(situation: Situation, assumptions: Sequence[str], tools: To
         tools.assumptions = [*assumptions[:index], *assumptions[index + 1 :]]
 
 
-def keep_event(target: Target, form: NewEvent, today: date) -> Reply:
-    """Write an event into the user's file, and lead to the page that shows it."""
-    try:
-        proposal = propose(target.file, form.what(), form.source, form.day, today)
-        if len(proposal.objections) > form.objections:
-            return _refusal(
-                "The event was not added.",
-                FormateurError(" ".join(proposal.objections)),
-                target.name,
-            )
-        proposal.write()
-    except (FormateurError, OSError) as error:
-        return _refusal("The event was not added.", error, target.name)
-    place, after = target.file.place, proposal.situation_after
-    is_latest = after.day >= min(after.period.kept_until, after.period.gap.after)
-    return redirect(page_address(place if is_latest else day_page(place, after.day)))
-
-
-def undo_event(target: Target, form: Undo) -> Reply:
-    """Delete or overrule an event of the user's file, and lead back to the page."""
-    title = "The event was not taken back." if form.keep is None else "Nothing was changed."
-    try:
-        draft = target.file.open()
-        if form.version != target.file.version():
-            error = FormateurError("your file has changed meanwhile; look at its events again")
-            return _refusal(title, error, target.name)
-        if form.keep is None:
-            delete_events(draft, form.index)
-        else:
-            overrule(draft, form.index, keep=form.keep)
-    except (FormateurError, OSError) as error:
-        return _refusal(title, error, target.name)
-    return redirect(page_address(target.name))
-
-
 def _load(draft: FileDraft) -> Polity:
     return load_polity(draft.name) if draft.old_text is None else draft.record
 
 
-def _refusal(title: str, error: Exception, page: str) -> Reply:
-    exits = {page_address(page): "Back to the page"}
-    return notice(HTTPStatus.UNPROCESSABLE_ENTITY, title, describe_error(error), exits=exits)
+def refusal(title: str, error: Exception, page: str) -> Reply:
+    """Return the notice for an error, which leads back to a page."""
+    is_stale = isinstance(error, StaleEditError)
+    status = HTTPStatus.CONFLICT if is_stale else HTTPStatus.UNPROCESSABLE_ENTITY
+    return notice(
+        status, title, describe_error(error), exits={page_address(page): "Back to the page"}
+    )
 
 
 def _too_early(record: Polity, place: str) -> Reply:

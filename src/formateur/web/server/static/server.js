@@ -1,13 +1,18 @@
 /* The server's tools work without script. This adds three things: the page says that it is working,
    an election gets more rows, and the page reloads when the user's file is saved. */
 
-const POLL_MILLISECONDS = 700;
-const STOPPED = "Formateur is no longer running. Start it again: formateur serve";
-
 const tools = document.getElementById("server-tools");
+const isShared = "shared" in tools.dataset;
+
+const POLL_MILLISECONDS = isShared ? 5000 : 700;
+const STOPPED = isShared
+  ? "The server cannot be reached."
+  : "Formateur is no longer running. Start it again: formateur serve";
+
 const status = document.getElementById("server-status");
 const versionAddress = `api/version?${new URLSearchParams({ page: tools.dataset.page })}`;
 let isLeaving = false; // a reload would cancel the form that is under way
+let isEditing = "editing" in tools.dataset; // and would lose what has been typed
 
 function say(text) {
   if (status.textContent !== text) status.textContent = text;
@@ -25,7 +30,7 @@ async function fetchVersion() {
 
 async function followFile() {
   const hasChanged = !document.hidden && (await fetchVersion()) !== tools.dataset.version;
-  if (hasChanged && !isLeaving && !isTyping()) location.reload();
+  if (hasChanged && !isLeaving && !isEditing && !isTyping()) location.reload();
   else setTimeout(followFile, POLL_MILLISECONDS);
 }
 
@@ -43,6 +48,9 @@ tools.addEventListener("submit", event => {
   isLeaving = true;
   event.target.after(status);
   say("Working it out…");
+});
+tools.addEventListener("input", () => {
+  isEditing = true;
 });
 addEventListener("pageshow", () => {
   isLeaving = false;
