@@ -52,6 +52,7 @@ def supervise(serving: Serving) -> None:
         is_stopping = True
 
     signal.signal(signal.SIGTERM, stop)
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # a script's background job ignores it
     current = ServerProcess(serving)
     try:
         while current.process.is_alive() and not is_stopping:
