@@ -4,7 +4,7 @@ import pytest
 
 from catching_up import gap_scores, repeat_scores, total, upgrade_scores
 
-sample_and_all = pytest.mark.parametrize("every", [4, pytest.param(1, marks=pytest.mark.slow)])
+sample_and_all = pytest.mark.parametrize("every", [8, pytest.param(1, marks=pytest.mark.slow)])
 
 
 @sample_and_all
