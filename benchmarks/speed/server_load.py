@@ -18,7 +18,7 @@ from urllib.parse import urlsplit
 
 from httpx2 import Client
 
-PROOF = token_hex(16)
+PROXY_SECRET = token_hex(16)
 READERS, ROUNDS = 50, 10
 PAGES = ("index", "germany", "sweden", "denmark-1975-06-01", "law-iraq-2005", "iraq-2021")
 
@@ -53,14 +53,14 @@ def shared(home: Path, *editors: str) -> Iterator[tuple[subprocess.Popen, str]]:
     """Start a desk's server, whose proxy the caller plays; yield its process and its address."""
     port = free_port()
     options = f"--port={port}", f"--address=http://127.0.0.1:{port}", "--proxy=127.0.0.1"
-    variables = {"FORMATEUR_EDITORS": ",".join(editors), "FORMATEUR_PROXY_SECRET": PROOF}
+    variables = {"FORMATEUR_EDITORS": ",".join(editors), "FORMATEUR_PROXY_SECRET": PROXY_SECRET}
     with started(home, *options, **variables) as server:
         yield server, server.stdout.readline().strip("/\n")
 
 
 def as_user(address: str, name: str) -> Client:
     """Return a client that sends what the proxy would for a user."""
-    headers = {"Remote-User": name, "Formateur-Proxy-Secret": PROOF, "Origin": address}
+    headers = {"Remote-User": name, "Formateur-Proxy-Secret": PROXY_SECRET, "Origin": address}
     headers["Connection"] = "close"
     return Client(base_url=address, headers=headers, timeout=120, trust_env=False)
 

@@ -12,7 +12,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from httpx2 import Client, TransportError
 from playwright.sync_api import Browser, Page, expect
-from server_load import PROOF, free_port, started
+from server_load import PROXY_SECRET, free_port, started
 
 pytestmark = [
     pytest.mark.browser,
@@ -40,7 +40,7 @@ def desk(tmp_path: Path) -> Iterator[tuple[Client, int]]:
         "FORMATEUR_ADDRESS": address,
         "FORMATEUR_EDITORS": "anna,ben",
         "FORMATEUR_PROXY": "127.0.0.1",
-        "FORMATEUR_PROXY_SECRET": PROOF,
+        "FORMATEUR_PROXY_SECRET": PROXY_SECRET,
         "DESK_BIND": "127.0.0.1",
         "DESK_UPSTREAM": f"127.0.0.1:{port}",
         "DESK_USERS": str(tmp_path / "users"),

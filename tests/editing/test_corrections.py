@@ -21,6 +21,7 @@ from formateur.editing.corrections import find_original, situation_before
 from formateur.editing.form_values import as_typed
 from formateur.editing.undo import delete_events, undo_change, user_events
 from formateur.editing.writing import FileDraft
+from formateur.forecasting.poll_average import last_election
 from formateur.record.catalog.library import user_record
 from formateur.record.polity import Situation
 from sweeps import sweep
@@ -96,6 +97,7 @@ def test_an_event_of_the_library_is_corrected_twice_and_comes_back() -> None:
         assert add("Germany", BUNDESTAG.format(cdu, 284 - cdu), "--replaces=2025-02-23-elec") == 0
         assert fm.load("Germany").on("2025-06-01").lower_seats_of("cdu") == cdu
         assert elections("Germany", 2025) == ["2025-02-23"]
+        assert last_election(fm.load("Germany"), DAY) == date(2025, 2, 23)  # older polls are out
     assert "CDU 164" in read_history(user_record("germany"))[-1].corrects[0]
     delete_events(FileDraft.open("germany"), [0])
     assert fm.load("Germany").on("2025-06-01").lower_seats_of("cdu") == 164

@@ -44,6 +44,9 @@ def test_a_key_is_given_once_and_an_earlier_archive_is_not_taken_again(tmp_path:
     for comment in ("v1", "timestamp:99999999999"):
         sign(OURS, trusted_comment=comment)
         assert install() == 2
+    assert install("--anyway") == 0
+    sign(OURS)
+    assert install() == 0
     SIGNATURE.unlink()
     assert [install(), install("--anyway"), install("--unsigned")] == [2, 2, 0]
 

@@ -88,14 +88,14 @@ def serve(
     import webbrowser
     from threading import Thread
 
-    from formateur.web.server.access import PROOF_VARIABLE, Access
+    from formateur.web.server.access import SECRET_VARIABLE, Access
     from formateur.web.server.start import serve as run_server
 
     access = Access(
         host=host,
         address=address,
         proxies=_split_at_commas(proxy),
-        secret=os.environ.get(PROOF_VARIABLE, ""),
+        secret=os.environ.get(SECRET_VARIABLE, ""),
         user_header=user_header,
         # Typer would split the variable at spaces, and so make "rita" an editor for "rita meyer".
         editors=_split_at_commas(editor or [os.environ.get("FORMATEUR_EDITORS", "")]),

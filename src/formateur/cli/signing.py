@@ -10,7 +10,7 @@ import typer
 
 from formateur.cli.options import is_interactive
 
-KEY_VARIABLE, UNLOCK_VARIABLE = "FORMATEUR_SIGNING_KEY", "FORMATEUR_KEY_PASSWORD"
+KEY_VARIABLE, PASSWORD_VARIABLE = "FORMATEUR_SIGNING_KEY", "FORMATEUR_KEY_PASSWORD"
 Sign = Annotated[
     Path | None,
     typer.Option("--sign", metavar="FILE", help="Sign the archive with this secret minisign key."),
@@ -40,10 +40,10 @@ def signing(archive: Path, key_file: Path | None) -> Iterator[None]:
 def _ask_password() -> str:
     from formateur.errors import FormateurError
 
-    if UNLOCK_VARIABLE in os.environ:
-        return os.environ[UNLOCK_VARIABLE]
+    if PASSWORD_VARIABLE in os.environ:
+        return os.environ[PASSWORD_VARIABLE]
     if not is_interactive():
-        raise FormateurError(f"--sign: the key has a password; set {UNLOCK_VARIABLE} to it")
+        raise FormateurError(f"--sign: the key has a password; set {PASSWORD_VARIABLE} to it")
     return str(
         typer.prompt("The key's password", "", hide_input=True, show_default=False, err=True)
     )

@@ -153,7 +153,9 @@ def with_aftermath(result: Data, situation: Situation) -> Data:
     polity = situation.polity
     is_formed = polity.file.system in ("parliamentary", "semi-presidential")
     if polity.file.system in ("monarchy", "supranational"):  # Spain is one, and so is Qatar
-        held = [entry.what for entry in polity.history if isinstance(entry.what, Election)]
+        held = [
+            entry.what for entry in polity.corrected_history if isinstance(entry.what, Election)
+        ]
         is_formed = bool(held) and not held[-1].continues
     return result if is_formed else {**result, "continues": True}
 

@@ -186,7 +186,7 @@ def last_election(polity: Polity, day: date) -> date | None:
     >>> str(last_election(fm.load("Germany"), date(2025, 2, 22)))
     '2021-09-26'
     """
-    elections = (entry.day for entry in polity.history if entry.event.kind == "election")
+    elections = (entry.day for entry in polity.corrected_history if entry.event.kind == "election")
     return max((election for election in elections if election <= day), default=None)
 
 

@@ -46,7 +46,7 @@ class SavedForecast:
         It is empty, and counts neither way, if an election came where a cabinet was forecast.
         """
         cabinets = past_cabinets(polity)
-        held = (entry.day for entry in polity.history if isinstance(entry.what, Election))
+        held = (entry.day for entry in polity.corrected_history if isinstance(entry.what, Election))
         elections = [day for day in held if day > self.as_of]
         if self.question == "survival":
             if self._first_change(cabinets, elections) <= self.as_of + YEAR:

@@ -26,7 +26,7 @@ from formateur.formatting import format_date
 from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.library import is_library_polity
 from formateur.record.model.commitment_terms import Commitment
-from formateur.record.model.event import PUBLISHED, Entry, LogPosition, Subject, sort_entries
+from formateur.record.model.event import PUBLISHED, Entry, LogPosition, Rank, Subject, sort_entries
 from formateur.record.model.fates import Gravity
 from formateur.record.model.merged_events import MergedEvent
 from formateur.record.model.polity_files import (
@@ -164,6 +164,16 @@ class Polity:
     def log(self) -> tuple[Entry, ...]:
         """The `history` and the `added` events, in order."""
         return sort_entries([*self.history, *self.added])
+
+    @cached_property
+    def corrected_history(self) -> tuple[Entry, ...]:
+        """The `history` with the corrections of its events, but with no other `added` event.
+
+        :meta private:
+        """
+        if not self.replaced:
+            return self.history
+        return tuple(entry for entry in self.log if entry.order[1] in (Rank.SEATS, Rank.HISTORY))
 
     @cached_property
     def changed_days(self) -> frozenset[date]:

@@ -3,6 +3,7 @@
 import json
 import re
 import sys
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -80,12 +81,13 @@ class Store:
         """Return each public key that the user has given, and when its last archive was signed."""
         path = self.folder / PUBLISHERS_FILE
         text = path.read_text("utf-8", errors="replace") if path.exists() else ""
-        return {key: int(time) for key, time in re.findall(r"(?m)^(\S+) ([0-9]+)$", text)}
+        return {key: int(signed) for key, signed in re.findall(r"(?m)^(\S+) ([0-9]+)$", text)}
 
     def remember(self, key: str, timestamp: int) -> None:
         """Trust a public key from now on, for archives that were signed no earlier than this."""
-        publishers = self.publishers() | {key: timestamp}
-        lines = [f"{known} {time}\n" for known, time in publishers.items()]
+        # A time that is still to come would bar every later archive.
+        publishers = self.publishers() | {key: min(timestamp, int(time.time()))}
+        lines = [f"{known} {signed}\n" for known, signed in publishers.items()]
         save(self.folder / PUBLISHERS_FILE, "".join(lines))
 
     def prune(self) -> None:

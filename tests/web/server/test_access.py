@@ -9,17 +9,17 @@ from fastapi.testclient import TestClient
 
 from formateur.cli import run
 from formateur.errors import FormateurError
-from formateur.web.server.access import PROOF_HEADER, Access
+from formateur.web.server.access import SECRET_HEADER, Access
 from formateur.web.server.app import application
 from formateur.web.server.security import Guard
 from formateur.web.server.user_files import UserFiles
 
-ADDRESS, PROOF = "https://desk.example.org", "x" * 32
-DESK = Access(address=ADDRESS, proxies=("10.0.0.1",), secret=PROOF, editors=("anna",))
+ADDRESS, PROXY_SECRET = "https://desk.example.org", "x" * 32
+DESK = Access(address=ADDRESS, proxies=("10.0.0.1",), secret=PROXY_SECRET, editors=("anna",))
 FROM_PROXY = {
     "Host": "desk.example.org",
     "Origin": ADDRESS,
-    PROOF_HEADER: PROOF,
+    SECRET_HEADER: PROXY_SECRET,
     "Remote-User": "anna",
 }
 
@@ -44,8 +44,8 @@ def rights(access: Access, headers: dict[str, str | None], peer: str = "10.0.0.1
         ({"Remote-User": "rita,anna"}, "read"),
         ({"remote-user": "rita"}, "read"),  # a second one
         ({"Remote-User": None, "Remote_User": "anna"}, "read"),
-        ({PROOF_HEADER: None}, "none"),
-        ({PROOF_HEADER: PROOF[1:]}, "none"),
+        ({SECRET_HEADER: None}, "none"),
+        ({SECRET_HEADER: PROXY_SECRET[1:]}, "none"),
         ({"Origin": None}, "none"),
         ({"Origin": "http://desk.example.org"}, "none"),
         ({"Sec-Fetch-Site": "same-site"}, "none"),
@@ -85,7 +85,7 @@ def test_every_address_that_writes_refuses_a_reader() -> None:
         ({"proxies": ("0.0.0.0/0",)}, "--proxy"),
         ({"proxies": ("128.0.0.0/1",)}, "--proxy"),
         ({"proxies": ("::/0",)}, "--proxy"),
-        ({"secret": PROOF[1:]}, "FORMATEUR_PROXY_SECRET"),
+        ({"secret": PROXY_SECRET[1:]}, "FORMATEUR_PROXY_SECRET"),
         ({"editors": ("*",)}, "--editor"),
         ({"user_header": "User-Agent"}, "--user-header"),
         ({"address": None}, "--address"),

@@ -163,7 +163,7 @@ def _is_succession_undated(situation: Situation) -> bool:
     """True if the next head of government may have come already, for all that the record knows."""
     if not situation.is_past:
         return False
-    for entry in situation.polity.history:
+    for entry in situation.polity.corrected_history:
         event = entry.what
         if entry.day <= situation.day:
             continue

@@ -103,7 +103,7 @@ def _includes(years: str | None, day: date) -> bool:
 def _examined_parties(polity: Polity, until: date) -> frozenset[str]:
     """Return the parties that had seats or ministers by ``until``, when the classification ends."""
     parties: set[str] = set()
-    for entry in polity.history:
+    for entry in polity.corrected_history:
         if entry.day <= until:
             parties.update(getattr(entry.what, "seats", ()), getattr(entry.what, "cabinet", ()))
     return frozenset(parties)

@@ -75,7 +75,7 @@ class TenureEvent(EventBody):
 
     def _next_start(self, inspection: "Inspection") -> Entry | None:
         period = inspection.period
-        for entry in (*period.polity.history, *period.entries):
+        for entry in (*period.polity.corrected_history, *period.entries):
             is_theirs = isinstance(entry.what, GovernmentChange) and entry.what.head == self.who
             if is_theirs and entry.day >= inspection.day:
                 return entry

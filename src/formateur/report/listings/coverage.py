@@ -35,7 +35,7 @@ TOTALS = ("events", "sourced", "linked", "ends", "ends_explained")
 
 def _cited_events(polity: Polity) -> Iterator[tuple[Event, list[Source]]]:
     """Yield every event of a polity's files, with its sources."""
-    for entry in polity.history:
+    for entry in polity.corrected_history:
         yield entry.event, [polity.sources[name] for name in entry.event.sources]
     for days in polity.ranges:
         if days.is_day_by_day:
@@ -47,7 +47,7 @@ def _cited_events(polity: Polity) -> Iterator[tuple[Event, list[Source]]]:
 def _first_days(polity: Polity) -> Row:
     """Return the first days on record of a leader, of seats, and of a cabinet's parties."""
     days: dict[str, date] = {}
-    for entry in polity.history:
+    for entry in polity.corrected_history:
         event = entry.what
         has = {
             "leaders_from": isinstance(event, GovernmentChange) and event.head,

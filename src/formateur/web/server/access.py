@@ -12,7 +12,7 @@ from starlette.requests import Request
 from formateur.errors import FormateurError
 from formateur.frozen import frozen_dataclass
 
-PROOF_HEADER, PROOF_VARIABLE = "Formateur-Proxy-Secret", "FORMATEUR_PROXY_SECRET"
+SECRET_HEADER, SECRET_VARIABLE = "Formateur-Proxy-Secret", "FORMATEUR_PROXY_SECRET"
 USER_HEADER = "Remote-User"
 MIN_SECRET_LENGTH = 32
 FORWARDING_HEADERS = (
@@ -51,7 +51,7 @@ class Access:
     proxies
         The IP addresses or networks from which the proxy connects. Nobody else gets an answer.
     secret
-        What the proxy sends in `PROOF_HEADER`, since other programs share its IP address.
+        What the proxy sends in `SECRET_HEADER`, since other programs share its IP address.
     user_header, editors
         The header in which the proxy names the user, and the names of those who may write.
 
@@ -96,21 +96,29 @@ class Access:
             faults.append(
                 f"--user-header: name one that only the proxy sets, such as {USER_HEADER}"
             )
+        if self.editors:
+            faults += self._editing_faults()
+        if faults:
+            raise FormateurError("\n".join(faults))
+
+    def _editing_faults(self) -> list[str]:
+        """Return what is unsafe only on a server that has editors."""
+        faults = []
         if any("*" in name or not name.isprintable() for name in self.editors):
             faults.append("--editor: name each editor as they log in; there are no wildcards")
-        if self.editors and len(self.secret) < MIN_SECRET_LENGTH:
+        if len(self.secret) < MIN_SECRET_LENGTH:
             faults.append(
-                f"{PROOF_VARIABLE}: without it any program at the proxy's address could write; "
+                f"{SECRET_VARIABLE}: without it any program at the proxy's address could write; "
                 f"set it to {MIN_SECRET_LENGTH} or more random characters, and let the proxy send "
-                f"them in the header {PROOF_HEADER}"
+                f"them in the header {SECRET_HEADER}"
             )
+        address = ADDRESS.fullmatch(self.origin)
         is_remote = address and address["name"] not in LOCAL_NAMES
-        if self.editors and is_remote and self.origin.startswith("http:"):
+        if is_remote and self.origin.startswith("http:"):
             faults.append(
                 "--address: anybody on the network could read an editor's login; use https://"
             )
-        if faults:
-            raise FormateurError("\n".join(faults))
+        return faults
 
     def origin_for(self, host: str) -> str | None:
         """Return the origin of the server's own pages; None if a ``Host`` header is another's."""
@@ -139,7 +147,7 @@ class Access:
         return Visitor(name, may_write=name in self.editors)
 
     def _is_from_proxy(self, request: Request) -> bool:
-        sent = request.headers.get(PROOF_HEADER, "").encode("latin-1")
+        sent = request.headers.get(SECRET_HEADER, "").encode("latin-1")
         if request.client is None or (
             self.secret and not compare_digest(sent, self.secret.encode())
         ):
