@@ -69,7 +69,7 @@ def parse_text(text: str, language: str, period: Period) -> ParsedText:
     quantities = [q for q in find_quantities(text, language) if q.start not in in_names]
     unbreakable = in_names.union(*(range(q.start, q.end) for q in quantities))
     sentences, paragraph = [], 0
-    for start, end in _sentence_spans(text, unbreakable):
+    for start, end in sentence_spans(text, unbreakable):
         own_mentions = tuple(mention for mention in mentions if start <= mention.start < end)
         own_quantities = tuple(q for q in quantities if start <= q.start < end)
         wording = text[start:end].rstrip()
@@ -80,7 +80,8 @@ def parse_text(text: str, language: str, period: Period) -> ParsedText:
     return ParsedText(text, tuple(sentences), ids, counts)
 
 
-def _sentence_spans(text: str, unbreakable: set[int]) -> Iterator[tuple[int, int]]:
+def sentence_spans(text: str, unbreakable: set[int]) -> Iterator[tuple[int, int]]:
+    """Yield where each sentence starts and ends; none ends at an ``unbreakable`` offset."""
     start = 0
     for stop in SENTENCE_END.finditer(text):
         is_abbreviation = ABBREVIATION.search(text, max(stop.start() - 5, 0), stop.start())

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from difflib import get_close_matches
 from functools import cache
+from pathlib import Path
 from typing import Any
 
 from formateur.errors import UnknownPlaceError
@@ -24,6 +25,7 @@ from formateur.record.catalog.library import (
 )
 
 PLACES = LIBRARY / "places.yaml"  # regions and former countries
+DEMONYMS = Path(__file__).with_name("demonyms.yaml")  # English, and no part of a record
 # Countries with regional parliaments, by what the code of a subdivision begins with.
 SOVEREIGNS = {
     "AT": "AUT",
@@ -187,13 +189,37 @@ def find_place(text: str) -> Country | None:
     return next(iter(by_prefix.values()), None)
 
 
+def place_named(text: str) -> Country | None:
+    """Return the country, region or former country with exactly this name or alias, or None."""
+    return _names().get(normalize_name(text))
+
+
+def place_of_demonym(text: str) -> Country | None:
+    """Return the place whose people or institutions English news calls so, or None.
+
+    >>> place_of_demonym("Dutch").code, place_of_demonym("Sri Lankans").code
+    ('NLD', 'LKA')
+    """
+    return _demonyms().get(normalize_name(text))
+
+
+@cache
+def _demonyms() -> Mapping[str, Country]:
+    by_word = {}
+    for name, words in read_data(DEMONYMS).items():
+        if place := place_named(name):
+            for word in map(normalize_name, words):
+                by_word[word] = by_word[f"{word}s"] = place
+    return by_word
+
+
 def code_of(text: str) -> str | None:
     """Return the code of the country with exactly this name or alias; None if there is none.
 
     >>> code_of("the Netherlands"), code_of("Pays-Bas"), code_of("Iraq 2021"), code_of("Quebec")
     ('NLD', 'NLD', None, None)
     """
-    place = _names().get(normalize_name(text))
+    place = place_named(text)
     return place.code if place and place.has_government else None
 
 
