@@ -195,3 +195,10 @@ def test_germany_on_the_eve_of_the_election_of_2025() -> None:
 def test_the_average_needs_no_heavy_library() -> None:
     code = "import sys, formateur.forecasting.poll_average; sys.exit(bool({'httpx', 'pandas'} & {*sys.modules}))"
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0  # noqa: S603
+
+
+@pytest.mark.parametrize(("days_older", "pollsters"), [(30, 2), (31, 1)])
+def test_a_pollster_counts_only_while_it_carries_weight(days_older: int, pollsters: int) -> None:
+    day = date(2025, 12, 20)
+    polls = [Poll(day - timedelta(days_older), "Old", {"spd": 20}), Poll(day, "New", {"spd": 30})]
+    assert average_polls(polls, day).pollsters == pollsters

@@ -15,6 +15,7 @@ MAX_AGE_DAYS = 365
 MAX_SAMPLE = 3000  # beyond it, a poll's error is no longer that of its sample
 DEFAULT_SAMPLE = 1000
 RECENT_WEIGHT = 0.1  # of all polls' weight: a list that has less is no longer polled
+LEAST_NAMED_WEIGHT = 0.05  # of the heaviest poll's: a month older, and a pollster is not counted
 MAJOR_SHARE = 5  # per cent
 
 
@@ -71,10 +72,12 @@ def average_polls(
         return None
     weighted = [(_weight(poll, day), poll) for poll in recent]
     shares = _mean_shares(weighted)
+    heaviest = max(weight for weight, _ in weighted)
+    weighty = [poll for weight, poll in weighted if weight >= LEAST_NAMED_WEIGHT * heaviest]
     return PollAverage(
         day=day,
         shares=dict(sorted(shares.items(), key=lambda item: -item[1])),
-        pollsters=len(recent),
+        pollsters=len(weighty),
         newest=recent[-1].published,
         mean_age_days=_mean([(weight, (day - poll.published).days) for weight, poll in weighted]),
         credits=tuple(sorted({poll.credit for poll in recent} - {""})),

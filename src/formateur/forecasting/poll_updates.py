@@ -13,7 +13,7 @@ from formateur.forecasting.poll_average import average_with, last_election
 from formateur.formatting import capitalize, count, format_date
 from formateur.frozen import frozen_dataclass
 from formateur.polling.list_names import list_label
-from formateur.record.model.polls import Poll, PollAverage
+from formateur.record.model.polls import Poll, PollAverage, list_members
 from formateur.record.model.schema import Party
 from formateur.record.polity import Polity
 from formateur.storage.files import load_polity
@@ -23,6 +23,7 @@ from formateur.storage.poll_files import LICENCES, add_user_polls, shipped_polls
 NEIGHBOURS, FEWEST_NEIGHBOURS, NEIGHBOURHOOD = 6, 2, timedelta(days=90)
 # A share is doubted this many points from its neighbours', or this factor times their square root.
 MIN_GAP, GAP_FACTOR = 6, 1.7
+COLLAPSE = 5  # without neighbours, a share is doubted if that of the seats is so many times larger
 
 
 @frozen_dataclass(slots=True)
@@ -135,7 +136,10 @@ def credit_lines(updates: Sequence[PollUpdate]) -> list[str]:
 
 
 def find_doubts(imported: ImportedPolls, polity_id: str) -> dict[tuple[date, str], str]:
-    """Return by `Poll.key` why a new poll is doubted: a share is far from those of the nearest.
+    """Return by `Poll.key` why a new poll is doubted.
+
+    A share is far from those of the nearest polls or, without any, from the party's seats; or the
+    poll repeats another under a longer name.
 
     Examples
     --------
@@ -149,7 +153,8 @@ def find_doubts(imported: ImportedPolls, polity_id: str) -> dict[tuple[date, str
     polls = imported.polls.get(polity_id, [])
     kept = {poll.key: poll for poll in (*shipped_polls(polity_id), *user_polls(polity_id))}
     pool = kept | {poll.key: poll for poll in polls}
-    keys, parties, doubts = sorted(pool), _parties_of(load_polity(polity_id)), {}
+    polity = load_polity(polity_id)
+    keys, parties, doubts = sorted(pool), _parties_of(polity), {}
     for poll in (poll for poll in polls if kept.get(poll.key) != poll):
         place = bisect_left(keys, poll.key)
         around = [pool[key] for key in keys[max(place - NEIGHBOURS, 0) : place + NEIGHBOURS + 1]]
@@ -159,7 +164,40 @@ def find_doubts(imported: ImportedPolls, polity_id: str) -> dict[tuple[date, str
                 f"{poll.pollster} of {format_date(poll.published)} has {name}"
                 f" at {poll.shares[list_id]:.3g}, and its neighbours at {usual:.3g}"
             )
+        if doubt := _doubt_by_election(poll, around, polity) or _doubt_repeat(poll, around):
+            doubts[poll.key] = doubt
     return doubts
+
+
+def _doubt_by_election(poll: Poll, around: Sequence[Poll], polity: Polity) -> str | None:
+    """Doubt a ``poll`` with too few others ``around`` it, if a large party has all but vanished."""
+    near = [other for other in around if abs(other.published - poll.published) <= NEIGHBOURHOOD]
+    if len(near) > FEWEST_NEIGHBOURS or poll.published < polity.begins:
+        return None
+    chamber = polity.on(poll.published).composition()
+    for list_id, share in poll.shares.items():
+        seats = sum(map(chamber.seats_of, list_members(list_id)))
+        held = 100 * seats / max(chamber.whole.members, 1)
+        is_alone = all(
+            other.shares.get(list_id, held) > 2 * share for other in near if other != poll
+        )
+        if held - share > MIN_GAP and share < held / COLLAPSE and is_alone:
+            name = list_label(list_id, _parties_of(polity))
+            return (
+                f"{poll.pollster} of {format_date(poll.published)} has {name} at {share:.3g}, "
+                f"which holds {seats} of {chamber.whole.members} seats"
+            )
+    return None
+
+
+def _doubt_repeat(poll: Poll, around: Sequence[Poll]) -> str | None:
+    """Doubt a ``poll`` that has the day and the figures of one under a shorter name."""
+    for other in around:
+        is_alike = other.published == poll.published and other.shares == poll.shares
+        if is_alike and (len(other.pollster), other.key) < (len(poll.pollster), poll.key):
+            day = format_date(poll.published)
+            return f"{poll.pollster} of {day} has the very figures of {other.pollster}"
+    return None
 
 
 def _outlying_shares(poll: Poll, around: Sequence[Poll]) -> Iterator[tuple[str, float]]:

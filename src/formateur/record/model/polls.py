@@ -104,7 +104,7 @@ class PollAverage:
     shares
         Per cent by list id, the largest first. What is missing to 100 belongs to other parties.
     pollsters
-        How many went into it.
+        How many carry weight in it: at least a twentieth as much as the heaviest.
     newest
         The day on which the newest of the polls was published.
     mean_age_days
