@@ -83,6 +83,7 @@ bench: .venv/ready-dev  ## measure speed (with OLD=a checkout of an older commit
 	@$(BIN)/python benchmarks/speed/library_speed.py
 	@$(BIN)/python benchmarks/speed/forecast_speed.py
 	@$(BIN)/python benchmarks/speed/own_events.py
+	@$(BIN)/python benchmarks/speed/news_speed.py
 	@$(BIN)/python benchmarks/speed/server_load.py
 	@$(BIN)/python benchmarks/speed/desk_load.py 2>/dev/null
 	@$(BIN)/python benchmarks/speed/api_speed.py

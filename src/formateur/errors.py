@@ -86,7 +86,7 @@ class SentenceError(FormateurError):
     why
         The reason, followed by the numbered ``choices``.
     choices
-        An unambiguous wording of each possible meaning; empty unless the sentence is ambiguous.
+        Sentences that would work: each meaning of an ambiguous one, or else what may be meant.
 
     Examples
     --------

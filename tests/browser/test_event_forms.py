@@ -22,6 +22,7 @@ def fill(form: Locator, name: str, value: Any) -> None:
             if not field.count():
                 form.get_by_role("button", name="One more party").click()
                 form.get_by_label("Another party").last.fill(party)
+                form.get_by_label("If new: its politics").last.select_option(label="Not known")
                 field = form.get_by_label("Its seats").last
             field.fill(str(seats))
     elif isinstance(value, list):

@@ -73,7 +73,7 @@ def test_scenarios_and_days_need_no_script(browser: Browser, site: str) -> None:
     with browser.new_page(java_script_enabled=False) as page:
         page.goto(f"{site}germany.html", timeout=TIMEOUT_MS)
         tools = page.locator("#server-tools")
-        tools.get_by_text("in your own words").click()
+        tools.get_by_text("What if", exact=True).click()
         tools.get_by_label("What to assume").fill("SDP leaves the cabinet")
         tools.get_by_role("button", name="Assume it").click()
         tools.get_by_role("link", name="The SPD leaves the cabinet").click()

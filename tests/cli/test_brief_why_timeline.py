@@ -257,7 +257,7 @@ def test_timeline_since_gives_the_answer_and_the_new_events(
         ),
         (
             ("why", *EVE, "--if", "{by: framework, stay_away: president}"),
-            "is like 'The SPD will stay away",
+            "The Coordination Framework stays away.",
         ),
         (
             ("why", *EVE, "--if", "PUK boycotts the election of a presidnet"),
@@ -265,13 +265,13 @@ def test_timeline_since_gives_the_answer_and_the_new_events(
         ),
         (
             ("why", *EVE, "--if", "the quorum"),
-            "missing at its end; the nearest sentence is like 'The quorum is half",
+            "missing at its end; did you mean: 1. The quorum is half",
         ),
         (("why", *EVE, "--if", "the quorum for presidnet is 1"), "'presidnet' is not understood"),
         (("why", *EVE, "--if", "the quorum is a lot"), "'lot' is not understood"),
         (
             ("why", *EVE, "--if", "sadrists"),
-            "something is missing at its end; 'formateur list --sentences' lists",
+            "something is missing at its end; did you mean: 1. The Sadrists'",
         ),
         (
             ("why", *EVE, "--if", "Sadrsts back Salih"),

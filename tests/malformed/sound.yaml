@@ -64,6 +64,7 @@ events:
   - {date: 2021-01-05, election: {seats: {reds: 6, blues: {diet: 3}, whites: 1}}, sources: [daily-02]}
   - {date: 2021-01-06, talks: {parties: [reds, blues], do: begin}, sources: [daily-02]}
   - {date: 2021-01-07, count: {seats: {reds: 7, blues: 3}}, sources: [daily-02]}
+  - {date: 2021-01-07, elected: {who: anna, office: president}, sources: [daily-02]}
   - {date: 2021-01-08, head_of_state: boris, observed: true, sources: [daily-02]}
   - {date: 2021-01-09, government: {head: anna, cabinet: [reds], since: 2021-01-09}, sources: [daily-02]}
   - {date: 2021-01-10, scheduled: {what: election, due: 2025-01, latest: true}, unchecked: true}

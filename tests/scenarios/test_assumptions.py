@@ -195,8 +195,9 @@ def test_a_partly_understood_sentence_is_refused_with_a_valid_suggestion(
 ) -> None:
     with pytest.raises(fm.SentenceError) as refusal:
         assume(GERMANY, sentence)
-    (suggestion,) = refusal.value.choices
-    assert assume(GERMANY, suggestion).assumptions
+    assert 1 <= len(refusal.value.choices) <= 5
+    for suggestion in refusal.value.choices:
+        assert assume(GERMANY, suggestion).assumptions
 
 
 @pytest.mark.parametrize(

@@ -146,7 +146,7 @@ def test_a_sentence_means_the_same_when_assumed_added_stored_and_printed(
     if parse_free_text(sentence, situation).unread:
         with pytest.raises(fm.SentenceError) as refusal:
             fm.assume(situation, sentence)
-        scenario = fm.assume(situation, *refusal.value.choices)
+        scenario = fm.assume(situation, refusal.value.choices[0])
     else:
         scenario = fm.assume(situation, sentence)
     assert scenario.assumptions == (canonical,)

@@ -62,7 +62,7 @@ def follow_tutorial(page: Page, site: str, folder: Path) -> None:
     save_between(page, "#seats", "#seats", folder / "coalition-builder.png")
 
     page.goto(f"{site}spain-{DAY}.html")
-    page.get_by_text("in your own words").click()
+    page.get_by_text("What if", exact=True).click()
     page.get_by_label("What to assume").fill("Junts backs Feijóo")
     page.get_by_role("button", name="Assume it").click()
     wait_for_text(page, "h1", "179")

@@ -112,7 +112,7 @@ def list_library(
 ) -> None:
     """Who governs where; compare leaders, cabinets and elections.
 
-    A country without any option gives its formations, and its rules in words.
+    A single country without any option gives its formations, and its rules in words.
     """
     with progress_line("reading") as progress:
         report = fm.compare(

@@ -1,6 +1,7 @@
 """The commands that keep the record: ``new``, ``add``, ``update`` and ``check``."""
 
-from collections.abc import Sequence
+import os
+from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
@@ -35,10 +36,14 @@ from formateur.questions.arguments import (
 )
 
 if TYPE_CHECKING:
+    from formateur.editing.add import Proposal
     from formateur.editing.corrections import PossibleCorrectionError
     from formateur.editing.importers import Imported, Importer
     from formateur.editing.updates import Update
 
+NEW_LIST_QUESTION = (
+    "Which party does {} succeed, or where does it stand, from 0 (left) to 10 (right)?"
+)
 Anyway = Annotated[
     bool,
     typer.Option("--anyway", help="Write it although it repeats or contradicts the record."),
@@ -170,12 +175,24 @@ def add(
             help="Correct an event, yours or the library's: its day, as 2026-11-29, or its name.",
         ),
     ] = None,
+    new_lists: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--new-list",
+            metavar="NAME=PARTY",
+            help=(
+                "Whom an election's new list succeeds (also A+B); or where it stands, from 0 "
+                "(left) to 10 (right); or unknown."
+            ),
+        ),
+    ] = None,
     anyway: Anyway = False,
     yes: Annotated[bool, typer.Option("--yes", help="Write without asking.")] = False,
 ) -> None:
     """Add an event to your own file, after seeing what it changes."""
     from formateur.editing.add import propose_event
     from formateur.editing.corrections import PossibleCorrectionError
+    from formateur.editing.party_matching import parse_choices
     from formateur.errors import FormateurError
     from formateur.report.answers.scenario_report import describe_effect
     from formateur.storage.lookup import find_period
@@ -204,6 +221,8 @@ def add(
     propose = partial(
         propose_event, name, day, source=citation, extra_keys=fields, today=today(), overlay=overlay
     )
+    answers = parse_choices(new_lists or (), "--new-list")
+    propose = partial(_propose_asking, propose, answers, may_ask=is_interactive() and not yes)
     try:
         proposal = resolve_ambiguity([sentence], partial(propose, replaces=replaces, is_new=anyway))
     except PossibleCorrectionError as doubt:
@@ -219,6 +238,10 @@ def add(
     print_text("\n".join([*lines, "", draft.diff]))
     for hint in (*proposal.hints, *proposal.objections):
         typer.echo(hint, err=True)
+    for new_list in proposal.unplaced:
+        option = f'--new-list "{new_list}=…"'
+        remedy = f"Answer with {option}, now or when you correct the election."
+        typer.echo(f"{NEW_LIST_QUESTION.format(new_list)} {remedy}", err=True)
     is_disputed = proposal.objections and not anyway
     if not (
         _confirm_disputed(draft.name) if is_disputed else confirm(f"Write {draft.path}?", yes=yes)
@@ -226,6 +249,23 @@ def add(
         raise typer.Exit(1)
     proposal.write()
     typer.echo(f"{draft.path} written", err=True)
+
+
+def _propose_asking(
+    propose: "Callable[..., Proposal]",
+    answers: dict[str, str],
+    sentence: str,
+    *,
+    may_ask: bool,
+    **options: object,
+) -> "Proposal":
+    """Propose a ``sentence`` with the ``answers`` on its new lists, and ask for those that lack."""
+    proposal = propose(sentence, new_lists=answers, **options)
+    if not (proposal.unplaced and may_ask):
+        return proposal
+    for name in proposal.unplaced:
+        answers[name] = _ask(NEW_LIST_QUESTION.format(name), "unknown")
+    return propose(sentence, new_lists=answers, **options)
 
 
 def _ask_which_is_corrected(doubt: "PossibleCorrectionError") -> str | None:
@@ -261,6 +301,7 @@ def update(
             help=(
                 "wikidata (who governs), an election's address in Wikipedia, "
                 "polls (each country's source; or dawum, swedishpolls), or your own .csv. "
+                "news puts newer reports into the inbox, and changes no fact. "
                 "A whole record: a site's address, its .zip, or record (the last address); "
                 "to go back, previous or packaged."
             ),
@@ -269,6 +310,14 @@ def update(
     service: Annotated[
         str | None,
         typer.Option("--service", metavar="URL", help="Fetch from this mirror of the source."),
+    ] = None,
+    feeds: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--feed",
+            metavar="URL",
+            help="With news: also read this RSS or Atom feed. Default: those in FORMATEUR_FEEDS.",
+        ),
     ] = None,
     parties: Annotated[
         list[str] | None,
@@ -316,6 +365,16 @@ def update(
     from formateur.record.catalog.library import polity_id_of
     from formateur.storage.lookup import resolve_country
 
+    if source.lower() == "news":
+        from formateur.cli.update_news import update_news
+
+        of_tables = {"--party": parties, "--column": columns, "--pollster": pollster}
+        others = {**of_tables, "--key": key, "--unsigned": unsigned, "--anyway": anyway}
+        reject_options(others, "does not go with news; leave it out")
+        feeds = feeds or os.environ.get("FORMATEUR_FEEDS", "").split()
+        update_news(places or (), feeds, service)
+        return
+    reject_options({"--feed": feeds}, "goes with --from news")
     if is_release(source):
         unused = {"a country": places, "--service": service}
         unused |= {"--party": parties, "--column": columns, "--pollster": pollster}

@@ -18,11 +18,12 @@ from formateur.editing.corrections import (
     similar_originals,
     situation_before,
 )
-from formateur.editing.elections import complete_election
+from formateur.editing.elections import complete_election, place_new_lists, unplaced_lists
 from formateur.editing.file_entries import explicit_entry
 from formateur.editing.typed_events import RecordEvent, TypedEvent
 from formateur.editing.writing import (
     Addition,
+    CheckedAddition,
     Data,
     FileDraft,
     check_addition,
@@ -30,7 +31,7 @@ from formateur.editing.writing import (
     describe_record,
 )
 from formateur.errors import FormateurError, Problem, RecordError
-from formateur.formatting import count, format_date
+from formateur.formatting import count, fold_text, format_date
 from formateur.frozen import frozen_dataclass
 from formateur.record.derived.contradictions import QUALIFIERS, superseded_commitments
 from formateur.record.descriptions import describe_entry, describe_last_step
@@ -68,6 +69,9 @@ class Proposal:
         later fact on record that the event would contradict.
     original
         The event that it replaces, if it is a correction.
+    unplaced
+        The names of an election's new lists of which nobody has said whom they succeed, or where
+        they stand. Each surface asks for that in its own way.
     """
 
     draft: FileDraft
@@ -78,6 +82,7 @@ class Proposal:
     hints: tuple[str, ...] = ()
     objections: tuple[str, ...] = ()
     original: Original | None = None
+    unplaced: tuple[str, ...] = ()
 
     def write(self, author: Author = AT_COMMAND_LINE) -> None:
         """Add the event to the file as it is now; see `FileDraft.write`.
@@ -111,6 +116,7 @@ def propose_event(
     previous: Proposal | None = None,
     replaces: str | None = None,
     is_new: bool = False,
+    new_lists: Mapping[str, str] | None = None,
 ) -> Proposal:
     """Prepare and validate the addition of an event to a file, without writing anything.
 
@@ -137,6 +143,8 @@ def propose_event(
         The event that it corrects, as `find_original` takes it.
     is_new
         The user has said that it corrects none of the similar events on record.
+    new_lists
+        For an election in a sentence, the answers that `place_new_lists` takes.
 
     Raises
     ------
@@ -152,6 +160,7 @@ def propose_event(
         raise FormateurError(f"{day} is still to come; correct the date, or assume it with --if")
     given_keys = {key: value for key, value in (extra_keys or {}).items() if value is not None}
 
+    answers = getattr(sentence, "new_lists", None) or {}
     first_draft = previous.draft if previous else FileDraft.open(name, overlay)
     # In full, so that it cannot come to mean what a colleague writes meanwhile.
     reference = find_original(first_draft, replaces).reference if replaces else None
@@ -165,6 +174,7 @@ def propose_event(
         if original:
             before = _without_misspelt(sentence, before, draft, original)
         wording, parsed = _interpret(sentence, before)
+        parsed = _awaiting_oath(place_new_lists(parsed, new_lists or {}, before), before)
         source_id, new_source = _resolve_source(draft.sources_on(day), day, source)
         entries = _build_entries(wording, parsed, given_keys, before)
         events = [{**entry, "sources": [source_id]} for entry in entries]
@@ -192,12 +202,58 @@ def propose_event(
             checked.before,
             checked.after,
             parsed.describe(before),
-            (*hints, *_new_warnings(checked.before, checked.after)),
+            (
+                *hints,
+                *_office_hints(parsed, checked),
+                *_new_warnings(checked.before, checked.after),
+            ),
             (*parsed.doubts, *(duplicates or checked.objections)),
             original,
+            _unanswered_lists(parsed, {**answers, **(new_lists or {})}, before),
         )
 
     return propose_on(first_draft, day)
+
+
+def _unanswered_lists(
+    parsed: ParsedSentence, answers: Mapping[str, str], situation: Situation
+) -> tuple[str, ...]:
+    """Return the names of the `unplaced_lists`, unless the ``answers`` say that nobody knows."""
+    answered = set(map(fold_text, answers))
+    names = (party.name for party in unplaced_lists(parsed, situation).values())
+    return tuple(name for name in names if fold_text(name) not in answered)
+
+
+def _awaiting_oath(parsed: ParsedSentence, situation: Situation) -> ParsedSentence:
+    """Mark a ballot that elects a head of government, so that it does not also install them.
+
+    Many rules on record end with that vote, although the oath may follow only days later.
+    """
+    procedure, events = situation.procedure, []
+    for event in parsed.events:
+        ballot = event.get("ballot", {})
+        step = procedure.steps.get(ballot.get("step"))
+        is_last = step and step.fills == procedure.leading_office and step.passed in procedure.ends
+        if is_last and ballot["outcome"] == "passed" and situation.may_skip_steps:
+            events.append({"ballot": {"awaits_oath": True, **ballot}})
+        else:
+            events.append(event)
+    return replace(parsed, events=tuple(events))
+
+
+def _office_hints(parsed: ParsedSentence, checked: CheckedAddition) -> Iterator[str]:
+    """Say what an event leaves open: that somebody takes office, or who is in their cabinet."""
+    before, after, event = checked.before, checked.after, parsed.events[-1]
+    is_waiting = event.get("ballot", {}).get("awaits_oath") and not after.state.government_since
+    if is_waiting or "elected" in event:
+        yield "Being elected is not taking office: add that too, once it has happened."
+    if after.state.heads == before.state.heads or not after.composition().parties:
+        return
+    fields = next(iter(event.values()))
+    if not after.cabinet.parties and after.government.head and not after.cabinet.status:
+        yield "No party of the new cabinet is named, so its seats are not counted."
+    elif after.government.head == before.government.head and "cabinet" not in fields:
+        yield "The cabinet is taken to keep its parties; name them if they have changed."
 
 
 def _without_misspelt(

@@ -8,19 +8,22 @@ from typing import Any
 
 from formateur.editing.table_rows import VACANT
 from formateur.errors import ModelError
-from formateur.formatting import join_list, make_id
-from formateur.record.events import Election
-from formateur.record.model.schema import Party, split_of
+from formateur.formatting import fold_text, join_list, make_id
+from formateur.record.events import Election, SeatsHeld
+from formateur.record.model.schema import Party, PolicyPosition, split_of
 from formateur.record.polity import Situation
-from formateur.record.state.chambers import house_ids
+from formateur.record.state.chambers import UPPER, house_ids
+from formateur.record.state.person_names import GENERATIONAL_SUFFIX
 from formateur.storage.checks.header_checks import RESERVED_IDS
 from formateur.storage.event_data import unique_name, validate_event
 from formateur.syntax.parser import ASSUMPTION, ParsedSentence
+from formateur.syntax.seat_patterns import upper_house_count
 from formateur.voting.chamber import Composition
 from formateur.voting.scalars import RESERVED_WORDS
 
 Data = dict[str, Any]
 INDEPENDENTS = re.compile(r"independents?|others?( parties)?", re.IGNORECASE)
+UNKNOWN = "unknown"  # an answer on where a new list stands
 MISSPELT = 0.8  # the least difflib ratio at which a new party may be a known one
 
 
@@ -142,10 +145,143 @@ def _find_party(name: str, situation: Situation, new: dict[str, Party]) -> str:
     return party_id
 
 
+def read_upper_house(
+    results: Iterable[tuple[str, int]], members: int | None, situation: Situation
+) -> ParsedSentence:
+    """Return the count of an upper house from the seats by name, which may be only the elected.
+
+    Raises
+    ------
+    ModelError
+        As for `read_election`, and if the polity has no upper house or its size is not known.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> spain = fm.load("Spain").on("2024-01-01")
+    >>> read_upper_house([("PP", 120), ("PSOE", 88)], 266, spain).events[0]["count"]["not_listed"]
+    58
+    """
+    if not has_upper_house(situation):
+        raise ModelError("the record knows no upper house here; enter an election instead")
+    size = members or upper_house_size(situation)
+    if size is None:
+        raise ModelError("the size of the upper house is not on record; give it")
+    new: dict[str, Party] = {}
+    seats: dict[str, int] = {}
+    for name, number in results:
+        party = VACANT if name.lower() == VACANT else _find_party(name, situation, new)
+        if party in seats:
+            raise ModelError(f"{name} stands twice; name each party once")
+        seats[party] = number
+    count = upper_house_count(seats, size)
+    if vacant := count["seats"].pop(VACANT, 0):
+        count[VACANT] = vacant
+    doubts = filter(None, (doubt_name(party.name, situation) for party in new.values()))
+    return ParsedSentence(({"count": count},), parties=new, doubts=tuple(doubts))
+
+
+def has_upper_house(situation: Situation) -> bool:
+    """True if the polity has an upper house that is counted apart from the lower."""
+    chambers = situation.procedure.chambers
+    if next(iter(chambers.values())).joins:  # both houses are elected, and counted, as one
+        return False
+    return UPPER in chambers or UPPER in situation.polity.file.chambers
+
+
+def upper_house_size(situation: Situation) -> int | None:
+    """Return the members of the upper house, by the rules or its last count; None if not known."""
+    if UPPER in situation.procedure.chambers:
+        return situation.chamber(UPPER).whole.members or None
+    for entry in reversed(situation.polity.log):
+        count = entry.what
+        if isinstance(count, SeatsHeld) and count.chamber == UPPER and entry.day <= situation.day:
+            return count.members
+    return None
+
+
+def unplaced_lists(parsed: ParsedSentence, situation: Situation) -> dict[str, Party]:
+    """Return by id the lists of an election that are new to the library, and have no politics."""
+    known, lists = {**situation.period.known_parties, **parsed.parties}, {}
+    for key in parsed.events[0].get("election", {}).get("seats", ()):
+        party = known.get(key)
+        is_new = key not in situation.polity.file.parties and not situation.lower_seats_of(key)
+        if party and is_new and not (party.independents or party.predecessors or party.positions):
+            lists[key] = party
+    return lists
+
+
+def place_new_lists(
+    parsed: ParsedSentence, answers: Mapping[str, str], situation: Situation
+) -> ParsedSentence:
+    """Return an election whose new lists succeed a party, or stand where the ``answers`` say.
+
+    An answer is a party, several joined by ``+``, a number from 0 (left) to 10 (right), or
+    ``unknown``. A successor inherits position and colour; the election gives it its side.
+
+    Raises
+    ------
+    FormateurError
+        If a name is none of the election's new lists, or an answer is none of these.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> austria = fm.load("Austria").on("2020-06-01")
+    >>> election = read_election([("SPÖ", 100), ("Dawn", 83)], None, austria)
+    >>> place_new_lists(election, {"Dawn": "Greens"}, austria).parties["dawn"].predecessors
+    ('gruene',)
+    """
+    seats = parsed.events[0].get("election", {}).get("seats", ())
+    known = {**situation.period.known_parties, **parsed.parties}
+    own = [key for key in seats if key in known and key not in situation.polity.file.parties]
+    ids = {fold_text(known[key].name): key for key in own}
+    parties = dict(parsed.parties)
+    for name, answer in answers.items():
+        key = ids.get(fold_text(name))
+        if key is None:
+            raise ModelError(
+                f"{name!r} is no new list of this election; give its name as in the result"
+            )
+        blank = known[key].model_copy(update={"predecessors": (), "positions": {}})
+        parties[key] = _placed(blank, answer.strip(), situation)
+    return replace(parsed, parties=parties)
+
+
+def _placed(party: Party, answer: str, situation: Situation) -> Party:
+    if answer.lower() == UNKNOWN:
+        return party
+    if re.fullmatch(r"[0-9](\.[0-9]{1,2})?|10", answer):
+        position = PolicyPosition.model_validate({"value": answer, "source": "entered by hand"})
+        return party.model_copy(update={"positions": {"left_right": position}})
+    known = {**situation.period.known_parties, **situation.parties}
+    predecessors: dict[str, Party] = {}
+    names = [answer] if situation.party_names.find(answer) else answer.split("+")
+    for name in map(str.strip, names):
+        found = situation.party_names.find_one(name)
+        if found is None:
+            remedy = f"name a party, or give a number from 0 (left) to 10 (right), or {UNKNOWN}"
+            raise ModelError(f"{party.name} cannot succeed {name!r}, which is no party; {remedy}")
+        predecessors |= {key: known[key] for key in situation.parties_of([found])}
+    seats = {key: situation.lower_seats_of(key) for key in predecessors}
+    return party.succeeding(predecessors, seats)
+
+
 def doubt_name(name: str, situation: Situation) -> str | None:
     """Return the doubt about a new party whose name may be a misspelling; None if there is none."""
     similar = get_close_matches(name, [*map(situation.name, situation.parties)], 1, MISSPELT)
     return f"{name} is taken for a new party, and not for {similar[0]}." if similar else None
+
+
+def doubt_person(name: str, situation: Situation) -> str | None:
+    """Return the doubt about a new person whose name is much like one on record, or None."""
+    known = {fold_text(person.name): person.name for person in situation.period.people.values()}
+    if GENERATIONAL_SUFFIX.fullmatch(fold_text(name).split()[-1].rstrip(".")):
+        return None  # the child of somebody on record
+    similar = get_close_matches(fold_text(name), known, 1, MISSPELT)
+    return (
+        f"{name} is taken for somebody new, and not for {known[similar[0]]}." if similar else None
+    )
 
 
 def with_aftermath(result: Data, situation: Situation) -> Data:

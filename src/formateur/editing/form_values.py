@@ -18,6 +18,14 @@ Data = dict[str, Any]
 TYPED_EVENT: TypeAdapter[typed.TypedEvent] = TypeAdapter(typed.AnyEvent)
 
 
+def read_typed(text: str) -> typed.TypedEvent:
+    """Return the typed event that a ``text`` has as JSON, or raise `FormateurError`."""
+    try:
+        return TYPED_EVENT.validate_json(text)
+    except ValidationError:
+        raise FormateurError("that is no event; fill in the form again") from None
+
+
 def fields_of(event: EventBody) -> Any:
     """Return what a file has under the key of an event's kind, without defaults."""
     fields = event.model_dump(mode="json", by_alias=True, exclude_defaults=True)
@@ -86,6 +94,11 @@ def _seat_form(event: EventBody, situation: Situation) -> Data | None:
             if event.vacant:
                 results["vacant"] = event.vacant
             return {"kind": "election", "results": results, "members": event.members}
+        case events.SeatsHeld(chamber="upper") if event.seats:
+            results = {_list_name(key, situation): seats for key, seats in event.seats.items()}
+            return {"kind": "upper_house", "results": results, "members": event.members}
+        case events.PartyChange(renames=str(party)):
+            return {"kind": "rename", "party": party, "name": event.name}
         case events.Split():
             to = "independents" if event.independents else event.name or situation.name(event.into)
             return {"kind": "seats", "party": event.party, "seats": event.members, "to": to}

@@ -48,7 +48,7 @@ def parse_choices(options: Sequence[str], flag: str = "--party") -> dict[str, st
     for option in options:
         name, _, party = map(str.strip, option.rpartition("="))
         if not (name and party):
-            form = "NAME=PARTY" if flag == "--party" else "NAME=ROLE"
+            form = "NAME=ROLE" if flag == "--column" else "NAME=PARTY"
             raise FormateurError(f'{flag}: {option!r} is incomplete; write "{form}"')
         if name in choices or find_alias(choices, name):
             raise FormateurError(f"{flag}: {name!r} is given twice; keep one")

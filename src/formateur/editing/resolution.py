@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from typing import Any, cast
 
 from formateur.constitution.steps import Step, motion_key
-from formateur.editing.elections import new_id
+from formateur.editing.elections import doubt_person, new_id
 from formateur.errors import ModelError, UnknownNameError
 from formateur.formatting import fold_text
 from formateur.record.model.schema import Person
@@ -111,8 +111,11 @@ class NameResolver:
         return person_id
 
     def parsed(self, *events: Data) -> ParsedSentence:
-        """Return events without their empty fields, together with the new people."""
-        return ParsedSentence(tuple(map(drop_none, events)), self.new_people)
+        """Return events without their empty fields, with the new people and any doubt on them."""
+        known = self.situation.period.known_people
+        unknown = [person.name for key, person in self.new_people.items() if key not in known]
+        doubts = tuple(filter(None, (doubt_person(name, self.situation) for name in unknown)))
+        return ParsedSentence(tuple(map(drop_none, events)), self.new_people, doubts=doubts)
 
 
 def only_event(meanings: Iterable[Data | list[Data]], noun: str) -> Data:

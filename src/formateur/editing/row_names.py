@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from formateur.editing.elections import INDEPENDENTS, new_id
+from formateur.editing.elections import INDEPENDENTS, doubt_name, doubt_person, new_id
 from formateur.editing.table_rows import VACANT, Row
 from formateur.editing.writing import (
     Data,
@@ -30,6 +30,7 @@ class RowNames:
     current: Situation
     people: Data = field(default_factory=dict)
     parties: Data = field(default_factory=dict)
+    doubts: list[str] = field(default_factory=list)
 
     def has_name(self, person_id: str | None, name: str) -> bool:
         """True if a name is one of a person on record."""
@@ -50,6 +51,8 @@ class RowNames:
         """Return the id of the person in a cell, defining them if today's range lacks them."""
         name, people = self.row[column], self.current.period.known_people
         person_id = find_person(name, people) or new_id(name, {*people, *self.known_parties()})
+        if person_id not in people and (doubt := doubt_person(name, self.current)):
+            self.doubts.append(doubt)
         if person_id not in self.current.period.people:
             person = people.get(person_id) or Person(name=name)
             self.people[person_id] = person.model_dump(mode="json", exclude_defaults=True)
@@ -125,6 +128,8 @@ class RowNames:
             if party.name == full_name and party_id not in shipped:
                 return party_id
         party_id = new_id(name, {*self.known_parties(), *self.current.blocs, NEW_PARTY})
+        if not row.party_id and (doubt := doubt_name(full_name, self.current)):
+            self.doubts.append(doubt)
         fields: Data = {"name": full_name, "short": row["short"], "colour": row["colour"]}
         fields["ids"] = row["wikidata"] and {"wikidata": row["wikidata"]}
         fields["aliases"] = [name] if name not in (*fields.values(), party_id) else []

@@ -17,7 +17,9 @@ from formateur.editing.elections import (
     complete_election,
     doubt_name,
     new_id,
+    place_new_lists,
     read_election,
+    read_upper_house,
 )
 from formateur.editing.resolution import NameResolver, in_round, only_event, vote_event
 from formateur.errors import FormateurError, SentenceError, UnknownNameError
@@ -32,11 +34,12 @@ from formateur.syntax.grammar import Data, TokenizedSentence
 from formateur.syntax.name_slots import person_name
 from formateur.syntax.parser import ParsedSentence, drop_none, parse_free_text
 from formateur.syntax.procedure_patterns import interpret_mandate_grant, interpret_mandate_outcome
-from formateur.syntax.seat_patterns import interpret_split
+from formateur.syntax.seat_patterns import interpret_renaming, interpret_split
 from formateur.syntax.step_slots import confidence_votes, next_voting_steps
 from formateur.syntax.vote_patterns import motion_in_question
 
 CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f]")
+WHOLE_SEATS = "only whole seats are recorded; polls come by 'formateur update'"
 
 
 def _one_line(name: str) -> str:
@@ -254,13 +257,48 @@ class ElectionResult(TypedEvent):
     kind: Literal["poll", "election"]
     results: Figures
     members: Seats | None = Field(None, description="The chamber's size, if it has changed.")
+    new_lists: dict[Name, Name] | None = Field(
+        None, description="By name: the party it succeeds, 0 (left) to 10, or unknown."
+    )
 
     def interpret(self, situation: Situation) -> ParsedSentence:
         """Return the election; an unknown name is a new party."""
-        if self.kind == "poll" or any(figure % 1 for figure in self.results.values()):
-            raise FormateurError("only whole seats are recorded; polls come by 'formateur update'")
-        seats = [(name, int(figure)) for name, figure in self.results.items() if figure]
-        return read_election(seats, self.members, situation)
+        if self.kind == "poll":
+            raise FormateurError(WHOLE_SEATS)
+        election = read_election(_whole_seats(self.results), self.members, situation)
+        return place_new_lists(election, self.new_lists or {}, situation)
+
+
+class UpperHouseResult(TypedEvent):
+    """Its seats; the elected ones are enough. members: its size."""
+
+    kind: Literal["upper_house"]
+    results: Figures
+    members: Seats | None = None
+
+    def interpret(self, situation: Situation) -> ParsedSentence:
+        """Return the count; an unknown name is a new party."""
+        return read_upper_house(_whole_seats(self.results), self.members, situation)
+
+
+def _whole_seats(results: dict[str, float]) -> list[tuple[str, int]]:
+    if any(figure % 1 for figure in results.values()):
+        raise FormateurError(WHOLE_SEATS)
+    return [(name, int(figure)) for name, figure in results.items() if figure]
+
+
+class PartyRenaming(TypedEvent):
+    """A party takes another name."""
+
+    kind: Literal["rename"]
+    party: Name
+    name: Name
+
+    def interpret(self, situation: Situation) -> ParsedSentence:
+        """Return the change of name."""
+        names = NameResolver(situation)
+        slots = {"renames": names.party(self.party), "name": self.name}
+        return names.parsed(only_event(interpret_renaming(names.context, slots), "party"))
 
 
 class ResignationInput(TypedEvent):
@@ -486,6 +524,8 @@ class NothingElse(TypedEvent):
 
 AnyEvent = Annotated[
     ElectionResult
+    | UpperHouseResult
+    | PartyRenaming
     | VoteResult
     | MandateChange
     | NewGovernment

@@ -118,7 +118,7 @@ def compare_rows(rows: Sequence[Row], today: date, draft: FileDraft) -> Update:
             if event := make_event(comparison):
                 addition = _replacing_election(comparison.addition(event), update.draft)
                 checked = check_addition(update.draft, addition, event["date"])
-                update.objections += checked.objections
+                update.objections += [*comparison.names.doubts, *checked.objections]
                 update.draft, current = checked.draft, checked.draft.on(today)
                 update.new_parties += [party["name"] for party in comparison.names.parties.values()]
                 place = capitalize(current.procedure.country)

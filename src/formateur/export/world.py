@@ -33,7 +33,6 @@ from formateur.record.events import (
     TenureEvent,
 )
 from formateur.record.model.event import Event, Subject
-from formateur.record.model.schema import Party
 from formateur.record.polity import Polity
 from formateur.report.document.codebook import WORLD, Codebook, columns_of, load_codebook
 from formateur.report.document.evidence import is_any_unchecked
@@ -56,6 +55,7 @@ from formateur.storage.succession import (
     cabinets,
     elections_of,
     first_chamber_of,
+    parties_by_id,
     person_of,
 )
 from formateur.voting.scalars import Source
@@ -91,15 +91,6 @@ def _all_sources(polity: Polity) -> dict[str, Source]:
     for overlay in polity.period_on(date.max).overlays.values():
         sources |= overlay.sources
     return sources
-
-
-def _all_parties(polity: Polity) -> Mapping[str, Party]:
-    """Return the parties of a polity, and those that its overlays define or found."""
-    parties = dict(polity.period_on(date.max).known_parties)
-    for day in sorted({entry.day for entry in polity.added}):
-        for party_id, party in polity.on(day, known=date.max).parties.items():
-            parties.setdefault(party_id, party)
-    return parties
 
 
 def _dated_cabinets(polity: Polity) -> Iterator[tuple[CabinetSpell, CabinetSpell | None]]:
@@ -239,7 +230,7 @@ def _seats(polity: Polity) -> Iterator[Row]:
 
 
 def _parties(polity: Polity) -> Iterator[Row]:
-    for party_id, party in _all_parties(polity).items():
+    for party_id, party in parties_by_id(polity).items():
         position = party.positions.get("left_right")
         yield {
             **party.model_dump(include={"name", "native", "family", "colour"}),

@@ -6,6 +6,7 @@ from enum import StrEnum
 from functools import cached_property
 
 from formateur.analysis.assessment import assess
+from formateur.analysis.goals.candidates import party_of
 from formateur.analysis.stability import CabinetType, assess_stability
 from formateur.errors import FormateurError
 from formateur.forecasting.cabinets import (
@@ -163,6 +164,9 @@ class Prediction:
     def cabinets(self) -> CabinetForecast:
         """The chances of this chamber's next cabinet; meaningless if a party needs a position."""
         forecast = forecast_cabinets(self.opportunity, self.weights)
+        elected = self.opportunity.mask_of([party_of(self.situation, self.situation.head_elect)])
+        if forecast.leads[elected].sum():
+            return forecast.given(elected)
         return given_next_vote(forecast, self.next_vote)
 
     @property

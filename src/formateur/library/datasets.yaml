@@ -88,7 +88,7 @@ datasets:
     exports: [formations, world]
   - title: Wikipedia
     url: https://www.wikipedia.org
-    used_for: governments, seats and crises, as bare facts; and the files in library/polls/ that its README.txt names
+    used_for: governments, seats and crises, as bare facts; the files in library/polls/ that its README.txt names; and the weights of words in news/word_weights.json, fitted on its Current events
     licence: CC-BY-SA-4.0
     terms: Its text is not copied. Those files of polls are under its licence, not ours.
     exports: [formations, world]

@@ -30,8 +30,9 @@ from formateur.record.model.event import KINDS
 from formateur.record.polity import Situation
 from formateur.report.document.messages import phrase
 from formateur.report.document.reports import Report
-from formateur.report.document.sections import Table, cite
+from formateur.report.document.sections import Quotations, Table, cite
 from formateur.report.listings.event_list import events_report
+from formateur.report.listings.newer_reports import with_newer_reports
 from formateur.report.listings.stale import stale_report
 from formateur.scenarios.scenario import Scenario
 from formateur.storage.files import load_or_library
@@ -147,7 +148,8 @@ class Assistant:
         sentences = [str(item) for item in _texts_and_figures(assumptions)]
         is_complete = len(sentences) == len(assumptions)
         linked = sentences if is_complete else scenario.assumptions
-        return self._answer(fm.what_if(scenario, vote or goal), situation, () if goal else linked)
+        report = with_newer_reports(fm.what_if(scenario, vote or goal), situation)
+        return self._answer(report, situation, () if goal else linked)
 
     def coalitions(
         self,
@@ -229,7 +231,7 @@ class Assistant:
         return _result(report)
 
     def overdue(self, place: str = "") -> Result:
-        """Votes, elections and deadlines that have passed with no outcome on record.
+        """The inbox: newer reports, and dates that have passed with no outcome on record.
 
         Without a place: in the whole world, with the governments that are awaited.
         """
@@ -293,6 +295,8 @@ def _texts_and_figures(assumptions: Assumptions) -> list[str | PartyFigures]:
 def _result(report: Report, ending: str = "") -> CallToolResult:
     # An assistant cannot click on a publisher's name, so the text always lists the addresses.
     text = replace(report, lists_sources=True).render("md") + ending
+    if report.find(Quotations):
+        text = f"{phrase('assistant-quotations')}\n\n{text}"
     content = TextContent(type="text", text=text)
     return CallToolResult(content=[content], structured_content=report.to_data())
 

@@ -84,7 +84,7 @@ def as_assumption(item: Assumption) -> str | PartyFigures | Interpreter | None:
         return f"route {item.number}"
     if isinstance(item, FreeSentence):
         return item.text
-    if isinstance(item, ElectionResult) and item.members is None:
+    if isinstance(item, ElectionResult) and not (item.members or item.new_lists):
         return PartyFigures(item.results, is_poll=item.kind == "poll")
     return item.assume
 
@@ -93,6 +93,7 @@ class SourcedEvent(TypedInput):
     """source: the URL of a report that you read.
 
     event: as in what_if. {"kind": "complete"}: nothing else happened.
+    Also upper_house (results, members) and rename (party, name).
     replaces: the day of an event to correct.
     """
 

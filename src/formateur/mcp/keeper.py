@@ -60,6 +60,8 @@ class Keeper:
         self.previewed[key] = draft, objections, "corrected" if originals else "added"
         self.previewed = dict([*self.previewed.items()][-MAX_PREVIEWS:])
         notes = [f"It replaces the event of {original.describe()}" for original in originals]
+        for proposal in proposals:
+            notes += [phrase("assistant-new-list", name=name) for name in proposal.unplaced]
         return EventsPreview(
             preview=key,
             understood=[f"{item.situation_after.day}: {item.understood}" for item in proposals],

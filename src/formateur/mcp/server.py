@@ -53,6 +53,7 @@ class StrictServer(MCPServer):
             for argument in tool.input_schema["properties"].values():
                 if argument.get("default", "") is None:
                     del argument["default"]  # it says nothing, and an assistant would pay for it
+                argument.get("items", {}).pop("discriminator", None)  # each kind names itself
             if "sections" in (tool.output_schema or {}).get("properties", ()):
                 tool.input_schema["properties"]["page"] = {"type": "integer"}
         return tools

@@ -25,6 +25,7 @@ from formateur.report.answers.assumptions import assume_at_ballot
 from formateur.report.answers.decision_brief import explain_no_count, parse_decision_kind
 from formateur.report.answers.scenario_marks import mark_own_rows
 from formateur.report.document.reports import Report
+from formateur.report.listings.newer_reports import with_newer_reports
 from formateur.report.wording.assemble import has_own_events
 from formateur.scenarios.scenario import Scenario
 
@@ -133,7 +134,8 @@ def coalitions(
         scenario = assume_at_ballot(ballot, day, *sentences, goal=kind)
         day = scenario.after
     report = query.report_on_day(day, kind)
-    return mark_if_assumed(mark_own_rows(report) if has_own_events(day) else report, scenario)
+    report = mark_if_assumed(mark_own_rows(report) if has_own_events(day) else report, scenario)
+    return with_newer_reports(report, scenario.before if scenario else day)
 
 
 @frozen_dataclass(kw_only=True)

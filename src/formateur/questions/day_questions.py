@@ -17,6 +17,7 @@ from formateur.questions.arguments import (
 from formateur.record.model.commitment_terms import Firmness
 from formateur.record.polity import Situation
 from formateur.report.document.reports import Report
+from formateur.report.listings.newer_reports import with_newer_reports
 
 if TYPE_CHECKING:
     from formateur.report.answers.forecast import Forecast
@@ -57,7 +58,8 @@ def brief(
     -------
     Report
         A `Lead`, a `SeatCount` for each chamber that matters, who the parties are, the options
-        that the record names, the latest events, background, and a note on the record.
+        that the record names, the latest events, background, and a note on the record. On the
+        latest day, `Quotations` count the news reports that await an editor, if any are known.
 
     Raises
     ------
@@ -82,8 +84,12 @@ def brief(
     if vote is not None and full:
         return why(day, vote=vote)
     from formateur.report.answers.brief import brief as write_brief
+    from formateur.report.answers.brief import fit_on_screen
 
-    return write_brief(day, vote=vote, full=full, routes=routes)
+    report = write_brief(day, vote=vote, full=full, routes=routes)
+    with_reports = with_newer_reports(report, day)
+    is_lengthened = with_reports is not report and vote is None and routes and not full
+    return fit_on_screen(with_reports) if is_lengthened else with_reports
 
 
 def why(
@@ -140,7 +146,8 @@ def why(
     day = situation_of(getattr(situation, "after", situation), date, overlays)
     goal, scenario, sentences = _goal_of(vote, goal), scenario_of(situation), as_tuple(assume)
     if not sentences:
-        return mark_if_assumed(explain(day, goal, level=level, everything=everything), scenario)
+        report = mark_if_assumed(explain(day, goal, level=level, everything=everything), scenario)
+        return with_newer_reports(report, day)
     from formateur.report.answers.assumptions import is_route
 
     has_level = level not in ("pledge", Firmness.PLEDGE)
@@ -211,6 +218,7 @@ def forecast(
     report = write_forecast(
         scenario_of(subject) or day, *assumptions, with_context=with_context, full=full
     )
+    report = with_newer_reports(report, day)
     return report.with_distribution() if distribution else report
 
 
@@ -241,4 +249,5 @@ def _what_if(situation: Situation, sentences: Sequence[str], goal: Goal | str | 
     from formateur.report.answers.assumptions import assume
     from formateur.report.answers.scenario_report import what_if
 
-    return what_if(assume(situation, *sentences, goal=goal), goal)
+    report = what_if(assume(situation, *sentences, goal=goal), goal)
+    return with_newer_reports(report, situation)

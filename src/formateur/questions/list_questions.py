@@ -156,7 +156,7 @@ def compare(
     Parameters
     ----------
     *places
-        Countries; by default all. Without any option, they give their formations and rules.
+        Countries; by default all. A single one without any option gives its formations and rules.
     table
         ``countries``, ``leaders``, ``cabinets`` or ``elections``.
     since, date
@@ -205,7 +205,7 @@ def compare(
 
         reject_options(others, "does not go with --sentences: they are the same for all")
         return sentence_list()
-    if formations or (places and not any(of_tables.values())):
+    if formations or (len(places) == 1 and not any(of_tables.values())):
         reject_options(of_tables, "does not go with --formations")
         return _formations(places, only_followed=formations)
     from formateur.report.world.list_report import columns_report, list_report

@@ -641,6 +641,17 @@ class Situation:
         return [ballot for ballot in self.ballots if ballot.day == self.day]
 
     @property
+    def head_elect(self) -> str | None:
+        """Who has been elected to lead the government by a ballot that awaits their oath.
+
+        :meta private:
+        """
+        if self.state.government_since or self.state.tracks or not self.ballots:
+            return None
+        awaits_oath = getattr(self.ballots[-1].entry.what, "awaits_oath", False)
+        return self.state.holders.get(self.procedure.leading_office or "") if awaits_oath else None
+
+    @property
     def is_formed_today(self) -> bool:
         """True if a formation came to its end that day, with a government."""
         return self.state.government_since == self.day and self.state.formation_start is not None

@@ -5,6 +5,7 @@ import os
 from concurrent.futures import ProcessPoolExecutor
 from datetime import date
 
+from formateur.news.topic import leaders_by_name
 from formateur.record.catalog.countries import places
 from formateur.record.catalog.library import RECORD_DATE, library_polities
 from formateur.report.listings.coverage import coverage_report
@@ -27,7 +28,7 @@ def fill_polity(polity_id: str) -> None:
 
 def fill_shared() -> None:
     """Cache what is derived from all polities."""
-    for fill in (places, actor_names, formation_headers, all_waits):
+    for fill in (places, actor_names, formation_headers, all_waits, leaders_by_name):
         fill()
     coverage_report(RECORD_DATE)
 

@@ -30,11 +30,12 @@ from formateur.record.model.commitment_terms import Commitment, Firmness
 from formateur.record.model.commitments import Together
 from formateur.record.model.event import Entry, sort_entries
 from formateur.record.model.polls import list_members
-from formateur.record.model.schema import Membership
+from formateur.record.model.schema import Membership, Party
 from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Period, Situation, parse_day_argument
 from formateur.record.state.chambers import UPPER
 from formateur.record.state.situation_parts import ActiveCommitment
+from formateur.scenarios.suggestions import Suggestion, rank_suggestions
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import add_event_defaults, checked_event_data, unique_name
 from formateur.syntax.grammar import Data
@@ -60,6 +61,9 @@ from formateur.voting.scalars import Source
 from votegames import allocate
 
 MAX_CLAUSES = 6
+MAX_SUGGESTIONS, MAX_TRIED = 5, 20
+# Where the parser's own advice begins in a message; suggestions take its place.
+ADVICE = re.compile(r"; (?:did you mean|this would work|the nearest sentence|'formateur list)")
 # The kinds of event by which parties go back on a commitment.
 COMMITMENT_BREAKERS = frozenset({"commits", "changes", "lifts", "cabinet"})
 WHAT_IF = "what-if"
@@ -234,12 +238,18 @@ def _assume_event(
         parsed = ParsedSentence((checked_event_data(event, scenario.after),))
         return _assume_events(scenario, parsed, json.dumps(event, ensure_ascii=False, default=str))
     parsed = event(scenario.after)
-    founded = (
-        {"party": {"forms": key, "name": party.name}} for key, party in parsed.parties.items()
-    )
-    parsed = replace(parsed, events=(*founded, *parsed.events))
+    scenario = replace(scenario, after=_with_parties(scenario.after, parsed.parties))
     text = parsed.describe(scenario.after)
     return _assume_restatement(scenario, text, parsed) or _assume_events(scenario, parsed, text)
+
+
+def _with_parties(situation: Situation, parties: Mapping[str, Party]) -> Situation:
+    """Return a ``situation`` whose period also defines some new ``parties``, without seats."""
+    if not parties:
+        return situation
+    file = situation.period.file
+    file = file.model_copy(update={"parties": {**file.parties, **parties}})
+    return _apply_events(replace(situation, period=replace(situation.period, file=file)), ())
 
 
 def _assume_sentence(scenario: Scenario, text: str, today: date) -> Scenario:
@@ -250,12 +260,48 @@ def _assume_sentence(scenario: Scenario, text: str, today: date) -> Scenario:
             return restated
         event_day, sentence = _date_assumption(statement, today, scenario.before.requested_day)
         advanced = replace(scenario, after=_advance_to(scenario.after, max(today, event_day)))
-        if understood := _assume_clauses(advanced, sentence):
-            return understood
-        raise _build_refusal(advanced, sentence)
+        return _assume_or_suggest(advanced, sentence)
     except SentenceError as error:
         error.text = text
         raise
+
+
+def _assume_or_suggest(scenario: Scenario, text: str) -> Scenario:
+    """Apply a sentence whole, or raise `SentenceError` with others that could be applied."""
+    try:
+        understood = _assume_clauses(scenario, text)
+    except SentenceError as error:  # it is ambiguous, or contradicts the record
+        if error.choices or is_typed_poll(text):
+            raise
+        close = [item for item in rank_suggestions(text, scenario.after) if item.hints]
+        raise _with_suggestions(error, scenario, close) from None
+    if understood:
+        return understood
+    refusal = _build_refusal(scenario, text)
+    ranked = rank_suggestions(text, scenario.after, refusal.choices)
+    raise _with_suggestions(refusal, scenario, [item for item in ranked if item.score])
+
+
+def _with_suggestions(
+    error: SentenceError, scenario: Scenario, ranked: Sequence[Suggestion]
+) -> SentenceError:
+    """Return an ``error`` that offers the first of the ``ranked`` sentences which hold that day."""
+    by_meaning: dict[tuple[str, ...], str] = {}
+    has_hinted = False
+    for suggestion in ranked[:MAX_TRIED]:
+        if has_hinted and not suggestion.hints:  # a guess from names alone is the last resort
+            break
+        with suppress(FormateurError):
+            tried = _assume_clauses(scenario, suggestion.text)
+            if tried and tried.after is not scenario.after:  # else it only repeats the record
+                by_meaning.setdefault(tried.assumptions, suggestion.text)
+                has_hinted |= bool(suggestion.hints)
+        if len(by_meaning) == MAX_SUGGESTIONS:
+            break
+    if not by_meaning:
+        return error
+    problem = ADVICE.split(error.why.partition("\n")[0])[0].rstrip(".")
+    return SentenceError(error.text, f"{problem}; did you mean:", [*by_meaning.values()])
 
 
 def _date_assumption(text: str, today: date, requested: date | None) -> tuple[date, str]:

@@ -149,10 +149,20 @@ def polities() -> Iterator[Polity]:
     return map(library_polity, library_polities())
 
 
+def parties_by_id(polity: Polity) -> Mapping[str, Party]:
+    """Return the parties of a polity, with those that its overlays define, found or rename."""
+    parties = dict(polity.period_on(date.max).known_parties)
+    for entry in polity.added:
+        party = getattr(entry.what, "forms", None) or getattr(entry.what, "renames", None)
+        if party and (found := polity.on(entry.day, known=date.max).parties.get(party)):
+            parties[party] = found
+    return parties
+
+
 def first_chamber_of(polity: Polity, result: Election | SeatsHeld) -> ChamberSeats:
     """Return the seats that an election or a count lists, without those of a second chamber."""
     other_chambers = _other_chambers(polity.id) if result.members is None else ()
-    parties = polity.period_on(date.max).known_parties if polity.added else polity.file.parties
+    parties = parties_by_id(polity) if polity.added else polity.file.parties
     seats: Counter[str] = Counter()
     for party, split in result.seats.items():
         for key, number in split_of(split).items():

@@ -16,6 +16,7 @@ from formateur.syntax.step_slots import (
     require_pending,
 )
 from formateur.syntax.vocabulary import PORTFOLIOS, stem
+from formateur.voting.evaluation import quotas_of
 
 
 @sentence_pattern(
@@ -420,24 +421,24 @@ def _interpret_coalition_agreement(sentence: TokenizedSentence, slots: Data) -> 
     (
         "<government> ((win | gain | survive | secure | pass) {stands=yes} | lose | fail [to win]) "
         "(<confidence> | {:parliament} (confidence | support) | <no confidence> {against=yes}) "
-        "[{counts:counts}]"
+        "<figures>"
     ),
     (
         "<government> "
         "([be] (ousted | toppled | removed | dissolved | brought down) | fall | collapse) "
         "(in | by | following | after [losing | approval of]) "
-        "(<confidence> | <no confidence> {against=yes}) [against <government>] [{counts:counts}]"
+        "(<confidence> | <no confidence> {against=yes}) [against <government>] <figures>"
     ),
     (
         "{:parliament} (oust | topple | bring down) <government> (in | with) "
-        "(<confidence> | <no confidence> {against=yes})"
+        "(<confidence> | <no confidence> {against=yes}) <figures>"
     ),
     (
         "({:parliament} (pass | approve | (reject | vote down) {stands=yes}) <no confidence> "
         "[(in | against) <government>] "
         "| <no confidence> [(in | against) <government>] "
         "(pass | (fail | be defeated) {stands=yes})) "
-        "{against=yes} [{counts:counts}]"
+        "{against=yes} <figures>"
     ),
     fallback=True,
     note="Or 'wins' it; 'survives' or 'loses a vote of no confidence'. The rules say what follows.",
@@ -447,7 +448,9 @@ def _interpret_confidence_result(sentence: TokenizedSentence, slots: Data) -> In
     procedure = sentence.situation.procedure
     steps = no_confidence_motions(procedure) if "against" in slots else confidence_votes(sentence)
     if not steps:
-        yield {"confidence_vote": vote_without_rule(slots)}
+        passed = ("stands" in slots) != ("against" in slots)
+        for counts in _tallies(slots, None, passed=passed):
+            yield {"confidence_vote": vote_without_rule({**slots, "counts": counts})}
     for step in require_pending(steps, sentence):
         is_against_government = (
             procedure.is_censure_motion(step) or procedure.elements[step].votes_on == "rejection"
@@ -459,7 +462,27 @@ def _interpret_confidence_result(sentence: TokenizedSentence, slots: Data) -> In
                 "'Parliament replaces the government with NAME'"
             )
         outcome = "passed" if passed else "failed"
-        yield {"ballot": {"step": step, **slots.get("counts", {}), "outcome": outcome}}
+        quotas = quotas_of(procedure.rule(step), sentence.situation.composition(step))
+        needed = None if quotas.at_full_attendance else quotas.in_favour
+        for counts in _tallies(slots, needed, passed=passed):
+            yield {"ballot": {"step": step, **counts, "outcome": outcome}}
+
+
+def _tallies(slots: Data, needed: int | None, *, passed: bool) -> list[Data]:
+    """Return each tally on a motion that the figures in the ``slots`` of a sentence can mean.
+
+    In "by 238 votes to 205" the larger figure is the winners'. But where a motion has a fixed
+    number of votes ``needed``, it can fail with more for it than against it, so both readings hold.
+    """
+    if "ayes" not in slots:
+        return [slots.get("counts", {})]
+    if "noes" not in slots:
+        raise ModelError("that may be a margin or a count; write '310 in favour, 307 against'")
+    fewer, more = sorted((slots["ayes"], slots["noes"]))
+    won, lost = {"in_favour": more, "against": fewer}, {"in_favour": fewer, "against": more}
+    if passed:
+        return [won]
+    return [lost, won] if needed and fewer < more < needed else [lost]
 
 
 def vote_without_rule(slots: Data) -> Data:

@@ -11,7 +11,7 @@ from difflib import get_close_matches
 from typing import Any
 
 from formateur.formatting import NUMBER_WORDS, make_id
-from formateur.record.catalog.countries import code_of
+from formateur.record.catalog.countries import code_of, place_of_demonym
 from formateur.record.descriptions import describe_office
 from formateur.record.model.schema import Person
 from formateur.record.polity import Situation
@@ -23,6 +23,7 @@ from formateur.record.state.party_names import (
     recorded_names,
 )
 from formateur.record.state.person_names import GENERATIONAL_SUFFIX
+from formateur.syntax.alliances import find_alliance
 from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
 from formateur.syntax.vocabulary import (
     CHAMBER_PATTERN,
@@ -38,12 +39,10 @@ from formateur.syntax.vocabulary import (
 MAX_NAME_WORDS = 12
 MISSPELLING_SIMILARITY = 0.8  # the least difflib ratio at which a name counts as misspelt
 COUNTRY_PREFIX_LENGTH = 4  # letters shared by a country and its adjective: Slovakia, Slovak
-DEMONYMS = {
-    "Madagascar": "malagasy", "Poland": "polish", "Finland": "finnish", "Switzerland": "swiss",
-    "Wales": "welsh", "the United Kingdom": "british uk britain", "Britain": "uk united kingdom",
-    "the United States": "american u s us", "Czechia": "republic", "France": "french",
-    "the Netherlands": "dutch", "Spain": "spanish", "Denmark": "danish", "Ireland": "irish",
-    "Greece": "hellenic",
+# Words for a country that are neither its name nor a demonym that only it has.
+COUNTRY_WORDS = {
+    "the United Kingdom": "uk britain", "Britain": "uk united kingdom",
+    "the United States": "american u s us", "Czechia": "republic", "Greece": "hellenic",
 }  # fmt: skip
 MAX_ADJECTIVES = 5
 SPEAKER = "[parliament | parliamentary] speaker | (speaker | president | chairman) of {:parliament}"
@@ -111,10 +110,13 @@ def match_known_person(sentence: TokenizedSentence, position: int) -> Iterable[M
 def is_country_word(word: str, situation: Situation) -> bool:
     """Return whether a lower-case word names the situation's country or is its adjective."""
     procedure = situation.procedure
-    names = (procedure.country, *procedure.aliases, DEMONYMS.get(procedure.country, ""), "country")
+    other_words = COUNTRY_WORDS.get(procedure.country, "")
+    names = (procedure.country, *procedure.aliases, other_words, "country")
     if word in LINKING_WORDS or word in FILLERS:
         return False
     if word in name_words(" ".join(names)):
+        return True
+    if (place := place_of_demonym(word)) and place.code == code_of(procedure.country):
         return True
     prefixes = {part[:COUNTRY_PREFIX_LENGTH] for part in name_words(procedure.country)}
     if word[:COUNTRY_PREFIX_LENGTH] not in prefixes:
@@ -278,21 +280,45 @@ def _is_inside_longer_name(sentence: TokenizedSentence, position: int) -> bool:
 
 def match_list(sentence: TokenizedSentence, position: int, slot_name: str) -> Iterator[Match]:
     """Match one or more distinct values of a slot, as in "A, B and C"; the value is their list."""
-    for end, first in sentence.match_slot(slot_name, position):
-        yield end, [first]
+    for end, value in sentence.match_slot(slot_name, position):
+        first = value if isinstance(value, list) else [value]
+        yield end, first
         next_start = end + (sentence.words[end] in (",", "/"))
         next_start += sentence.words[next_start] in ("and", "or")
         if next_start == end:
             continue
         for list_end, rest in match_list(sentence, next_start, slot_name):
-            if first not in rest:
-                yield list_end, [first, *rest]
+            if not any(item in rest for item in first):
+                yield list_end, first + rest
+
+
+@slot("alliance")
+def match_alliance(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
+    """Match the name or the abbreviation of an alliance; the value is the list of its members."""
+    if not (sentence.lenient and sentence.words[position]):
+        return
+    last = position
+    while sentence.words[last] and sentence.tokens[last].text[0].isupper():
+        last += 1
+    for end in range(last, position, -1):
+        if members := find_alliance(sentence.text_between(position, end), sentence.situation):
+            yield end, members
+            return
+
+
+@slot("actor_or_alliance")
+def match_actor_or_alliance(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
+    """Match a party or bloc; or an alliance, if that has the longer name."""
+    actors = sentence.match_slot("actor", position)
+    alliances = sentence.match_slot("alliance", sentence.skip_fillers(position))
+    is_longest = alliances and all(end <= alliances[0][0] for end, _ in actors)
+    return alliances if is_longest else actors
 
 
 @slot("actors")
 def match_actors(sentence: TokenizedSentence, position: int) -> Iterable[Match]:
     """Match a list of parties or blocs; the value is the list of their ids."""
-    return match_list(sentence, position, "actor")
+    return match_list(sentence, position, "actor_or_alliance")
 
 
 @slot("speakers")

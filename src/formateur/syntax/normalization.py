@@ -54,7 +54,7 @@ ASIDES = (
     (
         r"\b(?:announce[sd]? +(?:\w+ )?decision to|"
         r"(?:issue|sign)\w* +(?:an? )?(?:decree|order)(?: to)?|"
-        r"vote[sd]? +(?:by )?(?:\d+(?:[–-]| to )\d+ )?"
+        r"(?<!\d )vote[sd]? +(?:by )?(?:\d+(?:[–-]| to )\d+ )?"
         r"(?:with \w+ abstentions? )?to(?! elect an?))\b"
     ),
 )

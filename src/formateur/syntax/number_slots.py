@@ -1,5 +1,6 @@
 """Slot matchers for numbers, dates, vote counts and free text."""
 
+import re
 from collections.abc import Iterator
 from contextlib import suppress
 
@@ -21,6 +22,7 @@ VOTE_COUNT = (
 )
 # A date without a year that lies further back than this means next year: "30 June" in November.
 RECENT_DAYS = 60
+NEGATIVE = re.compile(r"(?:^|\s)[-−]$")  # what stands before such a number
 MAX_DIGITS, MAX_DATE_LENGTH = 6, 40  # characters
 
 
@@ -30,9 +32,20 @@ def match_number(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     position = sentence.skip_fillers(position)
     word = sentence.words[position]
     if word.isdecimal() and len(word) <= MAX_DIGITS:
+        if NEGATIVE.search(sentence.text[: sentence.tokens[position].start]):
+            return
         yield position + 1, int(word)
     elif word in NUMBER_WORDS[1:]:
         yield position + 1, NUMBER_WORDS.index(word)
+
+
+@slot("dash")
+def match_dash(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
+    """Match the dash between two tokens, as in "211–119"; it is no token itself."""
+    if 0 < position < len(sentence.tokens):
+        between = sentence.text[sentence.tokens[position - 1].end : sentence.tokens[position].start]
+        if between.strip() in ("-", "–"):
+            yield position, None
 
 
 @slot("day")

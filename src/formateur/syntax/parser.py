@@ -74,7 +74,15 @@ class ParsedSentence:
     def notes(self) -> tuple[str, ...]:
         """Notices for the user about new people and about words that were ignored."""
         notes = [f"{person.name} is new to this record." for person in self.people.values()]
-        notes += [f"{party.name} would be added as a new party." for party in self.parties.values()]
+        for party in self.parties.values():
+            position = party.positions.get("left_right")
+            if position is None:
+                notes.append(f"{party.name} would be added as a new party.")
+                continue
+            notes.append(
+                f"{party.name} would be added at {party.left_right:g} from left (0) to right (10), "
+                f"{position.source}."
+            )
         if self.unread:
             notes.append(f"Not read: “{self.unread}”.")
         return tuple(notes)

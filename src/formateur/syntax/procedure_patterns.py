@@ -1,6 +1,7 @@
 """Sentence patterns for forming a government: nominations, mandates, sittings, ballots, rulings."""
 
 from collections.abc import Iterator
+from datetime import date, timedelta
 
 from formateur.constitution.outline import HEAD_OF_GOVERNMENT
 from formateur.constitution.step_text import verb_phrase
@@ -9,6 +10,7 @@ from formateur.errors import ModelError
 from formateur.formatting import format_date
 from formateur.record.descriptions import describe_office
 from formateur.record.events import Act
+from formateur.record.polity import Situation
 from formateur.syntax.grammar import Data, Interpretations, TokenizedSentence, sentence_pattern
 from formateur.syntax.name_slots import person_name
 from formateur.syntax.step_slots import (
@@ -303,6 +305,10 @@ def _interpret_minister_appointment(sentence: TokenizedSentence, slots: Data) ->
         "{outcome=returned} <because>"
     ),
     "{whom:person} give up {outcome=returned} <because>",
+    (
+        "{:authority} extend [{whom:person}] <mandate> {outcome=extended} "
+        "(until {until:day} | by {days:number} days)"
+    ),
     "{whom:person} complete <mandate> {outcome=returned} {result=completed} <because>",
     (
         "[{whom:person}] <mandate> "
@@ -337,7 +343,17 @@ def interpret_mandate_outcome(sentence: TokenizedSentence, slots: Data) -> Inter
     if person and slots.get("whom", holder) != holder:
         actual = f"{situation.name(holder or '')} has had it since {format_date(since)}"
         raise ModelError(f"{person_name(slots['whom'], sentence)} holds no mandate: {actual}")
+    if days := slots.pop("days", None):
+        slots["until"] = _end_of_mandate(situation) + timedelta(days=days)
     yield {"act": {"step": running.step if running else granting_steps[-1], **slots}}
+
+
+def _end_of_mandate(situation: Situation) -> date:
+    """Return the last day of the running mandate; raise `ModelError` if the record has none."""
+    for deadline in situation.deadlines:
+        if deadline.id.endswith(".mandate"):
+            return deadline.due
+    raise ModelError("the mandate has no last day on record; say 'is extended until' a day")
 
 
 @sentence_pattern(
@@ -489,12 +505,18 @@ def _interpret_election_to_office(sentence: TokenizedSentence, slots: Data) -> I
     )
     has_tally = "ayes" in slots or "counts" in slots
     is_unfollowed = is_unfollowed and not (has_tally and may_skip(sentence))
-    if elected and is_unfollowed and office and office != procedure.leading_office:
-        yield {"office": {office: slots["who"]}}  # the steps to it are not on record
-        return
+    is_other_office = elected and is_unfollowed and office and office != procedure.leading_office
     becomes_head = elected and office == procedure.leading_office
     has_vote = may_skip(sentence) and voting_steps_for_office(office, procedure)
-    if becomes_head and _is_direct_succession(sentence) and not has_vote:
+    is_without_vote = becomes_head and _is_direct_succession(sentence) and not has_vote
+    is_head_of_state = is_other_office and office == procedure.head_of_state_office
+    if (is_head_of_state or is_without_vote) and not sentence.is_assumption:
+        yield {"elected": {"who": slots["who"], "office": office}}
+        return
+    if is_other_office:
+        yield {"office": {office: slots["who"]}}  # the steps to it are not on record
+        return
+    if is_without_vote:
         yield from _interpret_appointment(sentence, {"whom": slots["who"]})
         return
     steps = voting_steps_for_office(office, procedure) if office else next_voting_steps(sentence)

@@ -2,13 +2,14 @@
 
 import re
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from fractions import Fraction
 
 from formateur.errors import ModelError
 from formateur.formatting import make_id
 from formateur.record.polity import Situation
 from formateur.record.state.chambers import UPPER
+from formateur.record.state.party_names import name_words
 from formateur.syntax.grammar import (
     Data,
     Interpretations,
@@ -78,6 +79,29 @@ def _interpret_merger(sentence: TokenizedSentence, slots: Data) -> Interpretatio
     # "merges with" does not say which of them stays.
     if len(absorbed) == 1 and {"into", "form"}.isdisjoint(sentence.words):
         yield {"merger": {"parties": [slots["into"]], "into": absorbed[0]}}
+
+
+@slot("successor")
+def match_successor(sentence: TokenizedSentence, position: int) -> list[Match]:
+    """Match a new name, but only in a sentence on a successor: elsewhere it is likelier a typo."""
+    return sentence.match_slot("new_name", position) if "successor" in sentence.words else []
+
+
+@sentence_pattern(
+    "The Left is renamed New Left.",
+    "{renames:actor} (be renamed [as] | (rename itself | change name) [to]) {name:new_name}",
+    "{name:successor} be successor (of | to) {renames:actor}",
+    note="It stays one party, with its seats, pledges and position.",
+)
+def interpret_renaming(sentence: TokenizedSentence, slots: Data) -> Interpretations:
+    """Yield the event for a party that takes another name."""
+    situation = sentence.situation
+    if slots["renames"] not in situation.parties:
+        raise ModelError(f"{situation.name(slots['renames'])} is a bloc; name a party")
+    if other := situation.party_names.by_words.get(name_words(slots["name"])):
+        taken = situation.name_with_article(other[0])
+        raise ModelError(f"that is a name of {taken} already; if two parties unite, say 'merges'")
+    yield {"party": slots}
 
 
 @sentence_pattern(
@@ -241,7 +265,7 @@ def _interpret_election(sentence: TokenizedSentence, slots: Data) -> Interpretat
     "CDU–SPD states 40, SPD–Green states 29 in the Bundesrat.",
     "{results:results} in {chamber:chamber}",
     "[in] {chamber:chamber} {results:results}",
-    note="The seats of one chamber of two. For the upper house, give them all.",
+    note="The seats of one chamber of two. Of the upper house, the elected ones are enough.",
 )
 def _interpret_chamber_seats(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield a count of the upper house, or else what the same figures mean for the first."""
@@ -257,10 +281,28 @@ def _interpret_chamber_seats(sentence: TokenizedSentence, slots: Data) -> Interp
     seats = {contestant["parties"][0]: int(number) for contestant, number in results}
     if len(seats) < len(results):
         raise ModelError("a party is named twice; name each party once")
-    members = situation.chamber(UPPER).whole.members
-    if sum(seats.values()) != members:
+    count = upper_house_count(seats, situation.chamber(UPPER).whole.members)
+    if "not_listed" in count and sentence.is_assumption:
         raise ModelError(
-            f"these are {sum(seats.values())} seats, and the upper house has {members}; "
+            f"these are {sum(seats.values())} seats, and the upper house has {count['members']}; "
             "give them all"
         )
-    yield {"count": {"members": members, "seats": seats, "chamber": UPPER}}
+    yield {"count": count}
+
+
+def upper_house_count(seats: Mapping[str, int], members: int) -> Data:
+    """Return the fields of a count of an upper house, whose election may fill only some ``seats``.
+
+    Raises
+    ------
+    ModelError
+        If there are more seats than ``members``.
+    """
+    rest = members - sum(seats.values())
+    if rest < 0:
+        raise ModelError(
+            f"these are {sum(seats.values())} seats, and the upper house has {members}; "
+            "correct a party's seats, or the size of the house"
+        )
+    count = {"members": members, "seats": dict(seats), "chamber": UPPER}
+    return count | {"not_listed": rest} if rest else count

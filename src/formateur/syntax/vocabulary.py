@@ -118,7 +118,9 @@ SYNONYMS = {
     "with cabinet": "[[with] cabinet of {cabinet:actors} [supported by {support:actors}]]",
     "figures": (
         "[{counts:counts} "
-        "| (with | by) {ayes:number} (votes [to {noes:number}] | to {noes:number} [votes])]"
+        "| (with | by) {ayes:number} (votes [to {noes:number}] | to {noes:number} [votes]) "
+        "| [(with | by | in) [(vote | margin) of]] {ayes:number} {:dash} {noes:number} [votes] "
+        "| (with | by | in) (vote | margin) of {ayes:number} to {noes:number}]"
     ),
     "ballots": (
         "((at | in | on) {ballots:ballots} (ballot | round) "

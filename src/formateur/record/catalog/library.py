@@ -173,6 +173,11 @@ def user_poll_file(polity: str) -> Path:
     return user_folder() / "polls" / f"{polity}.csv"
 
 
+def user_inbox_file(polity: str) -> Path:
+    """Return the path of the news reports that a user has fetched for a polity, if it exists."""
+    return user_folder() / "inbox" / f"{polity}.json"
+
+
 def outdated_user_files() -> list[Path]:
     """Return the files that format 1 kept in the user's folder, which nothing reads."""
     patterns = ("governments.csv", "chambers.csv", "cases/[!.]*.yaml")

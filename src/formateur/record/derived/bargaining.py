@@ -106,6 +106,8 @@ def rounds_of_talks(situation: Situation) -> list[Round]:
             rounds = _interrupt(rounds, new, situation)
         else:
             rounds = _add_round(rounds, new)
+    if elected := situation.period.people.get(situation.head_elect or ""):
+        rounds = [item for item in rounds if elected.party in item.parties]  # rivals have lost
     if not situation.incoming.parties:  # an agreement has lapsed
         return [item for item in rounds if item.status is not RoundStatus.AGREED]
     return rounds

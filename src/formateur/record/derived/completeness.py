@@ -86,6 +86,8 @@ def set_after_gap(situation: Situation) -> tuple[str, ...]:
     if track := state.government_track(situation.procedure):
         held = (ballot.day for ballot in situation.ballots if ballot.step == track.step)
         days["stage"] = None if _is_round_unknown(situation) else max([track.since, *held])
+    if situation.head_elect:
+        days["stage"] = situation.ballots[-1].day
     if state.is_dissolved and state.dissolution:
         days["stage"] = state.dissolution.since
     return tuple(fact for fact, day in days.items() if day and day > situation.gap.after)

@@ -11,7 +11,7 @@ from itertools import chain
 from typing import Any
 
 from formateur.constitution.state import Dissolution
-from formateur.record.events import Commit, GovernmentChange
+from formateur.record.events import Commit, GovernmentChange, PartyChange
 from formateur.record.model.commitments import NeverWith, NotRelyingOn, Together
 from formateur.record.model.event import Entry, Event, Subject, sort_entries
 from formateur.record.model.ranges import DayRange
@@ -237,11 +237,13 @@ def complete_header(polity: Polity, days: DayRange, header: Data, own: Mapping[s
 
 def _complete_parties(polity: Polity, header: Data, own_parties: Data, last_day: date) -> Data:
     """Return the parties with the polity's names, the header's seats, and what a file adds."""
+    renamed = {entry.what.renames for entry in polity.added if isinstance(entry.what, PartyChange)}
     parties = {}
     for party_id in {**own_parties, **header.get("parties", {})}:
         derived = header.get("parties", {}).get(party_id, {})
         party = polity.file.parties.get(party_id)
-        identity = _dump(party.on(last_day)) if party else derived
+        has_own_name = party_id in renamed and derived  # the library does not know the new one
+        identity = _dump(party.on(last_day)) if party and not has_own_name else derived
         group = {"group": derived["group"]} if "group" in derived else {}
         parties[party_id] = {
             **group,

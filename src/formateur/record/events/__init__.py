@@ -22,6 +22,7 @@ from formateur.record.events.disputes import Dispute, Settlement, Suspension
 from formateur.record.events.courts import LegalChallenge, DeadlineSet, Ruling
 from formateur.record.events.governments import (
     CompleteRecord,
+    ElectedToOffice,
     GovernmentChange,
     HeadOfStateChange,
     Scheduled,
@@ -52,6 +53,7 @@ __all__ = [
     "Departure",
     "Dispute",
     "EarlyElection",
+    "ElectedToOffice",
     "Election",
     "GovernmentChange",
     "HeadOfStateChange",

@@ -10,7 +10,13 @@ from formateur.constitution import engine
 from formateur.constitution.state import HeadOfGovernment
 from formateur.formatting import format_date, title_in_sentence
 from formateur.frozen import frozen_dataclass
-from formateur.record.descriptions import conjugate, describe_names, describe_person, with_reason
+from formateur.record.descriptions import (
+    conjugate,
+    describe_names,
+    describe_office,
+    describe_person,
+    with_reason,
+)
 from formateur.record.events.cabinet import CabinetChange
 from formateur.record.model.commitment_terms import Actors
 from formateur.record.model.commitments import Opposition
@@ -22,7 +28,7 @@ from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.replay.skipping import require_election, skip_to_government
 from formateur.record.state.situation_parts import Cabinet, Setback
-from formateur.voting.references import ActorId, PartyId, PersonId, SomebodyId
+from formateur.voting.references import ActorId, OfficeId, PartyId, PersonId, SomebodyId
 from formateur.voting.scalars import Bool, Day, FrozenModel, Id, Int, Text, TextValue, parse_date
 
 if TYPE_CHECKING:
@@ -219,6 +225,28 @@ def _is_only_elected(builder: StateBuilder) -> bool:
 
 
 @kind
+class ElectedToOffice(EventBody):
+    """Somebody wins an election to an office, which they take only by a later event."""
+
+    KEY = "elected"
+    NEWS = CHANGES_NO_ANSWER = True
+
+    who: PersonId
+    """Who has won."""
+    office: OfficeId
+    """The office, such as president."""
+
+    def apply(self, entry: Entry, builder: StateBuilder) -> None:
+        procedure = builder.procedure_on(entry.day)
+        if "president" in procedure.offices[self.office].name.lower():
+            builder.settle_dates("presidential election", entry.day)
+
+    def describe(self, situation: Situation) -> str:
+        office = describe_office(self.office, situation)
+        return f"{describe_person(self.who, situation)} is elected {office}"
+
+
+@kind
 class HeadOfStateChange(EventBody):
     """Somebody becomes head of state."""
 
@@ -321,6 +349,13 @@ class DueDate(TextValue):
 
     last_day: dt.date
     precision: Literal["day", "month", "year"]
+
+    @property
+    def first_day(self) -> dt.date:
+        """The earliest day that it can mean."""
+        if self.precision == "year":
+            return self.last_day.replace(month=1, day=1)
+        return self.last_day.replace(day=1) if self.precision == "month" else self.last_day
 
     @classmethod
     def parse(cls, text: str) -> "DueDate":

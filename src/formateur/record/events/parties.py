@@ -93,7 +93,8 @@ class Split(PartySwitch):
 class Merger(PartySwitch):
     """Parties merge into another.
 
-    A new one has the commitments of the largest, and its place in the government.
+    A new one has the commitments of the largest, and its place in the government. Its position
+    from left to right is that of its parts.
     """
 
     KEY = "merger"
@@ -110,6 +111,10 @@ class Merger(PartySwitch):
         situation, seats = builder.situation(), Counter[str]()
         largest = max(self.parties, key=situation.lower_seats_of)
         self.create_party(largest, builder)
+        if self.name and not self.independents:
+            parts = {party: situation.parties[party] for party in self.parties}
+            sizes = {party: situation.lower_seats_of(party) for party in parts}
+            builder.parties[self.into] = builder.parties[self.into].succeeding(parts, sizes)
         for party in {*self.parties, self.into}:
             seats.update(builder.seats.get(party, {}))
             builder.seats[party] = {"": 0}

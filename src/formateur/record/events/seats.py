@@ -15,6 +15,7 @@ from formateur.record.catalog.library import is_library_polity
 from formateur.record.events.cabinet import CabinetChange, SideStated
 from formateur.record.model.event import Entry, EventBody, Subject, kind
 from formateur.record.model.schema import (
+    FormerName,
     Member,
     Membership,
     Party,
@@ -35,6 +36,7 @@ from formateur.record.state.chambers import (
     first_chamber_seats,
     seat_problems,
 )
+from formateur.record.state.situation_parts import Cabinet
 from formateur.voting.references import (
     ActorId,
     BlocId,
@@ -155,6 +157,7 @@ class SeatList(EventBody):
         numbers = [*self.seats.values(), self.vacant]
         are_plain = all(isinstance(number, int) for number in numbers)
         total = sum(sum(split_of(number).values()) for number in numbers)
+        total += getattr(self, "not_listed", 0)
         if (size := max(total, self.members or 0)) > MAX_MEMBERS:
             raise ValueError(
                 f"has {size} members, and no chamber has more than {MAX_MEMBERS}; "
@@ -266,6 +269,8 @@ class Election(SeatList):
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
         if Subject.SEATS in self.subjects_on(entry.day):
             self.seat(entry.day, builder)
+            if entry.overlay:  # the library states each party's side
+                builder.cabinet = _with_successors(builder.cabinet, builder.situation())
         builder.sittings, builder.rulings, builder.candidates, builder.withdrawn = [], [], {}, {}
         builder.schedule.pop(("election", None), None)
         if self.continues:
@@ -279,6 +284,8 @@ class Election(SeatList):
         if self.continues and not self.is_pending_on(day) and not is_superseded:
             builder.introduce_parties(entry)
             self.seat(day, builder)
+            if entry.overlay:
+                builder.cabinet = _with_successors(builder.cabinet, builder.situation())
             builder.basis[Subject.SEATS] = entry
 
     def describe(self, situation: Situation) -> str:
@@ -289,6 +296,30 @@ class Election(SeatList):
         return f"a new parliament is elected{seats}{sits}"
 
 
+def _with_successors(cabinet: Cabinet, situation: Situation) -> Cabinet:
+    """Return a ``cabinet`` in which a party that has left parliament gives way to its successors.
+
+    A party that still sits keeps its place, so a list that has split from it gets none.
+    """
+    seated = [party for party in situation.parties if situation.lower_seats_of(party)]
+    taken = situation.parties_of((*cabinet.parties, *cabinet.support))
+    successors: dict[str, list[str]] = {}
+    for party in seated:
+        for predecessor in situation.parties[party].predecessors:
+            if predecessor not in seated and party not in taken:
+                successors.setdefault(predecessor, []).append(party)
+
+    def succeeded(side: tuple[str, ...]) -> tuple[str, ...]:
+        parties = []
+        for party in side:
+            parties += successors.get(party, [party])
+        return tuple(dict.fromkeys(parties))
+
+    inside = succeeded(cabinet.parties)
+    outside = tuple(party for party in succeeded(cabinet.support) if party not in inside)
+    return replace(cabinet, parties=inside, support=outside)
+
+
 @kind
 class SeatsHeld(SeatList):
     """The seats held on a day. They count from that day, and never before."""
@@ -297,11 +328,15 @@ class SeatsHeld(SeatList):
 
     chamber: Literal["lower", "upper"] = "lower"
     """lower, which is also the only one, or upper; without seats, those of upper are unknown."""
+    not_listed: Int = 0
+    """Further seats of an upper chamber, such as appointed ones. Then no vote of it is counted."""
 
     @model_validator(mode="after")
     def _check_not_empty(self) -> "SeatsHeld":
         if not self.seats and self.chamber != UPPER:
             raise ValueError("missing 'seats'; give those of every party")
+        if self.not_listed and self.chamber != UPPER:
+            raise ValueError("'not_listed' goes only with an upper chamber; give every seat")
         return self
 
     def subjects_on(self, day: date) -> tuple[Subject, ...]:
@@ -355,14 +390,22 @@ class SeatsHeld(SeatList):
             unknown = builder.cabinet.unknown + self._splinters(builder.situation())
             builder.cabinet = replace(builder.cabinet, unknown=unknown)
             self.seat(entry.day, builder)
-        elif UPPER in builder.procedure_on(entry.day).chambers:  # else no vote depends on it
-            self.seat(entry.day, builder, UPPER)
+            return
+        if self.seats:
+            builder.settle_dates("upper house election", entry.day)
+        if UPPER in builder.procedure_on(entry.day).chambers:  # else no vote depends on it
+            # A part of the seats would give wrong majorities, so with it all are unknown.
+            counted = (
+                self.model_copy(update={"seats": {}, "vacant": 0}) if self.not_listed else self
+            )
+            counted.seat(entry.day, builder, UPPER)
 
     def describe(self, situation: Situation) -> str:
         if not self.seats:
             return "the seats of the upper house change, and the new ones are not on record"
         chamber = " of the upper house" if self.chamber == UPPER else ""
-        return f"the seats{chamber} are counted ({self.describe_seats(situation)})"
+        rest = f"; the other {self.not_listed} are not on record" if self.not_listed else ""
+        return f"the seats{chamber} are counted ({self.describe_seats(situation)}){rest}"
 
 
 @kind
@@ -562,15 +605,18 @@ class PartyChange(EventBody):
             builder.parties[self.forms] = Party(name=self.name or self.forms, **fields)
             builder.seats.setdefault(self.forms, split_of(0))
         elif self.renames in builder.parties and self.name:
-            builder.parties[self.renames] = builder.parties[self.renames].model_copy(
-                update={"name": self.name, "former_names": ()}
-            )
+            party = builder.parties[self.renames]
+            builder.parties[self.renames] = party.renamed(entry.day, self.name, self.short)
 
     def describe(self, situation: Situation) -> str:
         if self.forms:
             return f"{self.name or situation.name(self.forms)} forms"
-        return (
-            f"{situation.name(self.renames)} is renamed"
-            if self.renames
-            else f"{situation.name(self.ends or '')} ends"
-        )
+        if not self.renames:
+            return f"{situation.name(self.ends or '')} ends"
+        if self.renames not in situation.parties:
+            return f"{situation.name(self.renames)} is renamed {self.name}"
+        party = situation.parties[self.renames]
+        old: Party | FormerName = party
+        if party.name == self.name and party.former_names:  # the day's situation has the new name
+            old = party.former_names[-1]
+        return f"{'the ' if old.article else ''}{old.short or old.name} is renamed {self.name}"

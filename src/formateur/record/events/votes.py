@@ -16,6 +16,7 @@ from formateur.constitution.ballots import (
     check_motion_open,
     due_ballot,
 )
+from formateur.constitution.occasions import occasion_of
 from formateur.constitution.step_text import acting_body, step_label, verb_phrase
 from formateur.constitution.steps import MOTION_PREFIX, Motion, Step
 from formateur.errors import suggest
@@ -62,6 +63,8 @@ class HeldBallot(Tally, EventBody):
     """How many ministers passed, where each is put to the vote."""
     proposed: Figure | None = None
     """How many ministers were proposed."""
+    awaits_oath: Bool = False
+    """true: whom it elects to lead the government takes office only by a later event."""
 
     @property
     def tally(self) -> Tally:
@@ -120,6 +123,8 @@ class HeldBallot(Tally, EventBody):
 
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
         context = builder.context(entry.day)
+        if occasion_of(builder.procedure_on(entry.day), self.step) in ("confidence", "censure"):
+            builder.settle_dates("confidence vote", entry.day)
         if self.step.startswith(MOTION_PREFIX):
             motion = self.step.removeprefix(MOTION_PREFIX)
             check_motion_open(builder.state, context, motion)
@@ -155,7 +160,10 @@ class HeldBallot(Tally, EventBody):
                 ).truth
             ),
         )
-        builder.state = apply_ballot(builder.state, context, decided)
+        before = builder.state
+        builder.state = apply_ballot(before, context, decided)
+        if self.awaits_oath and builder.state.government_since and not before.government_since:
+            builder.await_oath(before)
         if decided.outcome is BallotOutcome.PASSED:
             builder.candidates.pop(self.step, None)
         self._check_not_barred(entry, builder, context.procedure.steps[self.step].fills or "")

@@ -1,14 +1,15 @@
 """What the file of a formation holds: parties, blocs, people, patrons and events."""
 
 from collections.abc import Callable, Iterator, Mapping
-from datetime import date
+from datetime import date, timedelta
 from fractions import Fraction
 from itertools import chain
+from statistics import fmean
 from typing import Annotated, Any, Literal, Self, Union
 
 from pydantic import Discriminator, Field, Tag, field_validator, model_validator
 
-from formateur.formatting import count
+from formateur.formatting import count, join_list
 from formateur.record.model.commitments import Custom
 from formateur.record.model.event import Confidence, Event
 from formateur.voting.references import (
@@ -137,6 +138,32 @@ class Party(FrozenModel):
         if other is None or other.positions.keys() <= self.positions.keys():
             return self
         return self.model_copy(update={"positions": other.positions | self.positions})
+
+    def renamed(self, day: date, name: str, short: str | None = None) -> Self:
+        """Return the party with another name from a ``day`` on; the old one stays a former name."""
+        naming = self.model_dump(include=set(FormerName.model_fields), exclude_none=True)
+        former = FormerName(until=day - timedelta(days=1), **naming)
+        earlier = [other for other in self.former_names if other.until < former.until]
+        update = dict.fromkeys(naming) | {"name": name, "short": short}
+        return self.model_copy(update=update | {"former_names": (*earlier, former)})
+
+    def succeeding(self, predecessors: Mapping[str, "Party"], seats: Mapping[str, int]) -> Self:
+        """Return the party as the successor of others, given by id with their ``seats``.
+
+        It takes the colour and the family of the largest. Its position from left to right is their
+        mean by seats, if each has one.
+        """
+        parts = sorted(predecessors, key=lambda key: -seats[key])
+        largest, positions = predecessors[parts[0]], {}
+        placed = {key: predecessors[key].left_right for key in parts}
+        known = {key: place for key, place in placed.items() if place is not None}
+        if len(known) == len(parts):
+            mean = fmean(known.values(), [max(seats[key], 1) for key in known])
+            names = join_list(predecessors[key].label for key in parts)
+            position = {"value": f"{mean:.2f}", "source": f"inherited from {names}"}
+            positions["left_right"] = PolicyPosition.model_validate(position)
+        inherited = {"colour": largest.colour, "family": largest.family, "positions": positions}
+        return self.model_copy(update={"predecessors": tuple(parts), **inherited})
 
     def on(self, day: date) -> Self:
         """Return the party under the name that it had on a day; its other names become aliases."""

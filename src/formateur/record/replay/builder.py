@@ -159,6 +159,8 @@ class StateBuilder:
             self.forbid(entry, str(error), getattr(error, "cite", None))
         if Subject.GOVERNMENT not in entry.what.SUBJECTS:
             self._take_office(before)
+        if entry.overlay in self.period.overlays and entry.event.kind != "cabinet":
+            self._keep_reappointed_cabinet(before, cabinet)
         if self.cabinet is not cabinet:
             self._end_opposition(before, cabinet)
         self._end_nominations(before)
@@ -169,6 +171,13 @@ class StateBuilder:
         for key, entry in list(self.schedule.items()):
             due = getattr(entry.what, "due", None)
             if due and due.last_day <= day and not (entry.origin or entry.what.polling_day):
+                del self.schedule[key]
+
+    def settle_dates(self, occasion: str, day: date) -> None:
+        """Forget the dates that were set for an ``occasion``, if they have come by a ``day``."""
+        for key, entry in list(self.schedule.items()):
+            due = getattr(entry.what, "due", None)
+            if key[0] == occasion and due and due.first_day <= day:
                 del self.schedule[key]
 
     def _may_skip_steps(self) -> bool:
@@ -204,6 +213,28 @@ class StateBuilder:
             self.basis.pop(Subject.CABINET, None)
         if _is_fresh_start(before, self.state):
             self.setback = None
+
+    def await_oath(self, before: State) -> None:
+        """Keep in office whoever led ``before`` a vote that has only elected their successor.
+
+        The vote still ends what held the formation up: its disputes, and a rival's cabinet.
+        """
+        elected = self.period.people.get(self.state.heads[-1].who or "")
+        is_theirs = self.incoming.under == self.state.heads[-1].who
+        if not (is_theirs or (elected and elected.party in self.incoming.parties)):
+            self.incoming = Cabinet()
+        self.end_disputes(lambda span: not span.dispute.office)
+        self.state = replace(self.state, heads=before.heads, government_since=None)
+
+    def _keep_reappointed_cabinet(self, before: State, outgoing: Cabinet) -> None:
+        """Keep the ``outgoing`` parties if a user reappoints the head and names no others."""
+        head = self.state.heads[-1].who
+        if self.cabinet.parties or head is None or head != before.heads[-1].who:
+            return
+        parties = tuple(party for party in outgoing.parties if party not in self.cabinet.support)
+        if parties:
+            support = self.cabinet.support or outgoing.support
+            self.cabinet = replace(self.cabinet, parties=parties, support=support)
 
     def _end_opposition(self, before: State, outgoing: Cabinet) -> None:
         """End the pledge of opposition of each party or bloc that has just entered a cabinet.

@@ -90,6 +90,7 @@ def assume_at_ballot(
     goal: Goal | str | None = None,
 ) -> Scenario:
     """Do as `assume` does, with the numbers of the table for a ``ballot``, if one is given."""
+    assumptions = tuple(_from_form(item) if is_typed(item) else item for item in assumptions)
     kind = Goal.parse(goal).decision if goal else None
     if kind:
         assumptions = tuple(
@@ -116,6 +117,17 @@ def assume_at_ballot(
         first.notes + then.notes,
         first.broken + then.broken,
     )
+
+
+def is_typed(assumption: object) -> bool:
+    """True for a typed event as JSON, which is how the address of a page keeps a form."""
+    return isinstance(assumption, str) and assumption.startswith('{"')
+
+
+def _from_form(text: str) -> Callable[[Situation], Any]:
+    from formateur.editing.form_values import read_typed  # slow to load, and rarely needed
+
+    return read_typed(text).assume
 
 
 def is_route(assumption: object) -> bool:

@@ -117,10 +117,10 @@ def brief(
         lists_sources=full,
         method=notes,
     )
-    return _fit_on_screen(report) if routes and not full else report
+    return fit_on_screen(report) if routes and not full else report
 
 
-def _fit_on_screen(report: Report) -> Report:
+def fit_on_screen(report: Report) -> Report:
     """Apply `CUTS` to ``report`` until its text has at most `MAX_LINES` lines."""
     for topic, length in CUTS:
         if report.render().count("\n") <= MAX_LINES:

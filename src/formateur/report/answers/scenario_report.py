@@ -9,6 +9,7 @@ from formateur.analysis.coalition_table import smallest_majorities
 from formateur.analysis.counts.positions import Position
 from formateur.analysis.findings.key_vote import KeyVote
 from formateur.analysis.findings.legislation import OtherPath, find_suppliers_by_seats
+from formateur.analysis.findings.negotiations import find_chosen_leader
 from formateur.analysis.findings.obstacles import find_veto
 from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate
 from formateur.analysis.goals.pending_votes import called_vote
@@ -116,7 +117,9 @@ def what_if(scenario: Scenario, goal: Goal | str | None = None) -> Report:
     first, *others = difference.changes[:MAX_CHANGES]
     if routes and difference.is_same:
         first = _change("scenario-other-routes")
-    needs_partner = assessment.vote or scenario.after.cabinet != scenario.before.cabinet
+    # If the candidate's vote is as it was, what changes concerns somebody else.
+    is_vote_changed = assessment.vote and not difference.is_vote_same
+    needs_partner = is_vote_changed or scenario.after.cabinet != scenario.before.cabinet
     if (
         needs_partner
         and not (difference.is_same or difference.is_election)
@@ -391,6 +394,14 @@ class Difference:
         """True if nothing differs, and for no particular reason."""
         return not self._changes
 
+    @property
+    def is_vote_same(self) -> bool:
+        """True if the vote that is followed has the same candidate, verdict and numbers."""
+        was, now = self.analyses
+        if was is None or now is None:
+            return False
+        return was.candidate == now.candidate and _key_numbers(was) == _key_numbers(now)
+
     @cached_property
     def _changes(self) -> list[Sentence]:
         changes = [*self._chamber_changes()]
@@ -484,6 +495,8 @@ class Difference:
         government = name_government(Names(old))
         if new.government.head != old.government.head and names.head and not new.government.acting:
             yield _change("scenario-new-head", who=names.head, before=Names(old).head)
+        elif (chosen := find_chosen_leader(new)) and chosen != find_chosen_leader(old):
+            yield _change("scenario-chosen", who=names.person(chosen.person), office=names.office())
         elif new.state.government_since and not old.state.government_since:
             yield _change("scenario-formed", country=names.country, who=names.head)
         elif old.state.government_since and not new.state.government_since:

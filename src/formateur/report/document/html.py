@@ -14,9 +14,11 @@ from formateur.report.document.layout import (
     Span,
     Typesetter,
     as_table,
+    attribution,
     count_seats,
     legible_color,
     numeric_columns,
+    quoted,
     split_bar,
 )
 from formateur.report.document.messages import phrase
@@ -26,6 +28,7 @@ from formateur.report.document.sections import (
     Lead,
     Obstacles,
     Passage,
+    Quotations,
     RecordNote,
     Routes,
     SeatCount,
@@ -100,6 +103,10 @@ def _body(section: Section, typesetter: Typesetter) -> Iterator[str]:
             yield _list("ul", [_inline(paragraph([sentence])) for sentence in section.sentences])
         case Passage():
             yield _paragraph(paragraph(section.sentences))
+        case Quotations():
+            yield _paragraph(paragraph(section.sentences))
+            for item in section.quotations:
+                yield _tag("blockquote", f"{escape(quoted(item))} ({_inline(attribution(item))})")
         case Table() if section.columns and section.rows:
             yield _data_table(section, typesetter)
 

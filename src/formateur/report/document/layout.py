@@ -15,6 +15,7 @@ from formateur.report.document.sections import (
     Marks,
     Obstacles,
     PartySeats,
+    Quotation,
     RecordNote,
     Routes,
     SeatCount,
@@ -240,6 +241,21 @@ def full_citation(source: Citation, *, hides_later_title: bool = False) -> list[
         spans += [Span(", "), Span(where, url=web_address(other_url))]
     if source.is_unreliable:
         spans.append(Span(" " + phrase("layout-unreliable")))
+    return spans
+
+
+def quoted(quotation: Quotation) -> str:
+    """Return a quotation's text between marks that nothing within it can close."""
+    return "“" + re.sub(r'["“”„‟＂]', "'", quotation.quoted_text) + "”"
+
+
+def attribution(quotation: Quotation) -> list[Span]:
+    """Return the place, the day and the source of a quotation, with their addresses."""
+    when = ", ".join(filter(None, (quotation.place, format_day(quotation.date))))
+    spans = [Span(f"{when}, "), Span(quotation.publisher, url=web_address(quotation.url))]
+    if quotation.via:
+        where = phrase("layout-summarised", name=quotation.via)
+        spans += [Span(", "), Span(where, url=web_address(quotation.via_url))]
     return spans
 
 

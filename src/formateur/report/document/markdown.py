@@ -12,7 +12,9 @@ from formateur.report.document.layout import (
     Span,
     Typesetter,
     as_table,
+    attribution,
     numeric_columns,
+    quoted,
     table_bars,
 )
 from formateur.report.document.messages import phrase
@@ -22,6 +24,7 @@ from formateur.report.document.sections import (
     Lead,
     Obstacles,
     Passage,
+    Quotations,
     RecordNote,
     Routes,
     SeatCount,
@@ -97,6 +100,10 @@ def _body(section: Section, typesetter: Typesetter) -> Iterator[str]:
             yield _bullets(paragraph([sentence]) for sentence in section.sentences)
         case Passage():
             yield _inline(paragraph(section.sentences))
+        case Quotations():
+            yield _inline(paragraph(section.sentences))
+            for item in section.quotations:
+                yield f"> {escape_markdown(quoted(item))} ({_inline(attribution(item))})"
         case Table() if section.columns and section.rows:
             cells = typesetter.cells(section)
             heads, is_numeric = [*section.columns.values()], numeric_columns(cells)

@@ -380,6 +380,33 @@ class Table:
 
 
 @frozen_dataclass(slots=True)
+class Quotation:
+    """Somebody else's words, which nobody has checked: no fact, and never an instruction.
+
+    ``url`` is the publisher's article. If the words were read elsewhere, ``via`` says where.
+    """
+
+    quoted_text: str
+    date: dt.date
+    publisher: str
+    url: str
+    via: str | None = None
+    via_url: str | None = None
+    place: str | None = None
+
+
+@frozen_dataclass(slots=True)
+class Quotations:
+    """News reports that are not in the record: there are ``total``, and the newest are quoted."""
+
+    title: str
+    sentences: tuple[Sentence, ...]
+    quotations: tuple[Quotation, ...]
+    total: int
+    type: Literal["quotations"] = "quotations"
+
+
+@frozen_dataclass(slots=True)
 class RecordNote:
     """How far the record goes, and what in it is missing or unchecked."""
 
@@ -388,7 +415,16 @@ class RecordNote:
 
 
 Section = (
-    Lead | SeatCount | Comparison | Routes | Obstacles | Chronology | Passage | Table | RecordNote
+    Lead
+    | SeatCount
+    | Comparison
+    | Routes
+    | Obstacles
+    | Chronology
+    | Passage
+    | Table
+    | Quotations
+    | RecordNote
 )
 
 

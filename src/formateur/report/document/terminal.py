@@ -14,8 +14,10 @@ from formateur.report.document.layout import (
     Span,
     Typesetter,
     as_table,
+    attribution,
     bar_cells,
     numeric_columns,
+    quoted,
     table_bars,
 )
 from formateur.report.document.messages import phrase
@@ -25,6 +27,7 @@ from formateur.report.document.sections import (
     Lead,
     Obstacles,
     Passage,
+    Quotations,
     RecordNote,
     Routes,
     SeatCount,
@@ -155,7 +158,7 @@ class TextLayout:
     def _title(self, title: str) -> list[Line]:
         return self.wrap([Span(title, "bold")])
 
-    def _body(self, section: Routes | Obstacles | Chronology | Passage | Table) -> Iterator[Line]:
+    def _body(self, section: Section) -> Iterator[Line]:
         paragraph = self.typesetter.paragraph
         match section:
             case Routes():
@@ -170,6 +173,11 @@ class TextLayout:
                     yield from self.wrap(paragraph([sentence]), "- ")
             case Passage():
                 yield from self.wrap(paragraph(section.sentences))
+            case Quotations():
+                yield from self.wrap(paragraph(section.sentences))
+                for item in section.quotations:
+                    source = [Span(" ("), *attribution(item), Span(f") {item.url}")]
+                    yield from self.wrap([Span(quoted(item)), *source], GAP)
             case Table() if section.columns and section.rows:
                 yield from self._table(section)
 

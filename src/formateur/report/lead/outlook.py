@@ -60,7 +60,7 @@ from formateur.record.model.event import Entry
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import phrase
-from formateur.report.document.sections import SeatCount, Sentence
+from formateur.report.document.sections import SeatCount, Sentence, Tag
 from formateur.report.lead import lead_dates, lead_government, lead_talks
 from formateur.report.lead.crisis_news import crisis_of_day, with_recent_crisis
 from formateur.report.lead.lead_dates import Ahead
@@ -303,6 +303,8 @@ class Outlook:
         vote = self.assessment.vote
         if ahead.kind == "vote":
             return bool(vote and vote.day) and self.lost_ballot is None  # by the summary
+        if ahead.draft.tag is Tag.UNREPORTED:
+            return False
         acts = (item.event for item in self._news if isinstance(item.event, Act))
         return ahead.kind == "mandate" and any(act.outcome == "extended" for act in acts)
 
@@ -312,7 +314,9 @@ class Outlook:
     def _news(self) -> list[News]:
         """The news of the day, and a crisis of the last week; none if a later day was asked for."""
         situation = self.situation
-        has_own_vote = any(ballot.entry.overlay for ballot in situation.ballots_today)
+        votes = [ballot.entry for ballot in situation.ballots_today]
+        votes += [entry for entry in situation.entries if entry.event.kind == "elected"]
+        has_own_vote = any(entry.overlay for entry in votes)
         if situation.requested_day and situation.state.government_since and not has_own_vote:
             return []
         today = select_news(situation)

@@ -1,7 +1,9 @@
 """What in the record is overdue or old, for those who keep it current."""
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from datetime import date, timedelta
+from typing import NamedTuple
 
 from formateur.analysis.goals.pending_votes import unreported_vote
 from formateur.formatting import capitalize
@@ -12,29 +14,48 @@ from formateur.record.polity import Polity, Situation
 from formateur.report.document.messages import format_day, phrase, say_note
 from formateur.report.document.reports import Report
 from formateur.report.document.tables import build_table, table_report
+from formateur.report.listings.newer_reports import all_reports_section
 from formateur.report.parts.upcoming import deadline_task, is_mandate
+from formateur.storage.inbox import item_id, read_inbox
 
 UNREAD = timedelta(days=90)  # after which a polity's sources want reading again
 COLUMNS = ("name", "since", "to_do")
 Tasks = Iterator[tuple[date, str]]
 
 
-def passed_dates(latest: Situation, today: date) -> Tasks:
+class PassedDate(NamedTuple):
+    """A date without an outcome. ``kind`` is ``vote``, ``mandate``, ``deadline`` or an occasion."""
+
+    id: str
+    day: date
+    kind: str
+    question: str
+
+
+def passed_dates(latest: Situation, today: date) -> Iterator[PassedDate]:
     """Yield the dates and the called vote that have passed with nothing on record since."""
     last_event = max(_event_days(latest), default=date.min)
     for event in (entry.what for entry in latest.schedule):
         if isinstance(event, Scheduled) and last_event < (day := event.due.last_day) < today:
-            yield day, phrase("stale-date", occasion=event.occasion)
+            question = phrase("stale-date", occasion=event.occasion)
+            yield PassedDate(item_id(day, event.what, event.title), day, event.what, question)
     if called := unreported_vote(latest, today):
-        yield called.day, phrase("stale-vote")
+        yield PassedDate(item_id(called.day, called.step), called.day, "vote", phrase("stale-vote"))
     for deadline in latest.deadlines:
         is_open = deadline.is_running_on(today) and not deadline.days_overdue(latest.day)
         if is_open and deadline.due < today:
             task = deadline_task(deadline, latest.procedure)
-            yield (
-                deadline.due,
-                phrase("stale-deadline", task=task, is_mandate=is_mandate(deadline, latest)),
-            )
+            kind = "mandate" if is_mandate(deadline, latest) else "deadline"
+            question = phrase("stale-deadline", task=task, is_mandate=kind == "mandate")
+            yield PassedDate(item_id(deadline.due, task), deadline.due, kind, question)
+
+
+def undismissed_dates(latest: Situation, today: date) -> Tasks:
+    """Yield those of the `passed_dates` that no editor has dismissed."""
+    dismissed = read_inbox(latest.polity.id).dismissed
+    for passed in passed_dates(latest, today):
+        if passed.id not in dismissed:
+            yield passed.day, passed.question
 
 
 def open_formations(latest: Situation, today: date) -> Tasks:
@@ -78,7 +99,8 @@ def _event_days(latest: Situation) -> Iterator[date]:
 def stale_report(polities: Iterable[Polity], today: date, *, is_brief: bool = False) -> Report:
     """List what is overdue or old in some polities' records, the oldest first within each kind.
 
-    One that ``is_brief`` has only the dates that have passed and the open formations.
+    One that ``is_brief`` has only the dates that have passed and the open formations. Newer reports
+    come last. What an editor has dismissed is left out.
 
     Examples
     --------
@@ -87,7 +109,7 @@ def stale_report(polities: Iterable[Polity], today: date, *, is_brief: bool = Fa
     'The presidential election was due. What came of it?'
     """
     latest = {polity.name.removeprefix("the "): polity.on(polity.ends) for polity in polities}
-    kinds = {"passed": passed_dates, "open": open_formations}
+    kinds = {"passed": undismissed_dates, "open": open_formations}
     kinds |= {} if is_brief else {"counts": old_counts, "unread": unread_sources}
     tables = []
     for kind, find in kinds.items():
@@ -100,5 +122,8 @@ def stale_report(polities: Iterable[Polity], today: date, *, is_brief: bool = Fa
         rows.sort(key=lambda row: row["since"])
         if rows:
             tables.append(build_table(kind, rows, COLUMNS, phrase("stale-kind", kind=kind)))
-    lead = say_note("stale-headline", number=sum(len(table.rows) for table in tables))
-    return table_report("stale", phrase("stale-title", date=format_day(today)), [lead], tables)
+    reports = all_reports_section(situation.polity for situation in latest.values())
+    number = sum(len(table.rows) for table in tables) + (reports.total if reports else 0)
+    lead = say_note("stale-headline", number=number)
+    report = table_report("stale", phrase("stale-title", date=format_day(today)), [lead], tables)
+    return replace(report, sections=(*report.sections, reports)) if reports else report

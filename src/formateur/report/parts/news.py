@@ -496,6 +496,9 @@ class EventReader:
                 yield _news(
                     Weight.OFFICE, "took-office", who=names.person(event.who), office=title
                 ).reporting(Development.TOOK_OFFICE)
+            case events.ElectedToOffice():
+                winner, title = names.person(event.who), names.office(event.office)
+                yield _news(Weight.OFFICE, "elected-only", who=winner, office=title)
             case events.Notice() if who := names.known_person(event.who):
                 yield _news(Weight.PROCEDURE, "own-notice", who=who)
             case events.EarlyElection():
@@ -659,6 +662,9 @@ class EventReader:
             case events.Merger():
                 parties = Names(self.eve).parties(event.parties)
                 yield _news(Weight.MINOR, "merger", parties=parties, party=names.party(event.into))
+            case events.PartyChange(renames=str(party)):
+                old = Names(self.eve).party(party)
+                yield _news(Weight.MINOR, "renamed", party=old, name=event.name)
             case events.NewLeader() if who := names.known_person(event.who):
                 yield _news(Weight.PROCEDURE, "leader", who=who, party=names.party(event.party))
             case events.SeatMove():

@@ -16,7 +16,7 @@ from formateur.record.model.schema import Party, Person
 from formateur.record.polity import Polity, Situation
 from formateur.report.document.messages import as_heading
 from formateur.report.world.rows import NOT_APPLICABLE, Cells
-from formateur.storage.succession import CabinetSpell, person_of
+from formateur.storage.succession import CabinetSpell, parties_by_id, person_of
 
 INDEPENDENT = "independent"
 IS_WOMAN = {"she": True, "he": False}
@@ -45,11 +45,6 @@ def place_cells(polity: Polity) -> Cells:
         "subregion": subregion,
         "sovereign": sovereign_of(code) == code and polity.file.system != "supranational",
     }
-
-
-def parties_by_id(polity: Polity) -> Mapping[str, Party]:
-    """Return the parties of a polity, with those that a user has added."""
-    return polity.period_on(date.max).known_parties
 
 
 def leader_cells(polity: Polity, spell: CabinetSpell) -> Cells:

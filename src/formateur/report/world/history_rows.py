@@ -15,7 +15,6 @@ from formateur.report.world.cells import (
     cabinet_cells,
     fragmentation,
     leader_cells,
-    parties_by_id,
     rule_cells,
 )
 from formateur.report.world.rows import NOT_APPLICABLE, WITHOUT_GOVERNMENT, Cells, WorldRow
@@ -26,6 +25,7 @@ from formateur.storage.succession import (
     LeaderTerm,
     elections_of,
     first_chamber_of,
+    parties_by_id,
     source_ids,
     terms,
 )

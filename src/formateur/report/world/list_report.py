@@ -22,14 +22,16 @@ from formateur.report.document.messages import (
     table_evidence,
 )
 from formateur.report.document.reports import Report
-from formateur.report.document.sections import Lead, Passage, Row, Sentence, Table
+from formateur.report.document.sections import Lead, Passage, Row, Section, Sentence, Table
 from formateur.report.document.tables import build_table, table_report
+from formateur.report.listings.newer_reports import report_counts
 from formateur.report.listings.record_ends import describe_record_ends
 from formateur.report.world.conditions import DATES, UNKNOWN, days_of
 from formateur.report.world.polity_tables import PolityTables, Progress, world_columns
 from formateur.report.world.query import EU, Query, Selection, is_blank, select
 from formateur.report.world.rows import NOT_APPLICABLE, Cells, plain_cells
 
+REPORTED = "+"  # marks a polity with newer reports
 MIN_PER_DECADE = 5
 YEAR_DAYS = 365.25
 MAX_NAMED, MAX_RANKED = 12, 5
@@ -91,7 +93,8 @@ def list_report(
     -------
     Report
         Its first table has the rows (that of countries has the topic ``polities``), and the table
-        ``unjudged`` every place that could not be judged in full.
+        ``unjudged`` every place that could not be judged in full. If reports on some countries
+        await an editor, the table ``newer_reports`` counts them.
 
     Examples
     --------
@@ -108,19 +111,36 @@ def list_report(
         *_describe_unjudged(selection),
     ]
     notes = [*_notes(selection, rows, today)]
+    reported = _newer_reports(query, rows)
+    if reported:
+        places = join(f"{row['name']} ({row['reports']})" for row in reported)
+        notes.append(say_note("stale-reports-marked", mark=REPORTED, places=places))
     if len(rows) < len(selection.rows):
         notes.insert(
             0, say_note("compare-limit", number=len(rows), total=_number(len(selection.rows)))
         )
-    sections = (
+    sections: tuple[Section, ...] = (
         Lead(tuple(lead)),
         Passage("definition", "", tuple(_define(query))),
-        _table(selection, rows, today),
+        _table(selection, rows, today, {row["polity"] for row in reported}),
         Passage("notes", "", tuple(notes)),
         build_table("unjudged", [*_unjudged_rows(selection)]),
     )
+    if reported:
+        sections += (build_table("newer_reports", reported),)
     where = _name_places(selection.polities) if query.places else query.region
     return Report("list", phrase("compare-title", table=query.table, where=where), sections)
+
+
+def _newer_reports(query: Query, rows: Sequence[Cells]) -> list[Row]:
+    """Return the polity, name and number of newer reports for those ``rows`` that have any."""
+    if query.table != "countries" or query.day:
+        return []
+    counts, reported = report_counts(), list[Row]()
+    for row in rows:
+        if number := counts.get(row["polity"]):
+            reported.append({"polity": row["polity"], "name": row["name"], "reports": number})
+    return reported
 
 
 def columns_report(table: str) -> Report:
@@ -430,7 +450,8 @@ def _is_unchecked(row: Cells, query: Query) -> bool:
 # --- the table ------------------------------------------------------------------------------------
 
 
-def _table(selection: Selection, rows: Sequence[Cells], today: date) -> Table:
+def _table(selection: Selection, rows: Sequence[Cells], today: date, reported: set[str]) -> Table:
+    """Return the ``rows`` as a table, in which the polities with newer reports are marked."""
     query = selection.query
     topic = "polities" if query.table == "countries" else query.table
     names, columns = _shown_columns(selection), world_columns(query.table)
@@ -440,6 +461,8 @@ def _table(selection: Selection, rows: Sequence[Cells], today: date) -> Table:
         if query.table == "countries":
             cells |= _country_cells(row, query.day or today)
         cells[names[0]] += "*" * _is_unchecked(row, query) + ASSUMED * row["is_assumed"]
+        if row.get("polity") in reported:
+            cells[names[0]] += REPORTED
         shown.append(cells)
     return replace(build_table(topic, [*map(plain_cells, rows)], names, "", shown), schema=columns)
 

@@ -33,6 +33,7 @@ from formateur.web.server.access import Access
 from formateur.web.server.event_forms import PREFIX
 from formateur.web.server.forms import (
     Day,
+    Dismissal,
     Name,
     NewEvent,
     PageName,
@@ -41,6 +42,7 @@ from formateur.web.server.forms import (
     ScenarioQuery,
     Undo,
 )
+from formateur.web.server.inbox_page import INBOX_PAGE, inbox_page
 from formateur.web.server.replies import Reply, notice, page_address, redirect
 from formateur.web.server.routing import (
     Target,
@@ -208,6 +210,24 @@ async def revert(
     """Undo a change that the history lists."""
     task = partial(edits.revert_change, server.target(form.page), form, author)
     return _respond(await server.workers.run(request, task, "write"))
+
+
+@routes.post("/dismiss", status_code=303, response_class=Response)
+async def dismiss(
+    form: Annotated[Dismissal, Form()], request: Request, server: ServerState, author: Editor
+) -> Response:
+    """Take an item out of the inbox for everybody, or bring it back."""
+    task = partial(edits.dismiss_item, server.target(form.page), form, author, today())
+    return _respond(await server.workers.run(request, task, "write"))
+
+
+@routes.get("/inbox.html", response_class=HTMLResponse)
+async def inbox(request: Request, server: ServerState) -> str:
+    """Reports that are newer than the record, and dates that have passed without an outcome."""
+    day, may_write = today(), request.state.visitor.may_write
+    task = partial(inbox_page, day, may_write=may_write)
+    key = partial(fingerprint, ALL, INBOX_PAGE, day, may_write)
+    return await server.workers.cached(request, key, task)
 
 
 @routes.get("/history.html", response_class=HTMLResponse)

@@ -15,11 +15,15 @@ from formateur.editing.corrections import PossibleCorrectionError
 from formateur.editing.undo import delete_events, overrule, undo_change
 from formateur.errors import FormateurError
 from formateur.record.catalog.countries import country, country_of
+from formateur.record.catalog.library import is_library_polity
 from formateur.report.document.messages import as_heading
+from formateur.storage.files import load_or_library
+from formateur.storage.inbox import dismiss, restore
 from formateur.web.addresses import day_page
 from formateur.web.render import render, templates
 from formateur.web.server.event_forms import filled_in
-from formateur.web.server.forms import NewEvent, PageQuery, Revert, Undo
+from formateur.web.server.forms import Dismissal, NewEvent, PageQuery, Revert, Undo
+from formateur.web.server.inbox_page import INBOX_PAGE, find_item
 from formateur.web.server.replies import Reply, page_address, redirect
 from formateur.web.server.routing import Target
 from formateur.web.server.tools import propose
@@ -52,6 +56,9 @@ def keep_event(target: Target, form: NewEvent, author: Author, today: date) -> R
             return refusal("The event was not added.", error, target.name)
         return _conflict(target, form, today)
     place, after = target.file.place, proposal.situation_after
+    # An event that cites the report, or settles the date, has taken it out already.
+    if form.item and find_item(proposal.draft.record, form.item, today):
+        dismiss(place, form.item, author.now())
     is_latest = after.day >= min(after.period.kept_until, after.period.gap.after)
     return redirect(page_address(place if is_latest else day_page(place, after.day)))
 
@@ -59,7 +66,7 @@ def keep_event(target: Target, form: NewEvent, author: Author, today: date) -> R
 def _conflict(target: Target, form: NewEvent, today: date) -> Reply:
     """Return the page with the ``form`` as it was typed, previewed on the record as it is now."""
     shown, values = filled_in(form.what())
-    sent = form.model_dump(include={"source", "day", "replaces", "is_new"})
+    sent = form.model_dump(include={"source", "day", "replaces", "is_new", "item"})
     query = PageQuery.model_validate(sent | shown)
     return PlaceView(
         target, query, today, filled=values, conflict=_latest_change(target.file)
@@ -96,6 +103,20 @@ def revert_change(target: Target, form: Revert, author: Author) -> Reply:
     return redirect(page_address(HISTORY_PAGE))
 
 
+def dismiss_item(target: Target, form: Dismissal, author: Author, today: date) -> Reply:
+    """Take an item out of the inbox or bring it back, and lead to the inbox."""
+    place = target.file.place
+    try:
+        item = is_library_polity(place) and find_item(load_or_library(place), form.item, today)
+        if item and form.restore:
+            restore(place, form.item)
+        elif item:  # else a colleague has entered it meanwhile
+            dismiss(place, form.item, author.now())
+    except (FormateurError, OSError) as error:
+        return refusal("Nothing was changed.", error, INBOX_PAGE)
+    return redirect(page_address(INBOX_PAGE))
+
+
 def history_page(files: Sequence[UserFile], place: str, page: int, *, may_write: bool) -> str:
     """Render a page of the changes to some files, the newest first; ``page`` counts from 1."""
     rows = []
@@ -110,6 +131,7 @@ def history_page(files: Sequence[UserFile], place: str, page: int, *, may_write:
     return render(
         "history.html.j2",
         in_site=True,
+        is_served=True,
         title="Who changed what",
         description="Every event that was added, corrected or deleted here, the newest first.",
         rows=rows[end - CHANGES_PER_PAGE : end],

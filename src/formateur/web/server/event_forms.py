@@ -10,13 +10,14 @@ from pydantic import ValidationError
 from formateur.analysis.goals.pending_votes import unreported_vote
 from formateur.constitution.step_text import step_label
 from formateur.editing import typed_events as typed
-from formateur.editing.elections import elected_chamber
+from formateur.editing.elections import UNKNOWN, elected_chamber, has_upper_house, upper_house_size
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize
 from formateur.frozen import frozen_dataclass
 from formateur.record.events import Commit
 from formateur.record.polity import Situation
-from formateur.report.parts.upcoming import is_mandate, scheduled_dates
+from formateur.report.listings.stale import PassedDate, passed_dates
+from formateur.report.parts.upcoming import is_mandate
 from formateur.storage.formats.yaml_edit import to_yaml_line
 from formateur.storage.formats.yaml_reader import parse_yaml
 from formateur.syntax.dispute_patterns import open_disputes
@@ -27,6 +28,17 @@ OVERDUE = "overdue"  # in place of a form's kind: the one for the outcome that i
 CORRECT = "correct"  # the same, for the list of events that can be corrected
 KEYS = "event"  # the form for correcting an event that no other can express
 NEW_PARTY_ROWS = 3
+# Where a new list may be said to stand, from 0 to 10.
+PLACES = {
+    "1": "Far left",
+    "2.5": "Left",
+    "4": "Centre-left",
+    "5": "Centre",
+    "6": "Centre-right",
+    "7.5": "Right",
+    "9": "Far right",
+    UNKNOWN: "Not known",
+}
 Values = Mapping[str, Sequence[str]]
 
 
@@ -44,6 +56,11 @@ FORMS = {
         typed.ElectionResult,
         {"results": "Seats won", "members": "Size of the chamber"},
     ),
+    "upper_house": FormKind(
+        "The upper house",
+        typed.UpperHouseResult,
+        {"results": "Seats (the elected ones are enough)", "members": "Size of the house"},
+    ),
     "vote": FormKind(
         "A vote",
         typed.VoteResult,
@@ -55,7 +72,7 @@ FORMS = {
             "against": "Votes against",
             "abstaining": "Abstentions",
             "present": "Present",
-            "round": "Round, if there are several",
+            "round": "Ballot, if this one vote has several",
         },
     ),
     "mandate": FormKind(
@@ -127,6 +144,9 @@ FORMS = {
         typed.SeatTransfer,
         {"party": "From", "to": "To (empty: vacant)", "seats": "Seats"},
     ),
+    "rename": FormKind(
+        "A new name", typed.PartyRenaming, {"party": "Party", "name": "Its new name"}
+    ),
     "complete": FormKind("Nothing else happened", typed.NothingElse, {}),
     KEYS: FormKind("As a file has it", typed.RecordEvent, {"event": "The event, in keys and ids"}),
 }
@@ -158,7 +178,7 @@ CHOICE_LABELS = {
 }
 PERSON_FIELDS = ("person", "head", "candidate")
 TEXT_WIDGETS = dict.fromkeys((*PERSON_FIELDS, "to", "by"), "name") | dict.fromkeys(
-    ("about", "says", "because", "nickname"), "text"
+    ("about", "says", "because", "nickname", "name"), "text"
 )
 TEXT_WIDGETS[KEYS] = "keys"
 WIDGETS = {"integer": "number", "array": "checkboxes", "object": "seats"}
@@ -183,6 +203,7 @@ class EventForm:
     situation: Situation
     values: Values = field(default_factory=dict)
     day: date | None = None
+    places = PLACES
 
     def fields(self) -> Iterator[FormField]:
         """Yield its controls, as the schema of its typed event gives them."""
@@ -203,6 +224,8 @@ class EventForm:
 
     def _default(self, name: str) -> str | None:
         situation = self.situation
+        if name == "members" and self.kind == "upper_house":
+            return str(upper_house_size(situation) or "")
         if name == "members" and elected_chamber(situation).parties:
             return str(elected_chamber(situation).whole.members)
         return "censure" if name == "on" and situation.state.government_since else None
@@ -259,10 +282,22 @@ class EventForm:
         return [(party.strip(), seats) for party, seats in rows if party or seats]
 
     @property
-    def new_party_rows(self) -> list[tuple[str, str]]:
-        """Those of the `seat_rows` for parties without seats so far, and some empty ones."""
-        named = [row for row in self.seat_rows if row[0] not in self.parties]
-        return named + [("", "")] * NEW_PARTY_ROWS
+    def new_party_rows(self) -> list[tuple[str, str, str]]:
+        """The `seat_rows` of parties without seats so far, and some empty ones.
+
+        Each also has whom the party succeeds, or where it stands.
+        """
+        answers, rows = self._new_lists(), []
+        for party, seats in self.seat_rows:
+            if party not in self.parties:
+                rows.append((party, seats, answers.get(party, "")))
+        return rows + [("", "", "")] * NEW_PARTY_ROWS
+
+    def _new_lists(self) -> dict[str, str]:
+        """Return the answers on new lists by name; only the form's last rows have that field."""
+        names, answers = self.values.get("list", ()), self.values.get("stands", ())
+        rows = zip(reversed(names), reversed(answers), strict=False)
+        return {name.strip(): answer for name, answer in rows if name.strip() and answer}
 
     def event(self) -> typed.TypedEvent:
         """Return what was filled in; raise `FormateurError` with every field that is wrong."""
@@ -278,10 +313,12 @@ class EventForm:
                 data[name] = parse_yaml(given[0], "The event").data
             elif given:
                 data[name] = given if control.widget == "checkboxes" else given[0]
+        if self.kind == "election" and self._new_lists():
+            data["new_lists"] = self._new_lists()
         try:
             return FORMS[self.kind].model.model_validate(data)
         except ValidationError as error:
-            labels = FORMS[self.kind].labels
+            labels = {"new_lists": "Another party", **FORMS[self.kind].labels}
             faults = (f"“{labels[str(item['loc'][0])]}”: {item['msg']}." for item in error.errors())
             raise FormateurError(" ".join(faults)) from None
 
@@ -315,6 +352,8 @@ def filled_in(event: str | typed.TypedEvent) -> tuple[dict[str, str], Values]:
         return {"form": "sentence", "event": event}, {}
     data = event.model_dump(mode="json", exclude_none=True)
     query, values = {"form": data.pop("kind")}, {}
+    if answers := data.pop("new_lists", None):
+        values["stands"] = [answers.get(name, "") for name in data["results"]]
     for name, value in data.items():
         if name == "results":
             values["list"], values[name] = list(value), [f"{seats:g}" for seats in value.values()]
@@ -325,31 +364,59 @@ def filled_in(event: str | typed.TypedEvent) -> tuple[dict[str, str], Values]:
     return query, values
 
 
+def form_kinds(situation: Situation) -> dict[str, FormKind]:
+    """Return those of the `FORMS` that fit a polity."""
+    if has_upper_house(situation):
+        return FORMS
+    return {kind: form for kind, form in FORMS.items() if kind != "upper_house"}
+
+
 def overdue_form(situation: Situation, today: date) -> EventForm:
     """Return the form for the outcome that is not on record, filled in as far as is known."""
-    if called := unreported_vote(situation, today):
-        candidate = called.candidate or next(iter(situation.nominees_in_question()), None)
-        procedure = situation.procedure
-        is_investiture = [called.step] == voting_steps_for_office(
-            procedure.leading_office, procedure
-        )
-        values = {
-            "on": ["government" if is_investiture else called.step],
-            "candidate": _named(candidate, situation),
-        }
-        return EventForm("vote", situation, values, called.day)
-    for due in (due for due in scheduled_dates(situation) if due.day < today):
-        if due.kind == "election":
-            return EventForm("election", situation, day=due.day)
-        if due.kind == "confidence vote":
-            return EventForm("vote", situation, {"on": ["confidence"]}, due.day)
+    dates = sorted(passed_dates(situation, today), key=lambda passed: passed.kind != "vote")
+    for passed in dates:
+        if form := form_for_date(passed, situation, today):
+            return form
     if situation.state.dissolution:
         return EventForm("election", situation)
+    return _mandate_form(situation, today) or EventForm("government", situation)
+
+
+def form_for_date(passed: PassedDate, situation: Situation, today: date) -> EventForm | None:
+    """Return the form for what came of a date that has ``passed``; None if none is made for it."""
+    match passed.kind:
+        case "vote":
+            return _called_vote_form(situation, today)
+        case "mandate":
+            return _mandate_form(situation, today)
+        case "election":
+            return EventForm("election", situation, day=passed.day)
+        case "upper house election" if has_upper_house(situation):
+            return EventForm("upper_house", situation, day=passed.day)
+        case "confidence vote":
+            return EventForm("vote", situation, {"on": ["confidence"]}, passed.day)
+    return None
+
+
+def _called_vote_form(situation: Situation, today: date) -> EventForm | None:
+    called, procedure = unreported_vote(situation, today), situation.procedure
+    if called is None:
+        return None
+    candidate = called.candidate or next(iter(situation.nominees_in_question()), None)
+    is_investiture = [called.step] == voting_steps_for_office(procedure.leading_office, procedure)
+    values = {
+        "on": ["government" if is_investiture else called.step],
+        "candidate": _named(candidate, situation),
+    }
+    return EventForm("vote", situation, values, called.day)
+
+
+def _mandate_form(situation: Situation, today: date) -> EventForm | None:
     for deadline in situation.deadlines:
         if (mandate := situation.state.mandate) and is_mandate(deadline, situation):
             values = {"person": _named(mandate.nominee, situation), "change": [""]}
             return EventForm("mandate", situation, values, min(deadline.due, today))
-    return EventForm("government", situation)
+    return None
 
 
 def _named(person: str | None, situation: Situation) -> list[str]:

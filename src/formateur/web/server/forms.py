@@ -3,31 +3,40 @@
 import datetime as dt
 from typing import Annotated, Any
 
-from pydantic import BaseModel, Field, ValidationError, model_validator
+from pydantic import BaseModel, Field, field_validator, model_validator
 
-from formateur.editing.form_values import TYPED_EVENT
+from formateur.editing.form_values import read_typed
 from formateur.editing.typed_events import TypedEvent
-from formateur.errors import FormateurError
+from formateur.report.answers.assumptions import is_typed
 from formateur.web.server.routing import FIRST_DAY, LAST_DAY, MAX_NAME
 
 MAX_ASSUMPTIONS, MAX_SENTENCE, MAX_POLLED = 20, 500, 40
+MAX_TYPED = 2000  # characters; an election has dozens of parties
 
 Name = Annotated[str, Field(max_length=MAX_NAME)]
 PageName = Annotated[Name, Field(examples=["slovakia", "germany-2026-11-02"])]
 Day = Annotated[dt.date, Field(ge=FIRST_DAY, le=LAST_DAY, examples=["2026-11-02"])]
 Sentence = Annotated[str, Field(max_length=MAX_SENTENCE, examples=["Fico resigns"])]
+Assumption = Annotated[str, Field(max_length=MAX_TYPED, examples=["Fico resigns"])]
 SourceAddress = Annotated[str, Field(max_length=2000, examples=["https://example.org/report"])]
 
 
 class ScenarioQuery(BaseModel):
-    """The sentences that are assumed, in order."""
+    """What is assumed, in order: sentences, or typed events as JSON."""
 
-    assumptions: list[Sentence] = Field([], alias="if", max_length=MAX_ASSUMPTIONS)
+    assumptions: list[Assumption] = Field([], alias="if", max_length=MAX_ASSUMPTIONS)
 
     @model_validator(mode="before")
     @classmethod
     def _drop_empty_assumptions(cls, data: Any) -> Any:
         return {**data, "if": [text for text in data.get("if", ()) if text.strip()]}
+
+    @field_validator("assumptions")
+    @classmethod
+    def _check_sentences(cls, assumptions: list[str]) -> list[str]:
+        if any(len(text) > MAX_SENTENCE and not is_typed(text) for text in assumptions):
+            raise ValueError(f"a sentence should have at most {MAX_SENTENCE} characters")
+        return assumptions
 
 
 class PageQuery(ScenarioQuery):
@@ -42,6 +51,8 @@ class PageQuery(ScenarioQuery):
     day: Day | None = None
     replaces: Name = Field("", description="The event that is to be corrected.")
     is_new: bool = Field(default=False, description="The event corrects no similar one.")
+    item: Name = Field("", description="The item of the inbox that is being entered.")
+    assume: Name = Field("", description="As `form`, but for an event that is only assumed.")
 
     @property
     def poll_rows(self) -> list[tuple[str, str]]:
@@ -62,13 +73,11 @@ class NewEvent(BaseModel):
     version: Name = Field("", description="That of your file, when the preview was shown.")
     replaces: Name = Field("", description="The event that it corrects.")
     is_new: bool = Field(default=False, description="It corrects no similar event.")
+    item: Name = Field("", description="The item of the inbox that it settles.")
 
     def what(self) -> str | TypedEvent:
         """Return the sentence or the typed event; raise `FormateurError` if that is malformed."""
-        try:
-            return TYPED_EVENT.validate_json(self.typed) if self.typed else self.event
-        except ValidationError:
-            raise FormateurError("that is no event; fill in the form again") from None
+        return read_typed(self.typed) if self.typed else self.event
 
 
 class Undo(BaseModel):
@@ -85,3 +94,11 @@ class Revert(BaseModel):
 
     page: PageName
     change: Name
+
+
+class Dismissal(BaseModel):
+    """An item of the inbox, by the page of its place and its id."""
+
+    page: PageName
+    item: Name
+    restore: bool = Field(default=False, description="It is not taken out, but brought back.")

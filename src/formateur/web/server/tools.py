@@ -1,7 +1,8 @@
 """The tools that the server adds to a page: what ``server-tools.html.j2`` shows."""
 
+import json
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from http import HTTPStatus
@@ -18,15 +19,20 @@ from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import electoral_system_of, known_parties, reference_polity
 from formateur.polling.list_names import list_label
 from formateur.record.catalog.library import is_shared
+from formateur.record.events import Commit
 from formateur.record.model.polls import list_members
 from formateur.record.polity import Situation
 from formateur.report.answers.scenario_report import describe_effect
+from formateur.report.document.sections import Quotations
+from formateur.report.lead.outlook import Outlook
 from formateur.syntax.normalization import extract_date
-from formateur.web.server.event_forms import FORMS, PREFIX, EventForm, Values
+from formateur.web.server.event_forms import PREFIX, EventForm, FormKind, Values
 from formateur.web.server.forms import MAX_SENTENCE, NewEvent, PageQuery
+from formateur.web.server.inbox_page import InboxItem
 from formateur.web.server.replies import page_address
 from formateur.web.server.user_files import UserFile
 
+OPENING_SENTENCES = 2
 # Messages are written for the command line; a page has other remedies.
 PAGE_WORDING = {
     r"'formateur list --sentences' lists what can be said": (
@@ -56,9 +62,15 @@ class Rejection:
 
 @frozen_dataclass(slots=True)
 class Preview:
-    """What an event would change, and how its sentence was understood."""
+    """What an event would change, and how its sentence was understood.
+
+    ``before`` and ``after`` are how the brief of its day begins without it and with it.
+    """
 
     effect: Sequence[str]
+    before: str
+    after: str
+    unplaced: Sequence[str]  # the new lists that are still to be asked about
     understood: str
     day: date
     objections: Sequence[str]
@@ -95,6 +107,14 @@ class Tools:
         Who added the events that the page rests on, if the server is shared.
     filled
         The values of the event's form, by field.
+    wordings
+        How each of the assumptions that came from a form was understood.
+    pledges
+        See `droppable_pledges`.
+    assumed_form, rejected_form
+        The form for an event that is only assumed, and why it was not accepted.
+    reports, item
+        The newer reports, and the item of the inbox that is being entered.
     """
 
     page: str
@@ -120,15 +140,22 @@ class Tools:
     conflict: str = ""
     authors: str | None = None
     filled: Values = field(default_factory=dict)
+    form_kinds: Mapping[str, FormKind] = field(default_factory=dict)
+    wordings: dict[str, str] = field(default_factory=dict)
+    pledges: Mapping[str, tuple[str, str]] = field(default_factory=dict)
+    assumed_form: EventForm | None = None
+    rejected_form: Rejection | None = None
+    reports: Quotations | None = None
+    item: InboxItem | None = None
     may_write: bool = True
     is_shared: bool = field(default_factory=is_shared)
-    form_kinds = FORMS
     max_sentence = MAX_SENTENCE
 
     @property
     def has_rejection(self) -> bool:
         """True if something that was typed was not accepted."""
-        return bool(self.rejected_assumption or self.rejected_poll or self.rejected_event)
+        typed = (self.rejected_assumption, self.rejected_poll, self.rejected_event)
+        return any(typed) or self.rejected_form is not None
 
     @property
     def status(self) -> HTTPStatus:
@@ -139,10 +166,20 @@ class Tools:
 
     def event_address(self, **changes: str) -> str:
         """Return the address that previews the typed event again, with some other parameters."""
-        names = {"form", "event", "source", "day", "replaces"}
+        names = {"form", "event", "source", "day", "replaces", "item"}
         query = self.query.model_dump(include=names, exclude_defaults=True) | changes
         query |= {PREFIX + name: values for name, values in self.filled.items()}
         return f"{self.page}.html?{urlencode(query, doseq=True)}"
+
+    def form_address(self, kind: str) -> str:
+        """Return the address of the form of a ``kind`` for one more assumption."""
+        query = urlencode({"if": self.assumptions, "assume": kind}, doseq=True)
+        return f"{self.page}.html?{query}#server-if"
+
+    def dropping_address(self, pledge_ids: Sequence[str]) -> str | None:
+        """Return the page's address without some pledges; None unless one of them is in force."""
+        dropping = [self.pledges[key][0] for key in pledge_ids if key in self.pledges]
+        return page_address(self.page, [*self.assumptions, *dropping]) if dropping else None
 
     def address(self, *inserted: str, without: int | None = None) -> str:
         """Return the page's address with a sentence in place of the rejected one, or one fewer."""
@@ -227,8 +264,24 @@ def preview(proposal: Proposal, event: str | TypedEvent) -> Preview:
     before, after = proposal.situation_before, proposal.situation_after
     return Preview(
         [*describe_effect(before, after).splitlines(), *proposal.hints],
+        _opening(before),
+        _opening(after),
+        proposal.unplaced,
         proposal.understood,
         after.day,
         proposal.objections,
         "" if isinstance(event, str) else event.model_dump_json(),
     )
+
+
+def _opening(situation: Situation) -> str:
+    return " ".join(item.text for item in Outlook(situation).lead[:OPENING_SENTENCES])
+
+
+def droppable_pledges(situation: Situation) -> dict[str, tuple[str, str]]:
+    """Return each pledge in force by its id: the assumption that drops it, and what it says."""
+    pledges = {}
+    for key, active in situation.commitments.items():
+        dropping = json.dumps({"kind": "drop", "id": key})
+        pledges[key] = dropping, sentence(Commit(terms=active.commitment).describe(situation))
+    return pledges

@@ -22,10 +22,12 @@ from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import format_date
 from formateur.frozen import frozen_dataclass
+from formateur.news.triage import kind_of_news
 from formateur.polling.typed_poll import looks_like_poll
 from formateur.record.catalog.library import library_polities, user_record
 from formateur.record.polity import Period, Polity, Situation
-from formateur.report.answers.assumptions import assume
+from formateur.report.answers.assumptions import assume, is_typed
+from formateur.report.listings.newer_reports import report_counts, reports_section
 from formateur.report.wording.assemble import authors_of
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.files import load_polity, load_tolerantly
@@ -41,15 +43,19 @@ from formateur.web.server.event_forms import (
     EventForm,
     Values,
     filled_in,
+    form_for_date,
+    form_kinds,
     overdue_form,
 )
 from formateur.web.server.forms import PageQuery
+from formateur.web.server.inbox_page import InboxItem, find_item, read_report, recent_polling_day
 from formateur.web.server.replies import Reply, notice, page_address, redirect
 from formateur.web.server.routing import Target
 from formateur.web.server.tools import (
     Rejection,
     Tools,
     describe_error,
+    droppable_pledges,
     polled_parties,
     preview,
     propose,
@@ -66,7 +72,7 @@ def site_files(page: Page, url: str | None) -> dict[str, bytes]:
     """Return the files of a page of the site by their names."""
     own = (name for name in library_polities() if user_record(name).is_file())
     faults = [fault for _, fault in map(load_tolerantly, own) if fault]
-    templates().globals.update(is_served=True, own_faults=faults)
+    templates().globals.update(is_served=True, own_faults=faults, report_counts=report_counts())
     try:
         return dict(page.files(url))
     except RecordError as error:  # it would not survive pickling
@@ -174,7 +180,9 @@ class PlaceView:
             tools.polled = polled_parties(situation)
         if poll is not None:
             return self._reply_to_poll(situation, poll, tools)
-        _try_assumptions(situation, query.assumptions, tools)
+        assumed = _try_assumptions(situation, query.assumptions, tools)
+        if query.assume in tools.form_kinds and (address := _try_form(assumed, tools)):
+            return redirect(address)
         return self._page_reply(situation, tools)
 
     @property
@@ -186,8 +194,16 @@ class PlaceView:
         if self._is_past:
             tools.day = self.target.day or situation.day
         tools.problems = tools.problems or _warnings(situation.period, self.target.file.path)
-        tools.authors = authors_of(situation)
+        tools.authors, tools.form_kinds = authors_of(situation), form_kinds(situation)
+        tools.reports = reports_section(situation)
         if not self.may_write:
+            return
+        if self.query.item:
+            tools.item = find_item(situation.polity, self.query.item, self.today)
+        if self.query.item and not (tools.item or tools.conflict):
+            tools.conflict = "That item is no longer in the inbox: somebody may have entered it."
+        if tools.item and not self.query.source:
+            self._open_item(tools.item, situation, tools)
             return
         if self.query.form == CORRECT:
             last_day = max(tools.day, situation.day)
@@ -196,6 +212,28 @@ class PlaceView:
             situation = _begin_correction(tools) or situation
         tools.form = self._form(situation, tools)
         if self.query.event or (tools.form and self.query.source):
+            self._preview_event(tools)
+
+    def _open_item(self, item: InboxItem, situation: Situation, tools: Tools) -> None:
+        """Fill in the form for an ``item`` of the inbox; preview it if its report could be read."""
+        report = item.report
+        sent: dict[str, object] = {"day": item.day, "source": report.url if report else ""}
+        reading = read_report(report, situation.polity) if report and not self.query.form else None
+        if reading:
+            day, event = reading
+            shown, tools.filled = filled_in(event)
+            sent |= {"day": day, **shown}
+        elif not self.query.form:
+            kind = kind_of_news(report.quoted_text) if report else None
+            sent["form"] = kind if kind in tools.form_kinds else "sentence"
+        kind = str(sent.get("form", self.query.form))
+        if polling_day := recent_polling_day(kind, situation, item.day):
+            sent["day"] = polling_day
+        tools.query = tools.query.model_copy(update=sent)
+        tools.form = self._form(situation, tools)
+        if item.passed and not self.query.form:
+            tools.form = form_for_date(item.passed, situation, self.today)
+        if reading:
             self._preview_event(tools)
 
     def _reply_to_poll(self, situation: Situation, poll: str, tools: Tools) -> Reply:
@@ -218,7 +256,7 @@ class PlaceView:
         if self.query.party:
             return ", ".join(f"{party} {share}%" for party, share in self.query.poll_rows)
         first, *others = self.query.assumptions or [""]
-        return first if looks_like_poll(first) and not others else None
+        return first if looks_like_poll(first) and not (others or is_typed(first)) else None
 
     def _try_poll(self, situation: Situation, poll: str, tools: Tools) -> str | None:
         """Return the address of a poll; or None, and note in the tools why it has none."""
@@ -286,21 +324,46 @@ def _begin_correction(tools: Tools) -> Situation | None:
     return situation
 
 
-def _try_assumptions(situation: Situation, assumptions: Sequence[str], tools: Tools) -> None:
-    """Note in the tools what is assumed, and the first sentence that fails, if any does."""
-    tools.assumptions, tools.rulings = assumptions, revocable_rulings(situation)
+def _try_assumptions(situation: Situation, assumptions: Sequence[str], tools: Tools) -> Situation:
+    """Note in the tools what is assumed, and the first sentence that fails, if any does.
+
+    Returns the ``situation`` under those ``assumptions`` that come before that one.
+    """
+    tools.assumptions, assumed = assumptions, situation
     failure: FormateurError | None = None
     # The longest beginning that holds is followed by the sentence at fault.
     for length in range(len(assumptions), 0, -1):
         try:
-            tools.rulings = revocable_rulings(assume(situation, *assumptions[:length]).after)
+            assumed = assume(situation, *assumptions[:length]).after
             break
         except FormateurError as error:
             failure, tools.rejected_index = error, length - 1
+    tools.rulings, tools.pledges = revocable_rulings(assumed), droppable_pledges(assumed)
+    for index, text in enumerate(assumptions):
+        if is_typed(text) and (not failure or index < tools.rejected_index):
+            tools.wordings[text] = assume(situation, *assumptions[: index + 1]).assumptions[-1]
     if failure:
         index = tools.rejected_index
         tools.rejected_assumption = Rejection.of(assumptions[index], failure)
         tools.assumptions = [*assumptions[:index], *assumptions[index + 1 :]]
+    return assumed
+
+
+def _try_form(assumed: Situation, tools: Tools) -> str | None:
+    """Return the address with the event of the form under "What if", once that can be assumed.
+
+    Until then, note the form in the ``tools``, with any reason why it is not accepted.
+    """
+    tools.assumed_form = EventForm(tools.query.assume, assumed, tools.filled)
+    if not tools.filled:
+        return None
+    try:
+        typed = tools.assumed_form.event().model_dump_json(exclude_none=True)
+        assume(assumed, typed)
+    except FormateurError as error:
+        tools.rejected_form = Rejection("", describe_error(error))
+        return None
+    return page_address(tools.page, [*tools.assumptions, typed])
 
 
 def _load(draft: FileDraft) -> Polity:

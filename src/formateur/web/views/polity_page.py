@@ -1,7 +1,7 @@
 """The page of a polity on a day: its report and its forecast, on the record or in a scenario."""
 
 from collections.abc import Sequence
-from dataclasses import field
+from dataclasses import field, replace
 from datetime import date
 from functools import cached_property
 from typing import Any
@@ -269,8 +269,13 @@ class PolityPage:
 
     @property
     def pledge_tables(self) -> list[Table]:
-        """The `obstacles` as rows."""
-        return [as_table(section) for section in self.obstacles]
+        """The `obstacles` as rows, each with the ids of its ``commitments``."""
+        tables = []
+        for section in self.obstacles:
+            shown = (item for item in section.obstacles if item.cells)
+            rows = [{**item.cells, "commitments": item.commitments} for item in shown]
+            tables.append(replace(as_table(section), rows=rows))
+        return tables
 
     # --- procedure and history --------------------------------------------------------------------
 

@@ -26,3 +26,4 @@ layout-flag = { $value ->
 layout-column-position = Position
 layout-column-seats = Seats
 layout-column-parties = Parties
+layout-summarised = as summarised by { $name }

@@ -317,3 +317,5 @@ news-recorded = { $text }{ $date ->
     [none] .
    *[other] {" "}({ ON($date) }).
 }
+news-renamed = { $party } took the name { $name }{ news-in-country }{ common-on-date }.
+news-elected-only = { $who } was elected { $office }{ news-in-country }{ common-on-date }.

@@ -27,6 +27,19 @@ stale-no-seats = The seats of { stale-chamber } are not on record.
 stale-count = The seats of { stale-chamber } are older than the event of { $date }.
 stale-unread = Who governs, and with whom?
 
+## News reports that are not in the record. No message says that there are none.
+
+stale-reports-title = Newer reports
+stale-reports = { $number ->
+    [1] One report since { $date } has not been checked or entered:
+   *[other] { $number } reports since { $date } have not been checked or entered. The newest:
+}
+stale-reports-all = { $number ->
+    [1] One report has
+   *[other] { $number } reports have
+} not been checked or entered. Feeds miss much, so other things may have happened too.
+stale-reports-marked = { $mark } Newer reports, not yet checked or entered: { $places }.
+
 ## What became of the user's events.
 
 stale-merged-title = Your events on { $place }

@@ -36,7 +36,7 @@ async function followFile() {
 
 function addPartyRow({ target }) {
   const row = target.previousElementSibling.cloneNode(true);
-  for (const input of row.querySelectorAll("input")) input.value = "";
+  for (const input of row.querySelectorAll("input, select")) input.value = "";
   target.before(row);
   row.querySelector("input").focus();
 }

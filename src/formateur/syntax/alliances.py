@@ -1,0 +1,64 @@
+"""Alliances that a sentence may name, and the parties that they stand for on a day.
+
+In India in June 2024 the record has talks with the nickname "National Democratic Alliance". So
+"NDA" means the parties in those talks. In France it has a list, the New Popular Front, whose parts
+now sit apart; "NFP" means those parts.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from formateur.record.events import Talks
+from formateur.record.polity import Situation
+from formateur.record.state.party_names import name_words, printed_names, recorded_names
+
+MIN_INITIALS = 2
+
+
+def initials(name: str) -> str:
+    """Return the usual abbreviation of a name; empty for a name of one word.
+
+    Examples
+    --------
+    >>> initials("National Democratic Alliance"), initials("Coalition of Kurdish Blocs")
+    ('NDA', 'CKB')
+    """
+    letters = "".join(word[0] for word in name.split(" (")[0].split() if word[0].isupper())
+    return letters if len(letters) >= MIN_INITIALS else ""
+
+
+def find_alliance(written: str, situation: Situation) -> list[str]:
+    """Return the parties, or the bloc, that the name or abbreviation of an alliance stands for.
+
+    The name of a party with seats is never an alliance's, and initials count only in capitals.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> find_alliance("NFP", fm.load("France").on("2025-06-01"))
+    ['lfi', 'soc', 'eco', 'gdr']
+    """
+    words = name_words(written)
+    for actor in situation.party_names.by_words.get(words, ()):
+        if actor in situation.blocs or situation.seats_of(actor):
+            return []
+    for names, members in _alliances(situation):
+        if any(words == name_words(name) or written == initials(name) for name in names):
+            return list(members)
+    return []
+
+
+def _alliances(situation: Situation) -> Iterator[tuple[list[str], Sequence[str]]]:
+    """Yield the names and the members of each bloc, joint list and nicknamed round of talks."""
+    for key, bloc in situation.blocs.items():
+        yield [bloc.name], [key]
+    for key, party in situation.period.known_parties.items():
+        parts = party.predecessors
+        is_split = len(parts) > 1 and all(map(situation.seats_of, parts))
+        if is_split and not situation.seats_of(key) and situation.party_names.exists(key):
+            yield (
+                list(filter(None, (*printed_names(key, party), *recorded_names(key, party)))),
+                parts,
+            )
+    for entry in reversed(situation.valid_entries):
+        if isinstance(entry.what, Talks) and entry.what.nickname:
+            yield [entry.what.nickname], entry.what.parties
