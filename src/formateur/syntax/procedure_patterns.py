@@ -343,8 +343,8 @@ def interpret_mandate_outcome(sentence: TokenizedSentence, slots: Data) -> Inter
     if person and slots.get("whom", holder) != holder:
         actual = f"{situation.name(holder or '')} has had it since {format_date(since)}"
         raise ModelError(f"{person_name(slots['whom'], sentence)} holds no mandate: {actual}")
-    if days := slots.pop("days", None):
-        slots["until"] = _end_of_mandate(situation) + timedelta(days=days)
+    if "days" in slots:
+        slots["until"] = _end_of_mandate(situation) + timedelta(days=slots.pop("days"))
     yield {"act": {"step": running.step if running else granting_steps[-1], **slots}}
 
 
