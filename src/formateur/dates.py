@@ -3,11 +3,10 @@
 import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 
 from formateur.formatting import fold_text
-from formateur.frozen import frozen_dataclass
 
 # One line for each month, weekday and relative day, in the languages of many news agencies
 MONTHS = """
@@ -85,7 +84,7 @@ DATE_PATTERN = re.compile(
 )
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class DateMention:
     """A day mentioned in a text: a date, a weekday, both, or an offset from the day of writing.
 

@@ -21,6 +21,7 @@ from concurrent.futures import (
     wait,
 )
 from contextlib import closing, contextmanager, suppress
+from dataclasses import dataclass
 from functools import cache, partial
 from hashlib import sha256
 from io import BytesIO
@@ -33,7 +34,6 @@ from typing import Any, TypeVar
 
 from formateur.errors import FormateurError, WorkerError
 from formateur.extras import requires_extra
-from formateur.frozen import frozen_dataclass
 from formateur.processes import WorkerContext
 from formateur.record.catalog.cache import CacheKey, cache_key
 from formateur.record.catalog.library import same_record_in_workers, user_folder
@@ -52,7 +52,7 @@ _TASK_LOCK = Lock()  # the threads of a process share cached answers and templat
 _worker_key = cache(cache_key)  # a worker runs the code it loaded, whatever becomes of the files
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class JobRunner:
     """Maps a pure function over jobs: in this process, or by one of the first three parameters.
 

@@ -7,7 +7,7 @@
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import Executor
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from functools import cache, lru_cache
 from itertools import groupby, pairwise
@@ -24,7 +24,6 @@ from formateur.constitution.step_text import is_deputy_step, step_label
 from formateur.constitution.steps import Motion, Step
 from formateur.errors import FormateurError, SentenceError, UnknownNameError
 from formateur.formatting import capitalize, join_list
-from formateur.frozen import frozen_dataclass
 from formateur.parallel import JobRunner
 from formateur.record.catalog.countries import code_of, countries
 from formateur.record.catalog.library import LIBRARY, constitution_files, library_constitutions
@@ -54,7 +53,7 @@ EXAMPLES = (
 NEARLY_ALL = 0.8  # of the undeclared members
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Reform:
     """A change of rules: sentences as ``--if`` takes them, or the votes of the country ``like``."""
 

@@ -1,6 +1,7 @@
 """The data that the models are fitted and scored on: past situations, with their outcomes."""
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import cache
 
@@ -15,7 +16,6 @@ from formateur.forecasting.precedents import (
     years_between,
 )
 from formateur.forecasting.survival import Tenure
-from formateur.frozen import frozen_dataclass
 from formateur.record.polity import Polity, Situation
 from formateur.storage.polities import library_polity
 from formateur.storage.succession import polities
@@ -27,7 +27,7 @@ PARLIAMENTARY = ("parliamentary", "semi-presidential", "monarchy")
 FEDERATION = "DE-"  # the codes of the one set of regions whose cabinets and seats are on record
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Observation:
     """A formation opportunity and its outcome: the chamber's next cabinet with full powers."""
 
@@ -66,7 +66,7 @@ class Observation:
         )
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Spell:
     """A cabinet from its first day, until its head or parties changed or an election came.
 

@@ -1,6 +1,7 @@
 """Scoring the poll model beside sampling error alone, and the chain from polls to cabinets."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date, timedelta
 from fractions import Fraction
 from itertools import chain, combinations
@@ -31,7 +32,6 @@ from formateur.forecasting.simulation import (
     without_fringe,
 )
 from formateur.forecasting.weights import Weights, weights_on
-from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import chamber_size
 from formateur.polling.seat_allocation import apportion
 from formateur.record.model.electoral_systems import ElectoralSystem
@@ -46,7 +46,7 @@ POLLSTER_CORRELATION = 0.5
 SMALL_SHARE, PARTNER_SHARE, MOST_PARTNERS, CLOSE = 0.1, 0.03, 4, (0.4, 0.55)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Result:
     """An election's result: per cent of the votes, and seats, by the ids that polls use."""
 

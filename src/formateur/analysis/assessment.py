@@ -1,6 +1,7 @@
 """The one assessment of a day, which every command, page and tool reads."""
 
 from collections.abc import Callable
+from dataclasses import dataclass
 from functools import cached_property, lru_cache
 
 from formateur.analysis.agenda import Agenda, Phase, agenda_of
@@ -58,7 +59,6 @@ from formateur.analysis.queries import analyze, best_path
 from formateur.analysis.results import Analysis
 from formateur.analysis.stability import CabinetType, Stability, assess_stability
 from formateur.constitution.decisions import DecisionKind
-from formateur.frozen import frozen_dataclass
 from formateur.record.derived.completeness import is_count_current
 from formateur.record.derived.party_sizes import largest_parties
 from formateur.record.model.commitment_terms import Firmness
@@ -127,7 +127,7 @@ def _is_successor_named(situation: Situation) -> bool:
     return bool(votes_to_government(situation, situation.procedure))
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Assessment:
     """What is so on a day, as `assess` returns it.
 

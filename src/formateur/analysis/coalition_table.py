@@ -1,7 +1,7 @@
 """The table of ``coalitions``: the options, then the routes by cost. ``--if`` reads its numbers."""
 
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import combinations, islice, zip_longest
 
 from formateur.analysis.assessment import assess, assess_coalitions
@@ -19,7 +19,6 @@ from formateur.analysis.routing.route_search import (
 )
 from formateur.analysis.routing.routes import MAJOR_PARTIES
 from formateur.constitution.decisions import DecisionKind
-from formateur.frozen import frozen_dataclass
 from formateur.record.derived.party_sizes import largest_parties, merge_blocs
 from formateur.record.polity import Situation
 
@@ -27,7 +26,7 @@ NUMBERED = 50  # rows; to look up a number takes all the solves before it
 MAX_PARTIES_FOR_FULL_LOOKUP = 30  # with more, solves are slow: a filter looks up fewer numbers
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class CoalitionTable:
     """The combinations for the goal of an analysis, with ``having`` and without ``without``.
 

@@ -7,7 +7,7 @@ assumed, so a pledge about a person does not count; nor does a party that has sa
 
 from collections import Counter
 from collections.abc import Collection, Mapping
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from typing import NamedTuple
 
@@ -23,7 +23,6 @@ from formateur.analysis.program.solver import Solver
 from formateur.analysis.results import Analysis, refusals_to_rely
 from formateur.analysis.routing.routes import Route
 from formateur.analysis.vote_arithmetic import rule_kind, votes_needed
-from formateur.frozen import frozen_dataclass
 from formateur.record.derived.bargaining import RoundStatus, failed_candidates, ruptures_among
 from formateur.record.events.disputes import Dispute
 from formateur.record.model.event import Entry
@@ -46,7 +45,7 @@ class Origin(NamedTuple):
     without: tuple[str, ...] = ()
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Combination:
     """Some parties at the vote of an ``analysis`` whose rule and positions ``count`` has.
 

@@ -1,6 +1,7 @@
 """A decision between elections, counted in each chamber that must agree."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from functools import cached_property
 
 from formateur.analysis.counts.counting import VoteCount
@@ -8,14 +9,13 @@ from formateur.analysis.counts.positions import MemberPosition, Position
 from formateur.analysis.queries import analyze_paths, best_path
 from formateur.analysis.results import Analysis
 from formateur.constitution.decisions import Decision, DecisionKind, Path
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.commitment_terms import Firmness
 from formateur.record.model.fates import Gravity
 from formateur.record.polity import Situation
 from formateur.voting.tally import Action
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class ChamberVote:
     """One vote on a path, counted for the side that wants to win it.
 
@@ -129,7 +129,7 @@ def has_votes(analysis: Analysis) -> bool:
     return not unknown_chambers(analysis) and not short_votes(analysis)
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class DecisionOutlook:
     """How a decision stands on each of its ``paths``, the ordinary one first."""
 

@@ -5,7 +5,7 @@ set of rivals.
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import combinations
 
@@ -14,12 +14,11 @@ from formateur.analysis.goals.candidates import Candidate
 from formateur.analysis.goals.question import Contest
 from formateur.analysis.results import Analysis, Verdict
 from formateur.constitution.steps import Ballot
-from formateur.frozen import frozen_dataclass
 
 SURE = (Verdict.WILL, Verdict.ON_PAPER)
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class CandidateProspect:
     """The prospects of one candidate at one ballot.
 
@@ -65,7 +64,7 @@ def _rank(prospect: CandidateProspect) -> tuple[bool, float, int]:
     return _distance(prospect.analysis)
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class ElectionOutlook:
     """The remaining ballots of a sitting, with the prospects of every candidate at each.
 

@@ -1,14 +1,15 @@
 """The rules of investiture and censure in a few values, so that constitutions can be compared."""
 
+from dataclasses import dataclass
+
 from formateur.analysis.goals.required_votes import FormationPath, formation_path
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.steps import Motion, Step
-from formateur.frozen import frozen_dataclass
 
 INVESTITURES = {"positive": "vote", "plurality": "vote", "negative": "negative"}
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class FormationRules:
     """How a government is made and removed; None is not on record.
 

@@ -9,7 +9,6 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple, TypeVar, Union
 
 from formateur.errors import SolverLimitError
-from formateur.frozen import frozen_dataclass
 
 Key = TypeVar("Key")
 TIME_LIMIT_SECONDS = 60.0
@@ -100,7 +99,7 @@ def _as_linear(expression: Expression) -> LinearExpression:
     return LinearExpression(constant=expression)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Solution:
     """The values of all variables. ``solution[expression]`` is the value of an expression."""
 

@@ -6,10 +6,10 @@ third party has a ministry already, its quotient is 8.5, and the first party pic
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from fractions import Fraction
 
 from formateur.analysis.goals.candidates import party_of
-from formateur.frozen import frozen_dataclass
 from formateur.record.derived.deals import last_portfolios
 from formateur.record.model.commitments import Opposition
 from formateur.record.model.event import Entry
@@ -58,7 +58,7 @@ def order_picks(
     return picks
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class PickOrder:
     """The ``picks`` of a ``number`` of ministries at a ``step``, as far as no tie is open.
 

@@ -4,7 +4,7 @@ The definitions are in the manual ("The model"). Each figure is computed at its 
 """
 
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import islice
 
@@ -22,14 +22,13 @@ from formateur.analysis.routing.route_search import RouteSearch
 from formateur.analysis.routing.routes import SHOWN, Route, RouteList, swaps_of
 from formateur.constitution.decisions import Prohibition
 from formateur.constitution.steps import End
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.polity import Situation
 
 __all__ = ["Analysis", "Exits", "Verdict"]
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Exits:
     """The two ways in which a deadlock can end without any route being taken.
 
@@ -48,7 +47,7 @@ class Exits:
     no_dissolution: Prohibition | None
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Analysis:
     """Whether a goal can be reached on a day, what blocks it, and by which routes.
 

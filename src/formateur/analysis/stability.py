@@ -5,7 +5,7 @@ majority of the members.
 """
 
 from collections.abc import Iterable
-from dataclasses import field
+from dataclasses import dataclass, field
 from enum import StrEnum
 from functools import cached_property
 
@@ -14,7 +14,6 @@ from formateur.analysis.counts.positions import MemberPosition, Position, seats_
 from formateur.analysis.goals.candidates import Candidate, party_of
 from formateur.analysis.goals.question import build_question, decision_questions, majority_question
 from formateur.analysis.results import Analysis
-from formateur.frozen import frozen_dataclass
 from formateur.record.derived.completeness import is_count_current
 from formateur.record.model.commitments import Opposition
 from formateur.record.model.fates import Fate
@@ -33,7 +32,7 @@ class CabinetType(StrEnum):
     MINORITY = "minority"
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Stability:
     """The government's support in one chamber.
 

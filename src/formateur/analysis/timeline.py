@@ -1,17 +1,17 @@
 """The analysis of a goal on every day with an event that can affect it."""
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from datetime import date
 
 from formateur.analysis.goals.question import Goal
 from formateur.analysis.queries import analyze
 from formateur.analysis.results import Analysis
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.event import Entry
 from formateur.record.polity import Period, Polity, Situation, named_period, parse_day_argument
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class TimelinePoint:
     """One day of a `timeline`.
 

@@ -1,18 +1,17 @@
 """State transitions for votes: ballots, inquorate sittings and motions."""
 
 from collections.abc import Callable, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 
 from formateur.constitution.state import Attempt, Context, State, Track, cited_error, enter
 from formateur.constitution.steps import WITHOUT_LIMIT, Ballot, Gap, Step, Successor, motion_key
 from formateur.errors import ProcedureError, suggest
-from formateur.frozen import frozen_dataclass
 from formateur.voting.evaluation import BallotOutcome, Truth
 from formateur.voting.rules import Condition
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class DecidedBallot:
     """A ballot whose outcome has been determined, as input to the state machine.
 

@@ -7,13 +7,12 @@ amendments in force on a day to the base text gives that day's ``Procedure``.
 from collections.abc import Container, Iterable, Mapping
 from contextlib import suppress
 from copy import copy
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 from typing import Any
 
 from formateur.constitution.procedure import NO_QUORUM, Amendment, Procedure
 from formateur.errors import ModelError, suggest
-from formateur.frozen import frozen_dataclass
 from formateur.voting.scalars import KeyPath
 
 SECTIONS = (
@@ -34,7 +33,7 @@ class PathError(ModelError):
     """An amendment's path does not exist in the constitution."""
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Diagnostic:
     """An error or warning from validating a constitution.
 
@@ -59,7 +58,7 @@ class Diagnostic:
     beside: KeyPath | None = None
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Constitution:
     """A constitution's base text and amendments, which together give the procedure on any day.
 

@@ -4,18 +4,17 @@ A deadline belongs to a step, spans several steps (``deadlines`` in a file), or 
 """
 
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.state import RunningMandate, State
 from formateur.constitution.steps import NO_CONSEQUENCE, Consequence, Deadline
-from formateur.frozen import frozen_dataclass
 
 MANDATE_SUFFIX = ".mandate"  # after a step's id, it names the deadline at which a mandate lapses
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class StartedDeadline:
     """A deadline that has started to run, with its dates.
 

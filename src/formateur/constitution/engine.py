@@ -29,7 +29,7 @@ Time moves tracks too. Had the Bundestag elected nobody within 14 days of its fi
 """
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 
 from formateur.constitution.ballots import forfeit_vote, is_motion_open, skip_optional_vote
@@ -49,7 +49,6 @@ from formateur.constitution.state import (
 )
 from formateur.constitution.steps import NO_CONSEQUENCE, Motion, OneOf, RequiredAct, Step
 from formateur.errors import ProcedureError
-from formateur.frozen import frozen_dataclass
 
 
 def initial_state(
@@ -269,7 +268,7 @@ def set_term_end(state: State, office: str, last_day: date) -> State:
     return replace(state, term_ends={**state.term_ends, office: last_day})
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class PerformedAct:
     """An official act, as input to the state machine.
 
@@ -529,7 +528,7 @@ def apply_missed_deadline(state: State, context: Context, deadline: StartedDeadl
     return enter(state.close_track(track), context, deadline.late, track.nominee)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Option:
     """An action that the constitution allows or requires in the current state.
 

@@ -7,21 +7,20 @@ States are immutable: every change returns a new one.
 """
 
 from collections.abc import Mapping
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.steps import AttemptLimit, End, EntryCondition, Step
 from formateur.errors import ProcedureError, suggest
 from formateur.formatting import with_cite
-from formateur.frozen import frozen_dataclass
 from formateur.voting.chamber import Composition
 
 # More consecutive skipped steps than this means that the procedure loops for ever.
 MAX_HOPS = 100
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Track:
     """One thread of the procedure, pending at a step.
 
@@ -59,7 +58,7 @@ class Track:
         return min(self.ballot, len(step.ballots) - 1)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Attempt:
     """A concluded vote at a step; ``person`` is None unless it concerned a single person."""
 
@@ -67,7 +66,7 @@ class Attempt:
     person: str | None
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class RunningMandate:
     """A mandate to form a government that has been given and has not yet ended.
 
@@ -81,7 +80,7 @@ class RunningMandate:
     due: date | None = None
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class OwedAct:
     """An act that ``who`` must perform since ``deadline`` was missed; it leads to ``target``."""
 
@@ -91,7 +90,7 @@ class OwedAct:
     deadline: str
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Dissolution:
     """A dissolution: the end that caused it, its date, and the last day for the new election."""
 
@@ -100,7 +99,7 @@ class Dissolution:
     election_due: date | None
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class HeadOfGovernment:
     """One tenure as head of government.
 
@@ -119,7 +118,7 @@ class HeadOfGovernment:
     acting: bool = False
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Context:
     """The inputs to a state transition: its day, the procedure in force and the chambers' seats."""
 
@@ -132,7 +131,7 @@ class Context:
         return self.compositions[self.procedure.chamber_of(self.procedure.elements[step])]
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class State:
     """The immutable state of a government formation."""
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 from itertools import chain
@@ -35,7 +35,6 @@ from formateur.editing.writing import (
 )
 from formateur.errors import FormateurError, Problem, RecordError, SentenceError, UnknownNameError
 from formateur.formatting import count, fold_text, format_date
-from formateur.frozen import frozen_dataclass
 from formateur.record.descriptions import (
     describe_commitment,
     describe_entry,
@@ -59,7 +58,7 @@ SAME_POLLING_DAY = (
 )
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Proposal:
     """A validated event for a user's file that has not been written yet.
 

@@ -6,7 +6,7 @@ gets an event that ``replaces`` it, and merging puts that in its place.
 
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from itertools import takewhile
 from pathlib import Path
@@ -17,7 +17,6 @@ from formateur.editing.undo import changes_to, user_events
 from formateur.editing.writing import Addition, Data, FileDraft, entries_on
 from formateur.errors import FormateurError
 from formateur.formatting import format_date, join_list
-from formateur.frozen import frozen_dataclass
 from formateur.record.descriptions import describe_event
 from formateur.record.events import Election, GovernmentChange, OfficeChange, SeatMove
 from formateur.record.model.commitments import KINDS as COMMITMENTS
@@ -36,7 +35,7 @@ SUBJECT_FIELDS = ("head", "who", "whom", "candidate", "step", "outcome", "by", *
 LASTING_KEYS = ("id", "terms", "note", "news")  # of an event, beside its kind
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Original:
     """An event that can be corrected; ``indices`` are its places in the user's file, if any."""
 

@@ -6,10 +6,10 @@ lists it, and it ends only if they say so.
 """
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from typing import Any, Literal
 
 from formateur.formatting import capitalize, format_date
-from formateur.frozen import frozen_dataclass
 from formateur.record import events
 from formateur.record.derived.bargaining import is_on_other_office, is_turn
 from formateur.record.descriptions import describe_commitment, describe_names
@@ -21,7 +21,7 @@ from formateur.record.replay.contradictions import is_breach
 from formateur.record.replay.lapses import Coalition, ended_part, without_targets
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Doubt:
     """A pledge or dispute that may be over.
 

@@ -13,7 +13,6 @@ from formateur.editing.table_rows import VACANT, Row
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, suggest
 from formateur.formatting import join_list
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.countries import normalize_name
 from formateur.record.polity import Situation
 from formateur.record.state.party_names import PartyNames
@@ -28,7 +27,7 @@ HOW_TO_CHOOSE = (
 Ask = Callable[[str, str | None], str]  # from a question and its default to the user's answer
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Guess:
     """The likeliest party's id or `NEW_PARTY`, and why it may be wrong. None: several fit."""
 

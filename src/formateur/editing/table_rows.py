@@ -2,11 +2,11 @@
 
 import re
 from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from datetime import date
 
 from formateur.dates import parse_day
 from formateur.errors import Problem
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.countries import code_of, countries, country, nearest_country
 
 Cells = Mapping[str, str]
@@ -33,7 +33,7 @@ CHOICES = {
 NOT_A_NAME = re.compile(r".*://.*|Q\d+|unknown|none|null|vacant|#?n/a|[\W\d_]+", re.IGNORECASE)
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Row:
     """A row of a table; ``row[column]`` is a cell, empty if the table has no such column.
 

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date
 from pathlib import Path
 from typing import Any
@@ -13,7 +13,6 @@ from formateur.constitution.outline import Outline, complete_outline, expand_out
 from formateur.constitution.procedure import Procedure
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import capitalize, fold_text, format_date
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.countries import find_place, nearest_country
 from formateur.record.catalog.library import EXAMPLES, library_constitutions
 from formateur.record.catalog.release import PACKAGED
@@ -49,7 +48,7 @@ BLOCK_DEPTHS = {
 }
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Template:
     """A new file that has not been written yet.
 

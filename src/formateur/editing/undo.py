@@ -1,7 +1,7 @@
 """List the events of a user's file, delete or overrule one, and undo a change."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from itertools import takewhile
 from typing import Any
@@ -16,7 +16,6 @@ from formateur.editing.change_log import (
 from formateur.editing.writing import DEFINITIONS, Addition, Data, FileDraft
 from formateur.errors import FormateurError, RecordError
 from formateur.formatting import format_date
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.event import Authorship, Event, entries_of
 from formateur.record.model.merged_events import MergedEvent, MergeStatus
 from formateur.storage.checks.validation import raise_on_errors
@@ -26,7 +25,7 @@ from formateur.storage.overlays.pairing import may_correct
 from formateur.voting.scalars import Source
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class UserEvent:
     """An event of a user's file, with its day, its sentence and its sources.
 

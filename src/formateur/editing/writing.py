@@ -9,7 +9,7 @@ import os
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import cached_property
 from itertools import pairwise
@@ -29,7 +29,6 @@ from formateur.editing.change_log import (
 )
 from formateur.errors import FormateurError, Problem, suggest
 from formateur.formatting import format_date
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.library import (
     LIBRARY,
     OWN_RECORD,
@@ -67,7 +66,7 @@ Data = dict[Any, Any]
 DEFINITIONS = ("sources", "people", "parties")  # the sections whose ids an event may name
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Addition:
     """Entries for a file's ``events``, with the people, parties and sources that are new to it.
 
@@ -128,7 +127,7 @@ def _without_events(text: str, name: str, indices: Sequence[int]) -> str:
     return text
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class FileDraft:
     """A user's file with what has been added to it so far, in memory.
 
@@ -385,7 +384,7 @@ def entries_on(polity: Polity, day: date) -> list[Entry]:
     return list(sort_entries({entry.key: entry for entry in entries if entry.day == day}.values()))
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class CheckedAddition:
     """A draft with an addition, its day without and with it, and reasons to ask first."""
 

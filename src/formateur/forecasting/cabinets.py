@@ -1,7 +1,7 @@
 """The coalition model: the chance of every cabinet under every leading party."""
 
 from collections.abc import Iterator
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 import numpy as np
@@ -19,7 +19,6 @@ from formateur.forecasting.precedents import HALF, Floats
 from formateur.forecasting.record_features import Statements
 from formateur.forecasting.simulation import ElectionForecast
 from formateur.forecasting.weights import Weights
-from formateur.frozen import frozen_dataclass
 from formateur.record.polity import Situation
 
 MAX_CELLS = 2_000_000  # outcomes times draws that are held at once
@@ -35,7 +34,7 @@ CELL_BUDGET, MIN_DRAWS = 10_000_000, 200
 LEFT_OUT = -1e4  # the utility of a cabinet that gets no chance
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class CabinetForecast:
     """The chances of the next cabinet with full powers, given that the chamber gets one.
 

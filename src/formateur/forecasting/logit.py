@@ -1,17 +1,17 @@
 """The conditional logit (McFadden 1974): choice probabilities, and weights by Newton's method."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 import numpy as np
 
 from formateur.forecasting.precedents import Floats
-from formateur.frozen import frozen_dataclass
 
 MAX_STEPS = 60
 TOLERANCE = 1e-3  # weights are kept with two decimals
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ObservedChoice:
     """One observed choice among alternatives.
 

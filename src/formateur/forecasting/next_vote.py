@@ -6,7 +6,7 @@ fitted: weighing parties by their distance from the candidate scored no better.
 
 from bisect import bisect
 from collections import Counter
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from functools import cached_property
 
@@ -21,7 +21,6 @@ from formateur.constitution.occasions import is_formality
 from formateur.forecasting.cabinets import CabinetForecast
 from formateur.forecasting.precedents import Floats
 from formateur.forecasting.record_features import formateur
-from formateur.frozen import frozen_dataclass
 from formateur.record.polity import Situation
 from formateur.voting.tally import Action
 
@@ -33,7 +32,7 @@ BAND_EDGES = (0.09, 0.35, 0.65, 0.91)
 TOSSES = 4000
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class NextVote:
     """A vote that is called, and its chance if it is held.
 

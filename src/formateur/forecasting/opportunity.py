@@ -5,7 +5,7 @@ democracies*, American Journal of Political Science 45(1).
 """
 
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import chain
 
@@ -14,7 +14,6 @@ from numpy.typing import NDArray
 
 from formateur.analysis.goals.candidates import mandate_holders, party_of
 from formateur.forecasting.precedents import Floats, Precedents
-from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import known_parties, reference_polity
 from formateur.polling.list_names import list_label
 from formateur.record.catalog.countries import country, sovereign_of
@@ -32,7 +31,7 @@ NEEDS_POSITION = 1 / 20  # of the seats; if such a party has no position, there 
 RADICAL_FAMILIES = ("right", "com")
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Contender:
     """A party, an alliance or a joint group such as the CDU/CSU, which enters a cabinet as a whole.
 
@@ -51,7 +50,7 @@ class Contender:
     family: str | None
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Opportunity:
     """The contenders for a cabinet, with one or many distributions of the seats among them.
 

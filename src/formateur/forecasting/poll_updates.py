@@ -2,6 +2,7 @@
 
 from bisect import bisect_left
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date, timedelta
 from math import sqrt
 from pathlib import Path
@@ -11,7 +12,6 @@ from formateur.editing.importers.poll_sources import ImportedPolls
 from formateur.editing.writing import Addition, FileDraft
 from formateur.forecasting.poll_average import average_with, last_election
 from formateur.formatting import capitalize, count, format_date
-from formateur.frozen import frozen_dataclass
 from formateur.polling.list_names import list_label
 from formateur.record.model.polls import Poll, PollAverage, list_members
 from formateur.record.model.schema import Party
@@ -26,7 +26,7 @@ MIN_GAP, GAP_FACTOR = 6, 1.7
 COLLAPSE = 5  # without neighbours, a share is doubted if that of the seats is so many times larger
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class PollUpdate:
     """The polls of one polity that the user does not have yet.
 

@@ -5,6 +5,7 @@ impact of incumbency on government formation*, American Political Science Review
 """
 
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
 from functools import cached_property, lru_cache
 from itertools import zip_longest
@@ -13,7 +14,6 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from formateur.frozen import frozen_dataclass
 from formateur.record.polity import Polity, Situation
 from formateur.storage.succession import cabinets, elections_of
 
@@ -37,7 +37,7 @@ class Habits(NamedTuple):
 USUAL_HABITS = Habits(0.3, 0.25, 0.75)  # for a country without a past; they weigh as one term
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class PastCabinet:
     """A cabinet with full powers, from the day it took office or its parties changed.
 
@@ -141,7 +141,7 @@ def day_of_change(cabinet: PastCabinet, cabinets: Iterable[PastCabinet]) -> date
     return cabinet.ended
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Precedents:
     """The cabinets of a polity that had taken office by a day, oldest first."""
 

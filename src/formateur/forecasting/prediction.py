@@ -1,7 +1,7 @@
 """Which forecasts a situation gets, and why it gets no other. All numbers here are unrounded."""
 
 from collections.abc import Iterable
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 from enum import StrEnum
 from functools import cached_property
@@ -32,7 +32,6 @@ from formateur.forecasting.survival import BANDS, LAST_STRETCH_YEARS, Tenure
 from formateur.forecasting.talks import TalksForecast
 from formateur.forecasting.track_record import track_record
 from formateur.forecasting.weights import Weights, weights_on
-from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import (
     chamber_size,
     electoral_system_of,
@@ -65,7 +64,7 @@ class Unavailable(StrEnum):
     NO_POLLS = "no_polls"  # no full one of the last year, and since the last election
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class PollForecast:
     """The chain from a poll average to seats to cabinets.
 
@@ -88,7 +87,7 @@ class PollForecast:
     is_day_set: bool
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Prediction:
     """The forecasts for a situation; each is worked out at its first use.
 

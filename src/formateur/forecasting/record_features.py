@@ -5,6 +5,7 @@ once. A person stands for their party. What hangs on another office or a single 
 """
 
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from functools import cached_property, lru_cache, reduce
 from operator import and_, or_
 from typing import NamedTuple
@@ -16,7 +17,6 @@ from formateur.analysis.goals.candidates import is_still_eligible, mandate_holde
 from formateur.forecasting.features import Feature, pariahs
 from formateur.forecasting.opportunity import Bools, Opportunity
 from formateur.forecasting.precedents import HALF
-from formateur.frozen import frozen_dataclass
 from formateur.record.derived.bargaining import (
     collapsed_talks,
     current_talks,
@@ -91,7 +91,7 @@ class OutcomeBan(NamedTuple):
         return self.authors & bool(self.outcomes[cabinet, leader])
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Statements:
     """The commitments, talks and mandate that bear on an opportunity.
 

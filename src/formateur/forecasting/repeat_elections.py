@@ -1,15 +1,15 @@
 """A new election in place of a government: the rule, and precedents. No model has beaten these."""
 
+from dataclasses import dataclass
 from typing import Literal
 
 from formateur.analysis.goals.pending_votes import dissolution_ahead
-from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import reference_polity
 from formateur.record.polity import Situation
 from formateur.storage.waits import Wait, library_waits
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class RepeatElections:
     """What is known on a day of whether a formation may end in an election.
 

@@ -2,7 +2,7 @@
 
 import csv
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import fields
+from dataclasses import dataclass, fields
 from datetime import date, timedelta
 from io import StringIO
 from typing import Literal
@@ -11,7 +11,6 @@ from formateur.forecasting.cabinets import CabinetForecast
 from formateur.forecasting.precedents import PastCabinet, day_of_change, past_cabinets
 from formateur.forecasting.prediction import PollForecast, Prediction
 from formateur.forecasting.weights import FOLDER
-from formateur.frozen import frozen_dataclass
 from formateur.record.events import Election
 from formateur.record.model.polls import list_members
 from formateur.record.polity import Polity
@@ -21,7 +20,7 @@ UNCHANGED = "unchanged"  # in the place of a party, for the chance that a cabine
 YEAR = timedelta(days=365)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class SavedForecast:
     """A forecast as it was on the day ``saved``, from the record up to ``as_of``.
 

@@ -1,12 +1,11 @@
 """From a poll average to votes and seats: the error of polls, and many results drawn with it."""
 
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 
 import numpy as np
 
 from formateur.forecasting.opportunity import Bools
 from formateur.forecasting.precedents import Floats
-from formateur.frozen import frozen_dataclass
 from formateur.polling.seat_allocation import SeatDraws, apportion
 from formateur.record.catalog.countries import sovereign_of
 from formateur.record.model.electoral_systems import ElectoralSystem
@@ -24,7 +23,7 @@ MIN_SHARE = 1.0  # per cent; a smaller list counts among the others, unless that
 MIN_OTHERS = 0.01  # of the votes
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class ElectionForecast:
     """Simulated results of an election.
 

@@ -5,6 +5,7 @@ democracies*, American Journal of Political Science 34(3).
 """
 
 from collections.abc import Mapping
+from dataclasses import dataclass
 
 import numpy as np
 
@@ -16,7 +17,6 @@ from formateur.forecasting.precedents import (
     USUAL_TERM_YEARS,
     years_between,
 )
-from formateur.frozen import frozen_dataclass
 from formateur.record.polity import Situation
 
 QUARTER = 0.25  # years
@@ -24,7 +24,7 @@ LAST_STRETCH_YEARS = 1.5  # so near the end of its term, a cabinet is not asked 
 BANDS = (0.6, 0.8)  # the chances that divide the three bands
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Tenure:
     """A cabinet in office on a day.
 

@@ -5,10 +5,10 @@ less forward in time, and its intervals hold; the track record has both.
 """
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from math import exp, log
 from statistics import NormalDist, fmean
 
-from formateur.frozen import frozen_dataclass
 from formateur.storage.waits import Wait
 
 OWN_WAITS = 8  # how many of a polity's last are used
@@ -42,7 +42,7 @@ def wait_features(waits: Sequence[Wait], wait: Wait) -> dict[str, float]:
     }
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class TalksForecast:
     """The days from an election to a government, given that none has come after ``waited_days``."""
 

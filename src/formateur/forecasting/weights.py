@@ -3,18 +3,18 @@
 import csv
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
 from functools import cache
 from io import StringIO
 
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.release import PACKAGED
 
 FOLDER = PACKAGED / "forecast"
 WEIGHTS_FILE = FOLDER / "weights.csv"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Weights:
     """The weights that were fitted on everything before 1 January of ``year``.
 

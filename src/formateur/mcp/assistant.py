@@ -7,7 +7,7 @@ The assistant reads free text and fills in typed values; Formateur counts. The d
 import datetime as dt
 import json
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Annotated, Any
 from urllib.parse import urlencode
 
@@ -18,7 +18,6 @@ import formateur as fm
 from formateur.constitution.decisions import DecisionKind
 from formateur.editing.typed_events import DroppedCommitment, Figures
 from formateur.errors import FormateurError, UnknownNameError
-from formateur.frozen import frozen_dataclass
 from formateur.mcp.inputs import MAX_ASSUMPTIONS, Assumption, Assumptions, as_assumption
 from formateur.polling.typed_poll import PartyFigures
 from formateur.questions.arguments import LibraryName, situation_of, today
@@ -63,7 +62,7 @@ class ReportData(BaseModel):
 Result = Annotated[CallToolResult, ReportData]
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Assistant:
     """The MCP tools, one for each public method.
 

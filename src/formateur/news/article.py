@@ -3,7 +3,7 @@
 import re
 import sys
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from email import message_from_bytes
 from os.path import isfile
@@ -12,7 +12,6 @@ from textwrap import shorten
 from typing import TYPE_CHECKING
 
 from formateur.errors import FormateurError
-from formateur.frozen import frozen_dataclass
 from formateur.news.language import UNSPACED
 from formateur.storage.formats.yaml_reader import read_bytes
 from formateur.voting.scalars import parse_date
@@ -60,7 +59,7 @@ MARKDOWN_SYNTAX = (
 )
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Article:
     """The running text of a report, and the metadata that its file has."""
 

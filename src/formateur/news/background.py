@@ -6,7 +6,7 @@ names, is not repeated.
 
 import re
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from itertools import pairwise
 
@@ -19,7 +19,6 @@ from formateur.analysis.results import Analysis, Verdict
 from formateur.constitution.occasions import occasion_of
 from formateur.constitution.procedure import Amendment
 from formateur.constitution.step_text import acting_body, step_label, verb_phrase
-from formateur.frozen import frozen_dataclass
 from formateur.news.facts import CELLS, ballot_facts, deadline_arguments
 from formateur.news.text import ParsedText
 from formateur.record.descriptions import confidence_mark, describe_conditions
@@ -45,7 +44,7 @@ BOYCOTT = re.compile(r"boycott|stay\w* (?:away|home)|not attend")
 SIMPLE_MAJORITY = re.compile(r"simple majority|more yes")
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Omission:
     """Something that a reader needs and a report does not say; ``topic`` is such as ``quorum``."""
 

@@ -1,7 +1,7 @@
 """The figures that the record has on a day: counts, quotas, seats, dates and durations."""
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import IntEnum
 from fractions import Fraction
@@ -10,7 +10,6 @@ from functools import partial
 from formateur.analysis.goals.pending_votes import next_vote
 from formateur.constitution.deadlines import StartedDeadline
 from formateur.constitution.step_text import step_label
-from formateur.frozen import frozen_dataclass
 from formateur.news.quantities import Unit
 from formateur.record.descriptions import describe_event
 from formateur.record.events import Commit, Contact, EarlyElection
@@ -53,7 +52,7 @@ class Relevance(IntEnum):
     CURRENT = 2
 
 
-@frozen_dataclass(slots=True, eq=False)
+@dataclass(frozen=True, slots=True, eq=False)
 class RecordedFigure:
     """One figure on record.
 

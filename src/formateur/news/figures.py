@@ -9,12 +9,11 @@ for its owner being named nearby, and for other counts of the same ballot standi
 
 import re
 from collections.abc import Container, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import StrEnum
 
 from formateur.formatting import capitalize
-from formateur.frozen import frozen_dataclass
 from formateur.news.facts import (
     CELLS,
     RECENT,
@@ -53,7 +52,7 @@ class FigureStatus(StrEnum):
     NOT_ON_RECORD = "not on record"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class FigureComparison:
     """A figure of a text, and the fact with the same or a near value, if there is one."""
 

@@ -7,11 +7,11 @@ import re
 import unicodedata
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
+from dataclasses import dataclass
 from functools import cache
 from typing import TYPE_CHECKING
 
 from formateur.formatting import fold_text
-from formateur.frozen import frozen_dataclass
 
 if TYPE_CHECKING:
     from babel import Locale
@@ -29,7 +29,7 @@ REGIONAL_LOCALES = {"ar": ("ar_IQ", "ar_LB", "ar_TN", "ar_MA"), "de": ("de_AT",)
 DAYS_PER_UNIT = {"minute": None, "hour": None, "month": None, "year": None, "day": 1, "week": 7}
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Lexicon:
     """The words of one language, each as `normalize` writes it, with their values.
 

@@ -2,12 +2,12 @@
 
 import re
 from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from difflib import SequenceMatcher
 from functools import cache, lru_cache
 from typing import Any, Literal, NamedTuple
 
 from formateur.formatting import fold_text
-from formateur.frozen import frozen_dataclass
 from formateur.record.polity import Period
 from formateur.storage.lookup import formation_headers
 
@@ -33,7 +33,7 @@ MIN_SURNAME_LETTERS = 4  # shorter ones are also everyday words
 MIN_SIMILARITY = 0.55  # Moqtada is Muqtada, and Imran is not Omar
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Entity:
     """A party or bloc (``actor``), a person, or a country or its chamber (``place``).
 
@@ -47,7 +47,7 @@ class Entity:
     party_led: str = ""
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Mention:
     """A name at ``text[start:end]``, with every entity that it may refer to."""
 

@@ -2,12 +2,12 @@
 
 import re
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from enum import StrEnum
 from fractions import Fraction
 from functools import cache
 
 from formateur.dates import DateMention
-from formateur.frozen import frozen_dataclass
 from formateur.news.language import UNSPACED, load_lexicon, normalize
 
 YEAR = r"(?:19|20)\d\d(?!\d)"
@@ -28,7 +28,7 @@ class Unit(StrEnum):
     OTHER = "other"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Quantity:
     """A number or date that stands at ``text[start:end]``.
 

@@ -5,14 +5,13 @@ report leaves out, and where things stood. It never says that a report is right.
 """
 
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
 from typing import Any
 
 from formateur.analysis.findings.defeats import decisive_ballot
 from formateur.formatting import capitalize
-from formateur.frozen import frozen_dataclass
 from formateur.news.article import Article, remove_controls
 from formateur.news.background import NEWS_AGE, Omission, find_omissions
 from formateur.news.facts import RecordedFigure, ballot_facts, name_held_ballot, step_purpose
@@ -86,7 +85,7 @@ def _one_line(text: str | None) -> str | None:
     return " ".join(remove_controls(text or "").split()) or None
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class BallotSummary:
     """One ballot in full: its name and day, its outcome in a sentence, and all its counts."""
 
@@ -95,7 +94,7 @@ class BallotSummary:
     counts: tuple[RecordedFigure, ...]
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Reading:
     """A news report (``source``) beside the ``situation`` of the day on which it was written."""
 

@@ -8,11 +8,11 @@ formation, the polity's elections and governments answer.
 import re
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date, timedelta
 
 from formateur.errors import NoFormationError
 from formateur.formatting import format_date, join_list
-from formateur.frozen import frozen_dataclass
 from formateur.news.dating import Certainty, DayScorer, find_dateline, find_year
 from formateur.news.names import Mention, index_library, index_period
 from formateur.news.topic import POLITICS, find_country, is_politics, is_sport
@@ -42,7 +42,7 @@ HALF_A_YEAR = timedelta(days=180)
 WEEK = timedelta(days=7)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ArticleSubject:
     """The period and the day of a report, and how certain that day is."""
 
@@ -97,7 +97,7 @@ def find_subject(
     return finder.prefer_present(subject) or subject
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class _SubjectFinder:
     text: str
     language: str

@@ -2,10 +2,10 @@
 
 import re
 from collections.abc import Iterator
+from dataclasses import dataclass
 from datetime import date
 from functools import lru_cache
 
-from formateur.frozen import frozen_dataclass
 from formateur.news.names import Mention, index_period
 from formateur.news.quantities import Quantity, Unit, find_quantities
 from formateur.record.polity import Period
@@ -14,7 +14,7 @@ SENTENCE_END = re.compile(r"[.!?؟।][\"”»]?\s+|[。！？]\s*|\n+")
 ABBREVIATION = re.compile(r"\b(?:[A-Z]|Gen|Mrs?|Ms|Dr|St|No|Prof|Sen|Lt|Col)$")
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ArticleSentence:
     """A sentence that begins at offset ``start`` of a text; paragraphs are counted from 0."""
 
@@ -40,7 +40,7 @@ class ArticleSentence:
         return frozenset(int(q.number) for q in self.quantities if q.unit is Unit.COUNT)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ParsedText:
     """A whole text, and what all its sentences together contain."""
 

@@ -3,13 +3,12 @@
 import re
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from dataclasses import field
+from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import chain
 
 from formateur.errors import FormateurError, nearest
 from formateur.formatting import fold_text, make_id
-from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import electoral_system_of, known_parties, reference_polity
 from formateur.record.catalog.countries import sovereign_of
 from formateur.record.model.electoral_systems import ElectoralSystem
@@ -43,7 +42,7 @@ def list_label(list_id: str, parties: Mapping[str, Party]) -> str:
     return "/".join(party.label for key, party in parties.items() if key in members) or list_id
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class ListNames:
     """The names of lists on the day of a situation: the user's first, and then the record's.
 

@@ -2,10 +2,10 @@
 
 import re
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 
 from formateur.errors import FormateurError, SentenceError
 from formateur.formatting import join_list
-from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import chamber_size, reference_polity
 from formateur.polling.list_names import ListNames
 from formateur.polling.poll_vocabulary import ColumnRole, PollFigure, match_role
@@ -33,7 +33,7 @@ NO_POLL = (
 )
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class TypedPoll:
     """Per cent of the votes by list id, the parties marked ``(new)``, and what was changed."""
 
@@ -42,7 +42,7 @@ class TypedPoll:
     notes: tuple[str, ...]
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class PartyFigures:
     """Per cent in a poll, or else seats won, by the names that a program gives the parties.
 
@@ -60,7 +60,7 @@ class PartyFigures:
         return ", ".join(f"{name} {figure:g}{unit}" for name, figure in self.figures.items())
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class PollEntry:
     """One name of a poll with its figure, and what is said of them: "(new)", "%", "below"."""
 

@@ -2,14 +2,13 @@
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from fractions import Fraction
 from typing import TYPE_CHECKING
 
 from formateur.analysis.goals.question import build_question
 from formateur.constitution.decisions import DecisionKind
 from formateur.errors import FormateurError, UnknownNameError
-from formateur.frozen import frozen_dataclass
 from formateur.questions.arguments import (
     DateArgument,
     OverlayPaths,
@@ -138,7 +137,7 @@ def coalitions(
     return with_newer_reports(report, scenario.before if scenario else day)
 
 
-@frozen_dataclass(kw_only=True)
+@dataclass(frozen=True, kw_only=True)
 class CoalitionOptions:
     """The options that say what to list: routes, coalitions by seats, or voting power."""
 

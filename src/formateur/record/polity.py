@@ -22,7 +22,6 @@ from formateur.constitution.procedure import Amendment, Procedure
 from formateur.constitution.state import HeadOfGovernment, State, Track
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import format_date
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.library import is_library_polity
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.event import PUBLISHED, Entry, LogPosition, Rank, Subject, sort_entries
@@ -270,7 +269,7 @@ class Polity:
         return {}
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Period:
     """One of the ranges of days into which a polity's log is cut: how it opens, and its events.
 
@@ -494,7 +493,7 @@ def named_period(record: Polity | Period | None) -> Period:
     return record.period_on(record.named_day)
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Situation:
     """The state of a polity at the end of a day, from the events that were public by then.
 

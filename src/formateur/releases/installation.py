@@ -6,6 +6,7 @@ import re
 import subprocess
 import sys
 from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 from datetime import date, timedelta
 from pathlib import Path
 from posixpath import dirname
@@ -14,7 +15,6 @@ from time import time
 from formateur.editing.importers import printable
 from formateur.errors import MAX_NAMES_LISTED, FormateurError
 from formateur.formatting import format_date
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.release import OVERRIDE, PACKAGED, Release
 from formateur.releases.store import Store
 from formateur.storage.archive import (
@@ -33,7 +33,7 @@ OPTIONAL_FILE = re.compile(r".*(\.csv|\.examples\.yaml|/(constitution|published-
 Progress = Callable[[str, float], None]  # a step, and how much of its stage is then done, of 1
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Candidate:
     """A checked release, and what it changes: by polity's id, a heading and lines for a reader.
 

@@ -6,6 +6,7 @@ import sys
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from dataclasses import dataclass
 from pathlib import Path
 from secrets import token_hex
 from shutil import rmtree
@@ -13,7 +14,6 @@ from shutil import rmtree
 from portalocker import Lock, LockException
 
 from formateur.errors import FormateurError
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.release import (
     FOLDER_NAME,
     MANIFEST,
@@ -33,7 +33,7 @@ from formateur.storage.formats.atomic_write import save
 PUBLISHERS_FILE = "publishers.txt"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Store:
     """A folder of releases. To change it, take it from `open_store`."""
 

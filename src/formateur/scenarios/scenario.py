@@ -26,7 +26,7 @@ import json
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from fractions import Fraction
 from itertools import chain
@@ -38,7 +38,6 @@ from formateur.dates import parse_day
 from formateur.errors import FormateurError, SentenceError, UnknownNameError, nearest
 from formateur.formatting import count, format_date, join_list, make_id
 from formateur.formatting import sentence as format_sentence
-from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import chamber_size, electoral_system_of, known_parties
 from formateur.polling.seat_allocation import seats_from_poll
 from formateur.polling.typed_poll import PartyFigures, is_typed_poll, parse_poll
@@ -101,7 +100,7 @@ SeatsByList = dict[tuple[str, ...], int]  # seats by electoral list, a tuple of 
 Results = Sequence[tuple[Data, Fraction]]
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Scenario:
     """A situation with and without some assumptions, as `assume` returns it.
 

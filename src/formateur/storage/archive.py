@@ -9,6 +9,7 @@ import re
 import stat
 import zlib
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
 from hashlib import sha256
 from io import BytesIO
@@ -16,7 +17,6 @@ from pathlib import Path
 from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile, ZipInfo
 
 from formateur.errors import MAX_QUOTED, FormateurError
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.cache import files_in
 from formateur.record.catalog.release import MANIFEST, RECORD_FORMAT, UNREADABLE, read_release
 from formateur.storage.formats.yaml_reader import MAX_BYTES as MAX_FILE_BYTES
@@ -43,7 +43,7 @@ class ArchiveError(FormateurError):
         super().__init__(f"this archive {reason}\nNothing is changed; {remedy}.")
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Archive:
     """A record's date, and its files by their paths, such as ``iraq/history.yaml``."""
 

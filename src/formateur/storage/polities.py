@@ -5,7 +5,7 @@ library the result is cached, so a command reads one polity and builds one range
 """
 
 from collections.abc import Callable, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import cache, cached_property, partial
 from pathlib import Path
@@ -16,7 +16,6 @@ from formateur.constitution.outline import Outline, expand_outline
 from formateur.constitution.procedure import Procedure
 from formateur.errors import RecordError, suggest
 from formateur.formatting import capitalize, iso_date
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.cache import cached, files_in
 from formateur.record.catalog.library import (
     HISTORY_FILE,
@@ -90,7 +89,7 @@ class FormationDates(FrozenModel):
     until: Day | None = None
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class PolityFolder:
     """The folder of a polity; ``is_cached`` if what is derived from it may come from the cache."""
 

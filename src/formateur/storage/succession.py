@@ -6,13 +6,12 @@ formation's own file or a user records. Those of the library are cached.
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import asdict, replace
+from dataclasses import asdict, dataclass, replace
 from datetime import date
 from functools import cache, lru_cache
 from itertools import groupby, zip_longest
 from typing import Any
 
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.cache import cached, files_in
 from formateur.record.catalog.library import LIBRARY, constitution_files, library_polities
 from formateur.record.events import (
@@ -37,7 +36,7 @@ PARLGOV_ENDS = date(2023, 6, 30)
 UNLISTED = ("1084", "1477", "1067")
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ChamberSeats:
     """The seats of a first chamber, by party; none if they are not on record."""
 
@@ -55,7 +54,7 @@ class ChamberSeats:
         return cls(held, members, is_hung=bool(held) and 2 * largest <= members)
 
 
-@frozen_dataclass(slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class CabinetSpell:
     """A government on the day on which it ``began``, or on which its head or parties changed.
 
@@ -136,7 +135,7 @@ class CabinetSpell:
         return cls(**data)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class LeaderTerm:
     """The ``spells`` of one head of government without a break, and the one that followed."""
 

@@ -7,13 +7,12 @@ follows the oath, the procedure ends still later (`days_to_confidence`): in 2025
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, dataclass
 from datetime import date, timedelta
 from functools import cache
 from itertools import chain, pairwise
 from typing import Any
 
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.cache import cached, files_in
 from formateur.record.catalog.library import LIBRARY, library_polities
 from formateur.record.events import Election
@@ -34,7 +33,7 @@ CONSTITUENT = {("FRA", 1945), ("FRA", 1946), ("PRT", 1975)}
 SMALL_PARTY = 0.03  # of the seats
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Wait:
     """The days from an election until a government has full powers, or until the next election.
 

@@ -21,7 +21,6 @@ from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
 from typing import Any, NamedTuple
 
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.schema import Person
 from formateur.record.polity import Situation
 from formateur.syntax.vocabulary import FILLERS, SYNONYMS, Token, tokenize
@@ -213,7 +212,7 @@ def slot(name: str) -> Callable[[SlotMatcher], SlotMatcher]:
 Interpreter = Callable[[TokenizedSentence, Data], Interpretations]
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class SentencePattern:
     """One kind of sentence: its wordings, its translation into events, and its help text.
 

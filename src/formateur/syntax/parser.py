@@ -28,7 +28,7 @@ trailing clauses.
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from difflib import get_close_matches
 from typing import Any
@@ -39,7 +39,6 @@ from formateur.constitution.step_text import step_label
 from formateur.errors import ModelError, SentenceError, suggest
 from formateur.formatting import capitalize
 from formateur.formatting import sentence as format_sentence
-from formateur.frozen import frozen_dataclass
 from formateur.record.descriptions import describe_office
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.commitments import commitment
@@ -74,7 +73,7 @@ MAX_SHORTENED_WORDS, MAX_GAP_WORDS = 30, 10
 TYPO_SIMILARITY = 0.65  # the least difflib ratio at which a word may be a typo of another
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class ParsedSentence:
     """The meaning of a sentence.
 

@@ -7,10 +7,9 @@ same code evaluates past and future ballots.
 """
 
 from collections.abc import Iterable, Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from typing import Protocol
 
-from formateur.frozen import frozen_dataclass
 from formateur.voting.tally import CELL_NAMES, Cell, CellCounts, Figure, Tally
 
 # The coefficient of each cell in a weighted count; 0 for a cell that is left out.
@@ -20,7 +19,7 @@ Interval = tuple[int, int]  # lower and upper bound, both inclusive
 NEUTRAL_CELL_NAMES = ("abstaining", "blank", "invalid", "not_voting")
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Size:
     """The size of a chamber or of a group within it.
 
@@ -36,7 +35,7 @@ class Size:
     seated: int
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Composition:
     """The distribution of seats in one chamber on one day.
 
@@ -84,7 +83,7 @@ class PossibleTallies(Protocol):
         """Yield the minimum and maximum lead in votes over each rival; negative if behind."""
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class RecordedTally:
     """The tallies that are compatible with the reported figures of a ballot.
 

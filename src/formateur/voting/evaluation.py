@@ -22,10 +22,9 @@ with each figure on which sources differ, to see whether the outcome depends on 
 """
 
 from collections.abc import Iterable, Mapping
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
-from formateur.frozen import frozen_dataclass
 from formateur.voting.chamber import Composition, Interval, PossibleTallies, RecordedTally
 from formateur.voting.inequality import inequality
 from formateur.voting.rules import (
@@ -77,7 +76,7 @@ class BallotOutcome(StrEnum):
     VOID = "void"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ConditionResult:
     """The result of evaluating a condition.
 
@@ -262,7 +261,7 @@ def _describe_lead(margin: int) -> str:
     return f"leads by {margin}" if margin > 0 else f"trails by {-margin}"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class BallotEvaluation:
     """The outcome that a rule gives a recorded tally.
 
@@ -434,7 +433,7 @@ def _alternative_tallies(tally: Tally) -> Iterable[tuple[str, Tally]]:
             yield f"votes of {candidate} {alternative}", tally.model_copy(update={"votes": votes})
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Quotas:
     """The thresholds of a rule as numbers of members; None where the rule sets none.
 

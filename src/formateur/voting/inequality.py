@@ -5,13 +5,14 @@ evaluation of recorded ballots, the constraints of the integer program, the voti
 reports all use it.
 """
 
-from formateur.frozen import frozen_dataclass
+from dataclasses import dataclass
+
 from formateur.voting.chamber import Composition, Weights
 from formateur.voting.rules import Base, ComparisonOperator, VoteThreshold
 from formateur.voting.tally import CELLS_BY_COUNT, Cell
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Inequality:
     """The linear inequality ``sum(weights[cell] * members in cell) >= minimum``.
 

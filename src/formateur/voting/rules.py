@@ -9,7 +9,7 @@ docs/reference/keys.md).
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from enum import StrEnum
 from fractions import Fraction
 from math import ceil, floor
@@ -18,7 +18,6 @@ from typing import Annotated, Any, ClassVar, Self, Union
 from pydantic import Discriminator, Tag, model_validator
 
 from formateur.errors import nearest
-from formateur.frozen import frozen_dataclass
 from formateur.voting.scalars import ID_PATTERN, FrozenModel, Id, KeyPath, TextValue
 from formateur.voting.tally import CELLS_BY_COUNT
 
@@ -60,7 +59,7 @@ _BOUND_HINT = (
 )
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Bound(TextValue):
     """A bound: ``at least|more than|at most|fewer than`` a number, or ``A/B of BASE``.
 
@@ -204,7 +203,7 @@ class VoteThreshold(FrozenModel):
 _COUNT_LABELS = {"in_favour": "in favour", "cast": "for or against"}
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class MostVotes(TextValue):
     """The words ``most votes``: a plurality among the candidates on the ballot.
 
@@ -225,7 +224,7 @@ class MostVotes(TextValue):
         return "most votes"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class NamedCondition(TextValue):
     """The name of a condition that is defined under ``conditions:``."""
 
@@ -384,7 +383,7 @@ def describe_quorum(quorum: object) -> str:
     return str(quorum).replace("members present", "members")
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Rule:
     """The decision rule of one ballot.
 

@@ -6,9 +6,8 @@ for the file's author. Models are immutable and reject unknown keys.
 
 import calendar
 import re
-from collections.abc import Callable
+from dataclasses import dataclass
 from datetime import date, timedelta
-from functools import cached_property
 from typing import Annotated, Any, ClassVar, Literal, TypeVar, Union
 
 from pydantic import (
@@ -19,12 +18,10 @@ from pydantic import (
     GetCoreSchemaHandler,
     GetJsonSchemaHandler,
     Tag,
-    TypeAdapter,
+    WithJsonSchema,
     model_validator,
 )
 from pydantic_core import CoreSchema, core_schema
-
-from formateur.frozen import frozen_dataclass
 
 WEB_URL = re.compile(r"https?://[^\s/?#\x00-\x1f][^\s\x00-\x1f]*", re.IGNORECASE)
 KeyPath = tuple[str | int, ...]  # the keys and indices from the root of a file to a value
@@ -39,67 +36,6 @@ class FrozenModel(BaseModel):
     def keys_of(self, field: str) -> KeyPath:
         """Return the path of a field within this model's YAML mapping: its alias, or its name."""
         return (type(self).model_fields[field].alias or field,)
-
-
-class ParsedBy:
-    """Annotates a field type with its parser and its JSON Schema.
-
-    It does what pydantic's ``BeforeValidator`` and ``WithJsonSchema`` do together, but does not
-    inspect the parser anew for each of the hundreds of fields that a command sets up.
-    """
-
-    def __init__(self, parse: Callable[[Any], object], json_schema: dict[str, Any]) -> None:
-        self._parse, self._json_schema = parse, json_schema
-
-    def __get_pydantic_core_schema__(
-        self, source: Any, handler: GetCoreSchemaHandler
-    ) -> CoreSchema:
-        return core_schema.no_info_before_validator_function(self._parse, handler(source))
-
-    def __get_pydantic_json_schema__(
-        self, schema: CoreSchema, handler: GetJsonSchemaHandler
-    ) -> dict[str, Any]:
-        return dict(self._json_schema)
-
-
-class LazyUnion:
-    """Annotates a union of many models, of which a file uses few.
-
-    To build the validators of all members takes longer than the rest of loading a polity. So a
-    value is validated by ``parse`` with its own member alone, and the whole union is built only to
-    word an error or to write a JSON Schema.
-
-    Parameters
-    ----------
-    parse
-        Returns a valid value as a model; raises ``ValueError`` for any other.
-    union
-        Returns the type of the whole union.
-    """
-
-    def __init__(self, parse: Callable[[Any], FrozenModel], union: Callable[[], Any]) -> None:
-        self._parse, self.union = parse, union
-
-    @cached_property
-    def _adapter(self) -> TypeAdapter[Any]:
-        return TypeAdapter(self.union())
-
-    def validate(self, value: Any) -> Any:
-        """Return a value as its member of the union; raise pydantic's error if it is none."""
-        try:
-            return self._parse(value)
-        except ValueError:
-            return self._adapter.validate_python(value)  # the errors, under the member's tag
-
-    def __get_pydantic_core_schema__(
-        self, source: Any, handler: GetCoreSchemaHandler
-    ) -> CoreSchema:
-        return core_schema.no_info_plain_validator_function(self.validate)
-
-    def __get_pydantic_json_schema__(
-        self, schema: CoreSchema, handler: GetJsonSchemaHandler
-    ) -> dict[str, Any]:
-        return handler(self._adapter.core_schema)
 
 
 Short = TypeVar("Short")
@@ -192,8 +128,8 @@ def parse_web_url(value: object) -> str:
     return url
 
 
-def _id_parser(pattern: re.Pattern[str], allowed_punctuation: str) -> ParsedBy:
-    """Return the annotation of ids that match a pattern."""
+def _id_parser(pattern: re.Pattern[str], allowed_punctuation: str) -> BeforeValidator:
+    """Return the validator of ids that match a ``pattern``."""
 
     def parse(value: object) -> str:
         if not isinstance(value, str) or not pattern.fullmatch(value):
@@ -206,32 +142,36 @@ def _id_parser(pattern: re.Pattern[str], allowed_punctuation: str) -> ParsedBy:
             )
         return value
 
-    schema = {
-        "type": "string",
-        "pattern": f"^(?!(?:{'|'.join(sorted(RESERVED_WORDS))})$){pattern.pattern}$",
-    }
-    return ParsedBy(parse, schema)
+    return BeforeValidator(parse)
+
+
+def _id_schema(pattern: re.Pattern[str]) -> WithJsonSchema:
+    reserved = "|".join(sorted(RESERVED_WORDS))
+    return WithJsonSchema({"type": "string", "pattern": f"^(?!(?:{reserved})$){pattern.pattern}$"})
 
 
 # The JSON Schemas are for editors, which type YAML scalars themselves: ``title: 1984`` is a number
 # to them, and a date is a string.
-Int = Annotated[int, ParsedBy(parse_int, {"type": "integer", "minimum": 0})]
-SignedInt = Annotated[int, ParsedBy(parse_signed, {"type": "integer"})]
-Bool = Annotated[bool, ParsedBy(parse_bool, {"type": "boolean"})]
+Int = Annotated[int, BeforeValidator(parse_int), WithJsonSchema({"type": "integer", "minimum": 0})]
+SignedInt = Annotated[int, BeforeValidator(parse_signed), WithJsonSchema({"type": "integer"})]
+Bool = Annotated[bool, BeforeValidator(parse_bool), WithJsonSchema({"type": "boolean"})]
 ExactNumber = Annotated[
     str,
-    ParsedBy(parse_exact, {"type": ["string", "number"], "pattern": r"^-?\d+([./]\d+)?$"}),
+    BeforeValidator(parse_exact),
+    WithJsonSchema({"type": ["string", "number"], "pattern": r"^-?\d+([./]\d+)?$"}),
 ]
 WebUrl = Annotated[
     str,
-    ParsedBy(parse_web_url, {"type": "string", "pattern": r"^[Hh][Tt][Tt][Pp][Ss]?://\S+$"}),
+    BeforeValidator(parse_web_url),
+    WithJsonSchema({"type": "string", "pattern": r"^[Hh][Tt][Tt][Pp][Ss]?://\S+$"}),
 ]
 Text = Annotated[
     str,
-    ParsedBy(parse_text, {"type": ["string", "number"], "pattern": r"\S"}),
+    BeforeValidator(parse_text),
+    WithJsonSchema({"type": ["string", "number"], "pattern": r"\S"}),
 ]
-Id = Annotated[str, _id_parser(ID_PATTERN, "'_'")]
-FileId = Annotated[str, _id_parser(FILE_ID_PATTERN, "'_' or '-'")]
+Id = Annotated[str, _id_parser(ID_PATTERN, "'_'"), _id_schema(ID_PATTERN)]
+FileId = Annotated[str, _id_parser(FILE_ID_PATTERN, "'_' or '-'"), _id_schema(FILE_ID_PATTERN)]
 
 
 # Wide enough for modern parliaments, and narrow enough that date arithmetic cannot overflow.
@@ -271,8 +211,8 @@ def parse_date(value: object) -> date:
 
 Day = Annotated[
     date,
-    ParsedBy(
-        parse_date,
+    BeforeValidator(parse_date),
+    WithJsonSchema(
         {
             "type": "string",
             "pattern": r"^(1[789]\d\d|2[01]\d\d|2200)-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?$",
@@ -326,7 +266,7 @@ class TextValue:
         }
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Duration(TextValue):
     """A legal period: ``4 days``, ``2 weeks``, ``2 months``, ``48 hours``, ``1 year``.
 

@@ -4,6 +4,7 @@ The system time is never read: the same record gives the same bytes.
 """
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta
 from heapq import merge
 from uuid import NAMESPACE_URL, UUID, uuid5
@@ -11,7 +12,6 @@ from uuid import NAMESPACE_URL, UUID, uuid5
 from feedgenerator import Atom1Feed
 from icalendar import Calendar, Event, Timezone, TimezoneStandard
 
-from formateur.frozen import frozen_dataclass
 from formateur.record.polity import Situation
 from formateur.report.document.messages import format_day, join, phrase
 from formateur.report.document.sections import Sentence
@@ -28,7 +28,7 @@ from formateur.web.render import templates
 MAX_NAMED = 5
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class NewsItem:
     """An evening with news in a country."""
 

@@ -3,7 +3,7 @@
 import json
 import unicodedata
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from difflib import get_close_matches
 from functools import cache
 from itertools import groupby
@@ -11,7 +11,6 @@ from operator import attrgetter
 from typing import Any
 
 from formateur.formatting import ASCII_LETTERS, capitalize
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.countries import countries, country, normalize_name, places
 from formateur.record.catalog.library import (
     library_constitutions,
@@ -42,7 +41,7 @@ LATIN = ("LATIN", "MODIFIER")  # how Unicode's names of its letters begin
 POLITY = "Today"  # the kind of a polity's own entry; search.js knows it too
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class SearchEntry:
     """Something that can be searched for.
 

@@ -7,7 +7,7 @@ inequalities in the numbers of members with each choice. See "The coalition buil
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from functools import cache, cached_property
 from itertools import combinations
@@ -31,7 +31,6 @@ from formateur.analysis.counts.formulas import (
 from formateur.analysis.goals.candidates import Candidate, party_of
 from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.winning_conditions import Requirement, WinningCondition
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Holding
 from formateur.voting.tally import Action
 
@@ -87,7 +86,7 @@ def truth_under(formula: Formula, assignment: Assignment) -> bool | None:
     return evaluate(formula, truth)
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class ChoiceModel:
     """The formulas of one ballot.
 

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from enum import IntEnum
 from functools import cached_property, lru_cache
 from itertools import combinations, pairwise
@@ -15,7 +15,6 @@ from formateur.analysis.goals.candidates import Candidate
 from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.winning_conditions import Requirement, WinningCondition
 from formateur.analysis.integer_program import Expression, IntegerProgram, linear_sum
-from formateur.frozen import frozen_dataclass
 from formateur.voting.chamber import Composition
 from formateur.voting.tally import Action
 
@@ -31,7 +30,7 @@ class Side(IntEnum):
     REFUSED = 2
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class ThresholdCount:
     """One quorum or majority of a ballot, counted from the members' positions.
 
@@ -136,7 +135,7 @@ def _best(weights: Weights, actions: Iterable[Action]) -> int:
     return max(map(weights.__getitem__, (Action.NO_SUPPORT, *actions)))
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class VoteCount:
     """One vote, counted from the members' positions for one way to win it.
 

@@ -21,7 +21,6 @@ from formateur.analysis.goals.candidates import Candidate, party_of
 from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.question import Question
 from formateur.analysis.goals.winning_conditions import Requirement
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.commitments import Refuses
 from formateur.voting.tally import SUPPORTIVE_ACTIONS, Action
 
@@ -31,7 +30,7 @@ MembersAtVote = tuple[MemberRange, int]
 """A range of members at the vote with this index."""
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ActionEffect:
     """Actions that some members have promised, or refused, at one vote.
 
@@ -66,7 +65,7 @@ class ActionEffect:
         return all_of((self.applies, self.in_force))
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Exclusion:
     """While the commitment is kept, there is no outcome in which ``formula`` is true."""
 
@@ -74,7 +73,7 @@ class Exclusion:
     formula: Formula
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Linkage:
     """A commitment that ties the actions of its ``members`` to those of others.
 

@@ -6,13 +6,13 @@ them over what each member does.
 """
 
 from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 from typing import NamedTuple
 
 from formateur.analysis.goals.candidates import Candidate
-from formateur.frozen import frozen_dataclass
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Wins:
     """The candidate wins the office."""
 
@@ -20,14 +20,14 @@ class Wins:
     candidate: Candidate
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class InCabinet:
     """The party is in the cabinet."""
 
     party: str
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class DecidedAt:
     """The vote with this index in ``Question.votes`` is decided at this ballot."""
 
@@ -42,7 +42,7 @@ class Term(NamedTuple):
     weights: tuple[tuple[str, int], ...]
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class AtLeast:
     """The terms add up to the bound, or more."""
 
@@ -50,26 +50,26 @@ class AtLeast:
     terms: tuple[Term, ...]
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Open:
     """Something that no valuation knows, such as the outcome of another vote."""
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Not:
     """Negation."""
 
     operand: "Formula"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class And:
     """Conjunction of two or more formulas."""
 
     operands: tuple["Formula", ...]
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Or:
     """Disjunction of two or more formulas."""
 

@@ -4,6 +4,7 @@ Every solution of the integer program is checked in this way, like a recorded vo
 """
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 
 from formateur.analysis.counts.effects import (
     EVERY_ACTION,
@@ -15,14 +16,13 @@ from formateur.analysis.counts.effects import (
 from formateur.analysis.counts.formulas import Atom, DecidedAt, InCabinet, Wins, evaluate
 from formateur.analysis.goals.candidates import Candidate
 from formateur.analysis.goals.members import MemberRange
-from formateur.frozen import frozen_dataclass
 from formateur.voting.chamber import Interval, Weights
 from formateur.voting.evaluation import Truth, evaluate_condition
 from formateur.voting.rules import MostVotes
 from formateur.voting.tally import SUPPORTIVE_ACTIONS, Action, Cell
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Outcome:
     """Who wins each office, who is in the cabinet, and what everybody does at the deciding ballots.
 
@@ -83,7 +83,7 @@ def _is_divided(unity: Linkage, outcome: Outcome) -> bool:
     return len(seats) > 1 or any(len(actions) > 1 for actions in taken.values())
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class VotingUnit:
     """Members who take the same action in a solution.
 
@@ -102,7 +102,7 @@ class VotingUnit:
         return [values.get(cell, 0) for cell in self.cells]
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ProjectedBallot:
     """The range of tallies that a solution allows."""
 

@@ -5,7 +5,7 @@ which an ally refuses to rely keeps its own position; the ally's refusal is the 
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from formateur.analysis.counts.effects import EVERY_ACTION, ActionEffect, Effects
@@ -14,7 +14,6 @@ from formateur.analysis.goals.candidates import Candidate
 from formateur.analysis.goals.implied import CABINET, OWN_CANDIDATE, incoming_parties
 from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.question import Question
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.commitment_terms import Fact
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.tally import Action
@@ -41,7 +40,7 @@ class Basis(StrEnum):
     NONE = "none"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class MemberPosition:
     """The position of a range of members at one ballot.
 

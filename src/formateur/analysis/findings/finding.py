@@ -3,8 +3,7 @@
 import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from threading import Lock
-from typing import Any, ClassVar, Self, TypeVar, dataclass_transform
+from typing import Any, ClassVar, TypeVar, dataclass_transform
 
 from formateur.analysis.counts.positions import MemberPosition, grounds_of
 from formateur.record.derived.completeness import COUNT, LastSeen, last_seen
@@ -15,8 +14,6 @@ from formateur.record.state.situation_parts import ActiveCommitment
 RECENT_DAYS = 7  # for which an event is news
 STALE_DAYS = 365  # after which a position is shown with its age, and makes no headline
 MAX_NAMED = 3  # parties that a finding picks as examples
-
-_FIRST_USE = Lock()  # the server answers in several threads
 
 T = TypeVar("T")
 Parties = tuple[str, ...]  # ids of parties or blocs
@@ -48,12 +45,8 @@ class Finding:
 
     evidence: tuple[Entry, ...] = field(default=(), kw_only=True)
 
-    def __new__(cls, *_args: object, **_kwargs: object) -> Self:
-        """Make a kind a dataclass at its first use: doing so for all would slow every start."""
-        with _FIRST_USE:
-            if "__init__" not in vars(cls):
-                dataclass(frozen=True, eq=False, repr=False)(cls)
-        return super().__new__(cls)
+    def __init_subclass__(cls) -> None:
+        dataclass(frozen=True, eq=False, repr=False)(cls)
 
     @property
     def kind(self) -> str:

@@ -1,6 +1,7 @@
 """The hardest vote of an analysis, with the facts about it that several findings share."""
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import cached_property
 
@@ -24,7 +25,6 @@ from formateur.analysis.results import Analysis
 from formateur.analysis.stability import leading_parties
 from formateur.analysis.vote_arithmetic import RuleKind, candidate_at_vote, rule_kind, votes_needed
 from formateur.constitution.occasions import Occasion, occasion_of
-from formateur.frozen import frozen_dataclass
 from formateur.record.polity import Situation
 from formateur.voting.tally import Action
 
@@ -46,7 +46,7 @@ class LaterBallot(Finding):
     is_doubtful: bool
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class KeyVote:
     """The vote on which a goal turns: who stands, on which day, and who is on which side."""
 

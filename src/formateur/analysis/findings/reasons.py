@@ -1,5 +1,6 @@
 """Why a wait goes on: the record's reasons and the count's, in the order of their weight."""
 
+from dataclasses import dataclass
 from datetime import timedelta
 from functools import cached_property
 from operator import attrgetter
@@ -57,7 +58,6 @@ from formateur.analysis.findings.negotiations import (
 )
 from formateur.analysis.findings.obstacles import Boycott, UndeclaredParties, Veto
 from formateur.analysis.goals.candidates import mandate_holders
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.event import is_earlier
 from formateur.record.polity import Situation
 
@@ -67,7 +67,7 @@ IMPASSES = (OpenDispute, FailedSittings, SuspendedSittings)
 PROGRESS_FINDERS = (find_appointed_head, find_chosen_leader, find_talks)  # by priority
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class WaitReasons:
     """What explains a wait; ``vote`` is the hardest on the way, if one can be counted."""
 

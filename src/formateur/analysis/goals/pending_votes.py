@@ -5,7 +5,7 @@ motion of no confidence, at which it is the opposition that needs the numbers.
 """
 
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Literal
 
@@ -22,7 +22,6 @@ from formateur.constitution.steps import (
     Step,
     motion_key,
 )
-from formateur.frozen import frozen_dataclass
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import Sitting
 from formateur.voting.chamber import Composition
@@ -35,7 +34,7 @@ MAJORITY = ""  # in the place of a step: more than half of the members
 MAJORITY_RULE = Rule(needs=VoteThreshold(in_favour=Bound.parse("more than 1/2 of members")))
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Vote:
     """A motion or step that must still pass; any one of its ``ballots`` is enough.
 

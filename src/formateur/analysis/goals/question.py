@@ -23,7 +23,7 @@ government.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from functools import cached_property
 from typing import Literal
@@ -60,7 +60,6 @@ from formateur.constitution.decisions import DECISION_KINDS, DecisionKind, Path
 from formateur.constitution.procedure import Amendment, Procedure
 from formateur.constitution.steps import Motion, motion_key
 from formateur.errors import UnknownNameError
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.commitment_terms import (
     Candidacy,
     Commitment,
@@ -77,7 +76,7 @@ from formateur.voting.rules import MostVotes
 GoalKind = Literal["sitting", "government", "successor", "office", "decision"]
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Goal:
     """What is to succeed.
 
@@ -105,7 +104,7 @@ class Goal:
         return self.office or self.decision or self.kind
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Contest:
     """One ballot of an election, with the candidate in question and their rivals.
 
@@ -124,7 +123,7 @@ class Contest:
         return (self.candidate, *self.rivals)
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Question:
     """Whether a candidate or motion can pass some votes, given the rules and commitments.
 

@@ -1,13 +1,12 @@
 """The quotas and quorums on the way to a government, from the constitution alone."""
 
 from collections.abc import Iterable
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from formateur.analysis.goals.pending_votes import Vote, actor_of
 from formateur.analysis.goals.winning_conditions import Requirement, winning_conditions
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.steps import RequiredAct
-from formateur.frozen import frozen_dataclass
 from formateur.voting.chamber import Composition, Size
 from formateur.voting.rules import MostVotes, Rule, thresholds_of
 from formateur.voting.tally import Action
@@ -22,7 +21,7 @@ DEADLINE_CONSEQUENCES = (
 )
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class RequiredVote:
     """A vote that ``quota`` members pass whatever the others do, if ``quorum`` are present."""
 
@@ -38,7 +37,7 @@ class RequiredVote:
         return max(self.quota, self.quorum)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class FormationPath:
     """The steps from an election to a government in a hung parliament.
 

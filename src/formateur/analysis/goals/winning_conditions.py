@@ -7,12 +7,11 @@ who may vote against.
 """
 
 from collections.abc import Iterator, Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from itertools import product
 
 from formateur.analysis.goals.candidates import Candidate
 from formateur.errors import SolverLimitError
-from formateur.frozen import frozen_dataclass
 from formateur.voting.chamber import Composition
 from formateur.voting.inequality import inequality
 from formateur.voting.rules import (
@@ -31,7 +30,7 @@ from formateur.voting.tally import Action, Cell
 MAX_WINNING_CONDITIONS = 64
 
 
-@frozen_dataclass(slots=True, eq=False)
+@dataclass(frozen=True, slots=True, eq=False)
 class Requirement:
     """``sum(seats * weights[action]) >= lower_bound`` over ``group`` (None: the chamber).
 
@@ -68,7 +67,7 @@ class Requirement:
         return self.rivals[0] if len(self.rivals) == 1 else None
 
 
-@frozen_dataclass(slots=True, eq=False)
+@dataclass(frozen=True, slots=True, eq=False)
 class WinningCondition:
     """One way to pass a vote: a ballot, and the requirements that must all hold at it."""
 

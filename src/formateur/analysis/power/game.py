@@ -21,7 +21,7 @@ The *simple game* consists of the coalitions that pass the vote whatever the oth
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from itertools import product
 from typing import Any
@@ -51,7 +51,6 @@ from formateur.constitution.step_text import step_label
 from formateur.constitution.steps import motion_key
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import fold_text, format_date
-from formateur.frozen import frozen_dataclass
 from formateur.record.descriptions import describe_chamber
 from formateur.record.polity import Situation, require_situation
 from formateur.voting.chamber import Composition
@@ -93,7 +92,7 @@ PLURALITY: Scores = (1, 0, -1, 0)  # for a seat in favour, abstaining, against, 
 PROCEDURE = "procedure"
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class VotingGame:
     """One ballot, or all votes of a procedure, as a cooperative game; `ballot_at` returns it.
 

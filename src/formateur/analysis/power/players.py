@@ -2,11 +2,10 @@
 
 from collections import Counter
 from collections.abc import Iterator, Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from enum import StrEnum
 
 from formateur.errors import ModelError
-from formateur.frozen import frozen_dataclass
 from formateur.record.polity import Situation
 from formateur.voting.chamber import Composition
 
@@ -19,7 +18,7 @@ class PlayerLevel(StrEnum):
     MEMBERS = "members"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Player:
     """A player of a voting game, or ``count`` identical ones, such as independents.
 

@@ -1,5 +1,6 @@
 """What members do on a route: their moves, how many could be spared, and the promise of each."""
 
+from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from formateur.analysis.counts.effects import Effects
@@ -9,7 +10,6 @@ from formateur.analysis.goals.candidates import UnnamedCandidate
 from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.question import Question
 from formateur.analysis.goals.winning_conditions import Requirement, WinningCondition
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.commitment_terms import Candidacy, Commitment
 from formateur.record.model.commitments import Abstains, Attends, Backs, Votes
 from formateur.voting.tally import Action
@@ -32,7 +32,7 @@ class Move(NamedTuple):
         return self.members.party
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class WinningMargins:
     """How, and by how much, an outcome wins its votes."""
 

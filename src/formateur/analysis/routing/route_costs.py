@@ -24,7 +24,7 @@ A cost is what the parties give up, and no probability: history often takes none
 
 import warnings
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import fields
+from dataclasses import dataclass, fields
 from functools import cached_property
 from math import inf
 
@@ -36,7 +36,6 @@ from formateur.analysis.integer_program import Expression, linear_sum
 from formateur.analysis.program.model import Constraints, FormationModel, Mover
 from formateur.analysis.program.solver import ready_parties
 from formateur.errors import ModelError
-from formateur.frozen import frozen_dataclass
 from formateur.record.derived.party_classes import modelled_family
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Firmness, Holding
 from formateur.record.model.commitments import Custom, NeverWith, StaysAway
@@ -54,7 +53,7 @@ WITHOUT_EFFECT = ("across_the_floor", "new_partner_size", "successor_ceiling")
 SEATING_POINTS = 8.5  # the parties of a chamber seldom span the whole scale
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class RouteCosts:
     """The weights by which `analyze` ranks routes; equation (17) of the manual.
 
@@ -170,7 +169,7 @@ def spectrum(situation: Situation) -> dict[str, float]:
     return places
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Pricing:
     """The objective and the bounds of a search for routes under one leader.
 

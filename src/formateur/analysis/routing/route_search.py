@@ -27,6 +27,7 @@ comes twice, a successor differs from the government in office, and what the use
 
 import heapq
 from collections.abc import Collection, Iterator
+from dataclasses import dataclass
 from itertools import chain
 from operator import attrgetter
 
@@ -40,14 +41,13 @@ from formateur.analysis.program.solver import Solver
 from formateur.analysis.routing.route_costs import Pricing, RouteCosts
 from formateur.analysis.routing.routes import Route, routes_under
 from formateur.errors import UnknownNameError
-from formateur.frozen import frozen_dataclass
 from formateur.record.derived.bargaining import ruptures_among
 from formateur.voting.tally import Action
 
 LISTED = 10  # routes, among which every named candidate has one
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class RouteSearch:
     """The routes of some ``candidates``, with the parties ``having`` and none of ``without``."""
 

@@ -23,7 +23,7 @@ Ranking takes one solve for each route. Who votes in favour and who only abstain
 
 from collections import Counter, defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any, NamedTuple
 
@@ -37,7 +37,6 @@ from formateur.analysis.integer_program import Constraint, Expression, Solution,
 from formateur.analysis.program.model import Constraints, FormationModel, Mover
 from formateur.analysis.routing.moves import Move, WinningMargins, commitment_to
 from formateur.analysis.routing.route_costs import COST_UNIT, Pricing
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.commitments import Attends
 from formateur.voting.tally import Action
@@ -57,7 +56,7 @@ class Swap(NamedTuple):
     route: "Route"
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Route:
     """A complete outcome that reaches the goal, and the commitments that it breaks.
 
@@ -413,7 +412,7 @@ def _is_with_whole_party(route: Route, move: Move) -> bool:
     return is_whole and not any(map(move.members.is_among, own_lines))
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class RouteList:
     """Routes, the cheapest first. ``is_complete`` is False if the search stopped at its limit."""
 

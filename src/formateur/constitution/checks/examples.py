@@ -5,6 +5,7 @@ rule needs an example on each side of its threshold.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from datetime import date
 
 from formateur.constitution.ballots import select_target
@@ -13,7 +14,6 @@ from formateur.constitution.constitution import Constitution, Diagnostic
 from formateur.constitution.procedure import Example, Procedure
 from formateur.constitution.steps import EntryCondition, Motion, Step, Successor, motion_key
 from formateur.errors import ProcedureError, suggest
-from formateur.frozen import frozen_dataclass
 from formateur.voting.chamber import Composition, RecordedTally, Size
 from formateur.voting.evaluation import evaluate_ballot, evaluate_condition
 from formateur.voting.rules import (
@@ -40,7 +40,7 @@ CONDITION_PATHS = (
 ENTRY_OUTCOMES = ("entered", "passed over")
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ConditionUse:
     """One place in a procedure where a condition applies.
 

@@ -7,7 +7,7 @@ conditions and examples in ``examples.py``, and the graph of steps and the amend
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import Any
 
@@ -26,7 +26,6 @@ from formateur.constitution.constitution import (
 )
 from formateur.constitution.procedure import Amendment, Example, Procedure, shortest_paths
 from formateur.constitution.steps import WITHOUT_LIMIT, Step
-from formateur.frozen import frozen_dataclass
 from formateur.voting.scalars import KeyPath
 
 ErrorExplainer = Callable[[ValidationError, Mapping[str, Any]], Iterable[tuple[KeyPath, str]]]
@@ -307,7 +306,7 @@ def _check_amendment_paths(constitution: Constitution) -> Iterator[Diagnostic]:
                         yield Diagnostic(location, str(error), key=True)
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class AmendedProcedure:
     """The version of a procedure that results from the amendments in force from one day on.
 

@@ -10,7 +10,6 @@ from typing import NamedTuple
 
 from formateur.editing.importers import printable
 from formateur.formatting import join_list
-from formateur.frozen import frozen_dataclass
 from formateur.polling.poll_vocabulary import ColumnRole, match_role
 from formateur.storage.formats.csv_reader import file_error, read_csv_lines
 from formateur.storage.party_aliases import find_alias
@@ -40,7 +39,7 @@ class PollCell(NamedTuple):
     group: ColumnName | None = None
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class PollTable:
     """A table as its source has it.
 

@@ -4,7 +4,7 @@ import re
 from bisect import bisect_left
 from collections import ChainMap, Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 from functools import lru_cache
 from itertools import chain, groupby
@@ -29,7 +29,6 @@ from formateur.editing.importers.poll_sources import (
 from formateur.editing.party_matching import ALL_UNKNOWN, Ask
 from formateur.errors import FormateurError, suggest
 from formateur.formatting import capitalize, count, join_list
-from formateur.frozen import frozen_dataclass
 from formateur.polling.list_names import ListNames
 from formateur.polling.poll_vocabulary import NOT_REPORTED, ColumnRole, parse_sample_size
 from formateur.polling.vote_shares import Conversion, UnusablePollError
@@ -63,7 +62,7 @@ HOW_TO_NAME = (
 )
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class PollChoices:
     """What the user says of a table.
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 from textwrap import shorten
@@ -17,7 +18,6 @@ from formateur.editing.table_rows import (
     country_code,
 )
 from formateur.errors import Problem, RecordError, nearest, suggest
-from formateur.frozen import frozen_dataclass
 from formateur.storage.formats.csv_reader import file_error, read_csv_lines
 
 MAX_QUOTED = 80  # characters of a line, in a message
@@ -28,7 +28,7 @@ CENTRAL_EUROPE = (
 )  # fmt: skip
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class SpreadsheetImporter:
     """Reads the user's own table of seats (it has a column ``seats``) or of governments."""
 

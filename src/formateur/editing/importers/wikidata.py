@@ -5,13 +5,13 @@ The service answers in the JSON of SPARQL 1.1 query results (W3C, 2013).
 
 import re
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import date
 
 from formateur.editing.importers import Imported, printable
 from formateur.editing.importers.http import get_json, unexpected_answer
 from formateur.editing.table_rows import Row
 from formateur.formatting import format_date, join_list
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.countries import countries, country
 from formateur.record.model.event import Subject
 from formateur.record.state.person_names import is_same_person
@@ -52,7 +52,7 @@ BY_HAND = "use formateur add"
 Statement = dict[str, str]
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class WikidataImporter:
     """Reads the heads of government (P6) and of state (P35) from a SPARQL ``service``."""
 

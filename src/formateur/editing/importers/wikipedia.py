@@ -9,7 +9,7 @@ import signal
 import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from itertools import chain
 from multiprocessing import TimeoutError as PoolTimeoutError
@@ -24,7 +24,6 @@ from formateur.editing.updates import pending_election
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, RecordError
 from formateur.formatting import join_list
-from formateur.frozen import frozen_dataclass
 from formateur.processes import WorkerContext
 from formateur.record.catalog.countries import code_of, country
 from formateur.record.polity import Situation
@@ -49,7 +48,7 @@ class MissingArticleError(FormateurError):
     """Wikipedia has no article of that title."""
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Revision:
     """One version of an article; ``is_suspect`` if tagged, or its editor is not registered."""
 
@@ -68,7 +67,7 @@ class Revision:
         return cls(int(data["revid"]), data["timestamp"][:10], text, is_tagged or not is_registered)
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class ChamberResult:
     """The seats of a whole chamber, ``lower`` or ``upper``, after an election."""
 
@@ -85,7 +84,7 @@ class ChamberResult:
             yield Row({**cells, **own, **common}, title, line, party.partners)
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class WikipediaImporter:
     """Reads the seats won from the article with a ``title``, or from one ``revision`` of it."""
 

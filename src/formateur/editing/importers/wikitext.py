@@ -7,7 +7,7 @@ Only the lead and the sections on results are read: others show the outgoing par
 import re
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from itertools import dropwhile, takewhile, zip_longest
 
@@ -23,7 +23,6 @@ from formateur.editing.importers.wiki_markup import (
     visible_text,
 )
 from formateur.extras import requires_extra
-from formateur.frozen import frozen_dataclass
 
 with requires_extra("update"):
     import mwparserfromhell
@@ -42,7 +41,7 @@ PARTNER_SEPARATOR = re.compile(r"\s*[–—/+]\s*| - |(?<=[A-Z])-|-(?=[A-Z]{2})"
 RESULTS_HEADING = re.compile(r"(?!.*(previous|last|notional)).*result", re.IGNORECASE)
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class PartyResult:
     """A party as the table shows it (``label``) and as its article is called (``name``).
 
@@ -56,7 +55,7 @@ class PartyResult:
     partners: tuple[str, ...] = ()
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class ResultsTable:
     """The parties that won seats.
 
@@ -85,7 +84,7 @@ class ResultsTable:
         return sum(party.seats for party in self.parties)
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class SeatContest:
     """The election of some ``seats`` of a chamber of a ``size``, as an infobox announces it."""
 
@@ -101,7 +100,7 @@ class SeatContest:
         return min(self.size, self.seats, key=lambda size: abs(size - former_size))
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class ElectionArticle:
     """What an article says of an election; it has no ``contests`` if no parliament is elected.
 

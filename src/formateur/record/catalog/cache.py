@@ -25,6 +25,7 @@ PACKAGE = PACKAGED.parent
 CACHE_FOLDER = PACKAGE / CACHE_NAME
 DERIVED = ("__pycache__", CACHE_FOLDER.name)  # folders of what is made from the other files
 SHARED_FILES = ("party-classes.yaml", "world-regions.yaml")
+BROWSER_FILES = (".css", ".js")  # no cached row depends on them
 READING_PACKAGES = ("voting", "constitution", "record", "storage")
 
 
@@ -162,7 +163,7 @@ def cache_key() -> CacheKey:
 
 @cache
 def _program_digest() -> str:
-    return digest(program_files())
+    return digest(path for path in program_files() if path.suffix not in BROWSER_FILES)
 
 
 @cache

@@ -6,6 +6,7 @@ Unicode's CLDR.
 
 import re
 from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from datetime import date
 from difflib import get_close_matches
 from functools import cache
@@ -14,7 +15,6 @@ from typing import Any
 
 from formateur.errors import UnknownPlaceError
 from formateur.formatting import capitalize, fold_text, join_list
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.cache import cached
 from formateur.record.catalog.library import (
     LIBRARY,
@@ -44,7 +44,7 @@ SOVEREIGNS = {
 MIN_SIMILARITY = 0.7  # of 1: Germny is Germany, and Japan is not Spain
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Country:
     """A polity, a region or a former country, as ``kind`` says.
 

@@ -1,10 +1,9 @@
 """Who is in talks, whose talks have ended, who has failed, and who has just left a cabinet."""
 
 from collections.abc import Collection
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from enum import StrEnum
 
-from formateur.frozen import frozen_dataclass
 from formateur.record.derived.party_sizes import merge_blocs, sort_by_size
 from formateur.record.events import Agreement, CabinetChange, Dispute, Talks
 from formateur.record.events.offices import Act
@@ -31,7 +30,7 @@ class RoundStatus(StrEnum):
     AGREED = "agreed"
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Round:
     """The talks of one set of parties, with the event that gave them their status.
 

@@ -1,7 +1,7 @@
 """Events that need no procedure: who governs, who heads the state, talks, and dates to come."""
 
 import datetime as dt
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Annotated, Literal, Union
 
 from pydantic import Discriminator, Tag, model_validator
@@ -9,7 +9,6 @@ from pydantic import Discriminator, Tag, model_validator
 from formateur.constitution import engine
 from formateur.constitution.state import HeadOfGovernment, State
 from formateur.formatting import format_date, title_in_sentence
-from formateur.frozen import frozen_dataclass
 from formateur.record.descriptions import (
     conjugate,
     describe_names,
@@ -405,7 +404,7 @@ class Talks(EventBody):
         return with_reason(text, self.why)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class DueDate(TextValue):
     """A day, a month or a year, as precise as it is known.
 

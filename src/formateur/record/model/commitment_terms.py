@@ -4,20 +4,20 @@
 """
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from enum import IntEnum
 from typing import Annotated, Any, ClassVar, Literal, Union
 
-from pydantic import Discriminator, Field, Tag, model_validator
+from pydantic import BeforeValidator, Discriminator, Field, Tag, WithJsonSchema, model_validator
 
 from formateur.constitution.decisions import DecisionKind
 from formateur.errors import UnknownNameError
-from formateur.frozen import frozen_dataclass
 from formateur.voting.references import (
     OfficeId,
     ReferenceKind,
     find_references,
 )
-from formateur.voting.scalars import Bool, Day, FileId, FrozenModel, Id, Int, ParsedBy, Text
+from formateur.voting.scalars import Bool, Day, FileId, FrozenModel, Id, Int, Text
 from formateur.voting.tally import Action
 
 MAX_QUOTE_WORDS = 25
@@ -55,7 +55,7 @@ def _one_or_many(value: Any) -> Any:
 
 
 _ID_LIST_SCHEMA = {"anyOf": [{"type": "string"}, {"type": "array", "items": {"type": "string"}}]}
-IdList = Annotated[tuple[Id, ...], ParsedBy(_one_or_many, _ID_LIST_SCHEMA)]
+IdList = Annotated[tuple[Id, ...], BeforeValidator(_one_or_many), WithJsonSchema(_ID_LIST_SCHEMA)]
 Parties = Annotated[IdList, ReferenceKind.PARTY]
 Actors = Annotated[IdList, ReferenceKind.ACTOR]
 Persons = Annotated[IdList, ReferenceKind.PERSON]
@@ -95,7 +95,7 @@ FactOrPhrase = Annotated[
 # --- the clauses of a commitment ------------------------------------------------------------------
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class IfElected:
     """Precondition: the vote elects somebody of the candidacy (``negated``: somebody else).
 
@@ -106,14 +106,14 @@ class IfElected:
     negated: bool = False
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class IfLeads:
     """Precondition: somebody of the candidacy leads the new government."""
 
     candidacy: Candidacy
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class IfInCabinet:
     """Precondition: a party or bloc is in the cabinet (``negated``: it is not)."""
 
@@ -121,7 +121,7 @@ class IfInCabinet:
     negated: bool = False
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class IfHeldByOther:
     """Precondition: an office goes to somebody other than the ``wanted`` holder."""
 
@@ -138,7 +138,7 @@ EVERY_VOTE = "every vote in question"
 VoteScope = str | Candidacy
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Promise:
     """The author takes one of the ``actions`` at the votes ``at``, if ``condition`` holds.
 
@@ -152,7 +152,7 @@ class Promise:
     may_boycott: bool = False
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Refusal:
     """The author takes none of the ``actions`` at the votes ``at``, if ``condition`` holds.
 
@@ -165,40 +165,40 @@ class Refusal:
     is_absolute: bool = False
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class OpenToGovern:
     """The author is open to a government that meets its terms, without promising a vote."""
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class StaysOutOfCabinet:
     """The author is not in the cabinet, if ``condition`` holds."""
 
     condition: OutcomePrecondition = None
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class WithholdsSupport:
     """The author is not in the cabinet and supports no vote in question, if ``condition`` holds."""
 
     condition: OutcomePrecondition = None
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ExcludesOutcome:
     """Outcomes in which ``condition`` holds are ruled out for all parties."""
 
     condition: Precondition = None
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ActTogether:
     """Those named are all in the cabinet or none is, and do the same at every vote."""
 
     names: tuple[str, ...]
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class RefusesReliance:
     """If the author supports a government, those named neither support it nor join it."""
 
@@ -208,7 +208,7 @@ class RefusesReliance:
 Vote = Literal["for", "against", "abstain", "absent"]
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class CastsVote:
     """Its author casts this vote on a motion.
 

@@ -6,9 +6,18 @@ commitments is defined elsewhere; docs/contributing/add-a-commitment.md says whe
 """
 
 from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING, Annotated, Any, Literal, Union, cast, get_type_hints
+from typing import TYPE_CHECKING, Annotated, Any, Literal, Union, get_type_hints
 
-from pydantic import BeforeValidator, Discriminator, Field, Tag, create_model, model_validator
+from pydantic import (
+    BeforeValidator,
+    ConfigDict,
+    Discriminator,
+    Field,
+    Tag,
+    TypeAdapter,
+    create_model,
+    model_validator,
+)
 
 from formateur.constitution.decisions import DecisionKind
 from formateur.record.model.commitment_terms import (
@@ -40,7 +49,7 @@ from formateur.voting.references import (
     Sources,
     StepId,
 )
-from formateur.voting.scalars import Bool, Day, FileId, FrozenModel, LazyUnion, ShortOrLong, Text
+from formateur.voting.scalars import Bool, Day, FileId, FrozenModel, ShortOrLong, Text
 from formateur.voting.tally import SUPPORTIVE_ACTIONS, Action
 
 FOR, ABSTAINS, STAYS_AWAY, ATTENDS = SUPPORTIVE_ACTIONS
@@ -499,27 +508,22 @@ def _kind_of(value: Any) -> str:
     return kinds[0] if kinds else next(iter(KINDS))
 
 
-def _parse_commitment(value: Any) -> Commitment:
-    return KINDS[_kind_of(_check_single_kind(value))].model_validate(value)
-
-
-def _union_of_kinds() -> Any:
-    kinds = tuple(Annotated[kind, Tag(name)] for name, kind in KINDS.items())
-    return Annotated[Union[kinds], Discriminator(_kind_of), BeforeValidator(_check_single_kind)]  # noqa: UP007
-
-
-_ANY_KIND = LazyUnion(_parse_commitment, _union_of_kinds)
-AnyCommitment = Annotated[Commitment, _ANY_KIND]
-
-# ``NewTerms`` has the fields of all kinds, each optional. A type checker cannot follow how it is
-# generated, and is shown a stub.
+# The union of all kinds, and ``NewTerms`` with the fields of all kinds, each optional. A type
+# checker cannot follow how they are generated, and is shown stubs.
 if TYPE_CHECKING:
+    AnyCommitment = Commitment
 
     class NewTerms(FrozenModel):
         """Terms of a commitment that change from a date on."""
 
         id: FileId
 else:
+    _TAGGED = tuple(Annotated[kind, Tag(name)] for name, kind in KINDS.items())
+    AnyCommitment = Annotated[
+        Union[_TAGGED],  # noqa: UP007
+        Discriminator(_kind_of),
+        BeforeValidator(_check_single_kind),
+    ]
     _HINTS = {
         key: hint
         for kind in KINDS.values()
@@ -538,10 +542,12 @@ else:
         },
     )
 
+_ANY_KIND = TypeAdapter(AnyCommitment, config=ConfigDict(defer_build=True))
+
 
 def commitment(data: Mapping[str, Any]) -> Commitment:
     """Parse plain data into a commitment; raise ``ValidationError`` if it is invalid."""
-    return cast("Commitment", _ANY_KIND.validate(dict(data)))
+    return _ANY_KIND.validate_python(dict(data))
 
 
 def amend_commitment(old: Commitment, terms: NewTerms) -> Commitment:

@@ -9,6 +9,7 @@ import datetime as dt
 import json
 import re
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from enum import IntEnum, StrEnum
 from functools import partial
 from hashlib import sha256
@@ -19,13 +20,15 @@ from pydantic import (
     AwareDatetime,
     BeforeValidator,
     Discriminator,
+    GetCoreSchemaHandler,
+    GetPydanticSchema,
     Tag,
     model_validator,
 )
+from pydantic_core import CoreSchema
 
 from formateur.constitution.procedure import Procedure
 from formateur.errors import nearest
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.fates import Fate
 from formateur.voting.references import (
     SomebodyId,
@@ -37,7 +40,6 @@ from formateur.voting.scalars import (
     FileId,
     FrozenModel,
     KeyPath,
-    LazyUnion,
     Source,
     Text,
     parse_date,
@@ -153,17 +155,14 @@ def kind(body: type[EventBody]) -> type[EventBody]:
     return body
 
 
-def _parse_body(value: Any) -> EventBody:
-    key = _key_of(value)
-    return KINDS[key].model_validate(_body_of(key, value))
-
-
-def _union_of_kinds() -> Any:
+def _union_of_kinds(_base: Any, handler: GetCoreSchemaHandler) -> CoreSchema:
+    """Return the schema of an event's body; the kinds are registered after this module is read."""
     kinds = (
         Annotated[body, BeforeValidator(partial(_body_of, key)), Tag(key)]
         for key, body in KINDS.items()
     )
-    return Annotated[Union[tuple(kinds)], Discriminator(_key_of)]  # noqa: UP007
+    union: Any = Annotated[Union[tuple(kinds)], Discriminator(_key_of)]  # noqa: UP007
+    return handler.generate_schema(union)
 
 
 def _key_of(value: Any) -> str:
@@ -264,7 +263,7 @@ class Event(FrozenModel):
     """In a user's file: who added or last corrected it."""
     overlay: FileId | None = None
     """Among the earlier events of a header: the overlay that added it."""
-    what: Annotated[EventBody, LazyUnion(_parse_body, _union_of_kinds)]
+    what: Annotated[EventBody, GetPydanticSchema(_union_of_kinds)]
 
     @model_validator(mode="before")
     @classmethod
@@ -405,7 +404,7 @@ class LogPosition(NamedTuple):
     number: int
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Entry:
     """An event with its origin and its position in the record.
 

@@ -1,11 +1,11 @@
 """What became of a user's event when it was merged with the library's and with colleagues'."""
 
+from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
 from typing import Any, Self
 
 from formateur.errors import Problem
-from formateur.frozen import frozen_dataclass
 
 
 class MergeStatus(StrEnum):
@@ -30,7 +30,7 @@ class MergeStatus(StrEnum):
         return self not in (MergeStatus.KEPT, MergeStatus.PAIRED, MergeStatus.DROPPED)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class MergedEvent:
     """An event of a user's file, and what became of it.
 

@@ -1,15 +1,14 @@
 """Opinion polls. They are not events: they change no seats, and have licences of their own."""
 
 from collections.abc import Mapping
+from dataclasses import dataclass
 from datetime import date
-
-from formateur.frozen import frozen_dataclass
 
 MIN_TOTAL = 75  # per cent; a poll with less leaves out parties that win seats
 MAX_TOTAL = 102  # per cent; rounding takes some polls over 100
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ElectoralList:
     """A party, or an alliance of parties that stand together.
 
@@ -47,7 +46,7 @@ def list_members(*list_ids: str) -> tuple[str, ...]:
     return tuple(party for key in list_ids for party in key.partition("@")[0].split("+"))
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Poll:
     """One pollster's vote intention for a polity's first chamber.
 
@@ -95,7 +94,7 @@ class Poll:
         return faults
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class PollAverage:
     """The weighted average of each pollster's newest poll, as it stood on ``day``.
 

@@ -1,9 +1,9 @@
 """Cutting a polity's log into consecutive ranges of days."""
 
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from datetime import date, timedelta
 
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.event import Entry
 from formateur.record.model.polity_files import (
     PolityFile,
@@ -12,7 +12,7 @@ from formateur.record.model.polity_files import (
 ONE_DAY = timedelta(days=1)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class DayRange:
     """The name and the days of a period.
 

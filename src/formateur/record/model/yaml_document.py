@@ -5,11 +5,10 @@ looked up by path.
 """
 
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from typing import Any
 
 from formateur.errors import Problem
-from formateur.frozen import frozen_dataclass
 from formateur.voting.scalars import KeyPath
 
 # Lists whose entries a reader knows by their id, not by their number.
@@ -19,7 +18,7 @@ CACHED_DEPTH = 2  # the longest path whose place the cache keeps
 Place = tuple[int, int]
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Document:
     """A parsed YAML file: ``data`` as plain maps, lists and text, and (line, column) by path.
 

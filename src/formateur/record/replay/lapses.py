@@ -14,9 +14,9 @@ ballot has totals, and no votes by party. ``editing/doubts.py`` asks the editor 
 """
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from functools import cached_property
 
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Fact, Holding
 from formateur.record.model.commitments import (
     Backs,
@@ -31,7 +31,7 @@ from formateur.record.model.dispute_terms import DisputeTerms
 from formateur.record.polity import Situation
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Coalition:
     """Parties that have agreed to govern, or do.
 

@@ -1,14 +1,14 @@
 """A bloc of parties and independents, as it stands on one day."""
 
+from dataclasses import dataclass
 from datetime import date
 
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.event import Entry
 from formateur.record.model.schema import Membership, Profile
 from formateur.voting.tally import Figure
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Bloc:
     """A bloc on one day; ``members`` maps whole parties to None, and independents to a number."""
 

@@ -1,14 +1,13 @@
 """The gap: the days after the library's record ends, of which only a user's events are known."""
 
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import Self
 
 from formateur.constitution.deadlines import StartedDeadline
-from formateur.frozen import frozen_dataclass
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class RecordGap:
     """Days on which steps may have been taken that are not on record; by default there are none.
 

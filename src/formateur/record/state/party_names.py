@@ -5,13 +5,13 @@ Sentences, options, typed polls and importers all ask here. An *actor* is a part
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
 from functools import cached_property, lru_cache
 from typing import Any, Protocol
 
 from formateur.errors import ModelError
 from formateur.formatting import fold_text, join_list
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.event import Entry
 from formateur.record.model.schema import Membership, Party, Person
 from formateur.record.state.blocs import Bloc
@@ -82,7 +82,7 @@ class NamedActors(Protocol):
         """Return a bloc's members, or a party itself."""
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class PartyNames:
     """The names of a polity's parties and blocs on the day of a situation.
 

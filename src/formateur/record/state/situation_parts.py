@@ -1,13 +1,12 @@
 """The values of which a situation is made: commitments in force, ballots, the cabinet."""
 
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
 from typing import NamedTuple
 
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.steps import GOVERNMENT_VOTES, Step
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.dispute_terms import DisputeTerms
 from formateur.record.model.event import Entry
@@ -27,7 +26,7 @@ from formateur.voting.tally import Figure, Tally
 Withdrawal = tuple[str, str | None]  # who, and from which step; None: from all
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ActiveCommitment:
     """A commitment in force, with the event that made it and the one that last changed it."""
 
@@ -41,7 +40,7 @@ class ActiveCommitment:
         return self.changed or self.entry
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Lapse:
     """A commitment as it ``was`` before a later event, the ``cause``, ended a ``part`` or all."""
 
@@ -50,7 +49,7 @@ class Lapse:
     cause: Entry
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Sitting:
     """A sitting that has been called."""
 
@@ -60,7 +59,7 @@ class Sitting:
     candidate: str | None = None
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class RecordedBallot:
     """A recorded ballot or inquorate sitting, with the rule and the chamber of its day.
 
@@ -161,7 +160,7 @@ class RecordedBallot:
         return self.recorded in (outcome.value, "void")
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Cabinet:
     """The parties in a cabinet, and those that support it from outside.
 
@@ -195,7 +194,7 @@ class Cabinet:
     unknown: tuple[str, ...] = ()
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class DisputeSpan:
     """A dispute, the event by which it became public, and the day it ended; None while open."""
 
@@ -216,7 +215,7 @@ class Setback(NamedTuple):
     gravity: Gravity
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Government:
     """Who leads the government, and with which cabinet.
 
@@ -240,7 +239,7 @@ class Government:
     cabinet: Cabinet
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ForbiddenEvent:
     """An event that the constitution does not allow at its place in the record."""
 

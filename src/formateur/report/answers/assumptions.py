@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Any
 
@@ -15,7 +15,6 @@ from formateur.analysis.results import Analysis
 from formateur.analysis.routing.route_search import LISTED
 from formateur.analysis.routing.routes import Route
 from formateur.errors import FormateurError, SentenceError
-from formateur.frozen import frozen_dataclass
 from formateur.polling.typed_poll import PartyFigures
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.polity import Situation, require_situation
@@ -28,7 +27,7 @@ from formateur.syntax.vote_patterns import complete_votes
 NUMBERED_ROUTE = re.compile(r"(?i)\s*route (-?\d{1,9})\.?\s*")
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class RouteScenario(Scenario):
     """A scenario that takes one route. Its only assumption names that route."""
 

@@ -1,14 +1,13 @@
 """The forecast: who will govern, how long talks may take, and whether a cabinet will last."""
 
 from collections.abc import Sequence
-from dataclasses import field, fields, replace
+from dataclasses import dataclass, field, fields, replace
 from typing import Any
 
 from formateur.analysis.assessment import assess
 from formateur.errors import FormateurError
 from formateur.forecasting.prediction import Prediction, Unavailable
 from formateur.formatting import sentence
-from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import electoral_system_of
 from formateur.polling.typed_poll import PartyFigures, looks_like_poll, parse_poll
 from formateur.record.model.polls import Poll
@@ -46,7 +45,7 @@ from formateur.scenarios.scenario import Scenario
 MAX_LEAD = 3  # sentences
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Forecast(Report):
     """A `Report` of probabilities, as `forecast` returns it.
 

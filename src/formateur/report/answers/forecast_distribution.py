@@ -1,10 +1,11 @@
 """The whole distribution of a forecast, by which an outsider can score it."""
 
+from dataclasses import dataclass
+
 import numpy as np
 
 from formateur.forecasting.cabinets import CabinetForecast
 from formateur.forecasting.simulation import ElectionForecast
-from formateur.frozen import frozen_dataclass
 from formateur.report.answers.forecast_tables import contenders_in, seat_table
 from formateur.report.document.messages import phrase
 from formateur.report.document.sections import Row, Table
@@ -12,7 +13,7 @@ from formateur.report.document.sections import Row, Table
 LEAST_CHANCE = 1e-6  # of a cabinet that has a row of its own
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Distribution:
     """The results of the models. Their tables are long, and so are made only on demand."""
 

@@ -1,7 +1,7 @@
 """Reports on scenarios: what an assumption or an event changes, and what it breaks."""
 
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 from formateur.analysis.assessment import Assessment, assess
@@ -22,7 +22,6 @@ from formateur.analysis.vote_arithmetic import rule_kind, turns_on_quorum, votes
 from formateur.constitution.decisions import DecisionKind
 from formateur.constitution.step_text import step_label
 from formateur.formatting import capitalize
-from formateur.frozen import frozen_dataclass
 from formateur.record.derived.party_sizes import largest_parties
 from formateur.record.events import Agreement, CabinetChange, ConfidenceVote, Election, Notice
 from formateur.record.events.disputes import Dispute
@@ -329,7 +328,7 @@ def _missing(analysis: Analysis) -> int:
     return max(threshold.missing, 0) if threshold and is_counted else 0
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Difference:
     """What separates a situation from the same one with more events or other rules."""
 
@@ -645,7 +644,7 @@ class Difference:
                 yield _describe_vote(earlier[leader], analysis)
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class ProcedureDifference:
     """The part of a `Difference` that no count shows: rules, steps and candidates."""
 

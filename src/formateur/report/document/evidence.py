@@ -7,9 +7,8 @@ items, and its footnotes the best source of each of the first three that have on
 
 import datetime as dt
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from typing import Any, Literal
-
-from formateur.frozen import frozen_dataclass
 
 MAX_FOOTNOTES = 3
 SUM, MODEL = "sum", "model"  # the kinds of evidence that are Formateur's own work
@@ -17,7 +16,7 @@ SUM, MODEL = "sum", "model"  # the kinds of evidence that are Formateur's own wo
 StatementKind = Literal["fact", "calculation", "forecast", "note"]
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Citation:
     """A source that the report cites. ``is_later`` marks an account published after its day."""
 
@@ -40,7 +39,7 @@ class Citation:
         return self.title or f"[{self.description}]"
 
 
-@frozen_dataclass(slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class EvidenceItem:
     """One thing that a statement rests on: an event, a rule, a sum or a model."""
 

@@ -2,11 +2,11 @@
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from functools import cached_property
 from itertools import accumulate
 from typing import Literal, NamedTuple, Protocol
 
-from formateur.frozen import frozen_dataclass
 from formateur.report.document.evidence import Citation, footnotes_of
 from formateur.report.document.messages import format_day, format_month, phrase
 from formateur.report.document.sections import (
@@ -92,7 +92,7 @@ class Printable(Protocol):
         """What its marks stand for."""
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Typesetter:
     """Turns the parts of a report into spans; sources are numbered if the report lists them."""
 

@@ -1,12 +1,11 @@
 """The message catalogue: every sentence for readers, in Fluent (https://projectfluent.org).
 
 A language is a folder of ``.ftl`` files under ``locales/``. The first word of a message's key names
-its file, and only the messages in use are parsed. ``FORMATEUR_LANGUAGE`` names the folder, or is
+its file, which is read when it is first needed. ``FORMATEUR_LANGUAGE`` names the folder, or is
 the path of one; a message that it lacks is taken from English.
 """
 
 import os
-import re
 from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
@@ -19,6 +18,7 @@ from babel import Locale, UnknownLocaleError
 from babel.dates import format_date
 from fluent.runtime import FluentBundle
 from fluent.syntax import FluentParser
+from fluent.syntax.ast import Message
 
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize
@@ -30,10 +30,7 @@ LOCALES = Path(__file__).parent.parent / "locales"
 ENGLISH = "en"
 SPELLED_BELOW = 10  # as news agencies do
 MAX_KEPT = 8192  # messages
-# An entry begins at the margin, and runs to the next one. Terms begin with a hyphen.
-ENTRY = re.compile(r"^(-?[a-zA-Z][\w-]*) *=.*(?:\n(?!-?[a-zA-Z]|#).*)*", re.MULTILINE)
 PARSER = FluentParser(with_spans=False)  # positions take time, and are not used
-IDENTIFIER = re.compile(r"-?[a-zA-Z][\w-]*")
 
 Argument = str | int | float | bool | None
 
@@ -101,7 +98,6 @@ class Catalog:
         self._bundle = FluentBundle([folder.name], functions=functions, use_isolating=False)
         self._topics: set[str] = set()
         self._keys: set[str] = set()
-        self._unparsed: dict[str, list[str]] = {}  # by key: the entry in each language
         self._kept = lru_cache(MAX_KEPT)(self._format)  # pages repeat most of their labels
         self._lock = Lock()  # the server answers in several threads
 
@@ -116,9 +112,7 @@ class Catalog:
         with self._lock:
             for topic in {"common", key.partition("-")[0]} - self._topics:
                 self._load(topic)
-            self._parse(key)
-        is_known = key in self._keys and self._bundle.has_message(key)
-        pattern = self._bundle.get_message(key).value if is_known else None
+        pattern = self._bundle.get_message(key).value if key in self._keys else None
         if pattern is None:
             return None
         text, errors = self._bundle.format_pattern(pattern, arguments)
@@ -135,18 +129,12 @@ class Catalog:
                 text = path.read_text(encoding="utf-8-sig")
             except UnicodeDecodeError:
                 raise FormateurError(f"{path}: this is not UTF-8; save it as such") from None
-            for entry in ENTRY.finditer(text):
-                self._unparsed.setdefault(entry[1], []).append(entry[0])
-                if folder == self.folder:
-                    self._keys.add(entry[1])
+            resource = PARSER.parse(text)
+            self._bundle.add_resource(resource)  # keeps an entry that it has already
+            if folder == self.folder:
+                messages = [entry for entry in resource.body if isinstance(entry, Message)]
+                self._keys.update(message.id.name for message in messages)
         self._topics.add(topic)
-
-    def _parse(self, key: str) -> None:
-        """Add an entry to the bundle, with the entries that it refers to."""
-        for text in self._unparsed.pop(key, ()):
-            self._bundle.add_resource(PARSER.parse(text))  # keeps an entry that it has already
-            for identifier in IDENTIFIER.findall(text):
-                self._parse(identifier)
 
     def _agree(self, subject: Any, **forms: str) -> str:
         """Choose the form for a number or a name; without forms, return its plural category."""

@@ -3,11 +3,10 @@
 import datetime as dt
 import json
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import field, fields, is_dataclass
+from dataclasses import dataclass, field, fields, is_dataclass
 from typing import Any, TypeVar
 
 from formateur.errors import UnknownNameError, suggest
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.library import RECORD_DATE, version_note
 from formateur.report.document.evidence import Citation, EvidenceItem
 from formateur.report.document.sections import (
@@ -28,7 +27,7 @@ SectionT = TypeVar("SectionT")
 UNPUBLISHED = ("display_rows", "schema", "cells", "tag", "is_note", "added_by", "_distribution")
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Report:
     """The answer to one question.
 

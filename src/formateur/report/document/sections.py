@@ -5,11 +5,10 @@ Sections hold finished sentences and the numbers behind them. Nothing here knows
 
 import datetime as dt
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import field, fields, is_dataclass, replace
+from dataclasses import dataclass, field, fields, is_dataclass, replace
 from enum import StrEnum
 from typing import Any, Literal
 
-from formateur.frozen import frozen_dataclass
 from formateur.report.document.columns import Column, build_frame
 from formateur.report.document.csv_format import write_csv
 from formateur.report.document.evidence import (
@@ -49,7 +48,7 @@ class Tag(StrEnum):
     ASSUMED_MARK = "assumed mark"  # what it means
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Sentence:
     """A finished sentence, with its key in the message catalogue and its evidence.
 
@@ -96,7 +95,7 @@ class Sentence:
         return replace(self, tag=tag)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Lead:
     """The opening paragraph. Its first sentence is the headline."""
 
@@ -104,7 +103,7 @@ class Lead:
     type: Literal["lead"] = "lead"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class PartySeats:
     """The members of one party or bloc who share a position.
 
@@ -131,7 +130,7 @@ class PartySeats:
         object.__setattr__(self, "is_unchecked", is_any_unchecked(self.evidence))
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class SeatRow:
     """Everybody with one position, the largest party first.
 
@@ -147,7 +146,7 @@ class SeatRow:
     key: str = ""
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Threshold:
     """The line on a bar: ``seats`` are needed, of what ``counts`` says.
 
@@ -164,7 +163,7 @@ class Threshold:
     is_sufficient: bool = True
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class SeatCount:
     """A chamber by position, as a bar and a table; rows are in the order of the bar.
 
@@ -186,7 +185,7 @@ class SeatCount:
         return sum(row.seats for row in self.rows if row.side in sides)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Comparison:
     """A chamber on the record, and under a scenario."""
 
@@ -195,7 +194,7 @@ class Comparison:
     type: Literal["comparison"] = "comparison"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class RouteItem:
     """One option or route, and what it breaks. ``bar`` draws it against the threshold.
 
@@ -226,7 +225,7 @@ class RouteItem:
     cells: Row = field(default_factory=dict, compare=False, repr=False)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Routes:
     """Rows of combinations; ``topic`` is coalitions, options, majorities or quorum."""
 
@@ -238,7 +237,7 @@ class Routes:
     type: Literal["routes"] = "routes"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Obstacle:
     """Who said what, and when: ``commitments`` are ids in the record, ``parties`` their authors."""
 
@@ -249,7 +248,7 @@ class Obstacle:
     cells: Row = field(default_factory=dict, compare=False, repr=False)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Obstacles:
     """The commitments and rules that block a goal, or that a scenario breaks; each once."""
 
@@ -258,7 +257,7 @@ class Obstacles:
     type: Literal["obstacles"] = "obstacles"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class DatedLine:
     """What happened, or is due, on a day. ``when`` is the date as printed, or only its month."""
 
@@ -268,7 +267,7 @@ class DatedLine:
     place: str | None = None
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Chronology:
     """Dated lines: events that have happened, or dates to come."""
 
@@ -278,7 +277,7 @@ class Chronology:
     type: Literal["chronology"] = "chronology"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Passage:
     """Sentences on one ``topic``: a paragraph or, if ``is_list``, one line each."""
 
@@ -289,7 +288,7 @@ class Passage:
     type: Literal["passage"] = "passage"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Table:
     """Rows as plain records. ``columns`` maps the fields that a text shows to their heads.
 
@@ -380,7 +379,7 @@ class Table:
         return build_frame(cells, self.schema, library)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Quotation:
     """Somebody else's words, which nobody has checked: no fact, and never an instruction.
 
@@ -396,7 +395,7 @@ class Quotation:
     place: str | None = None
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Quotations:
     """News reports that are not in the record: there are ``total``, and the newest are quoted."""
 
@@ -407,7 +406,7 @@ class Quotations:
     type: Literal["quotations"] = "quotations"
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class RecordNote:
     """How far the record goes, and what in it is missing or unchecked."""
 
@@ -429,7 +428,7 @@ Section = (
 )
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class FindingItem:
     """One thing that is so on the day, such as a boycott, with its evidence."""
 
@@ -440,7 +439,7 @@ class FindingItem:
     is_current: bool
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Answer:
     """The answer for programs: who governs, and the verdict on the goal that the report is about.
 

@@ -3,9 +3,9 @@
 import os
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from itertools import groupby, zip_longest
 
-from formateur.frozen import frozen_dataclass
 from formateur.report.document.layout import (
     GLYPHS,
     NO_BREAK,
@@ -124,7 +124,7 @@ def _wrap(spans: Iterable[Span], width: int) -> list[Line]:
     return lines if used else []
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class TextLayout:
     """Breaks sections into lines of at most ``width`` columns, and tables of ``table_width``."""
 

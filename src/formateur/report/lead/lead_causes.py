@@ -1,7 +1,7 @@
 """The wording of findings as the reasons that `why` opens with."""
 
 from collections.abc import Iterable
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import singledispatch
 
 from formateur.analysis.findings.causes import (
@@ -27,7 +27,6 @@ from formateur.analysis.results import Analysis
 from formateur.analysis.vote_arithmetic import is_open_race, turns_on_quorum
 from formateur.constitution.step_text import acting_body, group_label, step_label, verb_phrase
 from formateur.formatting import title_in_sentence
-from formateur.frozen import frozen_dataclass
 from formateur.record.polity import Situation
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import Argument, Name, phrase, say, say_note
@@ -122,7 +121,7 @@ def _aim_of_candidate(analysis: Analysis) -> str:
     return "government" if question.chooses_cabinet else "office"
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class CauseWords(Words):
     """The names of a day, and the vote whose verdict is explained."""
 

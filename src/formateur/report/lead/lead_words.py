@@ -1,6 +1,7 @@
 """From a finding to its sentence. The modules beside this one register a wording for each kind."""
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from functools import cached_property, singledispatch
 
 from formateur.analysis.counts.positions import Position, seats_in
@@ -9,7 +10,6 @@ from formateur.analysis.findings.key_vote import KeyVote, LaterBallot
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.later_ballots import analyze_later_ballot
 from formateur.analysis.vote_arithmetic import votes_needed
-from formateur.frozen import frozen_dataclass
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import Argument, Name
 from formateur.report.parts.news import vote_arguments
@@ -19,7 +19,7 @@ from formateur.report.wording.fact_evidence import event_evidence
 from formateur.report.wording.naming import Names
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Words(Names):
     """The names of a day and, for findings on a vote, that vote."""
 

@@ -22,7 +22,7 @@ sittings. The *standing* is the finding that says who leads or is trying to.
 """
 
 from collections.abc import Iterable, Iterator
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from functools import cached_property
 
@@ -64,7 +64,6 @@ from formateur.analysis.findings.obstacles import (
 from formateur.analysis.findings.reasons import repeats_veto
 from formateur.analysis.findings.standings import VoteAhead
 from formateur.analysis.stability import CabinetType
-from formateur.frozen import frozen_dataclass
 from formateur.record.derived.bargaining import current_talks
 from formateur.record.derived.party_sizes import is_chamber_pending
 from formateur.record.events import (
@@ -111,7 +110,7 @@ MAX_NEWS = 2
 MAX_SENTENCES = 5  # beyond which a lead takes no second reason for a wait
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Outlook:
     """The lead and the bars of a situation; each is worked out at its first use.
 

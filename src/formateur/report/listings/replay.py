@@ -1,12 +1,11 @@
 """Replaying the record: each recorded vote evaluated under the rules of its day."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import asdict, field
+from dataclasses import asdict, dataclass, field
 from operator import itemgetter
 from typing import Any
 
 from formateur.formatting import iso_date
-from formateur.frozen import frozen_dataclass
 from formateur.parallel import JobRunner
 from formateur.record.polity import Period, Situation
 from formateur.record.state.situation_parts import RecordedBallot
@@ -20,7 +19,7 @@ from formateur.voting.tally import Figure
 COUNTS = ("ballots", "determined", "undetermined", "conflicts", "differ", "refused")
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Replay:
     """The record of a formation run through its constitution.
 

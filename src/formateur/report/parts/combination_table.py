@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import zip_longest
 
@@ -18,7 +18,6 @@ from formateur.analysis.routing.patrons import pressure_on
 from formateur.analysis.routing.routes import Route, swaps_of
 from formateur.analysis.vote_arithmetic import rule_kind, threshold_group, votes_needed
 from formateur.formatting import capitalize, sentence
-from formateur.frozen import frozen_dataclass
 from formateur.record import events
 from formateur.record.derived.party_sizes import largest_parties
 from formateur.record.descriptions import describe_authors, describe_conditions, describe_terms
@@ -149,7 +148,7 @@ def returns_section(assessment: Assessment) -> Routes | None:
     return Routes("", tuple(row.item() for row in rows.values()), tuple(sentences), topic="quorum")
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class CombinationRow:
     """The cells, the bar and the data of one combination."""
 

@@ -19,7 +19,7 @@ Which of these a lead tells is decided in ``report/lead/outlook.py``.
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import Enum, IntEnum, auto
 from functools import cached_property
@@ -38,7 +38,6 @@ from formateur.constitution.occasions import Occasion, is_formality, occasion_of
 from formateur.constitution.step_text import acting_body, is_deputy_step, step_label, verb_phrase
 from formateur.constitution.steps import Step
 from formateur.formatting import past_tense, title_in_sentence
-from formateur.frozen import frozen_dataclass
 from formateur.record import events
 from formateur.record.derived.bargaining import ends_proposal
 from formateur.record.derived.party_sizes import sort_by_size
@@ -101,7 +100,7 @@ class Development(Enum):
     TOOK_OFFICE = auto()
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class News:
     """A news sentence with its importance, and what it reports.
 
@@ -775,7 +774,7 @@ class EventReader:
             yield _news(Weight.PLEDGE, "bloc", parties=parties, bloc=bloc, verb=event.verb)
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class ActReader:
     """Turns an act at a step of the procedure into news."""
 

@@ -6,7 +6,7 @@ changes something.
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Literal
 
@@ -25,7 +25,6 @@ from formateur.analysis.results import Analysis
 from formateur.analysis.stability import assess_stability
 from formateur.analysis.vote_arithmetic import rule_kind
 from formateur.constitution.step_text import step_label
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.commitment_terms import Firmness
 from formateur.record.polity import Situation
 from formateur.report.document.messages import phrase, say_note
@@ -68,7 +67,7 @@ Setting = tuple[Choice, int]
 """A group's choice, and how many of its members rebel against it."""
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Group:
     """Members whom a reader moves as one: a party or bloc, or the part of it that is in one row.
 
@@ -82,7 +81,7 @@ class Group:
     start: Choice
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class CoalitionBuilder:
     """A vote whose outcome a reader can change party by party.
 

@@ -1,7 +1,7 @@
 """One line for each event of a day that mattered, and what it changed in the count."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import NamedTuple
 
@@ -10,7 +10,6 @@ from formateur.analysis.goals.candidates import Candidate, is_for_own_candidate
 from formateur.analysis.queries import analyze
 from formateur.analysis.vote_arithmetic import candidate_at_vote, rule_kind
 from formateur.constitution.step_text import is_deputy_step
-from formateur.frozen import frozen_dataclass
 from formateur.record import events
 from formateur.record.derived.party_sizes import merge_blocs
 from formateur.record.descriptions import describe_conditions
@@ -41,7 +40,7 @@ from formateur.report.wording.fact_evidence import event_evidence
 from formateur.report.wording.pledges import describe_subject, name_authors
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class EventLine:
     """An event, or several alike, in a sentence; others say what it changed or gave."""
 

@@ -1,6 +1,7 @@
 """Following a country through its record: the evenings with news, and the dates to come."""
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
 from datetime import date
 from functools import cached_property, partial
 from itertools import chain
@@ -8,7 +9,6 @@ from typing import NamedTuple
 
 from formateur.errors import FormateurError
 from formateur.formatting import format_date
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.countries import countries, country
 from formateur.record.catalog.library import RECORD_DATE
 from formateur.record.model.event import Entry
@@ -24,7 +24,7 @@ from formateur.storage.polities import library_polity
 from formateur.storage.polity_cache import cached_for_polity
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Evening:
     """A day of a record with the events that became known on it; nothing is computed until used."""
 
@@ -58,7 +58,7 @@ class NewsIndex(NamedTuple):
     is_day_by_day: bool
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class FollowedCountry:
     """A country's record from ``since`` to ``until``; ``load`` is called when it is needed.
 

@@ -4,10 +4,9 @@ The first sentence names the country. A person has their full name once, and the
 """
 
 from collections.abc import Iterable, Mapping
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from typing import TypeGuard
 
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.event import Entry
 from formateur.record.polity import Situation
 from formateur.report.document.evidence import Evidence
@@ -20,7 +19,7 @@ from formateur.report.wording.naming import Names
 QUOTED = ("text", "says")  # the arguments that hold the record's own words
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Draft:
     """A message with its arguments, the events that it tells, and what else it rests on."""
 

@@ -1,11 +1,11 @@
 """What parties, people, offices and days are called in a sentence, and a party's colour."""
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from datetime import date
 
 from formateur.analysis.goals.candidates import Candidate, named_person, party_of
 from formateur.formatting import title_in_sentence
-from formateur.frozen import frozen_dataclass
 from formateur.record.derived.party_sizes import merge_blocs, sort_by_size
 from formateur.record.descriptions import (
     PLURAL,
@@ -37,7 +37,7 @@ def color_of(party: Party) -> str | None:
     return party.colour or FAMILY_COLORS.get(party.family or "")
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Names:
     """The names of one situation, as arguments for messages.
 

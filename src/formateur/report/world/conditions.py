@@ -5,13 +5,13 @@ import re
 from calendar import monthrange
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import date
 from difflib import get_close_matches
 from typing import Any
 
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import join_list
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.countries import code_of, country, normalize_name
 from formateur.report.document.columns import Column
 from formateur.report.world.polity_tables import TABLES, world_columns
@@ -46,7 +46,7 @@ MAX_SUGGESTED, MAX_LISTED = 5, 20
 Spellings = Mapping[str, Collection[str]]
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Condition:
     """A ``column``, a ``sign``, and the ``values`` of which any may match; ``text`` is as typed.
 

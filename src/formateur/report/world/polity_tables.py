@@ -2,11 +2,11 @@
 
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from datetime import date
 from functools import cache, lru_cache
 from typing import TYPE_CHECKING, Any
 
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.countries import eu_memberships
 from formateur.record.catalog.library import library_polities
 from formateur.report.document.codebook import WORLD, columns_of, load_codebook
@@ -27,7 +27,7 @@ def world_columns(table: str) -> Mapping[str, Column]:
     return columns_of(load_codebook(WORLD), table)
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class PolityTables:
     """One polity's part of the four tables.
 

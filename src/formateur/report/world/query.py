@@ -8,7 +8,6 @@ from itertools import pairwise
 from typing import Any
 
 from formateur.errors import FormateurError
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.countries import (
     country_groups,
     country_of,
@@ -69,7 +68,7 @@ VALUES = {
 }
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Query:
     """A question to one of the four tables; make it with `parse`.
 

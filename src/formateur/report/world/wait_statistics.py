@@ -1,12 +1,12 @@
 """How long parliaments have waited for a government since 1945, by decade, vote and country."""
 
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from datetime import date
 from functools import cache, partial
 from statistics import median
 
 from formateur.formatting import capitalize
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.countries import country_in_sentence
 from formateur.record.catalog.library import polity_id_of
 from formateur.report.document.messages import phrase, say, say_note, statement, table_evidence
@@ -23,7 +23,7 @@ VOTES = ("vote", "negative", "appointment")
 GROUPINGS = ("decade", "vote", "parties", "country")
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class WaitGroup:
     """Parliaments that have something in common, and how long each waited."""
 

@@ -2,6 +2,7 @@
 
 import types
 from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from typing import Annotated, Any, Union, get_args, get_origin
 
 from pydantic import BaseModel, Discriminator, Tag, ValidationError
@@ -9,11 +10,10 @@ from pydantic_core import ErrorDetails
 
 from formateur.errors import Problem, nearest, suggest
 from formateur.formatting import lowercase_first
-from formateur.frozen import frozen_dataclass
 from formateur.record.model.event import KINDS, Event, EventBody
 from formateur.record.model.yaml_document import Document
 from formateur.storage.formats.yaml_reader import MAX_PROBLEMS, quote_value
-from formateur.voting.scalars import KeyPath, LazyUnion
+from formateur.voting.scalars import KeyPath
 
 # Advice for a required key that is missing, by key.
 MISSING_KEY_HINTS = {
@@ -45,7 +45,7 @@ MISSING_KEY_HINTS = {
 }
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class SchemaViolation:
     """One violation of a schema, worded for the user.
 
@@ -225,8 +225,6 @@ def _walk_schema(
 def _union_members(annotation: Any) -> dict[Any, Any]:
     """Return the members of a discriminated union by tag; empty for any other type."""
     markers = getattr(annotation, "__metadata__", ())
-    if lazy := next((marker for marker in markers if isinstance(marker, LazyUnion)), None):
-        return _union_members(lazy.union())
     if any(isinstance(marker, Discriminator) for marker in markers):
         members: dict[str, Any] = {}
         for member in get_args(get_args(annotation)[0]):

@@ -13,11 +13,10 @@ derived again, range by range, until one comes out as the library has it.
 """
 
 from collections.abc import Iterable, Mapping, Set
-from dataclasses import asdict, field, replace
+from dataclasses import asdict, dataclass, field, replace
 from datetime import date
 from typing import Any, cast
 
-from formateur.frozen import frozen_dataclass
 from formateur.record.derived.opening import is_opening_event
 from formateur.record.model.event import Entry, Event, LogPosition, Rank, sort_entries
 from formateur.record.model.merged_events import MergedEvent
@@ -31,7 +30,7 @@ from formateur.storage.polities import PolityFolder
 Data = dict[str, Any]
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class OverlayReader:
     """Builds the periods of a polity with users' events; it serves as `Polity.read_period`.
 

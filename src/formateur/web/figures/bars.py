@@ -1,15 +1,15 @@
 """A report's counts as bars, each as long as the chamber, with the line where it is decided."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from typing import Any
 
-from formateur.frozen import frozen_dataclass
 from formateur.report.document.messages import plain_note
 from formateur.report.document.sections import RouteItem, Row, SeatCount, Sentence, Side
 from formateur.web.figures.colors import NEUTRAL, ThemeColor, assign_colors
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Piece:
     """A part of a bar; pale for members who only abstain, or support from outside."""
 
@@ -19,7 +19,7 @@ class Piece:
     is_pale: bool = False
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class SeatBar:
     """A bar under a ``title``, beside ``sentences`` whose ``tone`` is ``go`` or ``stop``."""
 

@@ -16,8 +16,6 @@ from operator import truediv
 
 from coloraide import Color
 
-from formateur.frozen import frozen_dataclass
-
 Triple = tuple[float, ...]
 
 # Normal vision, then protanopia, deuteranopia and tritanopia.
@@ -45,7 +43,7 @@ FALLBACK_COLORS = (
 )
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ThemeColor:
     """A colour as ``#rrggbb``, for the light and for the dark theme."""
 
@@ -53,7 +51,7 @@ class ThemeColor:
     dark: str
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Background:
     """A theme's background, its neutral grey, and the range of lightness that shows on it.
 
@@ -75,7 +73,7 @@ class Shade:
     color: str
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class ShadeRange:
     """A party's own colour in OKLCH, within a background's limits, and how far it may move."""
 

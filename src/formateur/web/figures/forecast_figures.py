@@ -4,13 +4,13 @@ Every number is the report's. Nothing here needs a script.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from datetime import date
 from functools import cached_property, partial
 from typing import Any
 
 from markupsafe import Markup
 
-from formateur.frozen import frozen_dataclass
 from formateur.report.answers.forecast import Forecast, method_notes
 from formateur.report.document.layout import ASSUMED
 from formateur.report.document.messages import format_day, join, phrase, say_note
@@ -85,7 +85,7 @@ def forecast_html(
     return Markup(html)  # noqa: S704 - the template escapes
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class ForecastSection:
     """What the template shows of a report. Figures are known by the topics of their tables."""
 

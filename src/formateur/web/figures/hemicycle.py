@@ -5,6 +5,7 @@ and turns the line to one of the angles that `boundary_angles` gives it.
 """
 
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from functools import lru_cache
 from itertools import islice, pairwise
 from math import cos, degrees, floor, pi, radians, sin
@@ -13,7 +14,6 @@ from typing import Literal
 
 from markupsafe import Markup
 
-from formateur.frozen import frozen_dataclass
 from formateur.report.document.messages import phrase
 from formateur.web.figures.colors import ThemeColor
 
@@ -31,7 +31,7 @@ Paint = Callable[[ThemeColor], Markup]
 """Returns the attribute that gives dots their colour."""
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Slice:
     """Members of one party; ``side`` is the index of their style in `STYLES`."""
 
@@ -41,7 +41,7 @@ class Slice:
     side: int
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class View:
     """What a hemicycle shows: its seats by party, the line that decides, and the total.
 

@@ -5,7 +5,7 @@ Each says of which day it is, where its numbers come from, and whether they are 
 
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import cached_property
 from hashlib import sha256
 from itertools import cycle
@@ -14,7 +14,6 @@ from typing import Any
 
 from markupsafe import Markup
 
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.library import cache_folder
 from formateur.record.derived.completeness import count_date
 from formateur.record.polity import Situation, require_situation
@@ -98,7 +97,7 @@ def picture(situation: Situation, *, for_print: bool = False) -> Picture:
     return Picture(text)
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class PictureContent:
     """A situation with the report whose headline and first count a picture shows."""
 

@@ -1,12 +1,11 @@
 """A report's count of seats as a hemicycle and its key: who sits where, and in which colour."""
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from math import inf, isfinite
 
 from formateur.formatting import join_list
-from formateur.frozen import frozen_dataclass
 from formateur.record.derived.completeness import count_date, is_count_current
 from formateur.record.polity import Situation
 from formateur.report.document.messages import format_month, format_short_day, phrase
@@ -30,7 +29,7 @@ SIDES: Mapping[Kind, tuple[set[Side], set[Side]]] = {
 }
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class KeyEntry:
     """The members of a party or bloc who are in one row of a count.
 
@@ -45,7 +44,7 @@ class KeyEntry:
     note: str
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class Seating:
     """The picture of a count. With a ``builder``, even the smallest parties have an entry.
 

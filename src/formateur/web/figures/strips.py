@@ -1,9 +1,9 @@
 """Time as a strip: the governments since 1945, and the days of a formation."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from datetime import date
 
-from formateur.frozen import frozen_dataclass
 from formateur.record.polity import Situation
 from formateur.report.document.layout import legible_color
 from formateur.report.document.sections import Row
@@ -15,7 +15,7 @@ Segment = tuple[Row | None, float, str | None]
 """A cabinet, or None for a time without one on record; its width; and its colour."""
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class StripSegment:
     """The cabinets of one head of government in a row; widths are shares of the whole strip."""
 
@@ -28,7 +28,7 @@ class StripSegment:
         return sum(width for _, width, _ in self.cabinets)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class GovernmentStrip:
     """The terms from the left, and the years that are marked, each with its place from 0 to 1."""
 
@@ -58,7 +58,7 @@ def government_strip(rows: Sequence[Row], day: date) -> GovernmentStrip:
     )
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class DayMark:
     """A day that has a page; ``place`` is from 0 to 1, and ``tone`` tells how its votes went."""
 
@@ -68,7 +68,7 @@ class DayMark:
     tone: str
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class DayStrip:
     """The days of a formation up to the one shown, and the pages before and after it."""
 

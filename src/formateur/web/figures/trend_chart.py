@@ -5,12 +5,12 @@ keeps its size on every screen.
 """
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
 from itertools import pairwise
 from math import ceil
 
-from formateur.frozen import frozen_dataclass
 from formateur.report.document.messages import format_month, format_short_day
 from formateur.report.document.sections import Row
 
@@ -21,7 +21,7 @@ GRID_STEP = 10  # per cent
 MAX_DATE_LABELS = 4  # as many as fit on a phone
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Series:
     """One party in the drawing, as SVG paths.
 
@@ -35,7 +35,7 @@ class Series:
     dots: str
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class TrendChart:
     """The rows of a forecast's tables ``trend`` and ``polls``, for the parties of its ``votes``."""
 

@@ -1,7 +1,7 @@
 """A wait at a glance: sittings, disputes and envoys' visits on one axis, up to the day shown."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date
 from functools import cached_property
 from typing import NamedTuple
@@ -9,7 +9,6 @@ from typing import NamedTuple
 from formateur.analysis.findings.deadlock import failures_in_a_row, is_waiting, is_walkout
 from formateur.analysis.findings.defeats import decisive_ballot
 from formateur.formatting import capitalize
-from formateur.frozen import frozen_dataclass
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import DisputeSpan
 from formateur.report.document.evidence import Evidence
@@ -52,7 +51,7 @@ class VisitMark(NamedTuple):
     is_reported: bool
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class WaitStrip:
     """The days from ``start`` to that of the situation; places on it are from 0 to 1."""
 

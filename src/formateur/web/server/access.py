@@ -2,7 +2,7 @@
 
 import re
 from contextlib import suppress
-from dataclasses import field
+from dataclasses import dataclass, field
 from hmac import compare_digest
 from ipaddress import ip_address, ip_network
 from typing import NamedTuple
@@ -10,7 +10,6 @@ from typing import NamedTuple
 from starlette.requests import Request
 
 from formateur.errors import FormateurError
-from formateur.frozen import frozen_dataclass
 
 SECRET_HEADER, SECRET_VARIABLE = "Formateur-Proxy-Secret", "FORMATEUR_PROXY_SECRET"
 USER_HEADER = "Remote-User"
@@ -38,7 +37,7 @@ class Visitor(NamedTuple):
     may_write: bool = False
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Access:
     """How a server is reached. By default only from this machine, whose user may write.
 

@@ -1,7 +1,7 @@
 """The routes of the server; ``/openapi.json`` describes them."""
 
 import json
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from http import HTTPStatus
 from pathlib import Path, PurePosixPath
@@ -19,7 +19,6 @@ from starlette.exceptions import HTTPException
 
 from formateur.editing.change_log import Author
 from formateur.errors import FormateurError
-from formateur.frozen import frozen_dataclass
 from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
 from formateur.questions.arguments import today
 from formateur.record.catalog.library import RECORD_DATE, polity_id_of
@@ -91,7 +90,7 @@ class FileVersion(BaseModel):
     version: str
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Server:
     """What all requests share; ``url`` is the address of the public site."""
 

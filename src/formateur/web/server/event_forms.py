@@ -1,7 +1,7 @@
 """The forms that add an event: a typed event's fields, with the polity's names to choose."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Any, NamedTuple
 
@@ -13,7 +13,6 @@ from formateur.editing import typed_events as typed
 from formateur.editing.elections import UNKNOWN, elected_chamber, has_upper_house, upper_house_size
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize
-from formateur.frozen import frozen_dataclass
 from formateur.record.events import Commit
 from formateur.record.polity import Situation
 from formateur.report.listings.stale import PassedDate, passed_dates
@@ -233,7 +232,7 @@ class FormField(NamedTuple):
     is_required: bool
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class EventForm:
     """One of `FORMS`, with the names of a situation and the values that are filled in."""
 

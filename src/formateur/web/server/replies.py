@@ -1,14 +1,14 @@
 """What a worker hands back to the server: a response as plain data."""
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from http import HTTPStatus
 from urllib.parse import urlencode
 
-from formateur.frozen import frozen_dataclass
 from formateur.web.render import render
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Reply:
     """An HTTP response.
 

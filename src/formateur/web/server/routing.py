@@ -3,11 +3,11 @@
 import re
 from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import date
 from functools import lru_cache
 
 from formateur.errors import FormateurError, nearest
-from formateur.frozen import frozen_dataclass
 from formateur.questions.arguments import today
 from formateur.record.catalog.countries import country, find_place
 from formateur.record.catalog.library import library_formations, library_polities, polity_id_of
@@ -26,7 +26,7 @@ SITE_FILE = re.compile(
 _page_table = lru_cache(maxsize=1)(pages)
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Target:
     """A page that shows a place on one day.
 

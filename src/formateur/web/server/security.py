@@ -3,6 +3,7 @@
 A browser may ask only on behalf of this server's pages; ``access.py`` says who its user is.
 """
 
+from dataclasses import dataclass
 from logging import getLogger
 from time import monotonic
 from urllib.parse import quote
@@ -12,7 +13,6 @@ from fastapi.responses import PlainTextResponse
 from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from formateur.frozen import frozen_dataclass
 from formateur.web.server import LOOPBACK
 from formateur.web.server.access import Access
 
@@ -43,7 +43,7 @@ HEADERS = {
 }
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class Guard:
     """Middleware that refuses other sites, notes the `Visitor`, sets strict headers, and logs."""
 

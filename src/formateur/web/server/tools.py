@@ -16,7 +16,6 @@ from formateur.editing.undo import UserEvent
 from formateur.errors import RecordError, SentenceError
 from formateur.forecasting.poll_average import average_on
 from formateur.formatting import format_date, sentence
-from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import electoral_system_of, known_parties, reference_polity
 from formateur.polling.list_names import list_label
 from formateur.record.catalog.library import is_shared
@@ -47,7 +46,7 @@ PAGE_WORDING = {
 }
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Rejection:
     """A text that was not accepted, why, and what may have been meant."""
 
@@ -63,7 +62,7 @@ class Rejection:
         return cls(text, describe_error(error), choices, isinstance(error, SentenceError))
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class Preview:
     """What an event would change, and how its sentence was understood.
 

@@ -7,7 +7,6 @@ from pathlib import Path
 
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.library import (
     LIBRARY,
     is_library_polity,
@@ -21,7 +20,7 @@ from formateur.storage.formats.yaml_reader import MAX_BYTES
 HEADER_KEY = re.compile(r"""(?am)^(formation|polity|constitution): *["']?([\w-]+)""")
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class UserFile:
     """An overlay on a polity of the library, which need not exist yet, or a formation's file.
 

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from http import HTTPStatus
 from pathlib import Path
@@ -21,7 +21,6 @@ from formateur.editing.undo import user_events
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import format_date
-from formateur.frozen import frozen_dataclass
 from formateur.news.triage import kind_of_news
 from formateur.polling.typed_poll import looks_like_poll
 from formateur.record.catalog.library import library_polities, user_record
@@ -81,7 +80,7 @@ def site_files(page: Page, url: str | None) -> dict[str, bytes]:
         templates().globals["is_served"] = False
 
 
-@frozen_dataclass()
+@dataclass(frozen=True)
 class PlaceView:
     """The page of a place on a day, with the server's tools.
 

@@ -4,11 +4,11 @@ import json
 from collections.abc import Collection, Iterable, Mapping
 from concurrent.futures import Executor
 from contextlib import closing, suppress
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 from time import monotonic
 
-from formateur.frozen import frozen_dataclass
 from formateur.parallel import JobRunner
 from formateur.storage.formats.atomic_write import save
 from formateur.web.addresses import site_address
@@ -21,7 +21,7 @@ STATIC_FILES = ""  # the entry in the manifest for styles, scripts and the font
 SAVE_INTERVAL_SECONDS = 1  # no more work than this is lost if a run is killed
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class BuildCounts:
     """How many pages are new, and how many were kept."""
 

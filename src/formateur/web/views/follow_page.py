@@ -1,10 +1,10 @@
 """The feeds and calendars of the world and of each polity, and the page that lists them."""
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from datetime import date, timedelta
 from itertools import islice
 
-from formateur.frozen import frozen_dataclass
 from formateur.report.document.messages import phrase
 from formateur.report.timeline.follow import FollowedCountry, describe_coverage, follow, follow_all
 from formateur.storage.files import load_or_library
@@ -20,7 +20,7 @@ MAX_ENTRIES = 10  # on the page, and in the feed of a polity
 MAX_WORLD_ENTRIES = 50
 
 
-@frozen_dataclass(slots=True)
+@dataclass(frozen=True, slots=True)
 class FeedLink:
     """A feed or a calendar: its address in the site, its media type, and the text of a link."""
 

@@ -1,13 +1,12 @@
 """The page of a polity on a day: its report and its forecast, on the record or in a scenario."""
 
 from collections.abc import Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import cached_property
 from typing import Any
 
 from formateur.formatting import capitalize
-from formateur.frozen import frozen_dataclass
 from formateur.record.catalog.library import library_constitutions
 from formateur.record.derived.deals import deals_of_day
 from formateur.record.polity import Situation
@@ -54,7 +53,7 @@ from formateur.web.render import EXPORT_SCRIPTS, render
 SCRIPTS = ("formulas.js", "builder.js", "page.js", *EXPORT_SCRIPTS)
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class PolityPage:
     """A polity on a day. Everything is worked out at its first use.
 
@@ -357,7 +356,7 @@ class PolityPage:
         return PageSources(self)
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class PageSources:
     """The evidence for each figure of a polity's page, and the page's footnotes."""
 

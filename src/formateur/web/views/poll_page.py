@@ -4,13 +4,12 @@ A static site cannot apportion seats, but it can show them: the page has the coa
 every party that a poll may seat, and its script takes their seats from the address.
 """
 
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 from urllib.parse import quote_plus, urlencode
 
 from formateur.analysis.goals.question import build_question
-from formateur.frozen import frozen_dataclass
 from formateur.polling.electoral_law import chamber_size, electoral_system_of
 from formateur.record.model.schema import Party
 from formateur.record.polity import Situation
@@ -79,7 +78,7 @@ def poll_page(
     return page.html(in_site=True, server=server, **context)
 
 
-@frozen_dataclass(eq=False)
+@dataclass(frozen=True, eq=False)
 class PollPage(PolityPage):
     """The builder for a chamber whose seats are placeholders, until the script replaces them."""
 
