@@ -5,9 +5,11 @@ Wikipedia's Current events as plain text, a file for each day. ``news_labels.csv
 of each relevant item, by its index in the day's list; an item that it does not list is irrelevant,
 and one without a polity is borderline and not scored. A language model made the labels.
 
-Without an option, each month of 2024 is scored with weights from the other five. ``--fit`` writes
-the weights from all six. ``--test`` scores the packaged weights on two months of 2025, which were
-labelled before the method was written, and must never be tuned on.
+In the labels made for version 2.1, ``crisis`` marks a fall, coup, death, removal or dissolution.
+
+Without an option, each quarter of the ``TRAINING`` months is scored with weights from the others.
+``--fit`` writes the weights from all. ``--test`` scores the packaged weights on five other months,
+which must never be tuned on. The last four of 2025 were a first test, whose misses have been read.
 """
 
 import argparse
@@ -27,8 +29,12 @@ from formateur.news import triage
 from formateur.news.topic import find_country
 
 LABELS = Path(__file__).with_name("news_labels.csv")
-TRAINING = ("2024-07", "2024-08", "2024-09", "2024-10", "2024-11", "2024-12")
-TEST = ("2025-03", "2025-05")
+TRAINING = (
+    "2022-04", "2022-07", "2022-10", "2022-12", "2023-07", "2023-08", "2024-07", "2024-08",
+    "2024-09", "2024-10", "2024-11", "2024-12", "2025-01", "2025-03", "2025-05", "2025-06",
+)  # fmt: skip
+TEST = ("2020-06", "2020-08", "2021-01", "2021-04", "2021-10")
+FOLDS = 4
 MIN_ITEMS = 3  # in which a term must occur
 PENALTY, STEPS, STEP_SIZE = 1e-4, 1500, 8.0
 CUT = 0.6  # the least probability, with both classes weighted alike
@@ -43,11 +49,12 @@ class Item(NamedTuple):
     text: str
     topics: tuple[str, ...]
     polities: Sequence[str] | None
+    is_crisis: bool
 
 
 def read_month(archive: Path, month: str) -> Iterator[Item]:
     with LABELS.open(encoding="utf-8") as file:
-        labels = {(row["date"], int(row["index"])): row["polity"] for row in csv.DictReader(file)}
+        labels = {(row["date"], int(row["index"])): row for row in csv.DictReader(file)}
     for path in sorted(archive.glob(f"{month.replace('-', '/')}/*.yaml")):
         lists = yaml.safe_load(path.read_text(encoding="utf-8")).get("Intelligence_Payload", {})
         lines = [str(line) for section in lists.values() for line in section]
@@ -57,11 +64,11 @@ def read_month(archive: Path, month: str) -> Iterator[Item]:
             if not (is_sentence or (len(line) > 130 and line.endswith(")"))):
                 topics.append(line)
                 continue
-            label = labels.get((path.stem, index))
-            polities = () if label is None else label.split("|")
-            yield Item(
-                path.stem, SOURCES.sub("", line), tuple(topics), polities if label != "" else None
-            )
+            polities, is_crisis = (), False
+            if label := labels.get((path.stem, index)):
+                polities = label["polity"].split("|") if label["polity"] else None
+                is_crisis = bool(label["crisis"])
+            yield Item(path.stem, SOURCES.sub("", line), tuple(topics), polities, is_crisis)
             topics = []
 
 
@@ -104,6 +111,8 @@ def score(items: Sequence[Item], weights: triage.WordWeights) -> Counter[str]:
             counts["relevant"] += bool(item.polities)
             counts["flagged"] += polity is not None
             counts["right"] += polity in item.polities
+            counts["crises"] += item.is_crisis
+            counts["crises found"] += item.is_crisis and polity in item.polities
     return counts
 
 
@@ -130,12 +139,14 @@ def main() -> None:
         for month in TEST:
             counts += score(list(read_month(options.archive, month)), triage.packaged_weights())
     else:
-        for month in TRAINING:
-            weights = fit([item for item in training if not item.day.startswith(month)])
-            counts += score([item for item in training if item.day.startswith(month)], weights)
+        for fold in range(FOLDS):
+            months = TRAINING[fold::FOLDS]
+            weights = fit([item for item in training if not item.day.startswith(months)])
+            counts += score([item for item in training if item.day.startswith(months)], weights)
     right, relevant, flagged = counts["right"], counts["relevant"], counts["flagged"]
     print(f"found {right} of {relevant} relevant items ({right / relevant:.0%})")
     print(f"right are {right} of {flagged} flags ({right / flagged:.0%})")
+    print(f"found {counts['crises found']} of {counts['crises']} crises")
 
 
 if __name__ == "__main__":

@@ -1,0 +1,67 @@
+"""Every way in which a government falls is flagged, also in a bare headline. All are invented."""
+
+import pytest
+
+from formateur.news.triage import kind_of_news, polity_of_news
+
+PLACES = {
+    "slovakia": ("Slovakia", "Slovak"),
+    "niger": ("Niger", "Niger's"),
+    "peru": ("Peru", "Peruvian"),
+}
+FALLS = (
+    "{its} government resigns",
+    "{its} cabinet quits after protests",
+    "{its} government falls over asylum row",
+    "{its} coalition has collapsed",
+    "The government of {name} steps down",
+    "After weeks of protests, {its} government resigns",
+    "{its} lawmakers topple government",
+    "Army seizes power in {name} and detains the president",
+    "Soldiers in {name} say they have taken power",
+    "Coup in {name}: borders closed",
+    "{its} military takes control of the country",
+    "{its} leader overthrown in a coup",
+    "{its} president dies at 82",
+    "{its} prime minister Ann Sample, 61, has died",
+    "{its} president assassinated at home",
+    "{its} president killed in helicopter crash",
+    "{its} court removes prime minister",
+    "{its} president ousted by Congress",
+    "{its} president fires PM",
+    "{its} prime minister is suspended",
+    "{its} president dissolves government",
+    "{its} parliament is dissolved",
+    "{its} parliament votes to dissolve itself",
+    "{its} king orders dissolution of the lower house",
+    "Protests force {its} government to resign",
+    "Gunmen kill {its} president",
+    "{its} president passes away",
+    "{name} coup: soldiers say they have taken over",
+    "{its} military says it is taking power",
+)
+NO_FALLS = (
+    "India removes government subsidies",
+    "Government spokesman is fired",
+    "Support for the government falls to a record low",
+    "Collapse of government bonds",
+    "In a coup for Ireland, a new plant opens",
+    "Former president dies at 91",
+    "Deputy prime minister is sacked",
+    "Protesters demand that the government resign",
+    "Government falls short of its climate target",
+    "President says hostage has died",
+    "Flights resume for the first time since the fall of the government",
+    "General sentenced for trying to overthrow the government",
+)
+
+
+@pytest.mark.parametrize("headline", FALLS)
+def test_a_fall_is_flagged_for_its_country(headline: str) -> None:
+    found = [polity_of_news(headline.format(name=name, its=its)) for name, its in PLACES.values()]
+    assert found == list(PLACES)
+
+
+@pytest.mark.parametrize("headline", NO_FALLS)
+def test_a_demand_a_lesser_office_or_the_background_has_no_keyword(headline: str) -> None:
+    assert kind_of_news(headline) is None
