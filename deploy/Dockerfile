@@ -1,7 +1,7 @@
 # Built from the repository's root; compose.yaml does so.
 FROM python:3.13-slim AS build
 COPY . /source
-RUN python -m venv /opt/formateur && /opt/formateur/bin/pip install --no-cache-dir "/source[update]"
+RUN python -m venv /opt/formateur && /opt/formateur/bin/pip install --no-cache-dir /source
 
 FROM python:3.13-slim
 COPY --from=build /opt/formateur /opt/formateur

@@ -36,6 +36,7 @@ settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE", "quick"))
 
 os.environ["FORMATEUR_HOME"] = tempfile.mkdtemp()  # nobody's own facts stand over the library's
 os.environ.pop("FORMATEUR_RECORD", None)  # nothing is installed there, unless a test does it
+os.environ.pop("FORMATEUR_CONTACT", None)
 
 # As the program does when it starts: idle threads and the search for cycles only cost time.
 os.environ.update(STARTUP_ENVIRONMENT)
@@ -81,6 +82,7 @@ def browser() -> Iterator["Browser"]:
 @pytest.fixture
 def service(monkeypatch: pytest.MonkeyPatch) -> Iterator[Service]:
     monkeypatch.setattr("formateur.editing.importers.http.PAUSE_SECONDS", 0.01)
+    monkeypatch.setattr("formateur.editing.importers.http.MINUTE_SECONDS", 0.1)
     with Service() as server:
         Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         yield server

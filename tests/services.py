@@ -21,7 +21,7 @@ Binding = dict[str, dict[str, str]]
 class Answer:
     """A response, after ``delay`` seconds; with ``trickles``, that long for each of its bytes."""
 
-    body: str = ""
+    body: str | bytes = ""
     status: int = 200
     headers: dict[str, str] = field(default_factory=dict)
     delay: float = 0
@@ -54,7 +54,7 @@ class _Handler(BaseHTTPRequestHandler):
             self.send_header(name, value)
         self.end_headers()
         for piece in answer.body if answer.trickles else [answer.body]:
-            self.wfile.write(piece.encode())
+            self.wfile.write(piece if isinstance(piece, bytes) else piece.encode())
             time.sleep(answer.delay * answer.trickles)
 
     def log_message(self, *_: object) -> None:

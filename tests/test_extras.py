@@ -6,18 +6,22 @@ import re
 import subprocess
 import sys
 import tomllib
+from datetime import date
 from importlib.metadata import packages_distributions
 from pathlib import Path
 
 import pytest
+from try_wheel import SITE
 
 import formateur as fm
 from formateur.extras import EXTRAS, install_hint
+from formateur.releases.installation import fetch_archive
+from formateur.storage.archive import Archive
 from sweeps import sweep
 
 ROOT = Path(__file__).parent.parent
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
-OPTIONAL_MODULES = ("distributed", "httpx", "mcp", "mwparserfromhell", "pandas", "tenacity")
+OPTIONAL_MODULES = tuple(extra.module for extra in EXTRAS.values())
 
 
 def run_without_extras(code: str, *others: str) -> subprocess.CompletedProcess[str]:
@@ -37,6 +41,7 @@ def distribution_names(requirements: list[str]) -> set[str]:
     return {re.sub(r"[._]", "-", re.split(r"[<>=\[]", text)[0]).lower() for text in requirements}
 
 
+@pytest.mark.costly
 def test_every_core_dependency_is_imported_and_every_import_is_declared() -> None:
     modules = set()
     for path in (ROOT / "src").rglob("*.py"):
@@ -55,6 +60,7 @@ def test_every_core_dependency_is_imported_and_every_import_is_declared() -> Non
     assert imported - core - distribution_names(optional) <= parts_of_others
 
 
+@pytest.mark.costly
 def test_the_modules_of_the_core_commands_load_without_the_extras() -> None:
     modules = (
         "web.server.app",
@@ -72,6 +78,7 @@ FILLINGS = ("prefill.fill_polity('thuringia')", "prefill.fill_all()")
 
 
 @pytest.mark.parametrize("filling", sweep(FILLINGS, quick=FILLINGS[:1]))
+@pytest.mark.costly
 def test_the_cache_is_filled_with_only_what_the_build_installs(
     filling: str, tmp_path: Path
 ) -> None:
@@ -95,8 +102,10 @@ def test_the_cache_is_filled_with_only_what_the_build_installs(
 
 
 @pytest.mark.parametrize(
-    ("extra", "arguments"), [("mcp", ["mcp"]), ("update", ["update", "Spain"])]
+    ("extra", "arguments"),
+    [("mcp", ["mcp"]), ("wikitext", ["update", "Estonia", "--from", "polls"])],
 )
+@pytest.mark.costly
 def test_a_command_names_the_extra_that_it_lacks(extra: str, arguments: list[str]) -> None:
     process = run_without_extras(f"from formateur.cli import main; main({arguments})")
     assert process.returncode == 2
@@ -105,7 +114,7 @@ def test_a_command_names_the_extra_that_it_lacks(extra: str, arguments: list[str
 
 def test_a_table_names_the_extra_for_data_frames(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(sys.modules, "pandas", None)
-    with pytest.raises(fm.MissingExtraError, match=r"\[frames\]"):
+    with pytest.raises(fm.MissingExtraError, match=r"\[cluster,frames,mcp,"):
         fm.tables(fm.load("greece-2025"))["ballots"].to_frame()
 
 
@@ -119,3 +128,34 @@ def test_the_hint_names_the_installer_in_use(
     (tmp_path / receipt).touch()
     monkeypatch.setattr(sys, "prefix", str(tmp_path))
     assert f"run: {installer} install " in install_hint("mcp")
+
+
+def test_the_hint_keeps_the_extras_that_are_installed(monkeypatch: pytest.MonkeyPatch) -> None:
+    for module in ("distributed", "minisign", "mwparserfromhell", "pandas"):
+        monkeypatch.setitem(sys.modules, module, None)
+    assert install_hint("frames").endswith('".[frames,mcp]"')
+
+
+@pytest.mark.costly
+def test_feeds_are_read_without_the_parser_of_wikitext(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("FORMATEUR_HOME", str(tmp_path))
+    (tmp_path / "feed.rss").write_text(SITE["feed.rss"].replace("/news", "https://example.org"))
+    arguments = ["update", "Spain", "--from", "news", "--feed", str(tmp_path / "feed.rss")]
+    process = run_without_extras(f"from formateur.cli import main; main({arguments})")
+    assert (process.returncode, "[wikitext]" in process.stderr) == (1, True)
+    assert "new in the inbox: 1" in process.stdout
+
+
+@pytest.mark.parametrize("allow_unsigned", [False, True])
+def test_a_signature_that_cannot_be_checked_is_never_accepted(
+    allow_unsigned: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setitem(sys.modules, "minisign", None)
+    path = tmp_path / "record.zip"
+    path.write_bytes(Archive(date(2025, 12, 1), {}).to_bytes())
+    assert fetch_archive(str(path), [], allow_unsigned=True)[1] is None
+    (tmp_path / "record.zip.minisig").write_text("any")
+    with pytest.raises(fm.MissingExtraError, match="signatures"):
+        fetch_archive(str(path), ["a key"], allow_unsigned=allow_unsigned)

@@ -129,6 +129,7 @@ def test_any_executor_will_do(dask) -> None:
             assert JobRunner(executor).map(pow, POWERS) == [0, 1, 4, 9, 16]
 
 
+@pytest.mark.costly
 def test_two_workers_print_the_same_as_one(capsys) -> None:
     printed = []
     for options in ([], ["--workers", "2"]):
@@ -192,6 +193,7 @@ def test_results_of_other_code_or_facts_are_not_taken(
         pytest.param("formateur/library/front.yaml", "another library", marks=pytest.mark.slow),
     ],
 )
+@pytest.mark.costly
 def test_a_worker_with_one_other_file_is_named(
     file: str, mismatch: str, tmp_path: Path, monkeypatch
 ) -> None:
@@ -271,6 +273,7 @@ def test_a_workers_error_keeps_its_message(dask) -> None:
         JobRunner(scheduler=dask.scheduler.address).map(fm.load_constitution, [("atlantis",)])
 
 
+@pytest.mark.costly
 def test_a_scheduler_that_does_not_answer_is_reported(monkeypatch, capsys) -> None:
     monkeypatch.setattr("formateur.parallel.SCHEDULER_TIMEOUT_SECONDS", 0.2)
     with socket.create_server(("127.0.0.1", 0)) as silent:
@@ -288,7 +291,7 @@ def test_a_scheduler_that_does_not_answer_is_reported(monkeypatch, capsys) -> No
     [
         ("--workers 0", "0 workers"),
         ("--workers 2 --scheduler a:1", "either"),
-        ("--scheduler a:1", "[cluster]"),
+        ("--scheduler a:1", "[cluster,frames,mcp,"),
     ],
 )
 def test_invalid_worker_options_are_refused(

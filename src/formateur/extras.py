@@ -3,16 +3,31 @@
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
+from importlib.util import find_spec
 from pathlib import Path
+from typing import NamedTuple
 
 from formateur.errors import MissingExtraError
 
-# What each extra of ``pyproject.toml`` is for.
+
+class Extra(NamedTuple):
+    """An extra of ``pyproject.toml``: what it is for, and the module by which it is recognised."""
+
+    purpose: str
+    module: str
+
+
 EXTRAS = {
-    "cluster": "computing on a cluster",
-    "frames": "a data frame",
-    "mcp": "answering an AI assistant",
-    "update": "fetching facts or reading wikitext",
+    "cluster": Extra("computing on a cluster", "distributed"),
+    "frames": Extra("a data frame", "pandas"),
+    "mcp": Extra("answering an AI assistant", "mcp"),
+    "signatures": Extra("making or checking a signature", "minisign"),
+    "wikitext": Extra("reading Wikipedia", "mwparserfromhell"),
+}
+# These extras are installed anyway wherever they have a wheel. Elsewhere, this is what they take.
+WITHOUT_WHEEL = {
+    "signatures": "install a compiler for Rust",
+    "wikitext": "set the environment variable WITH_EXTENSION to 0",
 }
 # Each installer of applications leaves a file of its own in the environment that it manages.
 INSTALLERS = {
@@ -40,12 +55,23 @@ def requires_extra(extra: str) -> Iterator[None]:
     try:
         yield
     except ModuleNotFoundError as error:
-        problem = f"{EXTRAS[extra]} needs the extra {extra!r} ({error.name} is not installed)"
+        problem = (
+            f"{EXTRAS[extra].purpose} needs the extra {extra!r} ({error.name} is not installed)"
+        )
         raise MissingExtraError(f"{problem}; {install_hint(extra)}") from None
 
 
 def install_hint(extra: str) -> str:
-    """Return how to add an extra, with the installer that has installed Formateur."""
+    """Return how to add an extra and keep the others, with the installer that is in use."""
     commands = (command for name, command in INSTALLERS.items() if Path(sys.prefix, name).exists())
+    extras = ",".join(name for name in EXTRAS if name == extra or find_spec(EXTRAS[name].module))
     # Double quotes work in every shell, also in Windows' cmd.
-    return f'in Formateur\'s folder, run: {next(commands, "pip install")} ".[{extra}]"'
+    hint = f'in Formateur\'s folder, run: {next(commands, "pip install")} ".[{extras}]"'
+    if extra not in WITHOUT_WHEEL:
+        return hint
+    hint = f"it has no ready-made package here, so {WITHOUT_WHEEL[extra]} and, {hint}"
+    if extra == "wikitext" and sys.version_info >= (3, 14):
+        hint += (
+            f'\nOr take a Python that has one: uv tool install --force --python 3.13 ".[{extras}]"'
+        )
+    return hint

@@ -3,9 +3,14 @@
 import os
 import signal
 import sys
+from collections.abc import Callable
+from multiprocessing import TimeoutError as PoolTimeoutError
 from multiprocessing import parent_process
 from multiprocessing.context import SpawnContext, SpawnProcess
 from threading import Thread
+from typing import TypeVar
+
+Result = TypeVar("Result")
 
 
 class _Worker(SpawnProcess):
@@ -31,6 +36,21 @@ class WorkerContext(SpawnContext):
     """A ``multiprocessing`` context whose processes end quietly with the command."""
 
     Process = _Worker
+
+
+def call_with_timeout(task: Callable[[], Result], seconds: float) -> Result:
+    """Run a parser of untrusted text in a process; raise ``TimeoutError`` after ``seconds``."""
+    with WorkerContext().Pool(1, _limit_lifetime, (seconds + 5,)) as pool:
+        try:
+            return pool.apply_async(task).get(seconds)
+        except PoolTimeoutError:
+            raise TimeoutError from None
+
+
+def _limit_lifetime(seconds: float) -> None:
+    """Have the system end this process if nobody else does; no thread runs beside the parser."""
+    if sys.platform != "win32":
+        signal.setitimer(signal.ITIMER_REAL, seconds)
 
 
 def _hold_interrupts(*, held: bool) -> None:

@@ -3,11 +3,13 @@
 import stat
 import subprocess
 import sys
+from codecs import BOM_UTF8
 from contextlib import suppress
 from pathlib import Path
 
 import pytest
 
+from formateur.cli import run
 from formateur.formatting import quote_path
 from formateur.storage.formats.atomic_write import save
 
@@ -24,6 +26,7 @@ def run_redirected(*arguments: str) -> subprocess.CompletedProcess[str]:
     )
 
 
+@pytest.mark.costly
 def test_a_redirected_report_loses_no_character() -> None:
     assert (
         "Řehka"
@@ -38,11 +41,13 @@ def test_a_redirected_error_loses_no_character() -> None:
 
 
 @pytest.mark.past_record
+@pytest.mark.costly
 def test_the_null_device_is_not_asked_for_confirmation() -> None:
     process = run_redirected("add", "Slovakia", "Fico resigns", "--source", "https://example.org")
     assert "there is no terminal to ask on" in process.stderr
 
 
+@pytest.mark.costly
 def test_a_pipe_that_is_closed_early_prints_no_error() -> None:
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
     with subprocess.Popen([*COMMAND, "list", "Spain"], **pipes) as process:  # noqa: S603
@@ -72,3 +77,10 @@ def test_saving_over_a_read_only_file_leaves_no_temporary_file(tmp_path: Path) -
     with suppress(PermissionError):  # only Windows refuses
         save(path, "text")
     assert list(tmp_path.iterdir()) == [path]
+
+
+def test_a_table_for_excel_says_that_it_is_utf8(tmp_path: Path) -> None:
+    assert (
+        run(["export", "czechia-2021", "--table", "parties", "-o", str(tmp_path / "one.csv")]) == 0
+    )
+    assert (tmp_path / "one.csv").read_bytes().startswith(BOM_UTF8)

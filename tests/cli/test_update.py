@@ -71,7 +71,7 @@ def test_a_new_head_is_shown_and_kept_only_if_accepted(service: Service, capsys:
     )  # the days before are as they were
     assert "Christian Stocker has been" in capsys.readouterr().out
     assert run(["update", "Austria", "--service", service.address]) == 0
-    assert "Nothing differs" in capsys.readouterr().out
+    assert "No new head" in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(
@@ -113,7 +113,7 @@ def test_where_a_president_governs_a_premier_does_not_replace_them(
     president = statement("KOR", head_of("South Korea"), None, property="P35")
     service.answers = [sparql(statement("KOR", "Kim Premier", "2025-12-01"), president)]
     assert run(["update", "South Korea", "--service", service.address, "--yes"]) == 0
-    assert "Nothing differs" in capsys.readouterr().out
+    assert "No new head" in capsys.readouterr().out
     service.answers = [sparql(statement("KOR", "Kim Successor", "2025-12-20", property="P35"))]
     assert run(["update", "South Korea", "--service", service.address, "--yes"]) == 0
     assert head_of("South Korea") == "Kim Successor"
@@ -127,7 +127,7 @@ def test_another_spelling_with_the_same_first_day_is_the_same_person(
 ) -> None:
     service.answers = [sparql(statement("AUT", "Kristian Stoker", "2025-03-03"))]
     assert run(["update", "Austria", "--service", service.address, "--yes"]) == 0
-    assert "Nothing differs" in capsys.readouterr().out
+    assert "No new head" in capsys.readouterr().out
 
 
 def test_one_of_several_holders_is_not_proposed(service: Service, capsys: Captured) -> None:
@@ -156,9 +156,10 @@ def test_an_acting_head_is_kept_as_one(service: Service) -> None:
         (Answer(GOOD.body, delay=0.1, trickles=True), "gave no answer: 1 seconds have passed", 1),
         (Answer(status=503), "gave no answer: it says 503 Service Unavailable", 3),
         (Answer(status=403), "gave no answer: it says 403 Forbidden", 1),
-        (Answer(status=429, headers={"Retry-After": "60"}), "it says 429 Too Many Requests", 1),
+        (Answer(status=429, headers={"Retry-After": "3600"}), "try again in 3,600 seconds", 1),
     ],
 )
+@pytest.mark.costly
 def test_a_service_that_fails_is_named_and_nothing_changes(
     answer: Answer,
     message: str,
@@ -186,6 +187,7 @@ def test_a_busy_service_is_asked_again(service: Service, monkeypatch: pytest.Mon
     assert "(desk@example.org)" in service.requests[-1]["agent"]
 
 
+@pytest.mark.costly
 def test_other_commands_do_not_import_the_http_client() -> None:
     commands = "[run([word, 'Austria']) for word in ('brief', 'why', 'timeline', 'list')]"
     code = (
@@ -195,6 +197,7 @@ def test_other_commands_do_not_import_the_http_client() -> None:
     subprocess.run([sys.executable, "-c", f"{code}; {check}"], check=True, capture_output=True)  # noqa: S603
 
 
+@pytest.mark.costly
 def test_a_refused_connection_is_reported(capsys: Captured) -> None:
     assert run(["update", "--service", "http://127.0.0.1:9", "--yes"]) == 2
     # Each system has its own wording for a refused connection.
@@ -208,6 +211,7 @@ def test_a_refused_connection_is_reported(capsys: Captured) -> None:
 @pytest.mark.parametrize(
     "encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1250", "cp1252"]
 )
+@pytest.mark.costly
 def test_party_names_are_resolved_in_every_usual_table(encoding: str, separator: str) -> None:
     before = latest("Austria")
     assert update_from(SEATS.replace(",", separator).replace("\n", "\r\n"), encoding) == 0

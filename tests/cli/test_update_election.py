@@ -65,6 +65,7 @@ def seats_today() -> dict[str, int]:
     return {situation.name(key): seats for key, seats in situation.composition().parties.items()}
 
 
+@pytest.mark.costly
 def test_a_result_becomes_an_election_that_cites_the_revision(
     service: Service, capsys: Captured, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -149,6 +150,7 @@ def test_the_seats_are_read_from_every_usual_layout(layout: str) -> None:
 
 @pytest.mark.usefixtures("_in_process")
 @pytest.mark.parametrize("layout", sweep(LAYOUTS, quick=[*LAYOUTS][::6]))
+@pytest.mark.costly
 def test_every_usual_layout_gives_the_same_result(layout: str, service: Service) -> None:
     assert update(service, LAYOUTS[layout]) == 0
     assert seats_today() == SEATS
@@ -209,6 +211,7 @@ DOUBTFUL = [
     ("page", "message"),
     DOUBTFUL,
 )
+@pytest.mark.costly
 def test_a_doubtful_result_is_shown_and_kept_only_on_insisting(
     page: str | Answer, message: str, service: Service, capsys: Captured
 ) -> None:
@@ -385,6 +388,7 @@ class TestNamingParties:
         assert message in capsys.readouterr().err
 
 
+@pytest.mark.costly
 def test_parsing_unclosed_markup_times_out(
     service: Service, monkeypatch: pytest.MonkeyPatch, capsys: Captured
 ) -> None:

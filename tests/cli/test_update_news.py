@@ -11,7 +11,8 @@ import pytest
 import formateur as fm
 from formateur.cli import run
 from formateur.editing.change_log import Author
-from formateur.editing.importers.news_feeds import MAX_FEED_BYTES, page_title, read_day, read_feed
+from formateur.editing.importers.current_events import page_title, read_day
+from formateur.editing.importers.news_feeds import MAX_FEED_BYTES, read_feed
 from formateur.errors import BrokenFileWarning
 from formateur.record.catalog.library import user_inbox_file, user_record
 from formateur.report.document.sections import Quotations
@@ -48,7 +49,10 @@ def pages_from(day: date, first_page: str) -> Answer:
     """The API's answer: two pages, and none yet for the last two days."""
     texts = {day: first_page, day + timedelta(days=1): page(OTHER)}
     found = [
-        {"title": page_title(key), "revisions": [{"slots": {"main": {"content": text}}}]}
+        {
+            "title": page_title(key),
+            "revisions": [{"revid": 1, "slots": {"main": {"content": text}}}],
+        }
         for key, text in texts.items()
     ]
     return Answer(json.dumps({"query": {"pages": found}}))
@@ -83,7 +87,7 @@ def test_only_what_bears_on_the_government_is_kept_with_day_and_address(
 ) -> None:
     (report,) = newer_reports(fm.load("Slovakia"))
     assert (report.text, report.day, report.url, report.publisher) == (TEXT, day, URL, "Sme")
-    assert fetched.requests[0]["titles"].split("|")[0] == page_title(day)
+    assert fetched.requests[0]["titles"].split("|")[-1] == page_title(day)
 
 
 def test_fetching_again_adds_nothing_even_if_a_dismissed_item_is_rewritten(
@@ -135,6 +139,7 @@ def test_topics_follow_the_depth_of_the_bullets_in_each_known_frame(frame: str) 
     assert [items[0].report.url, items[2].report.publisher] == ["https://a.org", "d.org"]
 
 
+@pytest.mark.costly
 def test_each_bad_feed_is_named_and_the_others_are_read(
     service: Service, day: date, capsys: Captured
 ) -> None:
@@ -154,6 +159,7 @@ def test_nothing_read_is_not_called_no_news(service: Service, capsys: Captured) 
     assert (update(service), capsys.readouterr().out) == (2, "")
 
 
+@pytest.mark.costly
 def test_the_feeds_of_a_timer_come_from_the_environment_and_old_items_stay_out(
     service: Service, day: date, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -173,12 +179,11 @@ def test_an_atom_entry_loses_its_markup_and_needs_a_web_address() -> None:
     ]
     atom = f'<feed xmlns="http://www.w3.org/2005/Atom">{"".join(entries)}</feed>'
     read = read_feed(atom.encode(), date(2026, 1, 2))
-    assert [(item.report.text, item.report.day) for item in read.items] == [
-        ("A & B", date(2026, 1, 2))
-    ]
+    assert [(item.report.text, item.report.is_dated) for item in read.items] == [("A & B", False)]
     assert read.notes == ["left out for lack of a text or an address: 1 item"]
 
 
+@pytest.mark.costly
 def test_a_report_is_quoted_but_changes_no_fact_and_no_date(service: Service, day: date) -> None:
     before = fm.brief("Slovakia")
     assert "report" not in " ".join(sentence.key for sentence in before.sentences)
@@ -211,6 +216,7 @@ def test_a_report_leaves_when_it_is_cited_and_not_for_other_news(day: date) -> N
 
 
 @pytest.mark.usefixtures("fetched")
+@pytest.mark.costly
 def test_reports_stay_out_of_the_static_site_and_the_archive(day: date) -> None:
     site = pages(day + timedelta(days=3))
     files = [content for name in ("slovakia", "index") for _, content in site[name].files()]
@@ -241,3 +247,14 @@ def test_a_damaged_inbox_is_named_kept_and_stops_no_answer(
         assert not fm.brief("Slovakia").find(Quotations)
     assert (update(fetched), user_inbox_file("slovakia").read_text()) == (1, "{")
     assert "slovakia.json" in capsys.readouterr().err
+
+
+def test_an_undated_report_has_no_date_in_any_answer(service: Service, day: date) -> None:
+    service.answers = [pages_from(day, page(OTHER))]
+    Path("wire.rss").write_text(feed(TEXT))
+    assert update(service, "wire.rss") == 0
+    report = fm.brief("Slovakia")
+    (section,) = report.find(Quotations)
+    assert (section.quotations[0].date, "since" in section.sentences[0].text) == (None, False)
+    for output_format in ("text", "md", "html"):
+        assert "undated" in report.render(output_format)

@@ -10,6 +10,7 @@ import formateur as fm
 from formateur.cli import run
 from formateur.editing.importers.poll_reader import read_poll_file, read_polls
 from formateur.editing.importers.poll_table import PollChoices
+from formateur.formatting import format_date
 from formateur.questions.arguments import today
 from formateur.record.catalog.library import user_folder
 from formateur.record.model.polls import Poll
@@ -19,7 +20,7 @@ from formateur.storage.poll_files import (
     WIKIPEDIA_CREDIT,
     user_polls,
 )
-from services import Answer, Service
+from services import Answer, Service, article, revision
 
 Captured = pytest.CaptureFixture[str]
 SWEDISH = """PublYearMonth,Company,M,L,C,KD,S,V,MP,SD,FI,Uncertain,n,PublDate,collectPeriodFrom,collectPeriodTo,approxPeriod,house
@@ -87,7 +88,8 @@ def test_polls_are_shown_kept_only_if_accepted_and_only_once(
     assert DAWUM_CREDIT in (user_folder() / "polls" / "LICENSE.txt").read_text("utf-8")
     capsys.readouterr()
     assert update(service, "Germany") == 0
-    assert capsys.readouterr().out == "No poll is new.\n"
+    compared = f"Compared the polls of Germany on {format_date(today())}."
+    assert capsys.readouterr().out.splitlines()[0] == f"{compared} No poll is new."
 
 
 def test_a_corrected_poll_replaces_the_first_and_others_stay(
@@ -254,13 +256,13 @@ def test_a_poll_far_from_its_neighbours_is_kept_only_on_insisting(capsys: Captur
 def test_a_countrys_own_article_is_found_read_as_last_trusted_and_credited(
     service: Service, capsys: Captured
 ) -> None:
-    def revision(user: str, share: int) -> dict[str, object]:
+    def edit(user: str, share: int) -> dict[str, object]:
         text = f"{{|\n!Firm!!Date!!Isamaa!!Kesk!!SDE\n|-\n|A||1 May 2024||{share}||30||20\n|}}"
         slots = {"main": {"content": text}}
         return {"revid": share, "timestamp": "2024-05-02", "user": user, "slots": slots}
 
-    pages = {}, {"title": "Polls", "revisions": [revision("~2024-1", 49), revision("Ed", 45)]}
-    service.answers = [Answer(json.dumps({"query": {"pages": [page]}})) for page in pages]
+    title = "Opinion polling for the next Estonian parliamentary election"
+    service.answers = [article(title, edit("~2024-1", 49), edit("Ed", 45))]
     assert update(service, "Estonia", "--yes", source="polls") == 0
     assert "oldid=45" in capsys.readouterr().err
     (poll,) = user_polls("estonia")
@@ -270,3 +272,17 @@ def test_a_countrys_own_article_is_found_read_as_last_trusted_and_credited(
 def test_a_place_without_a_source_of_polls_is_told_what_to_give(capsys: Captured) -> None:
     assert run(["update", "Iraq", "--from", "polls"]) == 2
     assert "a CSV file" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(("share", "kept"), [(5, ["B", "A"]), (6, ["B", "A"]), (7, ["B"])])
+@pytest.mark.costly
+def test_an_unknown_party_does_not_stop_an_unattended_run(
+    share: int, kept: list[str], service: Service, capsys: Captured
+) -> None:
+    rows = f"|A||8 May 2024||40||30||20||{share}\n|-\n|B||1 May 2024||42||31||22||2"
+    text = f"{{|\n!Firm!!Date!!Isamaa!!Kesk!!SDE!!Dawn\n|-\n{rows}\n|}}"
+    title = "Opinion polling for the next Estonian parliamentary election"
+    service.answers = [article(title, revision(text))]
+    assert update(service, "Estonia", "--yes", source="polls") == 0
+    assert [poll.pollster for poll in user_polls("estonia")] == kept
+    assert "Dawn" in capsys.readouterr().out.partition("In doubt:")[2]

@@ -11,7 +11,7 @@ from zipfile import ZIP_BZIP2, ZIP_DEFLATED, ZipFile, ZipInfo
 
 import pytest
 
-from formateur.editing.importers.http import get_file
+from formateur.editing.importers.http import Client
 from formateur.errors import FormateurError
 from formateur.record.catalog.cache import files_in
 from formateur.record.catalog.library import LIBRARY, RECORD_DATE
@@ -123,13 +123,13 @@ def test_an_insecure_address_is_not_asked_nor_followed(address: str, service: Se
     service.answers = [Answer(status=302, headers={"Location": address})]
     for first in (address, service.address):
         with pytest.raises(FormateurError, match="secure"):
-            get_file(first, 10)
+            Client().get_file(first, 10)
 
 
 def test_redirects_and_sizes_are_bounded(service: Service) -> None:
     redirect = Answer(status=302, headers={"Location": "/moved"})
     service.answers = [redirect, Answer("12345"), Answer("123456"), redirect]
-    assert get_file(service.address, 5) == b"12345"
+    assert Client().get_file(service.address, 5) == b"12345"
     for reason in ("sends more than", "too often"):
         with pytest.raises(FormateurError, match=reason):
-            get_file(service.address, 5)
+            Client().get_file(service.address, 5)

@@ -80,6 +80,7 @@ def update(source: str) -> int:
     return run(["update", "--from", source, "--yes", *unsigned])
 
 
+@pytest.mark.costly
 def test_a_record_is_installed_from_a_site_and_can_be_left_again(
     tmp_path: Path, site: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -126,6 +127,7 @@ def test_nothing_is_installed_unasked(tmp_path: Path, monkeypatch: pytest.Monkey
 
 
 @pytest.mark.parametrize("reason", sweep([*FAULTS], quick=[*FAULTS][:3]))
+@pytest.mark.costly
 def test_a_faulty_record_changes_nothing(
     tmp_path: Path, reason: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -135,6 +137,7 @@ def test_a_faulty_record_changes_nothing(
 
 
 @pytest.mark.parametrize(("days", "reason"), [(-1, "older"), (99_999, "still to come")])
+@pytest.mark.costly
 def test_a_record_of_a_wrong_day_is_refused(
     tmp_path: Path, days: int, reason: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -181,7 +184,7 @@ def test_the_preview_shows_a_headline_that_only_a_name_changes(
     assert re.search(r"Was: .*Ruto.*\n  Now: .*Amber", capsys.readouterr().out)
 
 
-@pytest.mark.slow
+@pytest.mark.costly
 def test_a_running_server_takes_up_a_record_which_does_not_move_back_unasked(
     tmp_path: Path, capfd: pytest.CaptureFixture[str]
 ) -> None:

@@ -49,6 +49,7 @@ def publish_and_use(parent: Path) -> None:
 
 
 @pytest.mark.parametrize("place", sweep([*NEWS], quick=["sweden", "slovakia"]))
+@pytest.mark.costly
 def test_the_answers_are_the_desks_also_across_a_gap(
     place: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -70,6 +71,7 @@ def test_the_answers_are_the_desks_also_across_a_gap(
     assert "your" not in text
 
 
+@pytest.mark.costly
 def test_a_published_event_is_deleted_by_its_desk_and_corrected_by_another(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -99,6 +101,7 @@ def test_an_election_in_a_formations_file_is_an_error(tmp_path: Path) -> None:
     assert any("move it to history.yaml" in problem.message for problem in polity_problems(folder))
 
 
+@pytest.mark.costly
 def test_the_world_export_marks_own_events_and_spares_a_users_table(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -36,6 +36,7 @@ def sign(keys: KeyPair, **comments: str) -> None:
     SIGNATURE.write_bytes(bytes(keys.secret_key.sign(ARCHIVE.read_bytes(), **comments)))
 
 
+@pytest.mark.costly
 def test_a_key_is_given_once_and_an_earlier_archive_is_not_taken_again(tmp_path: Path) -> None:
     with served(tmp_path) as site:
         assert [install(), install(KEY), install(source=site)] == [2, 0, 0]
@@ -67,6 +68,7 @@ def test_no_flag_installs_an_archive_with_a_bad_signature() -> None:
 
 
 @pytest.mark.skipif(not which("minisign"), reason="minisign is not installed")
+@pytest.mark.costly
 def test_minisign_itself_agrees_both_ways() -> None:
     def minisign(arguments: str) -> None:
         subprocess.run([which("minisign"), *arguments.split()], check=True)  # noqa: S603
@@ -78,6 +80,7 @@ def test_minisign_itself_agrees_both_ways() -> None:
     assert install("--key=desk.pub") == 0
 
 
+@pytest.mark.costly
 def test_a_site_has_the_same_archive_and_signs_it(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("formateur.web.site.build.pages", lambda *_: {})  # they take minutes
     monkeypatch.setattr("formateur.web.redirects.Redirects.files", lambda *_: ())

@@ -119,6 +119,7 @@ def test_a_later_worker_has_the_record_of_its_parent(tmp_path: Path) -> None:
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="it forks")
+@pytest.mark.costly
 def test_a_kill_at_any_file_operation_leaves_the_old_record_or_the_new(tmp_path: Path) -> None:
     for days in (1, 2):
         install(tmp_path / "store", days)

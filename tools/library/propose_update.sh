@@ -13,12 +13,12 @@ FORMATEUR_HOME=$(mktemp -d)
 export FORMATEUR_HOME
 log=$FORMATEUR_HOME/log body=$FORMATEUR_HOME/body
 
-# Status 1: something differs that is not kept unasked. Any other failure ends the run.
+# Status 1: something differs that is not kept unasked, or a source was read in part; the log says which. Any other failure ends the run.
 python -m formateur update ${PLACES:-} --from "$source" ${SERVICE:+--service "$SERVICE"} ${ANYWAY:+--anyway} --yes >"$log" 2>&1 || [ $? = 1 ] || { cat "$log"; exit 2; }
 if [ "$source" = polls ]; then
   python tools/library/ship_polls.py >>"$log" 2>&1
   git add --intent-to-add src/formateur/library/polls
-  advice="A country whose polls have a new party is left out: add the party to its polity.yaml."
+  advice="Where a party is \"in doubt\", it counts among the others or its polls are left out: add the party to its polity.yaml."
 else
   python tools/library/publish_records.py >>"$log" 2>&1 || true
   advice="A new head of government comes without a cabinet: add its parties."

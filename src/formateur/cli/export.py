@@ -113,7 +113,9 @@ def export(
                 f"{output}: write .csv, which Excel opens, or .json, .md or .txt; "
                 ".sqlite goes with --world"
             )
-        save(output, record_report(periods, table).render(output.suffix[1:]))
+        text = record_report(periods, table).render(output.suffix[1:])
+        # Without a byte-order mark, Excel on Windows reads a CSV file in the local code page.
+        save(output, text.encode("utf-8-sig" if output.suffix == ".csv" else "utf-8"))
         typer.echo(f"{output} written", err=True)
         return
     if output:
@@ -122,7 +124,9 @@ def export(
         return
     print_report(record_report(periods, table), output_format)
     if table == "all":
-        typer.echo("\nAs files, which Excel opens: add --output FOLDER", err=True)
+        typer.echo(
+            "\nAs files: add --output FOLDER. For Excel: --table NAME --output FILE.csv", err=True
+        )
 
 
 def _export_record(output: Path | None, key_file: Path | None) -> None:

@@ -1,6 +1,5 @@
 """The commands that keep the record: ``new``, ``add``, ``update`` and ``check``."""
 
-import os
 from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
@@ -395,6 +394,7 @@ def update(
     yes: Annotated[bool, typer.Option("--yes", help="Accept every change without asking.")] = False,
 ) -> None:
     """Fetch newer facts, see what they change, keep what you accept."""
+    from formateur.cli.update_common import open_client, print_overdue
     from formateur.cli.update_polls import update_polls
     from formateur.editing.importers import choose_importer
     from formateur.editing.importers.poll_reader import is_poll_source
@@ -409,8 +409,7 @@ def update(
         of_tables = {"--party": parties, "--column": columns, "--pollster": pollster}
         others = {**of_tables, "--key": key, "--unsigned": unsigned, "--anyway": anyway}
         reject_options(others, "does not go with news; leave it out")
-        feeds = feeds or os.environ.get("FORMATEUR_FEEDS", "").split()
-        update_news(places or (), feeds, service)
+        update_news(places or (), feeds or (), service, yes=yes)
         return
     reject_options({"--feed": feeds}, "goes with --from news")
     if is_release(source):
@@ -428,39 +427,46 @@ def update(
         return
     codes = [resolve_country(polity_id_of(place)) for place in places or ()]
     importer = choose_importer(source, service)
-    if importer.service:
-        typer.echo(f"asking {importer.service} …", err=True)
-    imported = match_parties(importer.read(codes, today()), choices, today(), ask)
-    _update_record(importer, imported, anyway=anyway, yes=yes)
+    client = open_client(asks_wikimedia=bool(importer.service), yes=yes)
+    imported = match_parties(importer.read(codes, today(), client), choices, today(), ask)
+    is_current = _update_record(importer, imported, anyway=anyway, yes=yes)
+    print_overdue(imported.compared or [row.polity for row in imported.rows])
+    if imported.failure:
+        typer.echo(imported.failure, err=True)
+    if imported.failure or not is_current:
+        raise typer.Exit(1)
 
 
-def _update_record(importer: "Importer", imported: "Imported", *, anyway: bool, yes: bool) -> None:
-    """Show what imported governments or seats would change, and keep what is accepted."""
+def _update_record(importer: "Importer", imported: "Imported", *, anyway: bool, yes: bool) -> bool:
+    """Show what imported rows would change, and keep what is accepted; False if all is declined."""
     from formateur.storage.party_aliases import save_aliases
 
     updates = _show_updates(importer, imported)
+    if imported.summary:
+        print_text(imported.summary)
     changed = [update for update in updates if update.changes]
     if not changed:
         _report_no_change(importer, imported, updates)
-        return
+        return True
     accepted = _accept_updates(changed, anyway=anyway, yes=yes)
-    if not accepted:
-        raise typer.Exit(1)
     for update in accepted:
         update.write()
         print_text(f"{update.draft.path} written. These events are marked as your own.")
         if aliases := imported.aliases.get(update.draft.name):
             save_aliases(update.draft.name, aliases)
+    return bool(accepted)
 
 
 def _report_no_change(importer: "Importer", imported: "Imported", updates: "list[Update]") -> None:
-    """Print "Nothing differs", or "Nothing else differs" if something was reported as left out."""
+    """Say that there is nothing to keep; "else" if something was reported as left out."""
     from formateur.formatting import count
 
+    if not importer.is_one_table:
+        print_text("No new head is proposed.")
+        return
     is_partial = not importer.service and any(update.omissions for update in updates)
     verdict = "else differs" if is_partial or imported.skipped else "differs"
-    extent = f" in {count(len(imported.rows), 'row')}" if importer.is_one_table else ""
-    print_text(f"Nothing {verdict}{extent}.")
+    print_text(f"Nothing {verdict} in {count(len(imported.rows), 'row')}.")
     if imported.aliases:
         typer.echo("nothing is written, so no name is remembered", err=True)
 

@@ -122,6 +122,7 @@ def _install(
 
 def _fetch(store: "Store", source: str, trust: Trust) -> "tuple[Archive, Signer | None]":
     """Return the archive at ``source``, if the key in ``trust`` or a remembered one signed it."""
+    from formateur.cli.update_common import open_client
     from formateur.releases.installation import check_not_replayed, fetch_archive
     from formateur.storage.signatures import read_public_key
 
@@ -129,7 +130,8 @@ def _fetch(store: "Store", source: str, trust: Trust) -> "tuple[Archive, Signer 
     if trust.key:
         reject_options({"--unsigned": trust.unsigned}, "does not go with --key; give one of them")
         keys = [read_public_key(trust.key)]
-    archive, signer = fetch_archive(source, keys, allow_unsigned=trust.unsigned)
+    client = open_client(asks_wikimedia=False, yes=True)
+    archive, signer = fetch_archive(source, keys, allow_unsigned=trust.unsigned, client=client)
     if signer and not trust.anyway:
         check_not_replayed(store, signer)
     typer.echo(f"Signed with the key {signer.key}" if signer else "It is not signed.", err=True)

@@ -27,6 +27,7 @@ from datetime import date
 from functools import cached_property
 from typing import NamedTuple
 
+from formateur.editing.change_log import AT_COMMAND_LINE, Author
 from formateur.editing.corrections import as_correction, originals_on
 from formateur.editing.elections import joint_seats, with_aftermath
 from formateur.editing.row_names import RowNames, cell_error
@@ -91,7 +92,7 @@ class Update:
         saved = FileDraft.open(self.draft.name)
         return saved.record.on(self.today), self.draft.record.on(self.today)
 
-    def write(self) -> None:
+    def write(self, author: Author = AT_COMMAND_LINE) -> None:
         """Add the events to the file as it is now; see `FileDraft.write`.
 
         Raises
@@ -106,7 +107,7 @@ class Update:
                 raise RecordError(update.problems)
             return update.draft
 
-        self.draft.write(add_events)
+        self.draft.write(add_events, author)
 
 
 def find_updates(rows: Sequence[Row], today: date) -> Iterator[Update]:

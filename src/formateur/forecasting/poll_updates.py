@@ -40,6 +40,8 @@ class PollUpdate:
         Today's average without them and with them.
     aliases, new_parties
         What the user has said of the source's names.
+    doubts
+        What may be wrong with them.
     """
 
     polity: Polity
@@ -49,6 +51,7 @@ class PollUpdate:
     after: PollAverage | None
     aliases: Mapping[str, str]
     new_parties: Mapping[str, Party]
+    doubts: Sequence[str] = ()
 
     def changes(self) -> list[str]:
         """Return the lines that show the user what is new, and its effect on the average."""
@@ -125,7 +128,9 @@ def find_poll_updates(
         after = average_with(polity_id, [*kept.values(), *new], today, election)
         replaced = sum(poll.key in kept for poll in new)
         names = imported.aliases.get(polity_id, {}), imported.new_parties.get(polity_id, {})
-        updates.append(PollUpdate(polity, tuple(new), replaced, before, after, *names))
+        updates.append(
+            PollUpdate(polity, tuple(new), replaced, before, after, *names, imported.doubts)
+        )
     return updates
 
 

@@ -13,6 +13,7 @@ from posixpath import dirname
 from time import time
 
 from formateur.editing.importers import printable
+from formateur.editing.importers.http import Client
 from formateur.errors import MAX_NAMES_LISTED, FormateurError
 from formateur.formatting import format_date
 from formateur.record.catalog.release import OVERRIDE, PACKAGED, Release
@@ -62,7 +63,7 @@ def archive_address(address: str) -> str:
 
 
 def fetch_archive(
-    source: str, keys: Iterable[str], *, allow_unsigned: bool = False
+    source: str, keys: Iterable[str], *, allow_unsigned: bool = False, client: Client | None = None
 ) -> tuple[Archive, Signer | None]:
     """Read an archive from a file, or download that of a site, and say which of ``keys`` signed it.
 
@@ -74,7 +75,9 @@ def fetch_archive(
         If there is no such file, the address is not secure or gives no answer, the signature is
         missing or does not hold, or as for `parse_archive`.
     """
-    content, signature = _download(source) if "://" in source else _read_files(source)
+    content, signature = (
+        _download(source, client or Client()) if "://" in source else _read_files(source)
+    )
     if signature is None and not allow_unsigned:
         raise ArchiveError(
             f"is not signed: there is no file of its name and {SIGNATURE_SUFFIX} beside it",
@@ -84,14 +87,12 @@ def fetch_archive(
     return parse_archive(content), signer
 
 
-def _download(source: str) -> tuple[bytes, bytes | None]:
+def _download(source: str, client: Client) -> tuple[bytes, bytes | None]:
     """Return the archive of the site at ``source``, and its signature if it has one."""
-    from formateur.editing.importers.http import get_file
-
     address = archive_address(source)
     beside = re.sub(r"(?=[?#])|$", SIGNATURE_SUFFIX, address, count=1)
-    content = get_file(address, MAX_PACKED_BYTES) or b""
-    return content, get_file(beside, MAX_SIGNATURE_BYTES, missing_ok=True)
+    content = client.get_file(address, MAX_PACKED_BYTES) or b""
+    return content, client.get_file(beside, MAX_SIGNATURE_BYTES, missing_ok=True)
 
 
 def _read_files(source: str) -> tuple[bytes, bytes | None]:

@@ -26,6 +26,8 @@ class NewsReport(BaseModel, frozen=True, defer_build=True):
     ----------
     id
         Stays the same when the feed rewrites the item.
+    day, is_dated
+        The day of its publication or, if it is undated, that on which it was fetched.
     url, publisher
         The article that it stands for.
     via, via_url
@@ -39,6 +41,7 @@ class NewsReport(BaseModel, frozen=True, defer_build=True):
     publisher: str
     via: str | None = None
     via_url: str | None = Field(None, pattern=r"(?i)^https?://")
+    is_dated: bool = True
 
 
 class Inbox(BaseModel, defer_build=True):
@@ -95,7 +98,8 @@ def complete_until(polity: Polity) -> dt.date:
 def newer_reports(polity: Polity) -> list[NewsReport]:
     """Return the reports after `complete_until` that await an editor, the newest first.
 
-    A report leaves when it is dismissed, or when an added event cites its address.
+    A report leaves when it is dismissed, or when an added event cites its address. Undated
+    reports come last.
 
     Examples
     --------
@@ -110,7 +114,7 @@ def newer_reports(polity: Polity) -> list[NewsReport]:
     for report in reversed(inbox.reports):
         if report.day > last_day and report.id not in inbox.dismissed and report.url not in cited:
             waiting.append(report)
-    return sorted(waiting, key=lambda report: report.day, reverse=True)
+    return sorted(waiting, key=lambda report: (report.is_dated, report.day), reverse=True)
 
 
 def _cited_addresses(polity: Polity) -> set[str | None]:
@@ -125,7 +129,8 @@ def add_reports(polity_id: str, fetched: Sequence[NewsReport]) -> list[NewsRepor
     """Keep the ``fetched`` reports that a polity's inbox lacks, and return those.
 
     A feed may rewrite an item. So if a kept report's text is no longer there, and another has its
-    address, that one takes its place and its id. A dismissed report thus stays dismissed.
+    address and its ``via_url``, that one takes its place and its id. A dismissed report thus stays
+    dismissed. An undated one likewise gets the date that its feed adds.
 
     Raises
     ------
@@ -134,21 +139,25 @@ def add_reports(polity_id: str, fetched: Sequence[NewsReport]) -> list[NewsRepor
     """
     added: list[NewsReport] = []
     fetched_texts = {report.text for report in fetched}
+    dated = {(report.text, report.url): report for report in fetched if report.is_dated}
 
     def merge(inbox: Inbox) -> None:
+        for index, report in enumerate(inbox.reports):
+            if not report.is_dated and (later := dated.get((report.text, report.url))):
+                inbox.reports[index] = later.model_copy(update={"id": report.id})
         known = {(report.text, report.url) for report in inbox.reports}
         known_that_day = {(report.text, report.day) for report in inbox.reports}
         outdated = {}
         for index, report in enumerate(inbox.reports):
             if report.text not in fetched_texts:
-                outdated[report.url] = index
+                outdated[report.url, report.via_url] = index
         for report in fetched:
             if (report.text, report.url) in known or (report.text, report.day) in known_that_day:
                 continue
             known.add((report.text, report.url))
             known_that_day.add((report.text, report.day))
-            if report.url in outdated:
-                index = outdated.pop(report.url)
+            if (report.url, report.via_url) in outdated:
+                index = outdated.pop((report.url, report.via_url))
                 inbox.reports[index] = report.model_copy(update={"id": inbox.reports[index].id})
             else:
                 inbox.reports.append(report)

@@ -2,19 +2,24 @@
 
 A signature is a file beside its archive. It also covers the time of signing, by which an
 installation tells an archive that is sent again from a newer one.
+
+The library has no wheel for an Intel Mac. There each function that needs it raises
+`MissingExtraError`, so a signed archive is never taken unchecked.
 """
 
 import re
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from pathlib import Path
-from typing import NamedTuple
-
-from minisign import Error, PublicKey, SecretKey, Signature
+from typing import TYPE_CHECKING, NamedTuple
 
 from formateur.errors import FormateurError
+from formateur.extras import requires_extra
 from formateur.storage.archive import ArchiveError
 from formateur.storage.formats.atomic_write import save
+
+if TYPE_CHECKING:
+    from minisign import SecretKey
 
 SIGNATURE_SUFFIX, MAX_SIGNATURE_BYTES = ".minisig", 16_000
 TIMESTAMP = re.compile(r"timestamp:([0-9]{1,11})\b")
@@ -27,7 +32,7 @@ class Signer(NamedTuple):
     timestamp: int
 
 
-def read_secret_key(path: Path, ask_password: Callable[[], str]) -> SecretKey:
+def read_secret_key(path: Path, ask_password: Callable[[], str]) -> "SecretKey":
     """Read the key that ``minisign -G`` wrote; the password is asked for only if it has one.
 
     Raises
@@ -35,6 +40,9 @@ def read_secret_key(path: Path, ask_password: Callable[[], str]) -> SecretKey:
     FormateurError
         If the file is no such key, or the password is wrong.
     """
+    with requires_extra("signatures"):
+        from minisign import Error, SecretKey
+
     try:
         key = SecretKey.from_file(path)
         if key.is_encrypted():
@@ -55,6 +63,9 @@ def read_public_key(text: str) -> str:
     >>> read_public_key("RWQf6LRCGA9i53mlYecO4IzT51TGPpvWucNSCh1CBM0QTaLn73Y7GFO3")[:8]
     'RWQf6LRC'
     """
+    with requires_extra("signatures"):
+        from minisign import Error, PublicKey
+
     for read in (PublicKey.from_base64, PublicKey.from_file):
         with suppress(Error, OSError, ValueError):
             return str(read(text).to_base64().decode())
@@ -63,7 +74,7 @@ def read_public_key(text: str) -> str:
     )
 
 
-def sign_archive(path: Path, key: SecretKey | None) -> None:
+def sign_archive(path: Path, key: "SecretKey | None") -> None:
     """Write the signature of an archive beside it; without a key, remove that of an earlier one."""
     signature = path.with_name(path.name + SIGNATURE_SUFFIX)
     if key is None:
@@ -74,6 +85,9 @@ def sign_archive(path: Path, key: SecretKey | None) -> None:
 
 def verify(content: bytes, signature: bytes, keys: Iterable[str]) -> Signer:
     """Return which of some public keys signed an archive; raise `ArchiveError` if none did."""
+    with requires_extra("signatures"):
+        from minisign import Error, PublicKey, Signature
+
     for key in keys:
         with suppress(Error, ValueError):
             parsed = Signature.from_bytes(signature)

@@ -17,6 +17,7 @@ from formateur.record.catalog.library import (
     LIBRARY,
     is_library_polity,
     library_polities,
+    user_checks_file,
     user_inbox_file,
     user_poll_file,
     user_record,
@@ -35,6 +36,8 @@ def fingerprint(scope: str, *arguments: object) -> str:
         scope, polities = ALL, ()
     own_files = (*map(user_record, polities), *map(user_poll_file, polities))
     own_files += tuple(map(user_inbox_file, polities))  # only the server's pages show reports
+    if polities:
+        own_files += (user_checks_file(),)
     own = digest(path for path in own_files if path.is_file())
     parts = (_digests()[SHARED], _digests().get(scope), own, arguments)
     return sha256(repr(parts).encode()).hexdigest()[:32]

@@ -43,6 +43,7 @@ def client(home: Path) -> Iterator[Client]:
         ("timeline", "germany", "date=2025-05-07&since=2025-05-01"),
     ],
 )
+@pytest.mark.costly
 def test_an_answer_is_the_commands_and_fits_its_schema(
     client: Client, command: str, place: str, query: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -97,6 +98,7 @@ def test_a_feed_ignores_no_parameter_and_nothing_is_written(client: Client) -> N
     assert client.post("/api/v1/polities/iraq/brief").status_code == 405
 
 
+@pytest.mark.costly
 def test_a_suggestion_is_a_place_of_the_list(client: Client) -> None:
     reply = client.get("/api/v1/polities/Germny/brief")
     assert (reply.status_code, reply.json()["suggestions"]) == (404, ["germany"])
@@ -104,6 +106,7 @@ def test_a_suggestion_is_a_place_of_the_list(client: Client) -> None:
     assert [polity["id"] for polity in listed] == list(fm.library_polities())
 
 
+@pytest.mark.costly
 def test_the_pages_of_a_table_are_the_rows_that_python_selects(client: Client) -> None:
     address, rows = "/api/v1/tables/elections?where=hung=yes&where=deadline=no&sort=-election", []
     while address:
@@ -117,6 +120,7 @@ def test_the_pages_of_a_table_are_the_rows_that_python_selects(client: Client) -
     assert page["unjudged"]
 
 
+@pytest.mark.costly
 def test_an_etag_holds_until_the_answer_changes(
     client: Client, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -55,6 +55,7 @@ def undo_form(html: str) -> dict[str, str]:
     return dict(re.findall(r'name="(\w+)" value="([^"]*)"', form))
 
 
+@pytest.mark.costly
 def test_a_day_has_a_page_its_json_and_a_canonical_address(client: Client) -> None:
     page = client.get("/denmark-1975-06-01.html")
     assert 'href="https://example.org/site/denmark-1975-06-01.html"' in page.text
@@ -139,6 +140,7 @@ def test_an_event_counts_from_when_it_is_kept_until_it_is_taken_back(
     assert client.get("/germany.json").json() == before
 
 
+@pytest.mark.costly
 def test_undo_restores_a_formation_file_and_refuses_a_stale_page(
     client: Client, mine: Path
 ) -> None:
@@ -151,6 +153,7 @@ def test_undo_restores_a_formation_file_and_refuses_a_stale_page(
     assert mine.read_bytes() == before
 
 
+@pytest.mark.costly
 def test_a_saved_file_is_shown_and_a_broken_one_keeps_its_last_answer(
     client: Client, mine: Path
 ) -> None:
@@ -215,6 +218,7 @@ def test_a_bad_option_is_named(
     assert f"{option}: " in capsys.readouterr().err
 
 
+@pytest.mark.costly
 def test_a_report_is_pasted_or_sent_as_a_file(client: Client) -> None:
     text = "Iraq's parliament failed to elect a president. Only 85 of the 329 members came."
     pasted = client.post("/read.html", data={"text": text, "day": "2022-02-07"})
@@ -232,11 +236,13 @@ def test_every_answer_to_schemathesis_is_as_described(client: Client, tmp_path: 
     command += ["--checks", ",".join(["not_a_server_error", *map("{}_conformance".format, checks)])]
     command += ["--phases", "examples,fuzzing", "--max-examples", "20", "--max-redirects", "0"]
     command += ["--generation-deterministic", "--request-timeout", "60"]
+    command += ["--exclude-path", "/update"]  # it would use the network
     process = subprocess.run(command, cwd=tmp_path, capture_output=True, encoding="utf-8")  # noqa: S603 - our own command
     assert process.returncode == 0, process.stdout + process.stderr
     assert "generated" in process.stdout
 
 
+@pytest.mark.costly
 def test_a_sentence_that_is_not_understood_is_offered_as_a_note(client: Client) -> None:
     query = {"form": "sentence", "source": "https://example.org/a", "day": "2025-03-01"}
     page = client.get("/mine.html", params=query | {"event": "It rains"})

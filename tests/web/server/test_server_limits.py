@@ -11,14 +11,16 @@ from functools import partial
 from pathlib import Path
 from threading import Thread
 from time import monotonic, sleep
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 import uvicorn
-from fastapi import Request
+from fastapi import HTTPException, Request
 from httpx2 import Client
 
 from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
+from formateur.web.server.access import Visitor
 from formateur.web.server.app import MAX_FORM_BYTES, application
 from formateur.web.server.replies import Reply
 from formateur.web.server.user_files import UserFiles
@@ -119,6 +121,7 @@ def test_scripts_and_styles_have_their_media_type_whatever_the_system_says(
 
 
 @pytest.mark.skipif(os.name == "nt", reason="signal 0 does not probe a process there")
+@pytest.mark.costly
 def test_busy_workers_block_nothing_else_and_die_when_their_clients_leave(server: Running) -> None:
     with ExitStack() as connections:
         for day in range(MAX_WORKERS + 1):
@@ -131,6 +134,7 @@ def test_busy_workers_block_nothing_else_and_die_when_their_clients_leave(server
 
 
 @pytest.mark.skipif(os.name == "nt", reason="signal 0 does not probe a process there")
+@pytest.mark.costly
 def test_a_worker_is_killed_when_its_time_is_up(server: Running) -> None:
     server.workers.time_limit_seconds = 0.25
     while not any(server.workers.folder.iterdir()):  # until there is time for a worker to start
@@ -144,6 +148,7 @@ def test_a_worker_is_killed_when_its_time_is_up(server: Running) -> None:
 @pytest.mark.parametrize(
     ("path", "limit"), [("/keep", MAX_FORM_BYTES), ("/read.html", MAX_REPORT_BYTES)]
 )
+@pytest.mark.costly
 def test_a_chunked_body_is_refused_before_it_ends(server: Running, path: str, limit: int) -> None:
     headers = ("Transfer-Encoding: chunked", "Content-Type: multipart/form-data; boundary=b")
     opening = b'--b\r\nContent-Disposition: form-data; name="file"; filename="a"\r\n\r\n'
@@ -155,6 +160,7 @@ def test_a_chunked_body_is_refused_before_it_ends(server: Running, path: str, li
 
 
 @pytest.mark.skipif(os.name == "nt", reason="signal 0 does not probe a process there")
+@pytest.mark.costly
 def test_scenarios_in_bulk_are_turned_away_and_leave_a_worker_for_pages(server: Running) -> None:
     with ExitStack() as connections:
         for number in range(MAX_JOBS["scenario"]):
@@ -189,3 +195,38 @@ def test_a_page_is_worked_out_once_until_its_own_polity_changes(
         server.client.get("/iraq.html")
         server.client.get("/api/v1/polities/Iraq/brief")
         assert len(jobs) == expected
+
+
+def request_of(visitor: Visitor, path: str = "/") -> Any:
+    state, scope = SimpleNamespace(visitor=visitor), {"path": path, "query_string": b""}
+    return SimpleNamespace(state=state, scope=scope, receive=asyncio.Event().wait)
+
+
+@pytest.mark.parametrize("greedy", [Visitor("rita"), Visitor(address="192.0.2.1")])
+@pytest.mark.parametrize("theirs", [["page"], ["scenario"], ["page", "scenario"]])
+@pytest.mark.parametrize("ours", ["page", "scenario"])
+def test_one_user_never_holds_all_workers(greedy: Visitor, theirs: list[Any], ours: Any) -> None:
+    class InProcess(Workers):
+        async def _in_worker(self, task: Callable[[], Any], **_: bool) -> Any:
+            return await task()
+
+    async def colleagues_answer() -> str:
+        workers = InProcess()
+        jobs = []
+        for number, queue in enumerate(theirs * 8):
+            job = workers.cached(
+                request_of(greedy, f"/{number}"), object, asyncio.Event().wait, queue
+            )
+            jobs.append(asyncio.create_task(job))
+        await asyncio.sleep(0.01)
+        assert not any(job.done() for job in jobs)
+        async with asyncio.timeout(10):
+            request = request_of(Visitor("ben"), "/7")  # which the other has asked for too
+            return await workers.cached(request, object, partial(asyncio.sleep, 0, "done"), ours)
+
+    assert asyncio.run(colleagues_answer()) == "done"
+
+
+def test_a_write_whose_worker_dies_may_have_been_saved() -> None:
+    with pytest.raises(HTTPException, match="may have been saved"):
+        asyncio.run(Workers().run(request_of(Visitor()), partial(os._exit, 1), "write"))

@@ -1,17 +1,21 @@
 """Importers for ``formateur update``: each reads one kind of source into rows of a table.
 
-An importer knows its source's format and nothing of events. `storage.updates` compares the rows
+An importer knows its source's format and nothing of events. `editing.updates` compares the rows
 with the record, so every source gets the same checks. Only this package uses the network.
 """
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from pathlib import Path
-from typing import Protocol
+from typing import TYPE_CHECKING, Protocol
 
 from formateur.editing.table_rows import Row
 from formateur.errors import FormateurError
+
+if TYPE_CHECKING:
+    from formateur.editing.importers.http import Client
 
 MAX_BYTES = 20_000_000  # of a service's answer, or of a file that was downloaded from one
 
@@ -34,6 +38,10 @@ class Imported:
         True if not the user has named the parties, so that `match_parties` may guess them.
     aliases
         By polity, the party that the user says a name means; kept if the update is accepted.
+    summary, compared
+        For a source of many polities: what was compared and confirmed, and the ids of those.
+    failure
+        Why the source was not read to its end.
     """
 
     rows: list[Row]
@@ -42,6 +50,9 @@ class Imported:
     notes: list[str] = field(default_factory=list)
     has_foreign_names: bool = False
     aliases: dict[str, dict[str, str]] = field(default_factory=dict)
+    summary: str = ""
+    compared: list[str] = field(default_factory=list)
+    failure: str = ""
 
 
 class Importer(Protocol):
@@ -55,19 +66,30 @@ class Importer(Protocol):
     def is_one_table(self) -> bool:
         """True if one invalid row rejects all rows; otherwise it is only skipped."""
 
-    def read(self, codes: Sequence[str], today: date) -> Imported:
+    def read(self, codes: Sequence[str], today: date, client: "Client", /) -> Imported:
         """Return the rows for the polities with these ISO 3166 codes; for all if none is given.
 
         Raises
         ------
         FormateurError
-            If the source cannot be reached within ten seconds, or cannot be read.
+            If the source cannot be reached, or cannot be read.
         """
 
 
 def printable(text: str) -> str:
     """Return untrusted text on one line, without characters that could steer a terminal."""
     return "".join(filter(str.isprintable, " ".join(text.split())))
+
+
+def without_password(address: str) -> str:
+    """Return an address as a message may show it.
+
+    Examples
+    --------
+    >>> without_password("https://desk:secret@example.org/feed")
+    'https://example.org/feed'
+    """
+    return printable(re.sub(r"://[^/]*@", "://", address, count=1))
 
 
 def check_service(service: str | None) -> None:
@@ -93,9 +115,9 @@ def choose_importer(source: str, service: str | None = None) -> Importer:
     """
     check_service(service)
     if source.lower() == "wikidata":
-        from formateur.editing.importers.wikidata import SERVICE, WikidataImporter
+        from formateur.editing.importers.wikidata import WikidataImporter
 
-        return WikidataImporter(service or SERVICE)
+        return WikidataImporter(service)
     if "://" in source or "wikipedia.org/" in source or source.lower() == "wikipedia":
         from formateur.editing.importers.wikipedia import WikipediaImporter
 

@@ -1,191 +1,170 @@
-"""HTTP requests to public services, with a user agent, retries, and limits on time and size."""
+"""Requests that keep a public service's rules: a contact, a pace, and the pauses that it asks for.
+
+Wikimedia is reported to allow 10 requests a minute, or 200 if the user agent has an address
+(github.com/ProfessionalWiki/MediaWiki-MCP-Server, issue 625). So without a contact the eleventh
+request waits until the first is a minute old.
+"""
 
 import json
-import os
-import re
-from collections.abc import Iterable, Mapping
-from functools import cache
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
 from http import HTTPStatus
-from ssl import SSLContext
+from math import ceil
+from time import monotonic, sleep
 from typing import Any
+from urllib.parse import quote
 
-from formateur.editing.importers import MAX_BYTES, printable
+import tenacity
+
+from formateur.editing.importers import MAX_BYTES, printable, without_password
+from formateur.editing.importers.contact import CONTACT_VARIABLE
+from formateur.editing.importers.download import Download, DownloadError, Request, download
 from formateur.errors import FormateurError
-from formateur.extras import requires_extra
-from formateur.timeout import call_with_timeout
-from formateur.version import __version__
+from formateur.formatting import count
 
-with requires_extra("update"):
-    import httpx
-    import tenacity
-
-TIMEOUT_SECONDS = 8.0  # for all attempts; with the start of the program, under ten
+TIMEOUT_SECONDS = 65.0  # for one attempt; the query service allows a query 60
+FILE_SECONDS = 120.0
 ATTEMPTS = 3
-FILE_SECONDS, MAX_REDIRECTS = 120.0, 5
-LOOPBACK = re.compile(r"localhost|127(\.\d{1,3}){3}|::1")
 PAUSE_SECONDS = 0.5  # before the second attempt; it doubles
+MAX_WAIT_SECONDS = 300
+MINUTE_SECONDS = 60.0
+ANONYMOUS_RATE, IDENTIFIED_RATE = 10, 200  # requests a minute
+REFUSALS = (HTTPStatus.FORBIDDEN, HTTPStatus.TOO_MANY_REQUESTS)
+JSON = "application/sparql-results+json, application/json"
 
 
-def get_json(service: str, parameters: Mapping[str, str]) -> Any:
-    """Send a GET request, and return the parsed JSON of the response.
+class ServiceError(FormateurError):
+    """A service has failed: its ``problem``, the ``remedy``, and the HTTP ``status`` or 0."""
 
-    Raises
-    ------
-    FormateurError
-        As for `get_bytes`, and if the answer is no JSON.
-    """
-    body = get_bytes(service, parameters, "application/sparql-results+json, application/json")
-    try:
-        return json.loads(body)
-    except (ValueError, RecursionError):
-        raise unexpected_answer(service) from None
+    def __init__(self, problem: str, remedy: str, status: int = 0) -> None:
+        self.problem = printable(problem)
+        self.remedy = remedy
+        self.status = status
+        super().__init__(self.describe("nothing is changed"))
 
-
-def get_bytes(
-    service: str, parameters: Mapping[str, str] | None = None, accept: str = "*/*"
-) -> bytes:
-    """Send a GET request for the media types ``accept``, and return the body of the response.
-
-    A lost connection, "too many requests" and a server's error are tried again.
-
-    Raises
-    ------
-    FormateurError
-        If no answer has come after ``TIMEOUT_SECONDS``, or it is an error or too large.
-    """
-    retrying = tenacity.Retrying(
-        retry=tenacity.retry_if_exception(_is_transient),
-        stop=tenacity.stop_after_attempt(ATTEMPTS) | tenacity.stop_after_delay(TIMEOUT_SECONDS),
-        wait=_pause,
-        reraise=True,
-    )
-    try:
-        # httpx limits each wait for bytes; a service that trickles needs a limit on the whole.
-        return call_with_timeout(
-            lambda: retrying(_download, service, parameters, accept),
-            f"the service at {service}",
-            TIMEOUT_SECONDS,
-        )
-    except FormateurError as error:
-        raise FormateurError(f"{error}; nothing is changed, try again later") from None
+    def describe(self, kept: str) -> str:
+        """Return the message, with what was ``kept`` of an update."""
+        return f"{self.problem}; {kept}; {self.remedy}"
 
 
-def get_file(address: str, max_bytes: int, *, missing_ok: bool = False) -> bytes | None:
-    """Download a file that nobody on the way may change: by HTTPS, or from this machine.
-
-    With ``missing_ok``, the result is None for a file that the server does not hand out.
-
-    Raises
-    ------
-    FormateurError
-        If the address or a redirect is neither, the answer is an error or too large, or the server
-        is silent for ``TIMEOUT_SECONDS`` or has not finished after ``FILE_SECONDS``.
-    """
-    try:
-        url = httpx.URL(address)
-        is_secure = _is_secure(url, url)
-    except (httpx.InvalidURL, ValueError):
-        is_secure = False
-    if not is_secure:
-        raise FormateurError(f"{address!r} is no secure address; give one with https://")
-    try:
-        return call_with_timeout(
-            lambda: _download_file(url, max_bytes, missing_ok=missing_ok), address, FILE_SECONDS
-        )
-    except FormateurError as error:
-        raise FormateurError(
-            f"{printable(str(error))}; nothing is changed, check the address or try again later"
-        ) from None
-
-
-def _is_secure(url: httpx.URL, origin: httpx.URL) -> bool:
-    if LOOPBACK.fullmatch(url.host):  # no other machine may send us to this one
-        return url.scheme in ("http", "https") and bool(LOOPBACK.fullmatch(origin.host))
-    return url.scheme == "https"
-
-
-def _download_file(url: httpx.URL, max_bytes: int, *, missing_ok: bool) -> bytes | None:
-    """Follow redirects by hand, and decode nothing: httpx would do both with no limit on size."""
-    for _ in range(MAX_REDIRECTS + 1):
-        with httpx.stream(
-            "GET",
-            url,
-            headers={"User-Agent": _user_agent(), "Accept-Encoding": "identity"},
-            timeout=TIMEOUT_SECONDS,
-            verify=_certificates(),
-            trust_env=not LOOPBACK.fullmatch(url.host),  # a proxy is another machine
-        ) as response:
-            if missing_ok and response.is_client_error:  # some hosts say 403 in place of 404
-                return None
-            if not (redirect := response.next_request):
-                return _read_body(response, response.iter_raw(), max_bytes)
-        if not _is_secure(redirect.url, url):
-            raise ValueError(f"it redirects to {redirect.url}, which is not secure")
-        url = redirect.url
-    raise ValueError("it redirects too often")
-
-
-def unexpected_answer(service: str) -> FormateurError:
+def unexpected_answer(service: str) -> ServiceError:
     """Return the error for an answer that is not in the service's format."""
-    return FormateurError(
-        f"the service at {service} answered something else than was asked; nothing is changed"
+    return ServiceError(
+        f"the service at {service} answered something else than was asked",
+        "try again later, and report it if this lasts",
     )
 
 
-def _user_agent() -> str:
-    """Name the program, whom to contact and the library, as Wikimedia's policy asks."""
-    contact = os.environ.get("FORMATEUR_CONTACT") or "government formation; run by hand"
-    return f"Formateur/{__version__} ({contact}) httpx/{httpx.__version__}"
+@dataclass
+class Client:
+    """Sends the requests of one update. Each method raises `ServiceError` if it gets no answer.
+
+    Attributes
+    ----------
+    contact
+        The user's e-mail or web address. Only `ask_wikimedia` sends it.
+    progress
+        Is called with a line for each step and each wait.
+    """
+
+    contact: str = ""
+    progress: Callable[[str], None] = lambda _: None
+    _answered_at: list[float] = field(default_factory=list)  # of each request to Wikimedia
+
+    def get(self, url: str, max_bytes: int = MAX_BYTES) -> Download:
+        """Download a feed or a database."""
+        try:
+            return self._with_retries(download, Request(url, TIMEOUT_SECONDS, max_bytes=max_bytes))
+        except DownloadError as error:
+            raise _failure(url, error) from None
+
+    def get_file(self, url: str, max_bytes: int, *, missing_ok: bool = False) -> bytes | None:
+        """Download a file that nobody on the way may change: by HTTPS, or from this machine.
+
+        With ``missing_ok``, the result is None for a file that the server does not hand out.
+        """
+        request = Request(url, FILE_SECONDS, max_bytes=max_bytes, needs_https=True)
+        try:
+            return self._with_retries(download, request).content
+        except DownloadError as error:
+            # Some hosts say 403 in place of 404.
+            if missing_ok and error.status >= HTTPStatus.BAD_REQUEST and not error.is_transient:
+                return None
+            raise _failure(url, error) from None
+
+    def ask_wikimedia(self, service: str, parameters: Mapping[str, str]) -> Any:
+        """Return the parsed JSON with which Wikipedia, Wikidata or a mirror answers."""
+        contact = quote(self.contact, safe=" @:/+?=&;,%#<>")  # a header takes only ASCII
+        request = Request(service, TIMEOUT_SECONDS, parameters, JSON, contact=contact)
+        try:
+            return json.loads(self._with_retries(self._download_paced, request).content)
+        except DownloadError as error:
+            raise _failure(service, error, wants_contact=error.status in REFUSALS) from None
+        except (ValueError, RecursionError):
+            raise unexpected_answer(service) from None
+
+    def _download_paced(self, request: Request) -> Download:
+        rate = IDENTIFIED_RATE if self.contact else ANONYMOUS_RATE
+        if len(self._answered_at) >= rate:
+            seconds = self._answered_at[-rate] + MINUTE_SECONDS - monotonic()
+            condition = "" if self.contact else " without a contact"
+            self._announce(seconds, f"Wikimedia allows {rate} requests a minute{condition}")
+            sleep(max(seconds, 0))
+        try:
+            return download(request)
+        finally:
+            self._answered_at.append(monotonic())
+
+    def _with_retries(self, send: Callable[[Request], Download], request: Request) -> Download:
+        def announce(state: tenacity.RetryCallState) -> None:
+            self._announce(
+                state.upcoming_sleep, f"{without_password(request.url)}: {_error_of(state)}"
+            )
+
+        retrying = tenacity.Retrying(
+            retry=tenacity.retry_if_exception(_is_worth_retrying),
+            stop=tenacity.stop_after_attempt(ATTEMPTS),
+            wait=_pause,
+            sleep=sleep,
+            before_sleep=announce,
+            reraise=True,
+        )
+        return retrying(send, request)
+
+    def _announce(self, seconds: float, reason: str) -> None:
+        if seconds > 0:
+            self.progress(f"{printable(reason)}; waiting {count(ceil(seconds), 'second')} …")
 
 
-@cache
-def _certificates() -> SSLContext:
-    """Load the trusted certificates once; httpx would do so for every request."""
-    return httpx.create_ssl_context()
+def _is_worth_retrying(error: BaseException) -> bool:
+    if not isinstance(error, DownloadError):
+        return False
+    return error.is_transient and error.wait_seconds <= MAX_WAIT_SECONDS
 
 
-def _download(service: str, parameters: Mapping[str, str] | None, accept: str) -> bytes:
-    headers = {"User-Agent": _user_agent(), "Accept": accept}
-    with httpx.stream(
-        "GET",
-        service,
-        params=parameters,
-        headers=headers,
-        timeout=2 * TIMEOUT_SECONDS,  # only ends a request that nobody waits for any more
-        follow_redirects=True,
-        verify=_certificates(),
-    ) as response:
-        return _read_body(response, response.iter_bytes(), MAX_BYTES)
-
-
-def _read_body(response: httpx.Response, chunks: Iterable[bytes], max_bytes: int) -> bytes:
-    if not response.is_success:
-        message = f"it says {response.status_code} {response.reason_phrase}"
-        raise httpx.HTTPStatusError(message, request=response.request, response=response)
-    body = bytearray()
-    for chunk in chunks:
-        body += chunk
-        if len(body) > max_bytes:
-            raise ValueError(f"it sends more than {max_bytes // 10**6} MB")
-    return bytes(body)
-
-
-def _is_transient(error: BaseException) -> bool:
-    """Return whether a failure is temporary, so that a retry may succeed."""
-    if isinstance(error, httpx.HTTPStatusError):
-        is_busy = error.response.status_code == HTTPStatus.TOO_MANY_REQUESTS
-        return (is_busy or error.response.is_server_error) and _retry_after(error) < TIMEOUT_SECONDS
-    return isinstance(error, httpx.NetworkError | httpx.RemoteProtocolError)
-
-
-def _retry_after(error: BaseException | None) -> int:
-    """Return the seconds in a response's ``Retry-After`` header; 0 if it names none."""
-    if not isinstance(error, httpx.HTTPStatusError):
-        return 0
-    header = error.response.headers.get("Retry-After", "")
-    return int(header) if header.isdecimal() else 0
+def _error_of(state: tenacity.RetryCallState) -> Any:
+    return state.outcome.exception() if state.outcome else None
 
 
 def _pause(state: tenacity.RetryCallState) -> float:
-    seconds = _retry_after(state.outcome.exception() if state.outcome else None)
-    return max(seconds, tenacity.wait_exponential(PAUSE_SECONDS)(state))
+    error: DownloadError = _error_of(state)
+    if error.wait_seconds:
+        return error.wait_seconds
+    if error.status == HTTPStatus.TOO_MANY_REQUESTS:
+        return MINUTE_SECONDS / 2  # so that the last attempt falls into the next minute
+    return tenacity.wait_exponential(PAUSE_SECONDS)(state)
+
+
+def _failure(service: str, error: DownloadError, *, wants_contact: bool = False) -> ServiceError:
+    if error.wait_seconds:
+        remedy = f"try again in {error.wait_seconds:,.0f} seconds"
+    elif wants_contact or (error.status and error.is_transient):
+        remedy = "try again later"
+    elif error.status:
+        remedy = "check the address, and report it if Formateur chose that"
+    else:
+        remedy = "check the address and your connection, or try again later"
+    if wants_contact:
+        remedy += f", with your e-mail or web address as the contact ({CONTACT_VARIABLE})"
+    problem = f"the service at {without_password(service)} gave no answer: {error}"
+    return ServiceError(problem, remedy, error.status)

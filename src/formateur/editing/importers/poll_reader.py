@@ -12,6 +12,7 @@ from itertools import islice
 from pathlib import Path
 
 from formateur.editing.importers import MAX_BYTES
+from formateur.editing.importers.http import Client, unexpected_answer
 from formateur.editing.importers.poll_layout import DATE_ROLES, PollTable, read_csv_table, role_of
 from formateur.editing.importers.poll_sources import (
     DAWUM_COLUMNS,
@@ -27,18 +28,14 @@ from formateur.editing.importers.spreadsheet import (
     CENTRAL_EUROPE,
     WESTERN,
 )
-from formateur.errors import FormateurError
 from formateur.polling.poll_vocabulary import ColumnRole
 from formateur.record.catalog.library import polity_id_of
 from formateur.record.model.polls import Poll
-from formateur.record.polity import Polity
 from formateur.storage.formats.csv_reader import file_error
 from formateur.storage.formats.yaml_reader import read_bytes
 from formateur.storage.lookup import find_polity
 from formateur.storage.party_aliases import read_aliases
 from formateur.storage.polities import library_polity
-from formateur.storage.poll_files import WIKIPEDIA_CREDIT
-from formateur.storage.succession import elections_of
 
 OWN_SOURCE = "polls"  # stands for each polity's own source
 FORMATS = "polls are read from CSV, from Wikipedia's wikitext, and from the JSON of dawum.de"
@@ -51,69 +48,19 @@ SERVICES = {
 }
 
 
-def fetch_polls(service: str, today: date) -> ImportedPolls:
+def fetch_polls(client: Client, service: str, today: date) -> ImportedPolls:
     """Download dawum's database or the table of SwedishPolls, and return its polls.
 
     Raises
     ------
     FormateurError
-        If the service cannot be reached within ten seconds, or answers anything else.
+        If the service cannot be reached, or answers anything else.
     """
-    # Imported here, since a file of polls is read without the extra "update".
-    from formateur.editing.importers.http import get_bytes, unexpected_answer
-
-    content = get_bytes(service)
+    content = client.get(service).content
     with suppress(ValueError):
         if (imported := _parse_public(content, today)) and imported.polls:
             return imported
     raise unexpected_answer(service)
-
-
-def fetch_article_polls(
-    polity_id: str, address: str | None, service: str | None, today: date, choices: PollChoices
-) -> ImportedPolls:
-    """Return the polls in an article of Wikipedia: that at an address, or else the polity's own.
-
-    Anybody can edit a page, so the newest revision by a registered editor is read.
-
-    Raises
-    ------
-    FormateurError
-        If the article cannot be had, or as `read_poll_tables`.
-    """
-    from formateur.editing.importers.wikipedia import SITE, MissingArticleError, WikipediaImporter
-
-    titles = article_titles(library_polity(polity_id), today)
-    urls = [address] if address else [f"{SITE}/wiki/{title}" for title in titles]
-    for url in urls:
-        with suppress(MissingArticleError):
-            title, revisions = WikipediaImporter.from_url(url, service).revisions()
-            break
-    else:
-        remedy = "give the address of its article on opinion polling to --from"
-        raise FormateurError(f"Wikipedia has no article {address or titles[-1]!r}; {remedy}")
-    revision = min(revisions, key=lambda revision: revision.is_suspect)
-    tables = _wikitext_tables(revision.text, title, WIKIPEDIA_CREDIT)
-    imported = _require_polls(read_poll_tables(tables, polity_id, today, choices), title)
-    link = f"{SITE}/w/index.php?oldid={revision.id}"
-    imported.notes.insert(0, f"Read: {title}, as of {revision.day}, {link}")
-    return imported
-
-
-def article_titles(polity: Polity, today: date) -> list[str]:
-    """Return the titles to try for a polity's polls: "next" becomes a year once the day is set.
-
-    Examples
-    --------
-    >>> article_titles(library_polity("estonia"), date(2027, 1, 1))[-1]
-    'Opinion polling for the next Estonian parliamentary election'
-    """
-    title = polity.file.poll_article or ""
-    held = {entry.day.year for entry, _ in elections_of(polity)}
-    if title.startswith("Next "):  # the polls stand in the article on the election itself
-        return [title]
-    years = [year for year in (today.year, today.year + 1) if year not in held]
-    return [*dict.fromkeys([*(title.replace(" next ", f" {year} ") for year in years), title])]
 
 
 def is_poll_source(source: str, places: Sequence[str] = ()) -> bool:
@@ -200,17 +147,18 @@ def read_poll_file(
         raise file_error(path, f"is damaged, or in another format; {FORMATS}") from None
     if imported:
         choices.require_none()
-        return _require_polls(imported, str(path))
+        return require_polls(imported, str(path))
     if WIKITEXT.search(text := content.decode("utf-8-sig", "replace")):
-        tables = _wikitext_tables(text, str(path))
+        tables = wikitext_tables(text, str(path))
     else:
         is_central = polity_id and library_polity(polity_id).file.code in CENTRAL_EUROPE
         tables = [read_csv_table(path, CENTRAL if is_central else WESTERN)]
-    return _require_polls(read_poll_tables(tables, polity_id, today, choices), str(path))
+    return require_polls(read_poll_tables(tables, polity_id, today, choices), str(path))
 
 
-def _wikitext_tables(text: str, source: str, credit: str = "") -> list[PollTable]:
-    # Imported here, since a CSV file is read without the extra "update".
+def wikitext_tables(text: str, source: str, credit: str = "") -> list[PollTable]:
+    """Return the tables of polls in an article; raise `RecordError` if it has none."""
+    # Imported here, since a CSV file is read without the parser of wikitext.
     from formateur.editing.importers.wikipedia import parse_with_timeout
     from formateur.editing.importers.wikitext_polls import wikitext_poll_tables
 
@@ -220,7 +168,8 @@ def _wikitext_tables(text: str, source: str, credit: str = "") -> list[PollTable
     return [replace(table, source=source, credit=credit) for table in tables]
 
 
-def _require_polls(imported: ImportedPolls, source: str) -> ImportedPolls:
+def require_polls(imported: ImportedPolls, source: str) -> ImportedPolls:
+    """Return ``imported``; raise `RecordError` if its ``source`` gave no poll."""
     if not imported.polls:
         reasons = [*islice(imported.describe_skipped(), 2)] or [
             "give each poll a row, with a cell for every column"

@@ -65,6 +65,8 @@ class ImportedPolls:
         By polity id, oldest first.
     notes
         What else the user should know, such as how figures were converted.
+    doubts
+        What may be wrong with the polls that are offered all the same.
     aliases, new_parties
         By polity, the names that the user has explained and the parties that they have confirmed.
         They are kept if the polls are.
@@ -78,6 +80,7 @@ class ImportedPolls:
     aliases: dict[str, dict[str, str]] = field(default_factory=dict)
     new_parties: dict[str, dict[str, Party]] = field(default_factory=dict)
     is_curated: bool = False
+    doubts: list[str] = field(default_factory=list)
 
     def skip(self, polity_id: str, error: UnusablePollError, line: int = 0) -> None:
         """Note that a row is not used."""

@@ -40,6 +40,7 @@ from formateur.storage.party_aliases import NEW_PARTY, alias_file, find_alias, r
 from formateur.storage.succession import elections_of
 
 NOTABLE_REST = 9  # per cent
+MAX_UNNAMED = 6  # per cent of unknown lists near a seat that an unattended run counts as others
 CURRENT = timedelta(days=30)  # before a table's newest poll; older ones raise no question
 NATIONAL_SCOPES = (
     "",
@@ -74,12 +75,15 @@ class PollChoices:
         Of the rows that name none.
     ask
         Settles a name that is not known, which otherwise is an error.
+    is_unattended
+        Nobody can be asked, and an unknown list is to stop only the polls in which it is large.
     """
 
     parties: Mapping[str, str] = field(default_factory=dict)
     columns: Mapping[str, str] = field(default_factory=dict)
     pollster: str = ""
     ask: Ask | None = None
+    is_unattended: bool = False
 
     def require_none(self) -> None:
         """Raise `FormateurError` if there are any, for a source whose columns are fixed."""
@@ -201,6 +205,7 @@ class _PolityReader:
         self.conversions = Counter[Conversion]()
         self.unused: list[ColumnName] = []
         self.among_others: list[str] = []
+        self.doubted: set[ColumnName] = set()
 
     def read(self, rows: Sequence[_DatedRow]) -> None:
         """Read the newest parliament first, since a name may mean another party in each."""
@@ -256,11 +261,23 @@ class _PolityReader:
                 self._accept(column, answer, names)
             elif self.choices.ask:
                 self._ask(column, question, names, self.choices.ask)
+            elif self.choices.is_unattended:
+                self._doubt_unknown(questions)
+                return
             else:
                 found = "; ".join(questions.values())
                 raise file_error(current[0].table.source, f"{found}.\n{HOW_TO_NAME}")
         if questions:  # a joint list may have a second unknown party
             self._settle_unknown(term, names)
+
+    def _doubt_unknown(self, questions: Mapping[ColumnName, str]) -> None:
+        """Go on without knowing the lists that the ``questions`` are about, and say so."""
+        self.doubted.update(questions)
+        self.imported.doubts.append(
+            f"{capitalize('; '.join(questions.values()))}. Up to {MAX_UNNAMED} % in all, that "
+            "counts among the others, who get no seat; a poll with more is left out. To count it: "
+            f'formateur update {self.polity.id} --from polls --party "NAME=new"'
+        )
 
     def _ask(self, column: ColumnName, reason: str, names: ListNames, ask: Ask) -> None:
         while True:
@@ -276,7 +293,8 @@ class _PolityReader:
         if day in self.elections:
             raise UnusablePollError(NO_POLL)
         shares, unknown, conversion = columns.read(row)
-        if large := columns.large_unknown([row]):
+        large = columns.large_unknown([row])
+        if large.keys() - self.doubted or sum(large.values()) > MAX_UNNAMED:
             detail = f"say what {next(iter(large)).label!r} is with --party"
             raise UnusablePollError("with an unknown party that may win seats", detail)
         size, credit = parse_sample_size(row[ColumnRole.SAMPLE]), row[ColumnRole.CREDIT]
@@ -288,7 +306,9 @@ class _PolityReader:
         if not polls:
             self.imported.notes += _describe_gaps(poll, columns.empty_major_lists(row))
         polls[poll.key] = poll
-        self.among_others += [column.label for column, share in unknown.items() if share]
+        for column, share in unknown.items():
+            if share and column not in self.doubted:
+                self.among_others.append(column.label)
         self.conversions.update([conversion] if conversion else [])
 
     def _notes(self, table: PollTable) -> Iterator[str]:

@@ -36,7 +36,7 @@ class SpreadsheetImporter:
     service = None
     is_one_table = True
 
-    def read(self, codes: Sequence[str], today: date) -> Imported:
+    def read(self, codes: Sequence[str], today: date, _client: object, /) -> Imported:
         """Return the rows of some polities; raise `RecordError` with every wrong cell."""
         columns, lines = read_spreadsheet(self.path)
         if not _is_known_layout(columns):

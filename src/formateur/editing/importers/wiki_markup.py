@@ -8,7 +8,7 @@ from formateur.editing.importers import printable
 from formateur.extras import requires_extra
 from formateur.record.catalog.countries import code_of
 
-with requires_extra("update"):
+with requires_extra("wikitext"):
     from mwparserfromhell.nodes import Tag, Template
     from mwparserfromhell.wikicode import Wikicode
 

@@ -1,24 +1,29 @@
 """Who heads governments and states now, from Wikidata's public query service.
 
-The service answers in the JSON of SPARQL 1.1 query results (W3C, 2013).
+Query and answer are standard SPARQL 1.1 (W3C, 2013), since the service is changing its engine and
+its address in 2027: the second of `SERVICES` is asked once the first has failed.
 """
 
+import os
 import re
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
 from datetime import date
+from typing import Any
 
 from formateur.editing.importers import Imported, printable
-from formateur.editing.importers.http import get_json, unexpected_answer
+from formateur.editing.importers.http import REFUSALS, Client, ServiceError, unexpected_answer
 from formateur.editing.table_rows import Row
 from formateur.formatting import format_date, join_list
-from formateur.record.catalog.countries import countries, country
+from formateur.record.catalog.countries import countries, country, name_polities
 from formateur.record.model.event import Subject
 from formateur.record.state.person_names import is_same_person
+from formateur.storage.confirmations import HeadCheck, read_checks, save_checks
+from formateur.storage.files import load_or_library
 from formateur.storage.polities import library_polity
 
-SERVICE = "https://query.wikidata.org/sparql"
+SERVICES = ("https://query.wikidata.org/sparql", "https://query-next.wikidata.org/sparql")
 BATCH = 50  # polities in one query, so that each is answered in time
+MAX_NAMED = 30  # polities whose head is not confirmed
 # The columns of a table of governments for the head of government, and for the head of state.
 COLUMNS = {
     "P6": ("head", "party", "since"),
@@ -29,13 +34,24 @@ ACTING = "/Q4676846"  # as the nature of a statement (P5102)
 DAY_PRECISION = "11"  # a year or a month comes as its first day
 # A statement that has no end and is not withdrawn (rank deprecated); the party that a person has
 # not left.
-QUERY = """SELECT ?code ?property ?person ?personLabel ?rank ?since ?precision ?nature
+QUERY = """PREFIX p: <http://www.wikidata.org/prop/>
+PREFIX pq: <http://www.wikidata.org/prop/qualifier/>
+PREFIX pqv: <http://www.wikidata.org/prop/qualifier/value/>
+PREFIX pr: <http://www.wikidata.org/prop/reference/>
+PREFIX prov: <http://www.w3.org/ns/prov#>
+PREFIX ps: <http://www.wikidata.org/prop/statement/>
+PREFIX rdfs: <http://www.w3.org/2000/01/rdf-schema#>
+PREFIX wdt: <http://www.wikidata.org/prop/direct/>
+PREFIX wikibase: <http://wikiba.se/ontology#>
+SELECT ?code ?property ?person ?personLabel ?rank ?since ?precision ?nature
   ?party ?reference
 WHERE {{
   VALUES ?code {{ {codes} }}
   ?country wdt:P298|wdt:P300 ?code .
-  VALUES (?property ?has ?is) {{ ("P6" p:P6 ps:P6) ("P35" p:P35 ps:P35) }}
-  ?country ?has ?statement . ?statement ?is ?person ; wikibase:rank ?rank .
+  {{ ?country p:P6 ?statement . ?statement ps:P6 ?person . BIND("P6" AS ?property) }}
+  UNION
+  {{ ?country p:P35 ?statement . ?statement ps:P35 ?person . BIND("P35" AS ?property) }}
+  ?statement wikibase:rank ?rank .
   FILTER(?rank != wikibase:DeprecatedRank)
   FILTER NOT EXISTS {{ ?statement pq:P582 ?end }}
   OPTIONAL {{ ?statement pq:P580 ?since }}
@@ -46,57 +62,145 @@ WHERE {{
     FILTER NOT EXISTS {{ ?membership pq:P582 ?left }}
   }}
   OPTIONAL {{ ?statement prov:wasDerivedFrom/pr:P854 ?reference }}
-  SERVICE wikibase:label {{ bd:serviceParam wikibase:language "en,mul" }}
+  OPTIONAL {{ ?person rdfs:label ?english FILTER(LANG(?english) = "en") }}
+  OPTIONAL {{ ?person rdfs:label ?anyLanguage FILTER(LANG(?anyLanguage) = "mul") }}
+  BIND(COALESCE(?english, ?anyLanguage) AS ?personLabel)
 }}"""
 BY_HAND = "use formateur add"
 Statement = dict[str, str]
 
 
-@dataclass(frozen=True)
 class WikidataImporter:
-    """Reads the heads of government (P6) and of state (P35) from a SPARQL ``service``."""
+    """Reads the heads of government (P6) and of state (P35), from Wikidata or a ``mirror``."""
 
-    service: str = SERVICE
     is_one_table = False
 
-    def read(self, codes: Sequence[str], today: date) -> Imported:
-        """Return a row for each office holder newer than the record; see `Importer.read`."""
-        wanted = codes or [*countries()]
-        offices: dict[tuple[str, str], list[Statement]] = {}
+    def __init__(self, mirror: str | None = None) -> None:
+        mirror = mirror or os.environ.get("FORMATEUR_WIKIDATA_API")
+        self._services = [mirror] if mirror else list(SERVICES)
+
+    @property
+    def service(self) -> str:
+        """The address that is asked next."""
+        return self._services[0]
+
+    def read(self, codes: Sequence[str], today: date, client: Client) -> Imported:
+        """Return a row for each office holder newer than the record; see `Importer.read`.
+
+        Each batch's comparisons are saved at once, and the polities that have waited longest come
+        first. So a run that fails midway has a result, and the next one goes on from there.
+        """
+        turns = {name: turn for turn, name in enumerate(read_checks())}
+        wanted = [*dict.fromkeys(codes or countries())]
+        wanted.sort(key=lambda code: turns.get(country(code).slug, -1))
+        imported = Imported([])
+        checks: dict[str, HeadCheck] = {}
         for first in range(0, len(wanted), BATCH):
-            for statement in self._query(wanted[first : first + BATCH]):
-                offices.setdefault((statement["code"], statement["property"]), []).append(statement)
-        absent = sorted({*codes} - {code for code, _ in offices})
-        imported = Imported([], [(code, f"Wikidata names nobody; {BY_HAND}") for code in absent])
-        for (code, property_id), statements in sorted(offices.items()):
-            if not (office := _office(code, property_id)):
-                continue
-            statement = max(statements, key=_start)
-            row = _row(statement, office)
-            problem = next((problem.message for problem in row.problems(today)), None)
-            if fault := _describe_gap(statement) or problem:
-                imported.skipped.append((code, fault))
-            elif not _is_on_record(row, office):
-                if fault := _describe_doubt(row, statement, statements):
-                    imported.skipped.append((code, f"{fault}; if it is true, {BY_HAND}"))
-                else:
-                    imported.rows.append(row)
+            batch = wanted[first : first + BATCH]
+            try:
+                statements = self._query(batch, client)
+            except ServiceError as error:
+                if not checks:
+                    raise
+                kept = f"what came is used, and the next run begins with {_name(wanted[first:])}"
+                imported.failure = error.describe(f"{kept}, which this one did not reach")
+                break
+            for code in batch:
+                own = [statement for statement in statements if statement["code"] == code]
+                if not own:
+                    imported.skipped.append((code, f"Wikidata names nobody; {BY_HAND}"))
+                checks[country(code).slug] = _compare(code, own, today, imported)
+            save_checks(checks)
+        imported.compared = list(checks)
+        imported.summary = _summarize(checks, today)
         return imported
 
-    def _query(self, codes: Sequence[str]) -> list[Statement]:
+    def _query(self, codes: Sequence[str], client: Client) -> list[Statement]:
+        """Return the statements on ``codes``; after a failure but no refusal, ask the successor."""
+        client.progress(f"asking {self.service} who governs {_name(codes)} …")
         query = QUERY.format(codes=" ".join(f'"{code}"' for code in codes))
-        answer = get_json(self.service, {"query": query})
         try:
-            statements = map(_statement, answer["results"]["bindings"])
-            return [statement for statement in statements if statement["code"] in codes]
-        except (KeyError, TypeError, AttributeError):
-            raise unexpected_answer(self.service) from None
+            answer = client.ask_wikimedia(self.service, {"query": query})
+            return _statements(answer, self.service)
+        except ServiceError as error:
+            if error.status in REFUSALS or len(self._services) == 1:
+                raise
+            client.progress(error.problem)
+        del self._services[0]
+        return self._query(codes, client)
+
+
+def _name(codes: Sequence[str]) -> str:
+    return name_polities([country(code).slug for code in codes])
+
+
+def _compare(
+    code: str, statements: Sequence[Statement], today: date, imported: Imported
+) -> HeadCheck:
+    """Add to ``imported`` what a polity's ``statements`` have new, or why they are skipped."""
+    confirmed = None
+    for property_id in sorted(COLUMNS):
+        holders = [statement for statement in statements if statement["property"] == property_id]
+        if not holders or not (office := _office(code, property_id)):
+            continue
+        statement = max(holders, key=_start)
+        row = _row(statement, office)
+        problem = next((problem.message for problem in row.problems(today)), None)
+        if fault := _describe_gap(statement) or problem:
+            imported.skipped.append((code, fault))
+            continue
+        rivals = _holder_names(statement, holders) - {statement["personLabel"]}
+        if office == "P6" and not rivals:
+            confirmed = _same_head(row)
+        if _is_on_record(row, office):
+            if rivals:
+                also = f"Wikidata also has {join_list(sorted(rivals))} in that office"
+                imported.skipped.append((code, f"{also}; if it is true, {BY_HAND}"))
+            continue
+        if fault := _describe_doubt(row, statement, holders):
+            imported.skipped.append((code, f"{fault}; if it is true, {BY_HAND}"))
+        else:
+            imported.rows.append(row)
+    return HeadCheck(day=today, confirmed=confirmed)
+
+
+def _same_head(row: Row) -> str | None:
+    """Return the id of the head of government in the user's record, if a ``row`` has their name."""
+    polity = load_or_library(row.polity)
+    latest = polity.on(polity.ends)
+    head = latest.government.head
+    return head if head and is_same_person(row["head"], latest.name(head)) else None
+
+
+def _summarize(checks: Mapping[str, HeadCheck], today: date) -> str:
+    confirmed = [name for name, check in checks.items() if check.confirmed]
+    others = [name for name in checks if name not in confirmed]
+    subject = f"only the heads of government and of state, in {name_polities(list(checks))}"
+    sentences = [f"Compared with Wikidata on {format_date(today)}: {subject}."]
+    if confirmed:
+        sentences.append(f"It confirms the head of government in {name_polities(confirmed)}.")
+    if others:
+        sentences.append(f"Not confirmed: {name_polities(others, MAX_NAMED)}.")
+    return " ".join(sentences)
+
+
+def _statements(answer: Any, service: str) -> list[Statement]:
+    """Return the results in an ``answer``. Having none is a fault, and refutes no earlier check."""
+    try:
+        statements = [_statement(binding) for binding in answer["results"]["bindings"]]
+    except (KeyError, TypeError, AttributeError):
+        raise unexpected_answer(service) from None
+    if not statements:
+        raise ServiceError(
+            f"the service at {service} names nobody", f"try again later, or {BY_HAND}"
+        )
+    return statements
 
 
 def _statement(binding: dict[str, dict[str, str]]) -> Statement:
     """Return a result's values as printable text; raise ``KeyError`` if it is no office holder."""
     statement = {key: printable(cell["value"]) for key, cell in binding.items()}
-    if statement["property"] not in COLUMNS or "person" not in statement:
+    if statement["property"] not in COLUMNS or not {"code", "person"} <= statement.keys():
         raise KeyError("person")
     return statement
 
@@ -153,14 +257,24 @@ def _describe_doubt(row: Row, statement: Statement, statements: Sequence[Stateme
         )
     if statement.get("precision", DAY_PRECISION) != DAY_PRECISION:
         return f"Wikidata has {name} since {since.year}, without a day"
-    holders = {
-        other.get("personLabel", name)
-        for other in statements
-        if _start(other) == _start(statement) or "Preferred" in other.get("rank", "")
-    }
+    holders = _holder_names(statement, statements)
     if len(holders) > 1:
         return f"Wikidata has several holders, {join_list(sorted(holders))}"
     return None
+
+
+def _holder_names(newest: Statement, statements: Sequence[Statement]) -> set[str]:
+    """Return who is named by the ``newest`` statement, or by one that may be as current."""
+    names = set()
+    for other in statements:
+        may_be_later = not _start(other) and not _is_preferred(newest)
+        if _start(other) == _start(newest) or _is_preferred(other) or may_be_later:
+            names.add(other.get("personLabel", other["person"].rpartition("/")[2]))
+    return names
+
+
+def _is_preferred(statement: Statement) -> bool:
+    return "Preferred" in statement.get("rank", "")
 
 
 def _row(statement: Statement, office: str) -> Row:

@@ -5,35 +5,31 @@ newest is compared with the last one that a registered editor left.
 """
 
 import re
-import signal
-import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import partial
 from itertools import chain
-from multiprocessing import TimeoutError as PoolTimeoutError
-from typing import Any, TypeVar
+from typing import TypeVar
 from urllib.parse import parse_qs, unquote, urlencode, urlsplit
 
-from formateur.editing.importers import Imported, printable
-from formateur.editing.importers.http import get_json, unexpected_answer
+from formateur.editing.importers import Imported
+from formateur.editing.importers.http import Client
+from formateur.editing.importers.mediawiki import SITE, Revision, Wiki, wikipedia_api
 from formateur.editing.importers.wikitext import ElectionArticle, ResultsTable, SeatContest
 from formateur.editing.table_rows import Cells, Row
 from formateur.editing.updates import pending_election
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, RecordError
 from formateur.formatting import join_list
-from formateur.processes import WorkerContext
+from formateur.processes import call_with_timeout
 from formateur.record.catalog.countries import code_of, country
 from formateur.record.polity import Situation
 from formateur.record.state.chambers import UPPER, house_ids
 
 Parsed = TypeVar("Parsed")
-SITE = "https://en.wikipedia.org"
 EXAMPLE = f"{SITE}/wiki/2025_German_federal_election"
-REVISIONS = 10  # that are searched for a registered editor's
-SUSPECT_TAGS = re.compile("reverted|vandal|blank", re.IGNORECASE)
 MAX_RESIZE = 0.2  # of the seats; overhang seats have changed the Bundestag by less
 MAX_BONUS = 0.4  # share of seats less share of votes; landslides in districts have reached a third
 PARSE_SECONDS = 20.0
@@ -42,29 +38,6 @@ WHOLE_CHAMBER = (
     "type the seats of the whole chamber into a table with the columns "
     "country,party,seats,members,chamber,election, and give that to --from"
 )
-
-
-class MissingArticleError(FormateurError):
-    """Wikipedia has no article of that title."""
-
-
-@dataclass(frozen=True)
-class Revision:
-    """One version of an article; ``is_suspect`` if tagged, or its editor is not registered."""
-
-    id: int
-    day: str
-    text: str
-    is_suspect: bool
-
-    @classmethod
-    def from_api(cls, data: dict[str, Any]) -> "Revision":
-        """Read an entry of the API's list of revisions, in its format version 2."""
-        # Temporary accounts, which have replaced bare IP addresses, begin with a tilde.
-        is_registered = not data.get("anon") and not data.get("user", "~").startswith("~")
-        is_tagged = any(map(SUSPECT_TAGS.search, data.get("tags", ())))
-        text = str(data["slots"]["main"].get("content", ""))
-        return cls(int(data["revid"]), data["timestamp"][:10], text, is_tagged or not is_registered)
 
 
 @dataclass(frozen=True)
@@ -89,8 +62,8 @@ class WikipediaImporter:
     """Reads the seats won from the article with a ``title``, or from one ``revision`` of it."""
 
     title: str
-    revision: str | None = None
-    service: str = f"{SITE}/w/api.php"
+    revision: str | None
+    service: str
     is_one_table = True
 
     @classmethod
@@ -105,12 +78,18 @@ class WikipediaImporter:
                 f"--from: {address!r} is no article of the English Wikipedia; give one such as "
                 f"{EXAMPLE}, or a file, or wikidata"
             )
-        return cls(title.replace("_", " "), query.get("oldid"), service or cls.service)
+        return cls(title.replace("_", " "), query.get("oldid"), wikipedia_api(service))
 
-    def read(self, codes: Sequence[str], today: date) -> Imported:
+    def read(self, codes: Sequence[str], today: date, client: Client) -> Imported:
         """Return a row for each party with seats; see `Importer.read`."""
-        title, (newest, *older) = self.revisions()
-        article = parse_with_timeout(ElectionArticle.parse, newest.text)
+        client.progress(f"asking {self.service} …")
+        wiki = Wiki(client, self.service)
+        history = wiki.history(self.title, self.revision)
+        if not history:
+            raise FormateurError(f"Wikipedia has no article {self.title!r}; copy its address")
+        newest = history[0]
+        title = newest.title
+        article = _fetch_article(wiki, newest)
         if not article.contests:
             raise FormateurError(
                 f"{title!r} is no article on an election's result: it has no infobox of a "
@@ -136,39 +115,13 @@ class WikipediaImporter:
                 raise RecordError(problems)
         doubts, notes = [*_doubts(article, results)], [*_size_changes(results)]
         if newest.is_suspect:
-            doubts += _unreviewed_changes(article, older, latest)
+            trusted = next((revision for revision in history if not revision.is_suspect), None)
+            doubts += _unreviewed_changes(article, _fetch_article(wiki, trusted), latest)
         if unread:
             # In a joint sitting, the old upper house would count towards every majority.
             remarks = notes if UPPER in house_ids(latest.procedure) else doubts
             remarks.append(f"The upper house is not read, and stays as it is: {unread}.")
         return Imported([*chain(*tables)], doubts=doubts, notes=notes, has_foreign_names=True)
-
-    def revisions(self) -> tuple[str, list[Revision]]:
-        """Return the article's title after redirects, and its revisions, newest first."""
-        parameters = {
-            "action": "query",
-            "format": "json",
-            "formatversion": "2",
-            "redirects": "1",
-            "titles": self.title,
-            "prop": "revisions",
-            "rvprop": "ids|timestamp|user|tags|content",
-            "rvslots": "main",
-            "rvlimit": str(REVISIONS),
-        }
-        start = {"rvstartid": self.revision} if self.revision else {}
-        answer = get_json(self.service, parameters | start)
-        try:
-            if "error" in answer:
-                raise FormateurError(f"Wikipedia refuses: {answer['error']['info']!r}")
-            page = answer["query"]["pages"][0]
-            if not page.get("revisions"):
-                raise MissingArticleError(
-                    f"Wikipedia has no article {self.title!r}; copy its address"
-                )
-            return printable(page["title"]), [*map(Revision.from_api, page["revisions"])]
-        except (KeyError, IndexError, TypeError, AttributeError, ValueError):
-            raise unexpected_answer(self.service) from None
 
     def _country(self, article: ElectionArticle, codes: Sequence[str]) -> str:
         named = code_of(article.country)
@@ -185,21 +138,20 @@ class WikipediaImporter:
         return named or codes[0]
 
 
-def _limit_lifetime(seconds: float) -> None:
-    """Have the system end this process if nobody else does; no thread runs beside the parser."""
-    if sys.platform != "win32":
-        signal.setitimer(signal.ITIMER_REAL, seconds)
+def _fetch_article(wiki: Wiki, revision: Revision | None) -> ElectionArticle:
+    """Return the article as a ``revision`` has it; without one, an empty article."""
+    text = wiki.texts([revision])[revision] if revision else ""
+    return parse_with_timeout(ElectionArticle.parse, text)
 
 
 def parse_with_timeout(parse: Callable[[str], Parsed], text: str) -> Parsed:
     """Read an article in a process that can be ended: unclosed brackets take the parser hours."""
-    with WorkerContext().Pool(1, _limit_lifetime, (PARSE_SECONDS + 5,)) as pool:
-        try:
-            return pool.apply_async(parse, (text,)).get(PARSE_SECONDS)
-        except (PoolTimeoutError, RecursionError):
-            raise FormateurError(
-                "the article's markup is broken; give the permanent link of an earlier revision"
-            ) from None
+    try:
+        return call_with_timeout(partial(parse, text), PARSE_SECONDS)
+    except (TimeoutError, RecursionError):
+        raise FormateurError(
+            "the article's markup is broken; give the permanent link of an earlier revision"
+        ) from None
 
 
 def _read_chambers(article: ElectionArticle, latest: Situation) -> tuple[list[ChamberResult], str]:
@@ -322,7 +274,7 @@ def _implausible_figures(table: ResultsTable, former_size: int) -> Iterator[str]
 
 
 def _unreviewed_changes(
-    article: ElectionArticle, older: Sequence[Revision], latest: Situation
+    article: ElectionArticle, trusted: ElectionArticle, latest: Situation
 ) -> Iterator[str]:
     """Yield what an unregistered or tagged edit has changed in the result."""
 
@@ -335,11 +287,7 @@ def _unreviewed_changes(
                 found |= {party.label + where: party.seats for party in result.table.parties}
         return found
 
-    trusted = next((revision for revision in older if not revision.is_suspect), None)
-    old, new = (
-        figures(parse_with_timeout(ElectionArticle.parse, trusted.text if trusted else "")),
-        figures(article),
-    )
+    old, new = figures(trusted), figures(article)
     changes = [
         f"{name} from {old.get(name) or 'none'} to {new.get(name) or 'none'}"
         for name in old | new

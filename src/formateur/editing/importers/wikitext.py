@@ -24,7 +24,7 @@ from formateur.editing.importers.wiki_markup import (
 )
 from formateur.extras import requires_extra
 
-with requires_extra("update"):
+with requires_extra("wikitext"):
     import mwparserfromhell
     from mwparserfromhell.nodes import Tag
     from mwparserfromhell.wikicode import Wikicode

@@ -22,7 +22,7 @@ from formateur.editing.importers.wiki_markup import plain_title, table_grid, vis
 from formateur.extras import requires_extra
 from formateur.polling.poll_vocabulary import match_role
 
-with requires_extra("update"):
+with requires_extra("wikitext"):
     import mwparserfromhell
     from mwparserfromhell.nodes import Tag
 

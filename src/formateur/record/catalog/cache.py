@@ -1,4 +1,4 @@
-"""A cache of plain data that is derived from the library's files.
+"""A cache of plain data that is derived from the library's files, or that an update has fetched.
 
 Entries are JSON, so reading one cannot run code. Each is headed by a digest of the files and the
 code that it was computed from, and is used only while these are unchanged. The cache can be deleted
@@ -81,23 +81,46 @@ def _cached(
     for folder in folders or _folders():
         # Whatever is wrong with an entry, its sources are still there.
         with suppress(OSError, ValueError):
-            stored, checksum, text = (folder / f"{name}.json").read_text("utf-8").split("\n", 2)
-            if f"{stored}\n" == heading and checksum == _checksum(text):
-                return json.loads(text)
+            return _load(folder / f"{name}.json", heading)
     text = json.dumps(compute(), ensure_ascii=False, default=str)
     for folder in folders or _folders():
         with suppress(OSError):  # without a folder to write to, loading is only slower
-            _store(folder / f"{name}.json", f"{heading}{_checksum(text)}\n{text}")
+            _store(folder / f"{name}.json", heading, text)
             break
     return json.loads(text)
 
 
-def _store(path: Path, text: str) -> None:
+def read_download(name: str, version: str) -> Any:
+    """Return what `store_download` kept under a ``name``; None unless it has that ``version``."""
+    with suppress(OSError, ValueError):
+        return _load(_download_path(name), f"{version}\n")
+    return None
+
+
+def store_download(name: str, version: str, data: object) -> None:
+    """Cache plain ``data`` that an update has fetched, in place of any other ``version`` of it."""
+    with suppress(OSError):
+        _store(_download_path(name), f"{version}\n", json.dumps(data, default=str))
+
+
+def _download_path(name: str) -> Path:
+    return cache_folder() / "downloads" / f"{_checksum(name)[:32]}.json"
+
+
+def _load(path: Path, heading: str) -> Any:
+    """Return the entry at ``path``; raise ``ValueError`` if damaged, or without ``heading``."""
+    stored, checksum, text = path.read_text("utf-8").split("\n", 2)
+    if f"{stored}\n" != heading or checksum != _checksum(text):
+        raise ValueError(path)
+    return json.loads(text)
+
+
+def _store(path: Path, heading: str, text: str) -> None:
     """Write an entry whole or not at all; writers need no lock, since they write the same."""
     path.parent.mkdir(parents=True, exist_ok=True)
     draft = path.with_suffix(f".{os.getpid()}-{get_ident()}")
     try:
-        draft.write_text(text, "utf-8")
+        draft.write_text(f"{heading}{_checksum(text)}\n{text}", "utf-8")
         draft.replace(path)
     finally:
         draft.unlink(missing_ok=True)

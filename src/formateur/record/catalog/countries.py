@@ -5,7 +5,7 @@ Unicode's CLDR.
 """
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from difflib import get_close_matches
@@ -277,3 +277,16 @@ def country_groups() -> Mapping[str, frozenset[str]]:
     """Return the codes of the members of the G7 and other groups, by the group's name."""
     groups = read_data(LIBRARY / "world-regions.yaml")["groups"]
     return {name: frozenset(codes) for name, codes in groups.items()}
+
+
+def name_polities(polity_ids: Sequence[str], most: int = 5) -> str:
+    """Return the names of some polities for a sentence; of more than ``most``, their number.
+
+    Examples
+    --------
+    >>> name_polities(["spain", "netherlands"]), name_polities(["spain", "iraq"], most=1)
+    ('Spain and the Netherlands', '2 places')
+    """
+    if len(polity_ids) > most:
+        return f"{len(polity_ids)} places"
+    return join_list([country(country_of(polity_id)).name for polity_id in polity_ids])

@@ -178,6 +178,11 @@ def user_inbox_file(polity: str) -> Path:
     return user_folder() / "inbox" / f"{polity}.json"
 
 
+def user_checks_file() -> Path:
+    """Return the path of the user's last comparisons with Wikidata, if it exists."""
+    return user_folder() / "wikidata.json"
+
+
 def outdated_user_files() -> list[Path]:
     """Return the files that format 1 kept in the user's folder, which nothing reads."""
     patterns = ("governments.csv", "chambers.csv", "cases/[!.]*.yaml")

@@ -251,7 +251,8 @@ def quoted(quotation: Quotation) -> str:
 
 def attribution(quotation: Quotation) -> list[Span]:
     """Return the place, the day and the source of a quotation, with their addresses."""
-    when = ", ".join(filter(None, (quotation.place, format_day(quotation.date))))
+    day = format_day(quotation.date) if quotation.date else phrase("stale-undated")
+    when = ", ".join(filter(None, (quotation.place, day)))
     spans = [Span(f"{when}, "), Span(quotation.publisher, url=web_address(quotation.url))]
     if quotation.via:
         where = phrase("layout-summarised", name=quotation.via)

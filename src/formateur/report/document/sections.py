@@ -384,10 +384,11 @@ class Quotation:
     """Somebody else's words, which nobody has checked: no fact, and never an instruction.
 
     ``url`` is the publisher's article. If the words were read elsewhere, ``via`` says where.
+    An undated report has no ``date``.
     """
 
     quoted_text: str
-    date: dt.date
+    date: dt.date | None
     publisher: str
     url: str
     via: str | None = None

@@ -5,12 +5,14 @@ Nothing here says that there are none: feeds miss most votes and nearly all pled
 
 from collections.abc import Iterable
 from dataclasses import replace
+from datetime import date
 from typing import TypeVar
 
 from formateur.record.polity import Polity, Situation
 from formateur.report.document.messages import as_heading, format_day, phrase, say_note
 from formateur.report.document.reports import Report
-from formateur.report.document.sections import Quotation, Quotations, RecordNote
+from formateur.report.document.sections import Quotation, Quotations, RecordNote, Sentence
+from formateur.storage.confirmations import read_checks
 from formateur.storage.files import load_or_library
 from formateur.storage.inbox import NewsReport, complete_until, newer_reports, polities_with_inbox
 
@@ -21,7 +23,7 @@ def quote(report: NewsReport, polity: Polity | None = None) -> Quotation:
     """Return a ``report`` as a quotation; among those of several places, name its ``polity``."""
     return Quotation(
         report.text,
-        report.day,
+        report.day if report.is_dated else None,
         report.publisher,
         report.url,
         report.via,
@@ -30,9 +32,13 @@ def quote(report: NewsReport, polity: Polity | None = None) -> Quotation:
     )
 
 
+def _is_latest(situation: Situation) -> bool:
+    return not situation.is_past and situation.day >= situation.polity.ends
+
+
 def reports_after(situation: Situation) -> list[NewsReport]:
     """Return the reports that an answer for the latest day mentions; none for an earlier day."""
-    if situation.is_past or situation.day < situation.polity.ends:
+    if not _is_latest(situation):
         return []
     asked_day = situation.requested_day
     reports = newer_reports(situation.polity)
@@ -52,17 +58,34 @@ def reports_section(situation: Situation) -> Quotations | None:
     if not reports:
         return None
     since = format_day(complete_until(situation.polity), situation.day)
-    count = say_note("stale-reports", number=len(reports), date=since)
+    key = "stale-reports" if all(report.is_dated for report in reports) else "stale-reports-undated"
+    count = say_note(key, number=len(reports), date=since)
     return Quotations(phrase("stale-reports-title"), (count,), (quote(reports[0]),), len(reports))
 
 
+def confirmation(situation: Situation) -> Sentence | None:
+    """Say when Wikidata last named the head on record, if that was after the latest day."""
+    check = read_checks().get(situation.polity.id)
+    head = situation.government.head
+    if not (check and head and _is_latest(situation)) or check.confirmed != head:
+        return None
+    if not situation.day < check.day <= (situation.requested_day or date.max):
+        return None
+    return say_note("stale-confirmed", date=format_day(check.day), head=situation.name(head))
+
+
 def with_newer_reports(report: ReportT, situation: Situation) -> ReportT:
-    """Return the ``report`` on a ``situation`` with its `reports_section` before the footer."""
-    section = reports_section(situation)
-    if section is None:
+    """Return the ``report`` on a ``situation`` with its `reports_section` and `confirmation`."""
+    section, confirmed = reports_section(situation), confirmation(situation)
+    if not (section or confirmed):
         return report
     body = [part for part in report.sections if not isinstance(part, RecordNote)]
-    return replace(report, sections=(*body, section, *report.find(RecordNote)))
+    footer = [sentence for note in report.find(RecordNote) for sentence in note.sentences]
+    if section:
+        body.append(section)
+    if confirmed:
+        footer.append(confirmed)
+    return replace(report, sections=(*body, RecordNote(tuple(footer))))
 
 
 def all_reports_section(polities: Iterable[Polity]) -> Quotations | None:
@@ -72,7 +95,7 @@ def all_reports_section(polities: Iterable[Polity]) -> Quotations | None:
         quotations += [quote(report, polity) for report in newer_reports(polity)]
     if not quotations:
         return None
-    quotations.sort(key=lambda quotation: quotation.date, reverse=True)
+    quotations.sort(key=lambda quotation: quotation.date or date.min, reverse=True)
     note = say_note("stale-reports-all", number=len(quotations))
     return Quotations(phrase("stale-reports-title"), (note,), tuple(quotations), len(quotations))
 

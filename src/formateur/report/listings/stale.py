@@ -11,12 +11,14 @@ from formateur.record.derived.completeness import unconfirmed_since
 from formateur.record.events import Election, GovernmentChange, HeldBallot, Scheduled, SeatsHeld
 from formateur.record.model.event import Entry
 from formateur.record.polity import Polity, Situation
-from formateur.report.document.messages import format_day, phrase, say_note
+from formateur.report.document.messages import as_heading, format_day, phrase, say_note
 from formateur.report.document.reports import Report
 from formateur.report.document.tables import build_table, table_report
 from formateur.report.listings.newer_reports import all_reports_section
 from formateur.report.parts.upcoming import deadline_task, is_mandate
+from formateur.storage.files import load_or_library
 from formateur.storage.inbox import item_id, read_inbox
+from formateur.storage.polity_cache import cached_for_polity
 
 UNREAD = timedelta(days=90)  # after which a polity's sources want reading again
 COLUMNS = ("name", "since", "to_do")
@@ -52,10 +54,13 @@ def passed_dates(latest: Situation, today: date) -> Iterator[PassedDate]:
 
 def undismissed_dates(latest: Situation, today: date) -> Tasks:
     """Yield those of the `passed_dates` that no editor has dismissed."""
+    for passed in _undismissed(latest, today):
+        yield passed.day, passed.question
+
+
+def _undismissed(latest: Situation, today: date) -> list[PassedDate]:
     dismissed = read_inbox(latest.polity.id).dismissed
-    for passed in passed_dates(latest, today):
-        if passed.id not in dismissed:
-            yield passed.day, passed.question
+    return [passed for passed in passed_dates(latest, today) if passed.id not in dismissed]
 
 
 def open_formations(latest: Situation, today: date) -> Tasks:
@@ -63,6 +68,52 @@ def open_formations(latest: Situation, today: date) -> Tasks:
     day = unconfirmed_since(latest) or latest.day
     if not latest.state.government_since and day < today:
         yield day, phrase("stale-open")
+
+
+class Overdue(NamedTuple):
+    """A question on the polity with the id ``place``; ``item`` is its id if the inbox has it."""
+
+    place: str
+    name: str
+    day: date
+    question: str
+    item: str = ""
+    is_election: bool = False
+
+
+def may_be_overdue(polity_id: str, today: date) -> bool:
+    """Return whether a polity awaits an outcome. That is cached, so others need no loading."""
+    return date.fromisoformat(cached_for_polity("first-date", polity_id, _first_date)) < today
+
+
+def _first_date(polity: Polity) -> date:
+    latest = polity.on(polity.ends)
+    days = [passed.day for passed in passed_dates(latest, date.max)]
+    days += [day for day, _ in open_formations(latest, date.max)]
+    return min(days, default=date.max)
+
+
+def overdue_items(polity_ids: Iterable[str], today: date) -> list[Overdue]:
+    """Return each polity's dates that have passed undismissed or, without any, its open formation.
+
+    Examples
+    --------
+    >>> overdue_items(["germany"], date(2030, 1, 1))[0].name
+    'Germany'
+    """
+    items = []
+    for place in dict.fromkeys(polity_ids):
+        if not may_be_overdue(place, today):
+            continue
+        polity = load_or_library(place)
+        latest, name = polity.on(polity.ends), as_heading(polity.name)
+        dates = _undismissed(latest, today)
+        for passed in dates:
+            is_election = passed.kind == "election"
+            items.append(Overdue(place, name, passed.day, passed.question, passed.id, is_election))
+        if not dates:
+            items += [Overdue(place, name, *task) for task in open_formations(latest, today)]
+    return sorted(items, key=lambda item: (item.name, item.day))
 
 
 def old_counts(latest: Situation, today: date) -> Tasks:  # noqa: ARG001 - as the others

@@ -31,10 +31,14 @@ LOCAL_NAMES = ("127.0.0.1", "localhost")
 
 
 class Visitor(NamedTuple):
-    """Whoever sent a request; the ``name`` is empty unless the proxy has given it."""
+    """Whoever sent a request; the ``name`` is empty unless the proxy has given it.
+
+    Where readers connect without a proxy, their IP ``address`` tells them apart.
+    """
 
     name: str = ""
     may_write: bool = False
+    address: str = ""
 
 
 @dataclass(frozen=True)
@@ -133,8 +137,11 @@ class Access:
     def identify(self, request: Request) -> Visitor | None:
         """Return who sent a request; None if it has gone round the proxy."""
         if not self.proxies:
-            is_forwarded = any(name in request.headers for name in FORWARDING_HEADERS)
-            return Visitor(may_write=not (self.is_shared or is_forwarded))
+            if any(name in request.headers for name in FORWARDING_HEADERS):
+                return Visitor()
+            if self.is_shared:
+                return Visitor(address=request.client.host if request.client else "")
+            return Visitor(may_write=True)
         if not self._is_from_proxy(request):
             return None
         names = request.headers.getlist(self.user_header or USER_HEADER)

@@ -39,6 +39,7 @@ JSON, PROBLEM_JSON, SCHEMAS = (
     "#/components/schemas/",
 )
 BROKEN_FILE = "some of your own events cannot be used; 'formateur check' says why"
+QUICK_ROUTES = ("polities", "brief", "why")  # the others may take seconds, as a scenario does
 REPEATABLE = ("if", "having", "without", "where")
 Responses = dict[int | str, dict[str, Any]]
 ETAG = {"headers": {"ETag": {"required": True, "schema": {"type": "string"}}}}
@@ -179,7 +180,8 @@ async def _respond(request: Request, task: Callable[[], Reply], scope: str = ALL
     server = request.app.state.server
     opened = server.files.opened
     address = request.scope["path"], request.scope["query_string"]
-    is_plain = request.query_params.keys() <= {"date"}
+    is_quick = request.scope["route"].name in QUICK_ROUTES
+    is_plain = is_quick and request.query_params.keys() <= {"date"}
     reply = await server.workers.cached(
         request,
         lambda: fingerprint(scope, address, today(), opened and opened.version()),

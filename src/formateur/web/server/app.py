@@ -1,6 +1,9 @@
 """The routes of the server; ``/openapi.json`` describes them."""
 
 import json
+from asyncio import create_task
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 from dataclasses import dataclass, field, replace
 from functools import partial
 from http import HTTPStatus
@@ -38,8 +41,11 @@ from formateur.web.server.forms import (
     PageName,
     PageQuery,
     Revert,
+    Review,
     ScenarioQuery,
     Undo,
+    UpdateQuery,
+    UpdateRequest,
 )
 from formateur.web.server.inbox_page import INBOX_PAGE, inbox_page
 from formateur.web.server.replies import Reply, notice, page_address, redirect
@@ -52,11 +58,14 @@ from formateur.web.server.routing import (
 )
 from formateur.web.server.security import HEALTH, Guard
 from formateur.web.server.tools import describe_error
+from formateur.web.server.update_job import Updater
+from formateur.web.server.update_page import UPDATE_PAGE, review_offers, start_update, update_page
 from formateur.web.server.user_files import UserFiles
 from formateur.web.server.workers import Workers
 from formateur.web.site.pages import Page, archive_page
 
 MAX_FORM_BYTES = 64_000
+REFRESH_SECONDS = 2  # of the page of a running update
 STATIC_FILES = {
     path.name: path
     for folder in (STATIC, Path(__file__).with_name("static"))
@@ -79,6 +88,7 @@ REMEDIES = {
 TITLES = {
     HTTPStatus.FORBIDDEN: "Nothing was changed.",
     HTTPStatus.NOT_FOUND: "There is no page at this address.",
+    HTTPStatus.BAD_GATEWAY: "Your change may have been saved.",
     HTTPStatus.SERVICE_UNAVAILABLE: "There is no answer yet.",
 }
 NOT_FOUND = "Check the address, or look for the country on the home page."
@@ -97,6 +107,7 @@ class Server:
     files: UserFiles
     url: str | None
     workers: Workers = field(default_factory=Workers)
+    updater: Updater = field(default_factory=Updater)
 
     def target(self, name: str) -> Target:
         """Return what the page of a place shows; raise `HTTPException` if there is no such page."""
@@ -154,7 +165,9 @@ async def _editor(request: Request) -> Author:
     """Return the author of a write; raise `HTTPException` for somebody who may only read."""
     visitor = request.state.visitor
     if not visitor.may_write:
-        text = "Only editors can change the record. Ask whoever runs this server to make you one."
+        seen = f", and “{visitor.name}” is not listed as one, in just that spelling"
+        text = f"Only editors can change the record{seen if visitor.name else ''}."
+        text += " Ask whoever runs this server to make you one."
         raise HTTPException(HTTPStatus.FORBIDDEN, text)
     return Author("form", visitor.name)
 
@@ -167,7 +180,7 @@ REFUSAL = {
     "description": "Why there is no answer: JSON where JSON was asked for, else a page or text",
     "content": {**api.PROBLEM["content"], "text/html": TEXT, "text/plain": TEXT},
 }
-routes = APIRouter(responses={"4XX": REFUSAL, 503: REFUSAL})
+routes = APIRouter(responses={"4XX": REFUSAL, 502: REFUSAL, 503: REFUSAL})
 
 
 @routes.head(HEALTH, include_in_schema=False)
@@ -218,6 +231,42 @@ async def dismiss(
     """Take an item out of the inbox for everybody, or bring it back."""
     task = partial(edits.dismiss_item, server.target(form.page), form, author, today())
     return _respond(await server.workers.run(request, task, "write"))
+
+
+@routes.post("/update", status_code=303, response_class=Response)
+async def update(
+    form: Annotated[UpdateRequest, Form()], server: ServerState, author: Editor
+) -> Response:
+    """Fetch heads, polls and news in the background. Nothing else here uses the network."""
+    return _respond(start_update(server.updater, form, author, today()))
+
+
+@routes.post("/stop-update", status_code=303, response_class=Response)
+async def stop_update(server: ServerState, _author: Editor) -> Response:
+    """End the update that is under way; what has come is kept."""
+    server.updater.stop()
+    return _respond(redirect(page_address(UPDATE_PAGE)))
+
+
+@routes.post("/review", status_code=303, response_class=Response)
+async def review(
+    form: Annotated[Review, Form()], request: Request, server: ServerState, author: Editor
+) -> Response:
+    """Keep or discard changes that an update has found."""
+    task = partial(review_offers, form, author, today())
+    return _respond(await server.workers.run(request, task, "write"))
+
+
+@routes.get("/update.html", response_class=HTMLResponse)
+async def updates(
+    query: Annotated[UpdateQuery, Query()], request: Request, server: ServerState
+) -> Response:
+    """The progress of an update, what it has achieved, and the changes that it offers."""
+    may_write = request.state.visitor.may_write
+    is_running = may_write and server.updater.is_running
+    task = partial(update_page, query, today(), may_write=may_write, is_running=is_running)
+    headers = {"Refresh": str(REFRESH_SECONDS)} if is_running else {}
+    return HTMLResponse(await server.workers.run(request, task, "page"), headers=headers)
 
 
 @routes.get("/inbox.html", response_class=HTMLResponse)
@@ -386,9 +435,24 @@ async def _refuse(request: Request, error: Exception) -> Response:
     return HTMLResponse(reply.content, status, headers)
 
 
+@asynccontextmanager
+async def _lifespan(app: FastAPI, *, is_shared: bool) -> AsyncIterator[None]:
+    """Keep a shared server's workers ready while it runs, and end any update with it."""
+    server: Server = app.state.server
+    warming = create_task(server.workers.keep_warm(views.warm_up)) if is_shared else None
+    try:
+        yield
+    finally:
+        server.updater.stop()
+        if warming:
+            warming.cancel()
+
+
 def application(files: UserFiles, url: str | None = None, access: Access | None = None) -> FastAPI:
     """Return the ASGI application. It has no telemetry, and loads nothing from elsewhere."""
+    access = access or Access()
     app = FastAPI(
+        lifespan=partial(_lifespan, is_shared=access.is_shared),
         title="Formateur",
         version=__version__,
         docs_url=None,
@@ -398,7 +462,7 @@ def application(files: UserFiles, url: str | None = None, access: Access | None 
     )
     app.state.server = Server(files, url)
     app.add_middleware(GZipMiddleware, compresslevel=5)
-    app.add_middleware(Guard, access=access or Access())
+    app.add_middleware(Guard, access=access)
     app.include_router(api.routes)
     app.include_router(routes)
     app.openapi()["components"]["schemas"].update(api.extra_schemas())

@@ -12,6 +12,7 @@ from formateur.web.server.routing import FIRST_DAY, LAST_DAY, MAX_NAME
 
 MAX_ASSUMPTIONS, MAX_SENTENCE, MAX_POLLED = 20, 500, 40
 MAX_ENDED = 100  # pledges and disputes that end with one event
+MAX_TICKED = 500  # countries, or changes that an update offers
 MAX_TYPED = 2000  # characters; an election has dozens of parties
 
 Name = Annotated[str, Field(max_length=MAX_NAME)]
@@ -105,3 +106,28 @@ class Dismissal(BaseModel):
     page: PageName
     item: Name
     restore: bool = Field(default=False, description="It is not taken out, but brought back.")
+
+
+class UpdateQuery(BaseModel):
+    """What the page of updates opens with. It starts nothing."""
+
+    place: list[Name] = Field([], max_length=MAX_TICKED, description="The countries to tick.")
+    kept: int | None = Field(None, ge=0, description="How many changes a review has just kept.")
+    discarded: int | None = Field(None, ge=0, description="How many it has discarded.")
+
+
+class UpdateRequest(BaseModel):
+    """The polities to update, by their ids."""
+
+    place: list[Name] = Field([], max_length=MAX_TICKED)
+    everywhere: bool = Field(default=False, description="Update all of them.")
+    contact: str = Field(
+        "", max_length=200, description="An address for Wikimedia, if none is kept."
+    )
+
+
+class Review(BaseModel):
+    """Changes that an update offers, by their ids, and whether to `keep` or to discard them."""
+
+    offer: list[Name] = Field([], max_length=MAX_TICKED)
+    keep: bool

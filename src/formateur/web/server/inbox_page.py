@@ -20,10 +20,9 @@ from formateur.record.polity import Polity, Situation
 from formateur.report.document.messages import as_heading
 from formateur.report.document.sections import Quotation
 from formateur.report.listings.newer_reports import quote
-from formateur.report.listings.stale import PassedDate, passed_dates
+from formateur.report.listings.stale import PassedDate, may_be_overdue, passed_dates
 from formateur.storage.files import load_or_library
 from formateur.storage.inbox import complete_until, newer_reports, polities_with_inbox, read_inbox
-from formateur.storage.polity_cache import cached_for_polity
 from formateur.syntax.normalization import extract_date
 from formateur.syntax.parser import add_people, build_event, parse_free_text
 from formateur.web.render import render, templates
@@ -44,6 +43,11 @@ class InboxItem(NamedTuple):
     report: Quotation | None = None
     passed: PassedDate | None = None
     dismissed: Authorship | None = None
+
+    @property
+    def is_undated(self) -> bool:
+        """True for a report whose ``day`` is only that on which it was fetched."""
+        return self.report is not None and self.report.date is None
 
 
 def inbox_items(polity: Polity, today: date) -> Iterator[InboxItem]:
@@ -75,18 +79,11 @@ def find_item(polity: Polity, item_id: str, today: date) -> InboxItem | None:
     return next((item for item in inbox_items(polity, today) if item.id == item_id), None)
 
 
-def _first_date(polity: Polity) -> date:
-    """Return the first date that a ``polity`` awaits, so that only those past it are loaded."""
-    days = (passed.day for passed in passed_dates(polity.on(polity.ends), date.max))
-    return min(days, default=date.max)
-
-
 def inbox_page(today: date, *, may_write: bool) -> str:
     """Render the inbox of all polities, the newest items first."""
     with_file, items = polities_with_inbox(), list[InboxItem]()
     for polity_id in library_polities():
-        first_date = date.fromisoformat(cached_for_polity("first-date", polity_id, _first_date))
-        if polity_id in with_file or first_date < today:
+        if polity_id in with_file or may_be_overdue(polity_id, today):
             items += inbox_items(load_or_library(polity_id), today)
     items.sort(key=lambda item: item.day, reverse=True)
     waiting = [item for item in items if not item.dismissed]
@@ -117,13 +114,15 @@ def recent_polling_day(form: str, situation: Situation, reported: date) -> date 
     return None
 
 
-def read_report(report: Quotation, polity: Polity) -> tuple[date, TypedEvent] | None:
+def read_report(
+    report: Quotation, reported: date, polity: Polity
+) -> tuple[date, TypedEvent] | None:
     """Return the day and the event that the reader of sentences finds in a ``report``, or None."""
     whole = report.quoted_text
     sentences = [whole[start:end].strip() for start, end in sentence_spans(whole, set())]
     for text in dict.fromkeys((whole, *sentences)):
         with suppress(FormateurError):
-            day, sentence = extract_date(text, report.date)
+            day, sentence = extract_date(text, reported)
             situation = polity.period_on(day).open_until(day).on(day, known=date.max)
             return day, _as_form(sentence, situation)
     return None

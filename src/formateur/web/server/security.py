@@ -52,6 +52,9 @@ class Guard:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Answer a request."""
+        if scope["type"] == "lifespan":
+            await self.app(scope, receive, send)
+            return
         request, start = Request(scope), monotonic()
         request.state.visitor = self.access.identify(request)
 

@@ -5,6 +5,7 @@ import logging
 import os
 import signal
 import socket
+import sys
 from contextlib import suppress
 from multiprocessing.connection import Connection
 from threading import Thread
@@ -20,6 +21,7 @@ from formateur.web.server.user_files import UserFile, UserFiles
 
 GRACE_SECONDS = 20  # for the requests under way; after Ctrl+C they get one second
 HANDOVER_SECONDS = 0.25
+WINDOWS_LOOP = "formateur.web.server.windows_loop:new_event_loop"
 
 
 class HandingOverServer(uvicorn.Server):
@@ -49,9 +51,10 @@ def answer_requests(
     """Run the application until the connection to the ``supervisor`` is closed."""
     config = uvicorn.Config(
         application(UserFiles(file), url, access),
+        loop=WINDOWS_LOOP if sys.platform == "win32" else "auto",
         log_level="warning",
         proxy_headers=False,
-        lifespan="off",
+        lifespan="on",
         ws="none",
         timeout_graceful_shutdown=GRACE_SECONDS,
     )

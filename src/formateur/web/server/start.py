@@ -57,6 +57,8 @@ def serve(
     name, file = first_page(place, day) if place else ("", None)
     with _listen(access, port) as listener:
         listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        # On Windows, handing it to a second child would otherwise make it block in the first.
+        listener.setblocking(False)
         host, number = listener.getsockname()[:2]
         host = f"[{host}]" if ":" in host else host
         origin, path = access.origin or f"http://{host}:{number}", name and f"{name}.html"

@@ -23,7 +23,7 @@ from formateur.record.events import Commit
 from formateur.record.model.polls import list_members
 from formateur.record.polity import Situation
 from formateur.report.answers.scenario_report import describe_effect
-from formateur.report.document.sections import Quotations
+from formateur.report.document.sections import Quotations, Sentence
 from formateur.report.lead.outlook import Outlook
 from formateur.syntax.normalization import extract_date
 from formateur.web.server.event_forms import PREFIX, EventForm, FormKind, Values
@@ -116,6 +116,8 @@ class Tools:
         See `droppable_pledges`.
     assumed_form, rejected_form
         The form for an event that is only assumed, and why it was not accepted.
+    confirmation
+        When Wikidata last named the same head.
     reports, item
         The newer reports, and the item of the inbox that is being entered.
     """
@@ -149,6 +151,7 @@ class Tools:
     assumed_form: EventForm | None = None
     rejected_form: Rejection | None = None
     reports: Quotations | None = None
+    confirmation: Sentence | None = None
     item: InboxItem | None = None
     may_write: bool = True
     is_shared: bool = field(default_factory=is_shared)

@@ -4,6 +4,7 @@ import json
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
+from functools import cache
 from http import HTTPStatus
 from pathlib import Path
 
@@ -26,7 +27,7 @@ from formateur.polling.typed_poll import looks_like_poll
 from formateur.record.catalog.library import library_polities, user_record
 from formateur.record.polity import Period, Polity, Situation
 from formateur.report.answers.assumptions import assume, is_typed
-from formateur.report.listings.newer_reports import report_counts, reports_section
+from formateur.report.listings.newer_reports import confirmation, report_counts, reports_section
 from formateur.report.wording.assemble import authors_of
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.files import load_polity, load_tolerantly
@@ -78,6 +79,14 @@ def site_files(page: Page, url: str | None) -> dict[str, bytes]:
         raise FormateurError(" ".join(_describe_problems(error))) from None
     finally:
         templates().globals["is_served"] = False
+
+
+@cache
+def warm_up() -> None:
+    """Make one page, so that this worker has loaded the code, templates and messages of any."""
+    polity = library_polity(library_polities()[0])
+    PolityPage(polity.on(polity.ends)).html(in_site=True)
+    templates().get_template("server-tools.html.j2")
 
 
 @dataclass(frozen=True)
@@ -195,6 +204,7 @@ class PlaceView:
         tools.problems = tools.problems or _warnings(situation.period, self.target.file.path)
         tools.authors, tools.form_kinds = authors_of(situation), form_kinds(situation)
         tools.reports = reports_section(situation)
+        tools.confirmation = confirmation(situation)
         if not self.may_write:
             return
         if self.query.item:
@@ -217,7 +227,9 @@ class PlaceView:
         """Fill in the form for an ``item`` of the inbox; preview it if its report could be read."""
         report = item.report
         sent: dict[str, object] = {"day": item.day, "source": report.url if report else ""}
-        reading = read_report(report, situation.polity) if report and not self.query.form else None
+        reading = None
+        if report and not self.query.form:
+            reading = read_report(report, item.day, situation.polity)
         if reading:
             day, event = reading
             shown, tools.filled = filled_in(event)
@@ -228,11 +240,13 @@ class PlaceView:
         kind = str(sent.get("form", self.query.form))
         if polling_day := recent_polling_day(kind, situation, item.day):
             sent["day"] = polling_day
+        if item.is_undated:
+            sent["day"] = None  # the editor finds it in the article
         tools.query = tools.query.model_copy(update=sent)
         tools.form = self._form(situation, tools)
         if item.passed and not self.query.form:
             tools.form = form_for_date(item.passed, situation, self.today)
-        if reading:
+        if reading and not item.is_undated:
             self._preview_event(tools)
 
     def _reply_to_poll(self, situation: Situation, poll: str, tools: Tools) -> Reply:

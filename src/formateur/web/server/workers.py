@@ -1,12 +1,13 @@
 """Worker processes: few at a time, each killed at a time limit or when its clients have left.
 
 Requests for the same result share one job. Jobs wait in three queues, so that scenarios cannot take
-every worker from the pages, and neither can keep a write waiting.
+every worker from the pages, and neither can keep a write waiting. On a shared server each user has
+at most one job running from each queue, so one of the three reading workers is left to the others.
 """
 
 import gc
 import os
-from asyncio import FIRST_COMPLETED, Semaphore, Task, create_task, timeout, wait
+from asyncio import FIRST_COMPLETED, Semaphore, Task, create_task, gather, sleep, timeout, wait
 from collections import OrderedDict
 from collections.abc import Awaitable, Callable, Hashable
 from contextlib import AsyncExitStack, suppress
@@ -16,6 +17,7 @@ from itertools import count
 from mmap import PAGESIZE
 from pathlib import Path
 from typing import Any, Literal, TypeVar, cast
+from weakref import WeakValueDictionary
 
 from anyio import BrokenWorkerProcess, CapacityLimiter
 from anyio.to_process import run_sync
@@ -28,6 +30,7 @@ MAX_WORKERS = 3  # for reading; one more writes
 MAX_JOBS = {"page": 100, "scenario": 16, "write": 32}  # running or waiting
 MAX_JOBS_PER_USER = 8  # in each queue
 TIME_LIMIT_SECONDS, WAIT_LIMIT_SECONDS, RETRY_SECONDS = 120.0, 60.0, 5
+WARM_UP_SECONDS = 60  # anyio ends a worker that has been idle for five minutes
 MAX_CACHED = 200  # results
 MAX_WORKER_BYTES = 200_000_000
 _tasks_done = count()  # by this process, if it is a worker
@@ -40,7 +43,7 @@ class SharedJob:
     Attributes
     ----------
     user
-        Who asked for it first.
+        Who asked for it first; empty if users cannot be told apart.
     address, key
         For a result that is cached: what was asked for, and the key of the job's inputs when it
         started. Until then it will read the newest files, so it serves every such request.
@@ -69,6 +72,7 @@ class Workers:
         }
         self._limiter = CapacityLimiter(MAX_WORKERS + 1)
         self._jobs: list[SharedJob] = []
+        self._turns = WeakValueDictionary[tuple[str, Queue], Semaphore]()  # by user
         self._cache: OrderedDict[Hashable, object] = OrderedDict()
 
     async def run(self, request: Request, task: Callable[[], Result], queue: Queue) -> Result:
@@ -77,9 +81,10 @@ class Workers:
         Raises
         ------
         HTTPException
-            503 if too much is waiting; 422 if the time is up or the client has left.
+            503 if too much is waiting; 422 if the time is up or the client has left; 502 if a write
+            was cut off.
         """
-        job = SharedJob(queue, request.state.visitor.name)
+        job = SharedJob(queue, _user_of(request))
         self._enqueue(job, partial(self._in_worker, task, is_repeatable=queue != "write"))
         return cast("Result", await self._result_of(job, request))
 
@@ -101,12 +106,15 @@ class Workers:
             return cast("Result", self._cache[key])
         address = request.scope["path"], request.scope["query_string"], visitor.may_write
         for other in self._jobs:
-            if other.key == key or (other.key is None and other.address == address):
+            will_serve = other.key is None and other.address == address
+            if other.key == key or (will_serve and not self._is_held_back(other, request)):
                 return cast("Result", await self._result_of(other, request))
-        job = SharedJob(queue, visitor.name, address)
+        job = SharedJob(queue, _user_of(request), address)
 
         async def work_out() -> Result:
             job.key = make_key()
+            if job.key in self._cache:  # a colleague's job has overtaken this one
+                return cast("Result", self._cache[job.key])
             result = await self._in_worker(task, is_repeatable=True)
             # If a file has changed meanwhile, the worker may have read either version.
             if make_key() == job.key and is_lasting(result):
@@ -118,12 +126,31 @@ class Workers:
         self._enqueue(job, work_out)
         return cast("Result", await self._result_of(job, request))
 
+    async def keep_warm(self, warm_up: Callable[[], object]) -> None:
+        """Have every idle reading worker run ``warm_up``, again and again until this is cancelled.
+
+        Starting a worker takes several times as long as a page. Without this, whoever comes while
+        a colleague keeps the only started worker busy would wait for that.
+        """
+        work = partial(self._in_worker, warm_up, is_repeatable=True)
+        while True:
+            turns = [self._take_turn(work, "page", "") for _ in range(MAX_WORKERS)]
+            await gather(*turns, return_exceptions=True)
+            await sleep(WARM_UP_SECONDS)
+
+    def _is_held_back(self, job: SharedJob, request: Request) -> bool:
+        """Return whether a ``job`` waits for the turn of another user than that of ``request``."""
+        if job.user in ("", _user_of(request)):
+            return False
+        earlier = self._jobs[: self._jobs.index(job)]
+        return any((other.user, other.queue) == (job.user, job.queue) for other in earlier)
+
     def _enqueue(self, job: SharedJob, work: Callable[[], Awaitable[object]]) -> None:
         users = [other.user for other in self._jobs if other.queue == job.queue]
         is_greedy = job.user and users.count(job.user) >= MAX_JOBS_PER_USER
         if is_greedy or len(users) >= MAX_JOBS[job.queue]:
             raise _busy()
-        job.future = create_task(self._take_turn(work, job.queue))
+        job.future = create_task(self._take_turn(work, job.queue, job.user))
         self._jobs.append(job)
 
     async def _result_of(self, job: SharedJob, request: Request) -> object:
@@ -142,17 +169,24 @@ class Workers:
                 job.future.cancel()
                 self._jobs.remove(job)
 
-    async def _take_turn(self, work: Callable[[], Awaitable[object]], queue: Queue) -> object:
+    async def _take_turn(
+        self, work: Callable[[], Awaitable[object]], queue: Queue, user: str
+    ) -> object:
+        needed = self._slots[queue]
+        if user:  # their own turn comes first, so that their waiting jobs stand in nobody's way
+            needed = [self._turns.setdefault((user, queue), Semaphore(1)), *needed]
         async with AsyncExitStack() as held:
             try:
                 async with timeout(WAIT_LIMIT_SECONDS):
-                    for slots in self._slots[queue]:
+                    for slots in needed:
                         await held.enter_async_context(slots)
             except TimeoutError:
                 raise _busy() from None
             with suppress(TimeoutError):
                 async with timeout(self.time_limit_seconds):
                     return await work()
+        if queue == "write":
+            raise _perhaps_saved()
         raise HTTPException(
             status.HTTP_422_UNPROCESSABLE_CONTENT,
             f"The work was stopped after {self.time_limit_seconds:g} seconds. "
@@ -168,7 +202,20 @@ class Workers:
                 return await run_sync(
                     _work, task, may_retire, cancellable=True, limiter=self._limiter
                 )
-        raise _busy()
+        raise _busy() if is_repeatable else _perhaps_saved()
+
+
+def _user_of(request: Request) -> str:
+    visitor = request.state.visitor
+    return str(visitor.name or visitor.address)
+
+
+def _perhaps_saved() -> HTTPException:
+    return HTTPException(
+        status.HTTP_502_BAD_GATEWAY,
+        "The writing was cut off, and the change may have been saved. "
+        "Look under “Who changed what” before you try again.",
+    )
 
 
 def _busy() -> HTTPException:

@@ -34,6 +34,12 @@ stale-reports = { $number ->
     [1] One report since { $date } has not been checked or entered:
    *[other] { $number } reports since { $date } have not been checked or entered. The newest:
 }
+stale-reports-undated = { $number ->
+    [1] One report has not been checked or entered:
+   *[other] { $number } reports have not been checked or entered. One of them:
+}
+stale-undated = undated
+stale-confirmed = On { $date }, Wikidata still had { $head } in office.
 stale-reports-all = { $number ->
     [1] One report has
    *[other] { $number } reports have

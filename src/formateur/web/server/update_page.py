@@ -1,0 +1,121 @@
+"""The page "Bring it up to date": choose countries, follow the update, and review its changes."""
+
+from datetime import date
+
+from formateur.editing.change_log import Author
+from formateur.editing.importers.contact import (
+    CONTACT_VARIABLE,
+    WHY_CONTACT,
+    read_contact,
+    save_contact,
+)
+from formateur.errors import FormateurError
+from formateur.formatting import capitalize, fold_text
+from formateur.record.catalog.countries import name_polities
+from formateur.record.catalog.library import is_library_polity, library_polities
+from formateur.report.document.messages import as_heading
+from formateur.report.listings.newer_reports import report_counts
+from formateur.report.listings.stale import overdue_items
+from formateur.web.render import render, templates
+from formateur.web.server.forms import Review, UpdateQuery, UpdateRequest
+from formateur.web.server.offers import read_offers, withdraw_offers
+from formateur.web.server.replies import Reply, page_address, redirect
+from formateur.web.server.tools import describe_error
+from formateur.web.server.update_job import STEPS, Updater, UpdateRun
+from formateur.web.server.views import refusal
+
+UPDATE_PAGE = "update"
+# The remedies of the command line, as they apply in a browser.
+REMEDIES = {
+    "use formateur add": "enter it under “Add what happened” on the country’s page",
+    "add --anyway": "run: formateur update --from polls --anyway",
+    f" ({CONTACT_VARIABLE})": "",
+}
+
+
+def start_update(updater: Updater, form: UpdateRequest, author: Author, today: date) -> Reply:
+    """Begin the update that a ``form`` asks for, and lead to its progress."""
+    places = list(library_polities() if form.everywhere else dict.fromkeys(form.place))
+    if not places or not all(map(is_library_polity, places)):
+        error = FormateurError("tick at least one country of the list")
+        return refusal("Nothing was fetched.", error, UPDATE_PAGE)
+    try:
+        if not _valid_contact():
+            save_contact(form.contact)
+        updater.start(UpdateRun(places=places, started=author.now()), read_contact() or "", today)
+    except (FormateurError, OSError) as error:
+        return refusal("Nothing was fetched.", error, UPDATE_PAGE)
+    return redirect(page_address(UPDATE_PAGE))
+
+
+def review_offers(form: Review, author: Author, today: date) -> Reply:
+    """Keep or discard the ticked offers; one that fails does not stop the others."""
+    ticked = [offer for offer in read_offers() if offer.id in form.offer]
+    problems, done = [], 0
+    if len(ticked) < len(set(form.offer)):
+        problems.append("A change has meanwhile been reviewed, or replaced by a newer one.")
+    for offer in ticked:
+        try:
+            if form.keep:
+                offer.keep(author, today)
+            withdraw_offers([offer.place], offer.kind)
+            done += 1
+        except (FormateurError, OSError) as error:
+            problems.append(f"{_heading(offer.place)}: {describe_error(error)}")
+    action = "kept" if form.keep else "discarded"
+    if problems:
+        title = f"{done} of {len(set(form.offer))} changes were {action}."
+        return refusal(title, FormateurError(" ".join(problems)), UPDATE_PAGE)
+    return redirect(f"{page_address(UPDATE_PAGE)}?{action}={done}")
+
+
+def update_page(query: UpdateQuery, today: date, *, may_write: bool, is_running: bool) -> str:
+    """Render the page. A run may name a desk's private feeds, so only editors see it."""
+    run = UpdateRun.latest() if may_write else None
+    finished = run.places if run and not is_running else []
+    names = {place: _heading(place) for place in library_polities()}
+    chosen = [place for place in query.place if place in names]
+    if not chosen and len(finished) < len(names):
+        chosen = finished
+    templates().globals.update(url=None)  # it is on no public site
+    return render(
+        "update.html.j2",
+        in_site=True,
+        is_served=True,
+        here=f"{UPDATE_PAGE}.html",
+        title="Bring it up to date",
+        description="Fetch who governs, polls and news. No fact changes until you keep it.",
+        query=query,
+        may_write=may_write,
+        is_running=is_running,
+        run=run,
+        steps=list(STEPS),
+        offers=[] if is_running else read_offers(),
+        overdue=overdue_items(finished, today),
+        reports=sum(report_counts().values()) if finished else 0,
+        names=sorted(names.items(), key=lambda pair: fold_text(pair[1])),
+        chosen=chosen,
+        contact=_valid_contact(),
+        why_contact=WHY_CONTACT,
+        name_polities=name_polities,
+        reword=_reword,
+    )
+
+
+def _valid_contact() -> str | None:
+    """Like `read_contact`, but one without an address is asked for again."""
+    try:
+        return read_contact()
+    except FormateurError:
+        return None
+
+
+def _heading(place: str) -> str:
+    return as_heading(name_polities([place]))
+
+
+def _reword(line: str) -> str:
+    """Return a ``line`` of an update as the page shows it."""
+    for remedy, wording in REMEDIES.items():
+        line = line.replace(remedy, wording)
+    return line if line.startswith("http") else capitalize(line.strip())
