@@ -8,6 +8,8 @@ WORKERS ?= 2
 BASE ?= HEAD
 SAMPLE_SITE := build/sample-site
 SITE ?= $(SAMPLE_SITE)
+# The markers of the tests that have a target of their own.
+ELSEWHERE := slow or browser or manual or mediawiki
 
 # Work on this checkout's library, whatever record the developer has installed.
 export FORMATEUR_RECORD := packaged
@@ -40,7 +42,20 @@ setup: .venv/ready-dev  ## install everything that development needs into .venv
 
 test: .venv/ready-dev  ## run the doctests and tests, with a sample of each sweep
 	@$(BIN)/python -m formateur.releases.prefill
-	@$(BIN)/python -m pytest -m "not (slow or browser or manual)"
+	@$(BIN)/python -m pytest -m "not (costly or $(ELSEWHERE))"
+
+costly: .venv/ready-dev  ## run the few tests that make test leaves to CI
+	@$(BIN)/python -m formateur.releases.prefill
+	@$(BIN)/python -m pytest -m "costly and not ($(ELSEWHERE))"
+
+mediawiki: .venv/ready-dev  ## test the importers against Debian's MediaWiki, behind a rate limit
+	@$(BIN)/python -m pytest -n0 -m mediawiki tests/cli/test_real_mediawiki.py
+
+platforms: .venv/ready-dev  ## check the wheels for every system, and the lowest declared versions
+	@$(BIN)/python tools/checks/check_platforms.py
+
+wine: .venv/ready-dev dist  ## run the commands and the server as on Windows, under Wine
+	@tools/checks/try_wine.sh
 
 browser: .venv/ready-dev  ## test a page of each kind in Chromium (after make site, SITE=site: all)
 	@PYTHONPATH=tests $(BIN)/python tools/checks/sample_site.py $(SAMPLE_SITE)
@@ -82,21 +97,10 @@ accept: .venv/ready-dev  ## regenerate schemas and golden files, and show what c
 	@git --no-pager diff --stat
 
 bench: .venv/ready-dev  ## measure speed (with OLD=a checkout of an older commit, also against that)
-	@$(BIN)/python benchmarks/speed/library_speed.py
-	@$(BIN)/python benchmarks/speed/forecast_speed.py
-	@$(BIN)/python benchmarks/speed/own_events.py
-	@$(BIN)/python benchmarks/speed/news_speed.py
-	@$(BIN)/python benchmarks/speed/server_load.py
-	@$(BIN)/python benchmarks/speed/desk_load.py 2>/dev/null
-	@$(BIN)/python benchmarks/speed/api_speed.py
-	@$(BIN)/python benchmarks/speed/first_use.py
+	@$(BIN)/python benchmarks/speed/limits.py
 	@$(BIN)/python packages/votegames/benchmarks/speed.py
 ifdef OLD
-	@$(BIN)/python benchmarks/speed/command_speed.py $(OLD)
-	@$(BIN)/python benchmarks/speed/page_speed.py $(OLD)
-	@$(BIN)/python benchmarks/speed/cache_speed.py $(OLD)
-	@$(BIN)/python benchmarks/speed/why_speed.py $(OLD)
-	@$(BIN)/python benchmarks/speed/setup_speed.py $$(git -C $(OLD) rev-parse HEAD)
+	@$(BIN)/python benchmarks/speed/compare_commits.py $(OLD)
 endif
 
 accuracy: .venv/ready  ## score the answers against what happened; rewrite the figures in README and manual
@@ -119,4 +123,4 @@ wheel: dist  ## try the wheel on every supported Python on the PATH (or PYTHONS=
 ci:  ## run what CI runs
 	@.ci/run
 
-.PHONY: help brief site setup test browser slow diff mutants check fix docs screenshots accept bench accuracy forecast dist wheel ci
+.PHONY: help brief site setup test costly mediawiki platforms wine browser slow diff mutants check fix docs screenshots accept bench accuracy forecast dist wheel ci

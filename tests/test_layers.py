@@ -40,6 +40,7 @@ def test_nothing_heavy_is_loaded(code: str) -> None:
     assert loaded_by(code, HEAVY) == []
 
 
+@pytest.mark.costly
 def test_a_cached_formation_loads_neither_yaml_nor_the_sentence_syntax() -> None:
     code, names = (
         "import formateur as fm; fm.load('sweden-2018')",
@@ -64,11 +65,13 @@ def test_a_cached_formation_loads_neither_yaml_nor_the_sentence_syntax() -> None
         quick=["brief Germany", "why iraq-2021 --date 2022-02-06"],
     ),
 )
+@pytest.mark.costly
 def test_a_terminal_answer_imports_no_drawing_library(command: str) -> None:
     code = f"from formateur.cli import run; assert run({command.split()!r}) == 0"
     assert loaded_by(code, ("coloraide", "resvg_py", "PIL", "jinja2", "formateur.web")) == []
 
 
+@pytest.mark.costly
 def test_a_cached_table_of_the_world_does_not_load_the_records_code() -> None:
     code = "from formateur.cli import run; assert run(['list']) == 0"
     loaded_by(code, ())

@@ -193,6 +193,7 @@ def test_a_link_leads_to_a_page_that_exists(
         assert answer.content[0].text.rpartition("Page: /")[2].split()[0] == address
 
 
+@pytest.mark.costly
 def test_a_past_leader_is_found_with_a_place_that_can_be_asked() -> None:
     answer: Any = Assistant("/").find("Helmut Kohl")
     row = answer.structured_content["sections"][0]["rows"][0]
@@ -201,6 +202,7 @@ def test_a_past_leader_is_found_with_a_place_that_can_be_asked() -> None:
     assert "Kohl" in str(brief.content)
 
 
+@pytest.mark.costly
 def test_each_answer_is_right_and_short_and_has_its_day_sources_and_page() -> None:
     calls = [*SCRIPT.values(), *MISTAKES]
     schema, answers = asyncio.run(ask(calls))
@@ -269,6 +271,7 @@ def test_a_comparison_counts_all_rows_and_gives_the_first() -> None:
         ("why", {"place": "Israel", "day": date(2020, 3, 17)}),
     ],
 )
+@pytest.mark.costly
 def test_a_long_reply_comes_whole_in_short_pages(tool: str, arguments: dict[str, Any]) -> None:
     server, pages = build_server("https://example.org"), []
     while not pages or f"page: {len(pages) + 1}." in pages[-1].content[0].text:

@@ -106,6 +106,7 @@ def test_what_is_overdue_is_listed() -> None:
 
 
 @pytest.mark.parametrize("tool", ["brief", "why", "what_if", "coalitions", "forecast", "events"])
+@pytest.mark.costly
 def test_every_asking_tool_takes_assumptions_and_no_unknown_argument(tool: str) -> None:
     report = call(tool, place="Germany", date="2025-07-01", assumptions=[EXIT]).structured_content
     assert (report["date"], report["marks"]) == ("2025-07-01", "assumed")

@@ -39,6 +39,7 @@ def test_the_existing_rule_changes_nothing() -> None:
     assert "reform-same-quotas" in [sentence.key for sentence in report.sentences]
 
 
+@pytest.mark.costly
 def test_the_lead_mentions_no_votes_or_deadlocks_if_there_are_none() -> None:
     report = fm.evaluate_reform("germany-2025", "a chancellor is elected in a run-off")
     assert [sentence.key for sentence in report.lead] == ["reform-never", "reform-assumption"]
@@ -77,6 +78,7 @@ def test_what_if_says_what_a_rule_changes(place: str, day: str, rule: str, messa
     assert message in fm.what_if(fm.assume(fm.load(place).on(day), rule)).headline
 
 
+@pytest.mark.costly
 def test_an_avoided_deadlock_is_reported_as_one_period() -> None:
     report = fm.evaluate_reform("spain-2015", like="Sweden")
     lines = {passage.topic: [*map(str, passage.sentences)] for passage in report.find(Passage)}

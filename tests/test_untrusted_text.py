@@ -71,6 +71,7 @@ def test_a_file_with_another_kind_of_address_is_refused_at_its_line() -> None:
         load_period(name)
 
 
+@pytest.mark.costly
 def test_a_forwarded_page_allows_only_its_own_scripts_and_no_request() -> None:
     assert run(["page", with_party(MARKUP), "-o", "page.html"]) == 0
     page = BeautifulSoup(Path("page.html").read_text(encoding="utf-8"), "html.parser")
@@ -80,6 +81,7 @@ def test_a_forwarded_page_allows_only_its_own_scripts_and_no_request() -> None:
     assert page.select("img") == []
 
 
+@pytest.mark.costly
 def test_no_exported_cell_is_a_formula() -> None:
     assert run(["export", with_party(FORMULA), "-o", "tables"]) == 0
     assert run(["export", "--world", "-o", "world"]) == 0
@@ -100,6 +102,7 @@ def test_every_start_of_a_formula_is_neutralised_also_in_a_heading(text: str) ->
 
 
 @pytest.mark.parametrize("command", ["brief", "coalitions"])
+@pytest.mark.costly
 def test_markdown_has_no_raw_html(command: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert run([command, with_party(MARKUP), "--format", "md"]) == 0
     markdown = capsys.readouterr().out

@@ -49,7 +49,7 @@ jobs:
       - uses: actions/setup-python@v5
         with: {python-version: "3.12"}
       - run: python -m pip install --quiet -c constraints.txt -e ".[dev]"
-      - run: python -m pytest -m "not (slow or browser)"
+      - run: python -m pytest -m "not (slow or browser or mediawiki)"
   build:
     runs-on: ubuntu-latest
     steps:

@@ -24,7 +24,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-python@v5
         with: {python-version: "3.12"}
-      - run: pip install -c constraints.txt -e ".[update]"
+      - run: pip install -c constraints.txt -e .
       - run: tools/library/propose_update.sh
         env:
           SOURCE: ${{ inputs.article || (github.event.schedule == '47 5 * * 0' && 'polls') || 'wikidata' }}

@@ -181,6 +181,7 @@ def test_a_minority_in_the_upper_house_is_told(
     assert ("In the upper house" in " ".join(map(str, fm.brief(situation).lead))) == bool(told)
 
 
+@pytest.mark.costly
 def test_no_code_compares_anything_with_the_key_of_a_message() -> None:
     catalogue = "".join(path.read_text("utf-8") for path in PACKAGE.rglob("*.ftl"))
     keys, compared = {*re.findall(r"(?m)^([\w-]+) =", catalogue)}, set()

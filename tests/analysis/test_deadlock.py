@@ -245,6 +245,7 @@ def test_only_its_own_sides_settle_a_dispute() -> None:
 
 
 @pytest.mark.past_record
+@pytest.mark.costly
 def test_disputes_added_after_the_record_ends_are_told_as_the_users_and_merged(
     tmp_path: Path,
 ) -> None:

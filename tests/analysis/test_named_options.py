@@ -116,6 +116,7 @@ def test_without_an_option_it_points_to_the_other_commands() -> None:
     assert "coalitions" in section.otherwise[0].text
 
 
+@pytest.mark.costly
 def test_a_filter_shows_a_sum_that_pledges_forbid_or_that_falls_short() -> None:
     day = on("Germany", "2017-11-21")
     asked = rows(routes_report(day, having=["CDU/CSU", "AfD"], limit=1))[0]
@@ -150,6 +151,7 @@ def test_typed_seats_have_their_majorities() -> None:
 
 
 @pytest.mark.parametrize("name", sweep(fm.library_formations(), quick=["israel-2020"]))
+@pytest.mark.costly
 def test_a_brief_fits_on_a_screen_and_latest_is_recent(name: str) -> None:
     formation = fm.load(name).formation(name)
     for day in timeline_days(formation):
@@ -164,6 +166,7 @@ def test_a_majority_government_is_not_its_own_successor_under_an_opponent() -> N
     assert rows(routes_report(on("Hungary", "2023-01-10"))) == []
 
 
+@pytest.mark.costly
 def test_the_majorities_within_an_oversized_government_are_not_tried_one_by_one(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

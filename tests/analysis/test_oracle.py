@@ -106,6 +106,7 @@ def disagreements(seeds: range) -> Iterator[tuple[object, ...]]:
 
 
 @pytest.mark.parametrize("first", sweep(range(0, CHAMBERS, 50), quick=[0]))
+@pytest.mark.costly
 def test_verdicts_positions_shortfalls_and_corrections_are_those_of_enumeration(first: int) -> None:
     assert list(disagreements(range(first, first + 50))) == []
 

@@ -18,6 +18,7 @@ def breaches(results: Results) -> list[str]:
     return [breach for _, breach in results if breach]
 
 
+@pytest.mark.costly
 def test_a_few_random_formations_have_every_property() -> None:
     for seed in range(4):
         assert breaches(check_random([*PROPERTIES], seed)) == []
@@ -37,6 +38,7 @@ def test_random_formations_have_every_property() -> None:
 
 
 @pytest.mark.parametrize("name", sweep(FORMATIONS, quick=FORMATIONS[:1]))
+@pytest.mark.costly
 def test_the_library_has_every_property(name: str) -> None:
     assert breaches(check_library([*PROPERTIES], 1, name)) == []
 

@@ -60,6 +60,7 @@ def test_a_sitting_that_cannot_succeed_has_its_obstacles_and_its_routes(stdout_o
     ]
 
 
+@pytest.mark.costly
 def test_a_government_that_is_hard_to_form_has_a_route_that_breaks_nothing(
     stdout_of: Command,
 ) -> None:
@@ -211,6 +212,7 @@ def test_every_day_of_a_vote_is_in_the_timeline(stdout_of: Command) -> None:
     assert "2016-09-02" in [line["date"] for line in votes]  # as two days before
 
 
+@pytest.mark.costly
 def test_the_timeline_as_a_table_has_the_answer_of_every_day(stdout_of: Command) -> None:
     rows = list(csv.DictReader(io.StringIO(stdout_of(*DAYS, "--format", "csv"))))
     assert [rows[-1][key] for key in ("date", "at_most", "required")] == [
@@ -350,6 +352,7 @@ def test_a_scenario_is_accepted_in_plain_english(stdout_of: Command) -> None:
     assert against <= 164  # 195, less the 31 of the Centre Party
 
 
+@pytest.mark.costly
 def test_a_day_in_words_ends_a_timeline_and_a_year_names_the_formation(stdout_of: Command) -> None:
     assert "1 August 2022: news since 1 June" in stdout_of(
         "timeline", "Iraq", "1", "August", "2022", "--since", "1 June 2022"

@@ -208,6 +208,7 @@ def test_an_answer_without_routes_is_its_sentences_in_csv(stdout_of: Command) ->
 
 
 @pytest.mark.parametrize("options", [("--limit", "1"), ("--power",)])
+@pytest.mark.costly
 def test_a_scenario_is_marked_in_every_format(stdout_of: Command, options: tuple[str, ...]) -> None:
     arguments = (*VETOED, *options, "--if", "The Greys back Amber")
     assert all("greys" in route["supporters"] for route in routes(stdout_of, *arguments))

@@ -73,6 +73,7 @@ def test_an_option_that_would_be_ignored_is_refused(
 
 
 @pytest.mark.past_record
+@pytest.mark.costly
 def test_upcoming_dates_of_several_countries_come_in_order(capsys: Capture) -> None:
     assert (
         run(

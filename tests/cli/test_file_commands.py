@@ -87,6 +87,7 @@ def test_a_place_and_a_day_are_enough_for_a_new_formation(capsys: Captured) -> N
     assert "election: 2099-06-01" in Path("arcadia-2099.yaml").read_text(encoding="utf-8")
 
 
+@pytest.mark.costly
 def test_without_a_name_a_template_is_printed(capsys: Captured) -> None:
     assert run(["new", "constitution"]) == 0
     assert capsys.readouterr().out.startswith("# A constitution")
@@ -144,6 +145,7 @@ def test_add_without_a_terminal_only_shows_what_it_would_do(sweden: Path, capsys
     assert sweden.read_bytes() == before
 
 
+@pytest.mark.costly
 def test_add_writes_with_yes(sweden: Path, capsys: Captured) -> None:
     arguments = ["--title", "A walk", "--set", "confidence=low", "--yes"]
     assert run(["add", "mine.yaml", "2018-12-13: Note: a walk", "--source", URL, *arguments]) == 0
@@ -156,6 +158,7 @@ def test_add_writes_with_yes(sweden: Path, capsys: Captured) -> None:
     ("answer", "code", "expected"),
     [("y\n", 0, "mine.yaml written"), ("n\n", 1, "nothing is written")],
 )
+@pytest.mark.costly
 def test_add_asks_on_a_terminal(
     answer: str,
     code: int,
@@ -173,6 +176,7 @@ def test_add_asks_on_a_terminal(
     assert (sweden.read_bytes() == before) == (code == 1)
 
 
+@pytest.mark.costly
 def test_add_to_a_library_formation_writes_an_overlay(
     entered: str, tmp_path: Path, capsys: Captured
 ) -> None:
@@ -214,6 +218,7 @@ def test_add_to_a_library_formation_writes_an_overlay(
     assert capsys.readouterr().err.endswith("notes.yaml written\n")
 
 
+@pytest.mark.costly
 def test_add_to_a_country_goes_to_ones_own_record_which_is_always_read() -> None:
     assert run(["add", "Iraq", "2022-02-06: Note: a walk", "--source", URL, "--yes"]) == 0
     assert "incident: a walk" in user_record("iraq").read_text(encoding="utf-8")
@@ -232,6 +237,7 @@ def test_add_refuses_a_day_that_is_not_in_the_calendar(day: str, capsys: Capture
     ("answer", "options", "moved"),
     [(None, (), 5), ("n\n", (), 5), ("y\n", (), 10), (None, ("--anyway",), 10)],
 )
+@pytest.mark.costly
 def test_the_same_event_twice_is_asked_about_even_with_yes(
     answer: str | None,
     options: tuple[str, ...],
@@ -273,6 +279,7 @@ def test_add_does_not_write_what_cannot_be_true_even_with_yes(
 
 
 @pytest.mark.past_record
+@pytest.mark.costly
 def test_a_new_head_is_added_and_the_world_export_says_that_it_lacks_them(
     monkeypatch: pytest.MonkeyPatch, capsys: Captured
 ) -> None:
@@ -332,6 +339,7 @@ def test_an_event_that_contradicts_the_record_gets_the_recorded_fact_with_date_a
     assert not user_record("germany").exists()
 
 
+@pytest.mark.costly
 def test_a_writer_that_is_killed_loses_nothing_and_blocks_nobody() -> None:
     def arguments(note: str) -> list[str]:
         return ["add", "Germany", f"Note: {note}", "--source", URL, "--yes"]
@@ -349,6 +357,7 @@ def test_a_writer_that_is_killed_loses_nothing_and_blocks_nobody() -> None:
 
 
 @pytest.mark.parametrize("output_format", sweep(["json", "csv", "md"], quick=["csv"]))
+@pytest.mark.costly
 def test_data_is_printed_in_utf_8_whatever_the_locale(output_format: str) -> None:
     arguments = ["export", "czechia-2025", "--table", "people", "--format", output_format]
     environment = {**os.environ, "PYTHONIOENCODING": "cp1252"}
@@ -404,6 +413,7 @@ def test_add_shows_every_problem_and_writes_nothing(sweden: Path, capsys: Captur
     assert sweden.read_bytes() == before
 
 
+@pytest.mark.costly
 def test_add_knows_an_abstention(tmp_path: Path) -> None:
     arguments = [
         "add",
@@ -417,6 +427,7 @@ def test_add_knows_an_abstention(tmp_path: Path) -> None:
     assert expected in (tmp_path / "notes.yaml").read_text(encoding="utf-8")
 
 
+@pytest.mark.costly
 def test_the_default_depth_of_a_refusal_is_vote() -> None:
     arguments = [
         "add",
@@ -477,12 +488,14 @@ def test_add_refuses_a_source_that_is_no_address(address: str, capsys: Captured)
         ),
     ],
 )
+@pytest.mark.costly
 def test_add_says_what_it_cannot_read(sentence: str, message: str, capsys: Captured) -> None:
     assert run(["add", "iraq-2021", sentence, "--source", URL, "--overlay", "notes.yaml"]) == 2
     assert capsys.readouterr() == ("", message)
     assert not Path("notes.yaml").exists()
 
 
+@pytest.mark.costly
 def test_add_writes_nothing_that_the_constitution_does_not_know(capsys: Captured) -> None:
     assert (
         run(
@@ -523,6 +536,7 @@ def test_everything_of_a_day_is_printed_as_json(capsys: Captured) -> None:
     assert tables["offices"]["rows"][1]["holder"] == "lofven"
 
 
+@pytest.mark.costly
 def test_a_table_marks_what_comes_from_an_overlay(capsys: Captured) -> None:
     run(["add", "iraq-2021", BOYCOTT, "--source", URL, "--overlay", "mine.yaml", "--yes"])
     capsys.readouterr()
@@ -613,6 +627,7 @@ def test_help_loads_nothing_heavy() -> None:
     ("typed", "completion"),
     [("brief Ir", "Iraq"), ("coalitions Germany --having s", "spd"), ("br", "brief")],
 )
+@pytest.mark.costly
 def test_a_shell_completes_countries_parties_and_commands(typed: str, completion: str) -> None:
     arguments = {"COMP_WORDS": f"formateur {typed}", "COMP_CWORD": str(len(typed.split()))}
     environment = {**os.environ, **arguments, "_FORMATEUR_COMPLETE": "complete_bash"}
@@ -628,6 +643,7 @@ def test_a_shell_completes_countries_parties_and_commands(typed: str, completion
 
 @pytest.mark.parametrize("closed", sweep([">&-", "2>&-", "<&-"], quick=[">&-"]))
 @pytest.mark.skipif(os.name == "nt", reason="needs a POSIX shell")
+@pytest.mark.costly
 def test_a_closed_output_is_no_error(closed: str) -> None:
     command = f'{quote(sys.executable)} -c \'from formateur.cli import main; main(["list", "Spain"])\' {closed}'
     process = subprocess.run(  # noqa: S603

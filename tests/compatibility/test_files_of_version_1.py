@@ -73,6 +73,7 @@ def test_sentences_get_one_message_and_nothing_is_rewritten(
         assert path.relative_to(written).read_bytes() == path.read_bytes()
 
 
+@pytest.mark.costly
 def test_an_assistant_and_a_page_are_told_what_is_left_out(written: Path) -> None:
     question = {"place": "Germany", "day": "2025-04-01"}
     result = asyncio.run(build_server(None).call_tool("brief", question))
@@ -92,6 +93,7 @@ def test_an_assistant_and_a_page_are_told_what_is_left_out(written: Path) -> Non
         ("Italy", ["paired"]),  # names an office whose title has changed
     ],
 )
+@pytest.mark.costly
 def test_each_event_is_kept_or_paired_with_the_librarys(
     place: str, statuses: list[str], converted: None
 ) -> None:
@@ -108,11 +110,13 @@ def test_a_defection_that_the_library_has_counted_since_counts_once(
 
 
 @BOTH
+@pytest.mark.costly
 def test_a_poll_still_counts(converted: None) -> None:
     assert "23%" in printed("forecast Finland 2023-03-25")
 
 
 @pytest.mark.parametrize(("version", "at_most"), [("1.0", 87), ("1.1", 157)])
+@pytest.mark.costly
 def test_an_overlay_still_counts(at_most: int, converted: None) -> None:
     assert f"at most {at_most}" in printed("brief Iraq 2022-02-06 --overlay my-iraq.yaml")
 

@@ -17,6 +17,7 @@ def listed(file: str, part: Callable[[], Names]) -> dict[str, list[str]]:
 
 
 @pytest.mark.parametrize("part", PARTS)
+@pytest.mark.costly
 def test_only_what_was_announced_is_gone(part: Callable[[], Names]) -> None:
     first, second = listed("interface-1.0.yaml", part), listed("interface-1.1.yaml", part)
     offered, gone = merged(part()), {}

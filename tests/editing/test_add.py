@@ -170,6 +170,7 @@ def sweden(tmp_path: Path) -> Path:
     return path
 
 
+@pytest.mark.costly
 def test_adding_to_a_formation_leaves_its_other_lines_unchanged(entered: str, sweden: Path) -> None:
     before = sweden.read_text(encoding="utf-8")
     source = {**URL, "title": "V says no", "publisher": "Shafaq", "date": "2018-12-13"}
@@ -189,6 +190,7 @@ def test_adding_to_a_formation_leaves_its_other_lines_unchanged(entered: str, sw
     assert [line for line in old if line not in lines] == []
 
 
+@pytest.mark.costly
 def test_a_source_that_the_file_has_is_used_again(sweden: Path) -> None:
     known = load_period(sweden).sources["vg-2018-12-14"].url
     for source in ("vg-2018-12-14", known or ""):
@@ -202,6 +204,7 @@ def test_the_diff_of_a_windows_file_has_no_carriage_returns(sweden: Path) -> Non
     assert "\r" not in propose(str(sweden), "2018-12-14: Note: x", URL).draft.diff
 
 
+@pytest.mark.costly
 def test_an_id_that_is_taken_gets_a_number(sweden: Path) -> None:
     sentence = "2018-12-13 The Left Party goes into opposition"
     propose(str(sweden), sentence, URL).write()
@@ -223,6 +226,7 @@ def test_every_problem_is_reported_and_nothing_written(sweden: Path) -> None:
 
 
 @pytest.mark.parametrize("writers", sweep([2, 8], quick=[2]))
+@pytest.mark.costly
 def test_concurrent_writers_lose_no_event(writers: int, sweden: Path, tmp_path: Path) -> None:
     for target in (
         {"name": str(sweden)},
@@ -239,6 +243,7 @@ def test_concurrent_writers_lose_no_event(writers: int, sweden: Path, tmp_path: 
     assert sorted(child.name for child in tmp_path.iterdir()) == ["mine.yaml", "sweden-2018.yaml"]
 
 
+@pytest.mark.costly
 def test_chained_proposals_are_written_after_a_concurrent_change(sweden: Path) -> None:
     first = propose(str(sweden), "2018-12-13: Note: first", URL)
     second = propose(str(sweden), "2018-12-13: Note: second", URL, previous=first)
@@ -251,6 +256,7 @@ def test_chained_proposals_are_written_after_a_concurrent_change(sweden: Path) -
     ]
 
 
+@pytest.mark.costly
 def test_an_event_that_no_longer_fits_is_refused_and_the_file_kept(sweden: Path) -> None:
     mine, other = (
         propose(str(sweden), "2018-12-13: Note: x", URL, {"id": "walk"}) for _ in range(2)
@@ -263,6 +269,7 @@ def test_an_event_that_no_longer_fits_is_refused_and_the_file_kept(sweden: Path)
     assert [child.name for child in sweden.parent.iterdir()] == [sweden.name]
 
 
+@pytest.mark.costly
 def test_an_event_that_somebody_added_meanwhile_is_not_doubled(sweden: Path) -> None:
     mine, other = (propose(str(sweden), "2018-12-13: Note: x", URL) for _ in range(2))
     other.write()
@@ -293,6 +300,7 @@ def test_saving_to_a_folder_a_device_or_a_missing_folder_is_refused(tmp_path: Pa
         assert str(caught.value).removeprefix(f"{path} ") == message
 
 
+@pytest.mark.costly
 def test_an_overlay_is_created_and_appended_to(entered: str, tmp_path: Path) -> None:
     overlay = tmp_path / "My notes.yaml"
     propose("sweden-2018", "2018-12-13: Note: x", URL, {"id": "first"}, overlay=overlay).write()
@@ -364,6 +372,7 @@ def test_adding_to_a_library_file_or_a_missing_file_is_refused(name: str, messag
         ),
     ],
 )
+@pytest.mark.costly
 def test_an_invalid_source_date_or_key_is_refused_with_the_reason(
     sweden: Path, sentence: str, source: dict[str, str], terms: dict[str, str], message: str
 ) -> None:
@@ -375,6 +384,7 @@ def test_an_invalid_source_date_or_key_is_refused_with_the_reason(
     )
 
 
+@pytest.mark.costly
 def test_a_boycott_without_a_sitting_gets_a_note_and_ends_with_a_promise_to_come(
     tmp_path: Path,
 ) -> None:

@@ -161,6 +161,7 @@ def test_an_overlay_is_converted_after_the_formation_that_it_builds_on() -> None
     assert [*situation.commitments] == ["spd-backs-anna-muster"]
 
 
+@pytest.mark.costly
 def test_a_contributor_may_write_a_sentence_into_a_politys_folder(tmp_path: Path) -> None:
     folder = cut_polity("germany", date(2025, 3, 2), tmp_path)
     add_events(folder / "2025.yaml", {date(2025, 3, 1): "The Greens will vote for Merz."})

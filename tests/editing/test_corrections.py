@@ -62,6 +62,7 @@ def elections(place: str, since: int) -> list[str]:
 
 
 @pytest.mark.parametrize("day", ["2023-07-23", "2023-07-31"])
+@pytest.mark.costly
 def test_a_second_result_can_only_replace_the_first(day: str, capsys: Captured) -> None:
     assert add("Spain", "2023-07-23: Election: PP 200, PSOE 140, Aurora 10") == 0
     recount = f"{day}: Election: PP 201, PSOE 139, Aurora 10"
@@ -83,6 +84,7 @@ def test_a_terminal_asks_whether_a_defection_is_a_further_one(
     assert moved() == seats
 
 
+@pytest.mark.costly
 def test_with_yes_a_rival_government_is_an_error_that_names_the_options(capsys: Captured) -> None:
     assert add("France", f"{DAY}: Anne Exemple becomes prime minister") == 0
     assert add("France", f"{DAY}: Paul Autre becomes prime minister") == 2
@@ -92,6 +94,7 @@ def test_with_yes_a_rival_government_is_an_error_that_names_the_options(capsys: 
     assert "Exemple" not in user_record("france").read_text("utf-8")
 
 
+@pytest.mark.costly
 def test_an_event_of_the_library_is_corrected_twice_and_comes_back() -> None:
     for cdu in (163, 162):
         assert add("Germany", BUNDESTAG.format(cdu, 284 - cdu), "--replaces=2025-02-23-elec") == 0
@@ -139,6 +142,7 @@ def facts(situation: Situation) -> tuple[object, ...]:
 @pytest.mark.parametrize(
     "place", sweep(["sweden", "germany", "israel", "austria", "france"], quick=["sweden"])
 )
+@pytest.mark.costly
 def test_a_form_that_is_sent_as_it_was_filled_in_changes_no_fact(place: str) -> None:
     draft = FileDraft.open(place)
     entries = [*draft.record.history, *list(draft.record.formations())[-1].entries]
@@ -218,6 +222,7 @@ def test_a_write_that_was_broken_off_is_not_taken_for_a_change() -> None:
 
 
 @pytest.mark.parametrize("wrong", ["Anne Exmple", "Anne Éxemple"])
+@pytest.mark.costly
 def test_a_misspelt_name_is_corrected(wrong: str) -> None:
     def head() -> str:
         situation = fm.load("France").on(DAY)

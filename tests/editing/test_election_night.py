@@ -154,6 +154,7 @@ def test_a_negative_number_of_members_is_not_read_as_positive() -> None:
         propose("slovakia", DAY, "-1 members leave Smer")
 
 
+@pytest.mark.costly
 def test_the_elected_takes_office_on_one_day_with_no_gap_before_it() -> None:
     elected = add("sweden", "2019-01-18", "Kristersson is elected prime minister")
     assert (elected.government.head, elected.state.government_since) == ("lofven", None)
@@ -178,6 +179,7 @@ def test_a_president_elect_is_news_but_does_not_govern() -> None:
         NewGovernment(kind="government", head="Lecornu"),
     ],
 )
+@pytest.mark.costly
 def test_a_reappointed_head_keeps_the_cabinet(event: str | TypedEvent) -> None:
     before = add("france", "2025-12-10", "Lecornu resigns").cabinet.parties
     assert len(before) > 1

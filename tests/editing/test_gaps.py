@@ -92,6 +92,7 @@ def test_a_likely_slip_in_an_election_is_doubted(old: str, new: str, doubt: str)
     assert doubt in objection
 
 
+@pytest.mark.costly
 def test_naming_the_cabinet_ends_a_formation_that_needs_no_vote() -> None:
     add("france", 21, "Macron names Anne Exemple prime minister")
     assert add("france", 23, "MoDem forms the cabinet").state.government_since == date(2025, 12, 23)

@@ -116,6 +116,7 @@ def election(country: str, year: int) -> Row:
         ("Czechia", 2006, (93, 220, 230)),
     ],
 )
+@pytest.mark.costly
 def test_the_three_lengths_of_a_wait(country: str, year: int, days: tuple[int, int, int]) -> None:
     row = election(country, year)
     assert (row["days_to_first_cabinet"], row["days_to_form"], row["days_to_confidence"]) == days
@@ -134,6 +135,7 @@ def test_the_three_lengths_of_a_wait(country: str, year: int, days: tuple[int, i
         ("Spain", 2015, ("vote", True, True)),
     ],
 )
+@pytest.mark.costly
 def test_an_election_and_its_cabinet_have_the_rules_of_their_day(
     country: str, year: int, rules: tuple[object, ...]
 ) -> None:

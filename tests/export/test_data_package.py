@@ -26,11 +26,13 @@ def assert_matches_schema(folder: Path) -> None:
 @pytest.mark.parametrize(
     "names", [["iraq-2021"], pytest.param(library_formations(), marks=pytest.mark.slow)], ids=len
 )
+@pytest.mark.costly
 def test_the_record_is_as_its_package_says(names: list[str], tmp_path: Path) -> None:
     dataset.export([load_period(name) for name in names], tmp_path)
     assert_matches_schema(tmp_path)
 
 
+@pytest.mark.costly
 def test_the_governments_since_1945_are_as_their_package_says(tmp_path: Path) -> None:
     world.export(tmp_path)
     assert_matches_schema(tmp_path)

@@ -125,6 +125,7 @@ def test_all_as_json_has_a_section_for_each_table() -> None:
 
 
 @pytest.mark.parametrize("name", FORMATIONS)
+@pytest.mark.costly
 def test_every_column_is_explained_and_periods_follow_each_other(name: str) -> None:
     for kind, table in tables_of(name).items():
         assert {tuple(row) for row in table.rows} <= {tuple(table.schema)}
@@ -136,6 +137,7 @@ def test_every_column_is_explained_and_periods_follow_each_other(name: str) -> N
             last[key] = row["until"]
 
 
+@pytest.mark.costly
 def test_the_quorum_changes_on_the_day_of_the_ruling() -> None:
     rules = [
         row
@@ -211,6 +213,7 @@ def test_a_commitment_lists_its_targets(commitment: str, aimed_at: list[str]) ->
     }
 
 
+@pytest.mark.costly
 def test_each_cabinet_has_its_own_parties() -> None:
     rows = tables_of("lebanon-2014")["cabinets"].rows
     assert [(row["started"], "future" in row["parties"], row["seats"]) for row in rows[:3]] == [
@@ -234,6 +237,7 @@ def test_a_formation_has_the_days_until_its_government(
 # --- files ---------------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.costly
 def test_files_have_every_row_under_the_columns_of_the_codebook(tmp_path: Path) -> None:
     written = export([formation(), formation("sweden-2018")], tmp_path / "out")
     tables = [f"{name}.csv" for name in tables_of()]
@@ -264,6 +268,7 @@ def test_a_file_managers_own_file_does_not_block_an_export(name: str, tmp_path: 
     assert export([formation("sweden-2018")], tmp_path)
 
 
+@pytest.mark.costly
 def test_the_codebook_names_the_formations_and_explains_every_column(tmp_path: Path) -> None:
     export([formation()], tmp_path)
     text = (tmp_path / "codebook.md").read_text(encoding="utf-8")

@@ -22,6 +22,7 @@ def test_the_package_declares_every_licence() -> None:
     assert {*project["project"]["license"].split(" AND ")} == {"Apache-2.0", OWN_LICENCE, *others}
 
 
+@pytest.mark.costly
 def test_an_export_declares_its_data_sets_and_has_nothing_of_the_populist(tmp_path: Path) -> None:
     files = world.export(tmp_path)
     package = json.loads((tmp_path / "datapackage.json").read_text("utf-8"))
@@ -48,6 +49,7 @@ def without_classes(tmp_path: Path) -> Iterator[None]:
 
 
 @pytest.mark.usefixtures("without_classes")
+@pytest.mark.costly
 def test_commands_answer_without_the_populist() -> None:
     for command in ("brief", "why", "coalitions", "forecast"):
         assert "CDU" in printed(f"{command} Germany 2025-02-25")

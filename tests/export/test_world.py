@@ -17,6 +17,7 @@ def rows(table: str, **cells: object) -> list[Row]:
     return [row for row in world_table(table).rows if cells.items() <= row.items()]
 
 
+@pytest.mark.costly
 def test_seats_add_up_to_the_chamber_where_none_is_vacant() -> None:
     seats: Counter[str] = Counter()
     for row in rows("chambers"):
@@ -73,6 +74,7 @@ def test_a_change_that_was_only_observed_begins_no_cabinet() -> None:
 
 
 @pytest.mark.parametrize("code", ["DEU", "FRA", "IRL", "ISR", "JPN", "NOR", "USA"])
+@pytest.mark.costly
 def test_the_table_of_polities_has_the_government_of_their_last_day(code: str) -> None:
     (row,) = rows("polities", country=code)
     latest = fm.load(row["name"]).on(row["as_of"])
@@ -101,12 +103,14 @@ def test_a_table_of_the_world_becomes_a_data_frame() -> None:
         ("NPL", "2025-09-12", "Sushila Karki"),
     ],
 )
+@pytest.mark.costly
 def test_a_head_whom_only_a_formations_file_names_has_a_term(
     code: str, day: str, leader: str
 ) -> None:
     assert [row["leader"] for row in rows("leaders", country=code, **{"from": day})] == [leader]
 
 
+@pytest.mark.costly
 def test_every_member_of_the_eu_has_its_rules() -> None:
     assert {row["country"] for row in rows("memberships")} <= {
         row["country"] for row in rows("rules")
@@ -116,6 +120,7 @@ def test_every_member_of_the_eu_has_its_rules() -> None:
     assert constructive == {row["country"] for row in rows("countries", constructive=True)}
 
 
+@pytest.mark.costly
 def test_a_sitting_cabinet_has_the_seats_of_its_country() -> None:
     sitting = rows("cabinets", in_office=True)
     seats = {row["country"]: row["seats"] for row in sitting}
@@ -139,12 +144,14 @@ def test_a_single_party_cabinet_has_one_party() -> None:
             assert row["in_office"] or size == 0, row
 
 
+@pytest.mark.costly
 def test_both_lengths_of_a_formation_are_given() -> None:
     (row,) = rows("elections", country="CZE", formed="2025-12-15")
     (followed,) = fm.tables(fm.load("czechia-2025"))["formations"].rows
     assert (row["days_to_form"], row["days_to_confidence"]) == (72, followed["days"])
 
 
+@pytest.mark.costly
 def test_the_database_has_every_row_and_its_keys_hold(tmp_path: Path) -> None:
     path = tmp_path / "world.sqlite"
     for _ in range(2):  # an earlier export is replaced

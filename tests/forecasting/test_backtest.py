@@ -91,6 +91,7 @@ def cut(tmp_path_factory: pytest.TempPathFactory) -> Callable[[str], fm.Polity]:
         ("spain", "2016-01-10", "formation", {}),  # a new election came instead
     ],
 )
+@pytest.mark.costly
 def test_a_saved_forecast_is_scored_once_its_outcome_is_on_record(
     polity: str,
     as_of: str,

@@ -26,6 +26,7 @@ def chance_of(forecast: CabinetForecast, *parties: str) -> float:
     return float(forecast.cabinets[cabinet_index(forecast.opportunity.mask_of(parties))])
 
 
+@pytest.mark.costly
 def test_newtons_method_recovers_the_weights_that_made_the_choices() -> None:
     generator, weights = np.random.default_rng(1), np.array([1.5, -0.5, 0.0])
     tables = generator.normal(size=(3000, 6, 3))

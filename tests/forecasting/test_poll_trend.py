@@ -26,6 +26,7 @@ def test_the_quantiles_are_those_of_the_error_model(days_ahead: int, level: floa
 
 
 @pytest.mark.parametrize("day", ["2025-02-20", "2025-02-22", "2025-09-01"])
+@pytest.mark.costly
 def test_the_trend_ends_on_the_table_of_votes(day: str) -> None:
     situation = fm.load("Germany").on(day)
     report = fm.forecast(situation)

@@ -27,6 +27,7 @@ def test_todays_chances_add_up_to_one(place: str) -> None:
 
 
 @pytest.mark.parametrize("name", sweep(fm.library_formations(), quick=["germany-2025"]))
+@pytest.mark.costly
 def test_the_chances_of_each_day_with_an_event_add_up_to_one(name: str) -> None:
     formation = fm.load(name).formation(name)
     for day in sorted({max(entry.day, formation.begins) for entry in formation.entries}):
@@ -52,6 +53,7 @@ def test_a_published_brier_score_can_be_recomputed(rank: int) -> None:
     assert sum(errors.values()) / len(errors) == pytest.approx(published["brier"], abs=0.0006)
 
 
+@pytest.mark.costly
 def test_the_draws_give_the_chances_of_seats_and_majorities() -> None:
     forecast = fm.forecast("Germany", date="2025-02-22")
     draws = forecast.draws.to_frame().pivot(index="draw", columns="id", values="seats")

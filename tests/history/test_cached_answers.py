@@ -27,6 +27,7 @@ def answers(formation: fm.Formation, *, use_cache: bool) -> list[object]:
         quick=["czechia-2017", "sweden-2018"],
     ),
 )
+@pytest.mark.costly
 def test_a_cached_answer_equals_a_fresh_one(name: str) -> None:
     formation = load_period(name)
     assert answers(formation, use_cache=True) == answers(formation, use_cache=False)

@@ -8,6 +8,7 @@ sample_and_all = pytest.mark.parametrize("every", [8, pytest.param(1, marks=pyte
 
 
 @sample_and_all
+@pytest.mark.costly
 def test_an_outcome_after_a_gap_is_accepted_and_little_that_is_false_is_told(every: int) -> None:
     scores = total(gap_scores, every)
     for form in ("keys", "sentence"):
@@ -18,6 +19,7 @@ def test_an_outcome_after_a_gap_is_accepted_and_little_that_is_false_is_told(eve
 
 
 @sample_and_all
+@pytest.mark.costly
 def test_a_file_survives_the_library_catching_up(every: int) -> None:
     scores = total(upgrade_scores, every)
     assert scores["runs"] > 250 / every
@@ -25,6 +27,7 @@ def test_a_file_survives_the_library_catching_up(every: int) -> None:
     assert scores["unnoticed"] == 0
 
 
+@pytest.mark.costly
 def test_a_ballot_that_may_be_a_repeat_is_never_paired_unasked() -> None:
     scores = total(repeat_scores)  # not sampled: few formations repeat their ballots
     assert scores["asked"] > 30

@@ -21,6 +21,7 @@ POLITIES = sweep(library_polities(), quick=("britain", "italy", "pakistan", "sou
 
 
 @pytest.mark.parametrize("name", POLITIES)
+@pytest.mark.costly
 def test_no_cabinet_reads_as_unharmed_after_its_recorded_end(name: str) -> None:
     polity, head = fm.load(name), None
     for index, entry in enumerate(polity.history):

@@ -124,6 +124,7 @@ def test_every_day_of_a_formation_is_fit_to_print(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", FORMATIONS)
+@pytest.mark.costly
 def test_no_event_is_described_with_jargon(name: str) -> None:
     formation = load_period(name)
     for entry in formation.entries:

@@ -22,6 +22,7 @@ def test_every_long_wait_in_parlgov_since_2000_is_followed() -> None:
     assert long <= set(fm.library_formations())
 
 
+@pytest.mark.costly
 def test_the_37_countries_have_a_rule_of_removal_since_2000() -> None:
     countries = {polity_id_of(wait.formation) for wait in all_waits() if wait.is_in_parlgov}
     assert len(countries | {"cyprus", "switzerland"}) == 37

@@ -71,6 +71,7 @@ def assert_no_hindsight_on_a_page(formation: fm.Formation, day: date) -> None:
 
 
 @pytest.mark.parametrize("name", sweep(sorted(set(SAMPLE)), quick=["sweden-2018"]))
+@pytest.mark.costly
 def test_deleting_what_became_known_later_changes_no_byte_of_a_brief(name: str) -> None:
     formation = load_period(name)
     for day in (random.Random(name).choice(days_of_events(formation)), *days_between(formation, 1)):
@@ -92,6 +93,7 @@ def test_no_brief_or_page_has_hindsight_on_any_day(name: str, part: int) -> None
     ("place", "day"),
     [("germany", "1982-09-30"), ("germany", "1982-10-04"), ("denmark", "1975-01-20")],
 )
+@pytest.mark.costly
 def test_the_list_of_governments_ends_with_the_day(place: str, day: str) -> None:
     situation = load(place).on(day)
     assert_no_hindsight_on_a_page(situation.period, situation.day)

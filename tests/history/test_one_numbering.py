@@ -51,6 +51,7 @@ def assert_is_taken(route: RouteItem, scenario: fm.Scenario) -> None:
 
 
 @pytest.mark.parametrize("name", sweep(fm.library_formations(), quick=["portugal-2015"]))
+@pytest.mark.costly
 def test_on_every_evening(name: str) -> None:
     formation = load_period(name)
     for day in timeline_days(formation):
@@ -60,6 +61,7 @@ def test_on_every_evening(name: str) -> None:
 @pytest.mark.parametrize(
     ("place", "day"), [("Spain", "2023-09-05"), ("Germany", "2017-11-20"), ("Sweden", "2018-10-15")]
 )
+@pytest.mark.costly
 def test_a_shorter_list_is_the_start_of_a_longer_one(place: str, day: str) -> None:
     situation = fm.load(place).on(day)
     longest = [*map(outcome, routes_in(routes_report(situation, limit=30)))]

@@ -87,6 +87,7 @@ def test_on_6_february_2022_two_boycotts_and_a_ruling_blocked_the_next_sitting()
     ]
 
 
+@pytest.mark.costly
 def test_on_6_february_2022_the_first_route_to_a_government_needed_siyada() -> None:
     analysis = government("iraq-2021", "2022-02-06")
     # Siyada had demanded to govern with them, which is no promise of a vote.

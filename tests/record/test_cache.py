@@ -66,6 +66,7 @@ def test_derived_files_are_no_sources(tmp_path: Path) -> None:
     assert [path.name for path in files_in(tmp_path)] == ["a.py", "b.yaml"]
 
 
+@pytest.mark.costly
 def test_a_cached_polity_answers_as_its_files_do(folder: Path, tmp_path: Path) -> None:
     for _ in ("computed", "read back"):
         polity = PolityFolder(LIBRARY / "germany", is_cached=True).polity()
@@ -86,6 +87,7 @@ def test_a_cached_timeline_is_the_one_worked_out(folder: Path) -> None:
     assert (folder / "greece.greece-2025.timeline.json").is_file()
 
 
+@pytest.mark.costly
 def test_a_brief_reads_no_other_polity() -> None:
     script = (
         "import sys; from formateur.cli import run;"

@@ -110,6 +110,7 @@ def days_to_try(polity: fm.Polity, number: int) -> list[date]:
 
 
 @every_polity
+@pytest.mark.costly
 def test_deleting_later_events_changes_no_answer(polity: fm.Polity, tmp_path: Path) -> None:
     # Parsing a formation's sentences anew takes a second: those polities are left to the slow test,
     # and their days to tests/history/test_no_hindsight.py.
@@ -147,6 +148,7 @@ def has_later_date(text: str, day: date) -> bool:
     )
 
 
+@pytest.mark.costly
 def test_no_note_or_incident_tells_of_a_later_day() -> None:
     assert has_later_date("It sits until 2027; it fell on 6 May 2023.", date(2023, 5, 5))
     assert not has_later_date("It sits until 2027; it fell on 6 May 2023.", date(2023, 5, 6))
@@ -272,6 +274,7 @@ def assert_answers(command: list[str], place: str, capsys: pytest.CaptureFixture
 
 
 @every_polity
+@pytest.mark.costly
 def test_every_command_answers_for_every_polity(
     polity: fm.Polity, capsys: pytest.CaptureFixture[str]
 ) -> None:

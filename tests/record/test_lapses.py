@@ -124,6 +124,7 @@ def test_a_lost_vote_leaves_the_powers_that_the_law_leaves() -> None:
 
 
 @pytest.mark.parametrize("place", sweep(fm.library_polities(), quick=["portugal", "thailand"]))
+@pytest.mark.costly
 def test_why_opens_with_a_crisis_whenever_the_brief_does(place: str) -> None:
     polity, days = fm.load(place), set()
     for period in polity.periods():

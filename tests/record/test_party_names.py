@@ -34,6 +34,7 @@ def test_a_party_that_is_polled_exists_long_before_its_first_seats(tmp_path: Pat
 
 
 @pytest.mark.parametrize("options", [[], ["--theory", "minimal-winning"]])
+@pytest.mark.costly
 def test_an_option_takes_a_name_with_its_article(options: list[str]) -> None:
     command = ["coalitions", "Germany", "--date", "2021-09-27", "--having", "the Greens"]
     assert run([*command, *options]) == 0

@@ -27,6 +27,7 @@ def renamed(polity_id: str, parties: list[str], parent: Path) -> fm.Polity:
 
 
 @pytest.mark.parametrize("polity_id", sweep(FOLLOWED, quick=["germany"]))
+@pytest.mark.costly
 def test_with_every_party_renamed_the_events_and_verdicts_are_the_same(
     polity_id: str, tmp_path: Path
 ) -> None:
@@ -38,6 +39,7 @@ def test_with_every_party_renamed_the_events_and_verdicts_are_the_same(
         assert fm.brief(before.on(day)).answer == fm.brief(after.on(day)).answer
 
 
+@pytest.mark.costly
 def test_only_the_name_changes_in_the_answers(tmp_path: Path) -> None:
     other = renamed("germany", ["linke"], tmp_path)
     for ask in (fm.brief, fm.why):

@@ -50,6 +50,7 @@ def latest(desk: Desk) -> fm.Situation:
 # --- stored as what it says
 
 
+@pytest.mark.costly
 def test_no_word_for_an_interim_head_is_dropped(begin: Begin) -> None:
     desk = begin("estonia", RESIGNS)
     wordings = [
@@ -113,6 +114,7 @@ def test_where_being_asked_may_be_the_appointment_both_meanings_are_named(
 
 
 @pytest.mark.parametrize("before", [(), ASKED])
+@pytest.mark.costly
 def test_every_suggested_sentence_is_accepted(begin: Begin, before: tuple[str, ...]) -> None:
     desk, suggestions = begin("estonia", *before), set()
     sentences = [
@@ -162,6 +164,7 @@ def test_a_stand_in_begins_no_formation_and_the_head_comes_back(begin: Begin) ->
 
 
 @pytest.mark.parametrize("place", ["poland", "slovakia"])
+@pytest.mark.costly
 def test_an_oath_is_not_the_vote_that_must_follow_it(begin: Begin, place: str) -> None:
     desk = begin(place, RESIGNS, "Ann Sample is sworn in as prime minister")
     won = desk.propose(LATER, "The government wins a vote of confidence").situation_after

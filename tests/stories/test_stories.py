@@ -42,6 +42,7 @@ def require_parliamentary(place: str) -> None:
 
 
 @pytest.mark.parametrize("place", sweep(fm.library_polities(), quick=["estonia", "india"]))
+@pytest.mark.costly
 def test_the_long_story_is_told_rightly(place: str) -> None:
     require_parliamentary(place)
     story = Story(place)
@@ -57,6 +58,7 @@ def test_the_long_story_is_told_rightly(place: str) -> None:
 @pytest.mark.parametrize(
     "place", sweep(fm.library_polities(), quick=["denmark", "japan", "slovakia", "spain"])
 )
+@pytest.mark.costly
 def test_a_story_in_any_order_is_told_rightly(place: str) -> None:
     require_parliamentary(place)
     machine = seed(crc32(place.encode()))(lambda: Story(place))

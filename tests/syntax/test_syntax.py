@@ -138,6 +138,7 @@ WORDINGS = [
 
 @pytest.mark.past_record
 @pytest.mark.parametrize(("where", "sentence", "canonical"), sweep(WORDINGS, quick=WORDINGS[::3]))
+@pytest.mark.costly
 def test_a_sentence_means_the_same_when_assumed_added_stored_and_printed(
     where: tuple[str, str], sentence: str, canonical: str, tmp_path: Path
 ) -> None:
@@ -452,6 +453,7 @@ def test_a_problem_is_reported_at_its_sentence(
         ("The Left comes to the election of a chancellor if the court agrees", False),
     ],
 )
+@pytest.mark.costly
 def test_a_new_commitment_lifts_the_same_ones_whether_assumed_or_added(
     sentence: str, ends: bool, tmp_path: Path
 ) -> None:

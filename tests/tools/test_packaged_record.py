@@ -7,6 +7,7 @@ import pytest
 
 
 @pytest.mark.parametrize("path", packaged_record.GENERATED, ids=lambda path: path.name)
+@pytest.mark.costly
 def test_the_date_and_the_licence_are_current(path: Path) -> None:
     assert path.read_text("utf-8") == packaged_record.GENERATED[path](), "run make accept"
 

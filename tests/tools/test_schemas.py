@@ -86,6 +86,7 @@ def formation(**event: Any) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.costly
 def test_the_published_file_is_what_the_model_generates(kind: str) -> None:
     assert (FOLDER / file_name(kind)).read_text(encoding="utf-8") == schema_text(kind), (
         "run `make accept`"
@@ -114,6 +115,7 @@ PATTERNS = {
 
 @pytest.mark.parametrize("step", sweep([40, 1], quick=[40]))
 @pytest.mark.parametrize("kind", PATTERNS)
+@pytest.mark.costly
 def test_every_shipped_file_fits_its_schema(kind: str, step: int) -> None:
     paths = [path for path in LIBRARY.glob(PATTERNS[kind]) if path.parent.name != "templates"]
     assert paths
@@ -232,6 +234,7 @@ def test_a_missing_key_is_refused(kind: str) -> None:
     assert schema_errors(kind, {"format": 2}) != []
 
 
+@pytest.mark.costly
 def test_every_key_that_is_explained_exists() -> None:
     defined = {name: inner for kind in KINDS for name, inner in schema(kind)["$defs"].items()}
     defined |= {model.__name__: schema(kind) for kind, (model, _, _) in KINDS.items()}

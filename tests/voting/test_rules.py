@@ -5,6 +5,7 @@ from fractions import Fraction
 from itertools import product
 from math import ceil, floor
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -111,6 +112,7 @@ def test_a_verdict_never_contradicts_any_behaviour(
 
 
 @given(chambers_with_units(), st.data())
+@pytest.mark.costly
 def test_a_verdict_on_a_single_threshold_is_exact(
     sample: tuple[Composition, tuple[VotingUnit, ...]], data: st.DataObject
 ) -> None:
@@ -148,6 +150,7 @@ def _allows(tally: Tally, name: str, number: int) -> bool:
 
 
 @given(recorded_ballots().filter(lambda sample: sample[0].whole.seated <= 6), rules())
+@pytest.mark.costly
 def test_a_decided_partial_tally_agrees_with_every_completion(
     sample: tuple[Composition, dict[Cell, int], Tally], rule: Rule
 ) -> None:

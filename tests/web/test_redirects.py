@@ -55,6 +55,7 @@ def test_a_redirect_needs_no_script() -> None:
 
 
 @pytest.mark.parametrize("name", ["method", "coverage", "since-1945", "law-iraq-2005", "index"])
+@pytest.mark.costly
 def test_a_page_has_the_footer_and_each_figure_its_source(name: str) -> None:
     page = parse_page(name)
     links = {link["href"] for link in page.select("footer a")}

@@ -1,5 +1,6 @@
 """Counting the members who add most first gives the shortfall that the solver finds."""
 
+import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
@@ -16,5 +17,6 @@ ONLY_SECOND = frozenset({(0, 1)})
 @example(frozenset({((NOTHING, IN_FAVOUR), 3), ((NOTHING, PRESENT), 4)}), (7, 3))  # all are needed
 @example(frozenset({((NOTHING, IN_FAVOUR), 3), ((NOTHING, PRESENT), 4)}), (5, 4))  # one too many
 @example(frozenset({((NOTHING, PRESENT), 4), ((NOTHING, ONLY_SECOND), 4)}), (1, 1))  # no order
+@pytest.mark.costly
 def test_it_agrees_with_the_integer_program(members: frozenset, bounds: tuple[int, int]) -> None:
     assert _fewest_changes(members, bounds) == _solve_fewest_changes(members, bounds)

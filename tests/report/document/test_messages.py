@@ -98,6 +98,7 @@ def missing_arguments(call: python.Call) -> set[str]:
     return needed - {*given} - (COMPOSED if function.startswith("draft") else set())
 
 
+@pytest.mark.costly
 def test_a_call_gives_every_argument_that_its_message_can_reach() -> None:
     missing = {
         f"{path.name}:{node.lineno}": names

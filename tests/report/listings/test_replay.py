@@ -2,6 +2,8 @@
 
 from functools import cache
 
+import pytest
+
 import formateur as fm
 from formateur.report.listings.replay import Replay, library_report, replay
 from formateur.storage.files import load_period
@@ -12,6 +14,7 @@ def library_replays() -> tuple[Replay, ...]:
     return tuple(map(replay, map(load_period, fm.library_formations())))
 
 
+@pytest.mark.costly
 def test_the_record_agrees_with_the_rules() -> None:
     assert [(run.summary["formation"], run.faults) for run in library_replays() if run.faults] == []
 

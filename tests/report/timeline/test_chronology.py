@@ -55,6 +55,7 @@ def test_a_boycott_comes_with_what_it_changed() -> None:
     assert (report.answer.verdict, report.answer.at_most) == ("cannot", 175)
 
 
+@pytest.mark.costly
 def test_the_table_of_days_has_the_answer_of_each_evening() -> None:
     rows = timeline_report(iraq(), date(2022, 2, 6), with_answers=True).table("days").rows
     assert [(row["date"], row["verdict"], row["at_most"]) for row in rows[-2:]] == [
@@ -126,6 +127,7 @@ def test_an_event_is_news_on_the_day_it_becomes_known() -> None:
         "count: {members: 630, seats: {cdu: 164, csu: 44, spd: 120, afd: 302}}",
     ],
 )
+@pytest.mark.costly
 def test_a_change_of_source_is_not_news(event: str, tmp_path: Path) -> None:
     path = copytree(LIBRARY / "germany", tmp_path / "germany") / "history.yaml"
     head, marker, tail = path.read_text(encoding="utf-8").partition("\nsources:")
@@ -190,6 +192,7 @@ def test_days_that_nobody_has_written_down_are_not_called_quiet() -> None:
 
 
 @pytest.mark.past_record
+@pytest.mark.costly
 def test_the_morning_note_has_the_weightiest_news_first_and_leaves_out_the_quiet() -> None:
     followed = follow_all(date(2025, 10, 10), date(2025, 10, 28))
     report = news_report(followed)
@@ -245,6 +248,7 @@ def test_no_day_of_a_timeline_says_anything_twice(name: str) -> None:
 
 
 @pytest.mark.parametrize("month", [9, pytest.param(1, marks=pytest.mark.slow)])
+@pytest.mark.costly
 def test_the_worlds_news_has_every_fall_and_counts_what_it_leaves_out(month: int) -> None:
     since = date(2025, month, 1)
     followed = follow_all(since, date(2025, 12, 31))
@@ -262,6 +266,7 @@ def test_the_worlds_news_has_every_fall_and_counts_what_it_leaves_out(month: int
     assert f" {omitted} lesser events" in report.lead[-1].text
 
 
+@pytest.mark.costly
 def test_the_index_of_news_changes_no_answer() -> None:
     followed = follow_all(RECORD_DATE - timedelta(days=30), RECORD_DATE + timedelta(days=30))
     assert all(country.index for country in followed)

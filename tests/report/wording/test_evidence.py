@@ -47,6 +47,7 @@ def test_every_statement_on_the_latest_day_has_evidence(polity: str) -> None:
 
 
 @pytest.mark.parametrize("name", sweep(fm.library_formations(), quick=["greece-2014"]))
+@pytest.mark.costly
 def test_every_statement_on_every_followed_day_has_evidence(name: str) -> None:
     formation = fm.load(name).formation(name)
     for days in range((formation.ends - formation.begins).days + 1):

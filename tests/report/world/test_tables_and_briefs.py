@@ -45,6 +45,7 @@ def assert_agrees(situation: fm.Situation, rows: list[Row]) -> None:
 
 
 @pytest.mark.parametrize("polity_id", POLITIES)
+@pytest.mark.costly
 def test_head_cabinet_and_seats_are_those_of_the_brief(polity_id: str) -> None:
     polity = library_polity(polity_id)
     for cabinet in polity_tables(polity_id).rows("cabinets", LATER):

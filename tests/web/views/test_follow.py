@@ -196,6 +196,7 @@ events:
 """
 
 
+@pytest.mark.costly
 def test_own_events_are_marked_in_every_title_and_body(tmp_path: Path) -> None:
     (own := tmp_path / "mine.yaml").write_text(OWN_DATES, encoding="utf-8")
     arguments = ("Iraq", "--date", "2022-02-06", "--overlay", str(own), "--format")

@@ -35,6 +35,7 @@ def past_html() -> str:
     return home_page(world_tiles(past_record.TODAY), past_record.TODAY)
 
 
+@pytest.mark.costly
 def test_the_state_of_each_country_is_that_of_its_brief() -> None:
     for row in home_data(world_tiles(TODAY)):
         report = brief(load(find_period(row["name"])[0]).on(row["as_of"]))

@@ -192,6 +192,7 @@ def assert_page(situation: Situation) -> None:
 
 
 @pytest.mark.parametrize(("place", "day"), sweep(SAMPLE, quick=(*SAMPLE[::2], SAMPLE[-1])))
+@pytest.mark.costly
 def test_a_page_is_consistent(place: str, day: str | date) -> None:
     assert_page(fm.load(place).on(day))
 

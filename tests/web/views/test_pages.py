@@ -51,6 +51,7 @@ def seating_of(place: str, day: str, *assumptions: str) -> Seating:
         ("nepal-2026", "2026-03-12", "for", None, 182),  # votes against decide, and there are none
     ],
 )
+@pytest.mark.costly
 def test_the_picture_has_the_numbers_of_the_headline(
     place: str, day: str, kind: str, line: int | None, total: int
 ) -> None:
@@ -92,6 +93,7 @@ def test_a_party_on_which_an_ally_will_not_rely_keeps_its_own_position() -> None
     assert seats == {"For": 48, "Will not oppose": 19, "Undeclared": 7, "Against": 46}
 
 
+@pytest.mark.costly
 def test_presumed_opposition_is_marked_as_such() -> None:
     entries = {entry.id: entry for entry in seating_of("israel-2021", "2021-06-12").entries}
     assert entries["shas"].position == "Presumed against"
@@ -116,6 +118,7 @@ def test_an_option_with_abstentions_has_a_lower_line() -> None:
     ]
 
 
+@pytest.mark.costly
 def test_a_page_has_the_latest_lines_of_the_timeline() -> None:
     formation = load_period("germany-2017")
     html = PolityPage(formation.on(formation.ends)).html()
@@ -197,6 +200,7 @@ def test_picture_and_words_follow_a_party_out_of_the_cabinet() -> None:
     assert "NSC" in page_of("netherlands-2023", "2025-08-22").headline
 
 
+@pytest.mark.costly
 def test_a_vote_does_not_hide_the_other_news_of_its_day() -> None:
     assert "resign" in " ".join(map(str, page_of("bulgaria-2024", "2025-12-11").report.lead))
 
@@ -232,6 +236,7 @@ def test_a_failed_ballot_is_drawn_beside_the_one_that_passed_that_day() -> None:
 
 
 @pytest.mark.past_record
+@pytest.mark.costly
 def test_title_and_picture_say_when_the_facts_are_not_the_librarys() -> None:
     germany = fm.load("Germany").on("2025-11-15")
     rebels = fm.assume(germany, "5 members of the SPD vote against the government").after
