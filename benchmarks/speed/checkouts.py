@@ -1,19 +1,27 @@
 """Run a benchmark's tasks in fresh processes, on the code of this checkout or of an older one."""
 
-import argparse
 import json
 import os
 import subprocess
 import sys
 import tempfile
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
+from statistics import median
+from typing import Any, NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
-HEADER = f"{'processor seconds':48}{'old':>8}{'new':>8}{'times as fast':>15}"
+MAXRSS_PER_MEGABYTE = 2**20 if sys.platform == "darwin" else 2**10
 Task = Callable[..., object]  # its arguments and its result travel as JSON
+
+
+class Usage(NamedTuple):
+    """The processor time of a command and its children, and its peak resident size."""
+
+    seconds: float
+    megabytes: float
 
 
 @dataclass(frozen=True)
@@ -49,47 +57,51 @@ class Checkout:
             sys.exit(f"{self.folder} failed:\n{process.stderr}")
         return process.stdout
 
+    def measure(self, *arguments: str) -> Usage:
+        """Like `run_python`, but return what that used."""
+        with tempfile.TemporaryDirectory() as home:
+            return measure([self.python, *arguments], Path(home), self.environment(home))
+
     def run_task(self, task: Task, *arguments: object) -> Any:
         """Call a function of a script that ends with `run_script`, in a fresh process."""
         script = str(Path(task.__code__.co_filename).resolve())
         return json.loads(self.run_python(script, "--task", task.__name__, json.dumps(arguments)))
 
 
-def make_parser(description: str) -> argparse.ArgumentParser:
-    """Return a parser with the arguments that `checkouts_of` reads."""
-    parser = argparse.ArgumentParser(
-        description=description, formatter_class=argparse.RawDescriptionHelpFormatter
-    )
-    parser.add_argument("old", type=Path, help="a checkout of the older commit")
-    parser.add_argument(
-        "--python", type=Path, default=sys.executable, help="its interpreter (this one)"
-    )
-    return parser
+def measure(command: list[str | Path], folder: Path, environment: dict[str, str]) -> Usage:
+    """Run a ``command`` in a ``folder``, and return what it used; exit if it fails."""
+    with subprocess.Popen(
+        command,
+        cwd=folder,
+        env=environment,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+    ) as process:
+        output = process.stdout.read()
+        _, status, usage = os.wait4(process.pid, 0)
+    if status:
+        sys.exit(f"{command} failed in {folder}:\n{output[-3000:]}")
+    return Usage(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / MAXRSS_PER_MEGABYTE)
 
 
-def checkouts_of(arguments: argparse.Namespace) -> tuple[Checkout, Checkout]:
-    """Return the older checkout and this one."""
-    if not (arguments.old / "src" / "formateur").is_dir():
-        sys.exit(f"{arguments.old} is not a checkout of Formateur")
-    if not arguments.python.is_file():
-        sys.exit(f"--python: {arguments.python} is not a file")
-    # Resolving the interpreter's link would lead out of its virtual environment.
-    return Checkout(arguments.old.resolve(), arguments.python.absolute()), Checkout(ROOT)
+def compare(base: Callable[[], Usage], other: Callable[[], Usage], pairs: int) -> float:
+    """Return the median ratio of ``other`` to ``base``, after a pair that fills the caches."""
+    ratios = []
+    with ThreadPoolExecutor(initializer=use_one_core) as pool:
+        for _ in range(1 + pairs):
+            first, second = pool.submit(base), pool.submit(other)
+            ratios.append(second.result().seconds / first.result().seconds)
+    return median(ratios[1:])
 
 
 def use_one_core() -> None:
-    """Keep this process and its children on one core, where the system allows that.
+    """Keep this thread and its children on one core, where the system allows that.
 
     On a shared machine, runs in turn differ by a tenth; two that share a core, by a hundredth.
     """
     if hasattr(os, "sched_setaffinity"):
         os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
-
-
-def show(measure: str, old_seconds: float, new_seconds: float) -> None:
-    """Print a row under ``HEADER``."""
-    ratio = old_seconds / new_seconds
-    print(f"{measure:48}{old_seconds:8.2f}{new_seconds:8.2f}{ratio:15.2f}", flush=True)
 
 
 def run_script(main: Callable[[], None], *tasks: Task) -> None:

@@ -1,7 +1,4 @@
-"""A shared server: many requests for one page, and a whole desk at work until the server is killed.
-
-python benchmarks/speed/desk_load.py 2> access.log
-"""
+"""The server's part of ``limits.py``: a greedy reader, a crowd, and a whole desk at work."""
 
 import sys
 from collections import Counter
@@ -48,6 +45,26 @@ def write_note(client: Client, place: str, text: str) -> int:
     day = date.today()  # noqa: DTZ011 - the server's day
     form = {"page": place, "event": f"Note: {text}", "source": "https://example.org/a", "day": day}
     return client.post("/keep", data=form).status_code
+
+
+def greedy_reader(address: str) -> None:
+    """Time uncached pages alone, and while a colleague has eight costly requests open."""
+    with as_user(address, "rita") as rita, as_user(address, "ben") as ben:
+
+        def page_seconds(day: int) -> list[float]:
+            answers = [ben.get(f"/{place}-2024-03-0{day}.html") for place in IN_THE_NEWS[:3]]
+            return [answer.raise_for_status().elapsed.total_seconds() for answer in answers]
+
+        ben.get("/austria.html")
+        sleep(5)  # until the server has started all its workers
+        alone = page_seconds(1)
+        with ThreadPoolExecutor(8) as pool:
+            for day in range(1, 9):
+                pool.submit(rita.get, f"/api/v1/polities/iraq/coalitions?date=2026-12-0{day}")
+            sleep(0.5)
+            beside = page_seconds(2)
+    worst = max(after / before for before, after in zip(alone, beside, strict=True))
+    print(f"a page beside eight costly requests: at most {worst:.1f} times as long (limit 3)")
 
 
 def one_page(process_id: int, address: str) -> None:
@@ -118,11 +135,8 @@ def whole_desk(process_id: int, address: str, home: Path) -> None:
     print(f"after the kill: {lost} of {len(desk.acknowledged)} acknowledged writes are lost")
 
 
-def main() -> None:
+def measure_desk() -> None:
     with TemporaryDirectory() as home, shared(Path(home), *EDITORS) as (server, address):
+        greedy_reader(address)
         one_page(server.pid, address)
         whole_desk(server.pid, address, Path(home))
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,4 @@
-"""Time `formateur serve`: the first request for a page, and fifty readers at once."""
+"""Start `formateur serve`, alone or for a desk: for benchmarks, tests and screenshots."""
 
 import os
 import signal
@@ -6,21 +6,13 @@ import socket
 import subprocess
 import sys
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing, contextmanager
-from http.client import HTTPConnection
+from contextlib import contextmanager
 from pathlib import Path
 from secrets import token_hex
-from statistics import median, quantiles
-from tempfile import TemporaryDirectory
-from time import perf_counter
-from urllib.parse import urlsplit
 
 from httpx2 import Client
 
 PROXY_SECRET = token_hex(16)
-READERS, ROUNDS = 50, 10
-PAGES = ("index", "germany", "sweden", "denmark-1975-06-01", "law-iraq-2005", "iraq-2021")
 
 
 @contextmanager
@@ -63,36 +55,3 @@ def as_user(address: str, name: str) -> Client:
     headers = {"Remote-User": name, "Formateur-Proxy-Secret": PROXY_SECRET, "Origin": address}
     headers["Connection"] = "close"
     return Client(base_url=address, headers=headers, timeout=120, trust_env=False)
-
-
-def get(address: str, path: str) -> bytes:
-    with closing(HTTPConnection(urlsplit(address).netloc)) as connection:
-        connection.request("GET", path)
-        answer = connection.getresponse()
-        if answer.status != 200:
-            sys.exit(f"{path}: {answer.status}")
-        return answer.read()
-
-
-def wait(address: str, page: str) -> float:
-    start = perf_counter()
-    get(address, f"/{page}.html")
-    return perf_counter() - start
-
-
-def main() -> None:
-    with TemporaryDirectory() as home, running(Path(home)) as address:
-        for page in PAGES:
-            print(f"{page}, the first time: {wait(address, page):.1f} s")
-        with ThreadPoolExecutor(READERS) as readers:
-            waits = [
-                *readers.map(lambda page: 1000 * wait(address, page), PAGES * READERS * ROUNDS)
-            ]
-        print(
-            f"{READERS} readers: median {median(waits):.0f} ms, "
-            f"95th percentile {quantiles(waits, n=20)[-1]:.0f} ms"
-        )
-
-
-if __name__ == "__main__":
-    main()
