@@ -74,7 +74,7 @@ def test_a_confirmation_is_told_with_its_day_and_changes_no_fact(engine: RateLim
         False,
     ]
     engine.backend = sparql_engine()  # an empty answer refutes nothing
-    assert (update(engine, "Germany"), is_confirmed()) == (2, True)
+    assert (update(engine, "Germany"), is_confirmed()) == (0, True)
     engine.backend = sparql_engine(
         MERZ, Holder("DEU", "Erika Muster", "2024-01-01", rank="Preferred")
     )
@@ -133,3 +133,10 @@ def test_a_terminal_asks_once_for_the_contact(
         assert run(["update", "Germany", "--service", engine.address]) == 0
         assert sent in engine.requests[-1]["agent"]
     assert read_contact() == contact
+
+
+def test_an_empty_batch_does_not_stop_the_others(
+    engine: RateLimit, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(wikidata, "BATCH", 1)
+    assert (update(engine, "Spain", "Germany"), is_confirmed()) == (0, True)

@@ -430,7 +430,7 @@ def update(
     client = open_client(asks_wikimedia=bool(importer.service), yes=yes)
     imported = match_parties(importer.read(codes, today(), client), choices, today(), ask)
     is_current = _update_record(importer, imported, anyway=anyway, yes=yes)
-    print_overdue(imported.compared or [row.polity for row in imported.rows])
+    print_overdue(imported.asked or [row.polity for row in imported.rows])
     if imported.failure:
         typer.echo(imported.failure, err=True)
     if imported.failure or not is_current:

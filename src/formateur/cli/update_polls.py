@@ -55,7 +55,7 @@ def update_polls(
     if is_kept:
         for update in fetch.updates:
             print_text(f"{update.write()} written.")
-    print_overdue(fetch.compared)
+    print_overdue(polity_ids or fetch.compared)
     has_new_polls = fetch.updates or fetch.withheld
     if fetch.errors or (has_new_polls and not is_kept):
         raise typer.Exit(1)

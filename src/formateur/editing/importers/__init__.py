@@ -38,8 +38,10 @@ class Imported:
         True if not the user has named the parties, so that `match_parties` may guess them.
     aliases
         By polity, the party that the user says a name means; kept if the update is accepted.
-    summary, compared
-        For a source of many polities: what was compared and confirmed, and the ids of those.
+    summary
+        For a source of many polities: what was compared and confirmed.
+    asked, compared
+        The ids of the polities that were wanted of it, and of those for which it had something.
     failure
         Why the source was not read to its end.
     """
@@ -51,6 +53,7 @@ class Imported:
     has_foreign_names: bool = False
     aliases: dict[str, dict[str, str]] = field(default_factory=dict)
     summary: str = ""
+    asked: list[str] = field(default_factory=list)
     compared: list[str] = field(default_factory=list)
     failure: str = ""
 

@@ -107,12 +107,14 @@ class WikidataImporter:
                 break
             for code in batch:
                 own = [statement for statement in statements if statement["code"] == code]
-                if not own:
+                if own:
+                    checks[country(code).slug] = _compare(code, own, today, imported)
+                else:  # silence refutes no earlier check
                     imported.skipped.append((code, f"Wikidata names nobody; {BY_HAND}"))
-                checks[country(code).slug] = _compare(code, own, today, imported)
             save_checks(checks)
+        imported.asked = [country(code).slug for code in wanted]
         imported.compared = list(checks)
-        imported.summary = _summarize(checks, today)
+        imported.summary = _summarize(imported.asked, checks, today)
         return imported
 
     def _query(self, codes: Sequence[str], client: Client) -> list[Statement]:
@@ -172,9 +174,11 @@ def _same_head(row: Row) -> str | None:
     return head if head and is_same_person(row["head"], latest.name(head)) else None
 
 
-def _summarize(checks: Mapping[str, HeadCheck], today: date) -> str:
+def _summarize(asked: Sequence[str], checks: Mapping[str, HeadCheck], today: date) -> str:
+    if not checks:
+        return f"Nothing was compared: Wikidata names nobody for {name_polities(asked)}."
     confirmed = [name for name, check in checks.items() if check.confirmed]
-    others = [name for name in checks if name not in confirmed]
+    others = [name for name in asked if name not in confirmed]
     subject = f"only the heads of government and of state, in {name_polities(list(checks))}"
     sentences = [f"Compared with Wikidata on {format_date(today)}: {subject}."]
     if confirmed:
@@ -185,16 +189,10 @@ def _summarize(checks: Mapping[str, HeadCheck], today: date) -> str:
 
 
 def _statements(answer: Any, service: str) -> list[Statement]:
-    """Return the results in an ``answer``. Having none is a fault, and refutes no earlier check."""
     try:
-        statements = [_statement(binding) for binding in answer["results"]["bindings"]]
+        return [_statement(binding) for binding in answer["results"]["bindings"]]
     except (KeyError, TypeError, AttributeError):
         raise unexpected_answer(service) from None
-    if not statements:
-        raise ServiceError(
-            f"the service at {service} names nobody", f"try again later, or {BY_HAND}"
-        )
-    return statements
 
 
 def _statement(binding: dict[str, dict[str, str]]) -> Statement:
