@@ -32,7 +32,8 @@ WITHOUT_WHEEL = {
 # Each installer of applications leaves a file of its own in the environment that it manages.
 INSTALLERS = {
     "pipx_metadata.json": "pipx install --force",
-    "uv-receipt.toml": "uv tool install --force",
+    # Without a version, uv might choose a Python for which an installed extra has no wheel.
+    "uv-receipt.toml": f"uv tool install --force --python 3.{sys.version_info.minor}",
 }
 
 
