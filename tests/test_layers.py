@@ -36,6 +36,7 @@ def loaded_by(code: str, names: tuple[str, ...]) -> list[str]:
 
 
 @pytest.mark.parametrize("code", [IMPORT, HELP, VERSION], ids=["import", "help", "version"])
+@pytest.mark.costly
 def test_nothing_heavy_is_loaded(code: str) -> None:
     assert loaded_by(code, HEAVY) == []
 

@@ -250,6 +250,7 @@ def test_every_kind_of_event_has_a_schema_of_moderate_size(kind: str) -> None:
     assert len(text) < 8_000
 
 
+@pytest.mark.costly
 def test_the_list_for_language_models_leads_to_every_country() -> None:
     known = pages(RECORD_DATE)
     linked = {*re.findall(r"\]\((\S+)\.html\)", dict(known["llms"].files())["llms.txt"].decode())}

@@ -98,6 +98,7 @@ def test_a_page_without_a_folder_is_refused_before_the_work(tmp_path: Path) -> N
         reform_command(["Iraq"], like="Sweden", page=tmp_path / "none" / "page.html")
 
 
+@pytest.mark.costly
 def test_merz_would_have_got_through_at_once_in_sweden_and_every_form_warns() -> None:
     report = fm.evaluate_reform("germany-2025", like="Sweden")
     assert [(row["day"], row["would"]) for row in report.table("votes").rows] == [
@@ -111,6 +112,7 @@ def test_merz_would_have_got_through_at_once_in_sweden_and_every_form_warns() ->
         assert "would have acted otherwise" in text
 
 
+@pytest.mark.costly
 def test_those_who_brought_barnier_down_would_have_needed_a_successor() -> None:
     batch = evaluate_batch(
         "france-2024", date(2024, 10, 21), Reform(("the vote of no confidence is constructive",))

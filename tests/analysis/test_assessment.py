@@ -85,6 +85,7 @@ def test_a_supported_minority_is_one_in_the_brief_and_keeps_its_state() -> None:
     assert "minority government" in fm.brief(day).headline
 
 
+@pytest.mark.costly
 def test_the_list_prints_the_type_of_cabinet() -> None:
     table = list_report(Query(state="majority"), date(2025, 1, 1)).table("polities")
     assert [row["state"] for row in table.display_rows] == [
@@ -194,6 +195,7 @@ def test_no_code_compares_anything_with_the_key_of_a_message() -> None:
     assert keys & compared == set()
 
 
+@pytest.mark.costly
 def test_a_secret_ballot_that_is_lost_despite_pledges_is_told_with_them(tmp_path: Path) -> None:
     folder = cut_polity("germany", date(2025, 5, 5), tmp_path)
     lost = {"step": "first_phase", "candidate": "merz", "in_favour": 310, "outcome": "failed"}

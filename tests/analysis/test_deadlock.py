@@ -167,6 +167,7 @@ def test_neither_an_aim_nor_its_outcome_is_told_before_its_day() -> None:
     assert outcomes == [None, "they refused"]
 
 
+@pytest.mark.costly
 def test_the_page_draws_the_wait_up_to_its_day_and_the_blocs_between_votes() -> None:
     visit = "02-05 contact: {who: An Envoy, patron: empire}, confidence: medium"
     record = arcadia(LOST, QUARREL, visit, "02-25 settles: oil", ELECTED)

@@ -180,6 +180,7 @@ def test_winners_agree_with_enumeration_in_thousands_of_chambers(first: int) -> 
 
 
 @pytest.mark.parametrize("seeds", sweep([range(40), range(40, 150)], quick=[range(40)]), ids=str)
+@pytest.mark.costly
 def test_at_most_one_is_sure_to_win_and_no_vote_is_counted_twice(seeds: range) -> None:
     for seed in seeds:
         setup = random_setup(seed, ballots=2)
@@ -191,6 +192,7 @@ def test_at_most_one_is_sure_to_win_and_no_vote_is_counted_twice(seeds: range) -
 
 
 @pytest.mark.parametrize("seeds", sweep([range(40), range(40, 150)], quick=[range(40)]), ids=str)
+@pytest.mark.costly
 def test_one_more_vote_never_hurts(seeds: range) -> None:
     for seed in seeds:
         setup = random_setup(seed)

@@ -147,6 +147,7 @@ def test_every_kind_of_commitment_decides_some_comparison() -> None:
     assert papers >= {1, 2, 3}
 
 
+@pytest.mark.costly
 def test_random_formations_follow_their_constitution() -> None:
     assert [
         seed for seed in range(CHAMBERS) if build_situation(random_formation(seed)).forbidden

@@ -61,6 +61,7 @@ def test_a_tie_without_the_votes_of_both_parties_is_not_guessed() -> None:
     st.dictionaries(st.sampled_from("abcde"), st.integers(1, 99), min_size=1),
     st.sampled_from(["dhondt", "sainte-lague"]),
 )
+@pytest.mark.costly
 def test_up_to_a_tie_it_agrees_with_plain_apportionment(seats: dict[str, int], method: str) -> None:
     plain = allocate(seats, 8, method)
     length = plain.ties[0].first_seat - 1 if plain.ties else 8

@@ -77,6 +77,7 @@ def test_a_government_that_is_hard_to_form_has_a_route_that_breaks_nothing(
     assert all(route["breaks"] for route in rows if route["leader"] == "cf_man")
 
 
+@pytest.mark.costly
 def test_without_a_goal_it_is_the_next_vote_if_there_is_one(stdout_of: Command) -> None:
     assert run_json(stdout_of, "why", *EVE)["answer"]["goal"] == "sitting"
     assert run_json(stdout_of, "why", "Lebanon 2023")["answer"]["step"] == "president"
@@ -152,6 +153,7 @@ def test_a_goal_that_is_already_decided_is_reported_as_such(
 @pytest.mark.parametrize(
     "change", ["the ruling of 16/federal/2022 falls", "the quorum is more than half of the members"]
 )
+@pytest.mark.costly
 def test_with_the_old_quorum_the_sitting_could_be_held(stdout_of: Command, change: str) -> None:
     result = run_json(stdout_of, "why", *EVE, "--if", change)["answer"]
     assert (result["verdict"], result["shortfall"], result["undeclared"]) == ("can", 165, 175)
@@ -197,12 +199,14 @@ def test_no_government_can_form_if_the_sadrists_resign(stdout_of: Command) -> No
 DAYS = ("timeline", "iraq-2021", "--date", "2022-02-06")
 
 
+@pytest.mark.costly
 def test_the_timeline_has_each_event_with_what_it_changed(stdout_of: Command) -> None:
     text = " ".join(stdout_of(*DAYS).split())
     assert "6 Feb The Federal Supreme Court suspended Hoshyar Zebari" in text
     assert "At most 175 could attend, down from 257; the quorum is 220." in text
 
 
+@pytest.mark.costly
 def test_every_day_of_a_vote_is_in_the_timeline(stdout_of: Command) -> None:
     sections = run_json(stdout_of, "timeline", "spain-2016")["sections"]
     lines = [line for section in sections for line in section.get("lines", ())]
@@ -320,6 +324,7 @@ def test_an_option_left_empty_is_refused(
 # --- what a newcomer asks first --------------------------------------------------------------------------------------
 
 
+@pytest.mark.costly
 def test_a_newcomers_first_commands_answer(stdout_of: Command) -> None:
     assert "Kristersson" in stdout_of("brief", "Sweden", "14", "Nov", "2018")
     assert "One figure in this report differs" in stdout_of(

@@ -151,6 +151,7 @@ def computed(stdout_of: Command, *arguments: str) -> list[dict[str, Any]]:
     return [row for row in routes(stdout_of, *arguments) if row["status"] == "computed"]
 
 
+@pytest.mark.costly
 def test_routes_are_ranked_and_a_search_that_stopped_says_so(stdout_of: Command) -> None:
     first, second = computed(stdout_of, *VETOED, "--limit", "4")
     assert (first["leader"], first["votes_for"]) == ("amber", 61)
@@ -170,6 +171,7 @@ def test_each_route_is_a_bar_that_reaches_its_threshold(stdout_of: Command) -> N
         assert bar["rows"][0]["seats"] == route["votes_for"] >= bar["threshold"]["seats"]
 
 
+@pytest.mark.costly
 def test_routes_are_rows_of_csv(stdout_of: Command) -> None:
     rows = list(csv.DictReader(io.StringIO(stdout_of(*VETOED, "--format", "csv"))))
     assert len(rows) == len(routes(stdout_of, *VETOED))
@@ -180,6 +182,7 @@ def test_routes_are_rows_of_csv(stdout_of: Command) -> None:
     ]
 
 
+@pytest.mark.costly
 def test_routes_can_be_narrowed_and_widened(stdout_of: Command) -> None:
     narrowed = routes(
         stdout_of, *VETOED, "--having", "Whites", "--without", "Greys", "--limit", "3"
@@ -272,6 +275,7 @@ def test_coalitions_are_counted_beyond_what_is_listed(stdout_of: Command) -> Non
     assert blocking["coalitions"][0]["coalition"] == ["framework", "sadrists"]
 
 
+@pytest.mark.costly
 def test_many_equal_members_are_listed_once(stdout_of: Command) -> None:
     result = tables(stdout_of, "coalitions", *EVE, "--players", "members", "--limit", "1")
     assert result["coalitions"][0]["parties"] == 220

@@ -128,6 +128,7 @@ def test_new_says_what_is_wrong(arguments: tuple[str, ...], message: str, capsys
 # --- add ---------------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.costly
 def test_add_without_a_terminal_only_shows_what_it_would_do(sweden: Path, capsys: Captured) -> None:
     before = sweden.read_bytes()
     assert run(["add", "mine.yaml", "2018-12-13: Note: a walk", "--source", URL]) == 1
@@ -367,6 +368,7 @@ def test_data_is_printed_in_utf_8_whatever_the_locale(output_format: str) -> Non
     assert "Babiš" in printed.decode("utf-8")
 
 
+@pytest.mark.costly
 def test_add_refuses_an_overlay_for_another_polity(sweden: Path, capsys: Captured) -> None:
     run(
         [
@@ -388,6 +390,7 @@ def test_add_refuses_an_overlay_for_another_polity(sweden: Path, capsys: Capture
     assert capsys.readouterr() == ("", message)
 
 
+@pytest.mark.costly
 def test_add_shows_every_problem_and_writes_nothing(sweden: Path, capsys: Captured) -> None:
     before = sweden.read_bytes()
     arguments = ["--set", "sitting=2018-12-01", "--set", "until=2018-12-02", "--yes"]
@@ -450,6 +453,7 @@ def test_the_default_depth_of_a_refusal_is_vote() -> None:
 @pytest.mark.parametrize(
     ("second", "problem"), [("note=b", "'note' is given twice"), ("id", "'id' is incomplete")]
 )
+@pytest.mark.costly
 def test_add_drops_no_setting(sweden: Path, capsys: Captured, second: str, problem: str) -> None:
     before = sweden.read_bytes()
     arguments = ["--source", URL, "--set", "note=a", "--set", second, "--yes"]
@@ -458,6 +462,7 @@ def test_add_drops_no_setting(sweden: Path, capsys: Captured, second: str, probl
     assert sweden.read_bytes() == before
 
 
+@pytest.mark.costly
 def test_add_refuses_a_note_that_is_no_text(sweden: Path, capsys: Captured) -> None:
     arguments = ["--source", URL, "--set", "note=a\udcff", "--yes"]
     assert run(["add", "mine.yaml", "2018-12-13: Note: x", *arguments]) == 1
@@ -652,6 +657,7 @@ def test_a_closed_output_is_no_error(closed: str) -> None:
     assert (process.returncode, process.stderr) == (0, "")
 
 
+@pytest.mark.costly
 def test_a_name_that_no_terminal_can_show_is_no_error() -> None:
     arguments = "'coalitions', '--power', '--weights', 'a\\udcff=3,b=1', '--quota', '3'"
     code = f"import sys; from formateur.cli import main; sys.stdout.reconfigure(errors='strict'); main([{arguments}])"

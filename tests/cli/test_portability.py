@@ -36,6 +36,7 @@ def test_a_redirected_report_loses_no_character() -> None:
     )
 
 
+@pytest.mark.costly
 def test_a_redirected_error_loses_no_character() -> None:
     assert "Łęczyca" in run_redirected("brief", "Łęczyca").stderr
 

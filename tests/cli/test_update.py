@@ -222,6 +222,7 @@ def test_party_names_are_resolved_in_every_usual_table(encoding: str, separator:
     }
 
 
+@pytest.mark.costly
 def test_later_commands_read_what_is_kept(capsys: Captured) -> None:
     assert update_from(SEATS) == 0
     for command in ("brief", "coalitions", "export"):
@@ -236,6 +237,7 @@ def test_later_commands_read_what_is_kept(capsys: Captured) -> None:
     ("country", "name", "encoding"),
     [("Slovakia", "Ľubica Šimečková", "cp1250"), ("France", "Hélène Lefèvre", "cp1252")],
 )
+@pytest.mark.costly
 def test_a_code_page_is_that_of_the_country(country: str, name: str, encoding: str) -> None:
     assert (
         update_from(f"sep=;\nCountry;Head;Since;\n{country};{name};20.12.2025;\n;;;\n", encoding)
@@ -265,6 +267,7 @@ def test_a_new_party_has_a_name_and_vacant_seats_a_row() -> None:
     assert situation.composition().whole.seated == 180
 
 
+@pytest.mark.costly
 def test_one_chamber_of_a_joint_sitting_leaves_the_other_as_it_is() -> None:
     def seats_in(chamber: str) -> list[int]:
         splits = latest("Romania").seats.values()
@@ -349,6 +352,7 @@ def test_a_cell_that_is_not_kept_is_named(capsys: Captured) -> None:
     assert ":2:4: warning: note: 'Hello' is not kept" in note
 
 
+@pytest.mark.costly
 def test_seats_after_an_election_that_was_set_are_its_result() -> None:
     assert update_from("country,party,members,seats\nSpain,PP,350,200\nSpain,PSOE,350,150") == 0
     assert str(latest("Spain").state.election_day) == "2023-07-23"
@@ -361,6 +365,7 @@ ELECTION = "country,party,members,seats,election,source\n"
 
 
 @pytest.mark.parametrize(("country", "is_formed"), [("Spain", True), ("Qatar", False)])
+@pytest.mark.costly
 def test_an_election_in_a_monarchy_opens_a_formation_as_its_last_did(
     country: str, is_formed: bool
 ) -> None:
@@ -369,6 +374,7 @@ def test_an_election_in_a_monarchy_opens_a_formation_as_its_last_did(
     assert ("continues" not in user_record(country.lower()).read_text("utf-8")) == is_formed
 
 
+@pytest.mark.costly
 def test_a_chamber_that_does_not_sit_yet_leaves_the_outgoing_one(capsys: Captured) -> None:
     rows = "USA,Democrats,435,300,2022-11-08,AP\nUSA,Republicans,435,135,2022-11-08,NBC"
     outgoing = latest("USA").composition().parties

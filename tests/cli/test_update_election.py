@@ -91,6 +91,7 @@ def test_a_result_becomes_an_election_that_cites_the_revision(
 
 
 @pytest.mark.usefixtures("_in_process")
+@pytest.mark.costly
 def test_a_later_count_corrects_a_result(service: Service) -> None:
     assert update(service, PAGE) == 0
     assert update(service, PAGE.replace("=43", "=44").replace("=17", "=16")) == 0
@@ -225,6 +226,7 @@ def test_a_doubtful_result_is_shown_and_kept_only_on_insisting(
 
 
 @pytest.mark.usefixtures("_in_process")
+@pytest.mark.costly
 def test_appointed_seats_are_added_to_those_elected(service: Service) -> None:
     page = PAGE.replace("|invalid", "|row7=Appointed|seats7=2|invalid")
     assert update(service, page, "--party", "Appointed=new") == 0
@@ -402,16 +404,19 @@ def test_an_unregistered_edit_that_leaves_the_result_alone_is_no_doubt(service: 
     assert update(service, article(TITLE, revision(f"{PAGE} typo", "~2025-1"), revision(PAGE))) == 0
 
 
+@pytest.mark.costly
 def test_a_page_cannot_steer_the_terminal(service: Service, capsys: Captured) -> None:
     assert update(service, PAGE.replace("[[NEOS (Austria)|NEOS]]", "A\x1b[2J\u202eB&#27;C")) == 1
     assert not {"\x1b", "\u202e"} & {*"".join(capsys.readouterr())}
 
 
+@pytest.mark.costly
 def test_an_article_on_another_country_is_refused(service: Service, capsys: Captured) -> None:
     assert update(service, PAGE, "Italy") == 2
     assert "is about Austria, not Italy" in capsys.readouterr().err
 
 
+@pytest.mark.costly
 def test_a_permanent_link_asks_for_its_revision(service: Service) -> None:
     service.answers = [article(TITLE, revision(PAGE))]
     link = "https://en.wikipedia.org/w/index.php?title=2025_Austrian_legislative_election&oldid=77"

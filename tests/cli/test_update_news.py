@@ -82,6 +82,7 @@ def fetched(service: Service, day: date) -> Service:
     return service
 
 
+@pytest.mark.costly
 def test_only_what_bears_on_the_government_is_kept_with_day_and_address(
     fetched: Service, day: date
 ) -> None:
@@ -208,6 +209,7 @@ def test_list_marks_only_the_country_with_reports() -> None:
 
 
 @pytest.mark.usefixtures("fetched")
+@pytest.mark.costly
 def test_a_report_leaves_when_it_is_cited_and_not_for_other_news(day: date) -> None:
     add = ["add", "Slovakia", "--yes", "--date", str(day + timedelta(days=2)), "--source"]
     assert run([*add, "https://example.org/other", "2 seats go from Smer to PS"]) == 0
@@ -249,6 +251,7 @@ def test_a_damaged_inbox_is_named_kept_and_stops_no_answer(
     assert "slovakia.json" in capsys.readouterr().err
 
 
+@pytest.mark.costly
 def test_an_undated_report_has_no_date_in_any_answer(service: Service, day: date) -> None:
     service.answers = [pages_from(day, page(OTHER))]
     Path("wire.rss").write_text(feed(TEXT))

@@ -253,6 +253,7 @@ def test_a_poll_far_from_its_neighbours_is_kept_only_on_insisting(capsys: Captur
     assert len(user_polls("hesse")) == 3
 
 
+@pytest.mark.costly
 def test_a_countrys_own_article_is_found_read_as_last_trusted_and_credited(
     service: Service, capsys: Captured
 ) -> None:

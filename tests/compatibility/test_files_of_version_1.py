@@ -103,6 +103,7 @@ def test_each_event_is_kept_or_paired_with_the_librarys(
 
 
 @pytest.mark.parametrize("day", ["2019-09-03", "2019-09-05"])
+@pytest.mark.costly
 def test_a_defection_that_the_library_has_counted_since_counts_once(
     day: str, converted: None
 ) -> None:
@@ -125,5 +126,6 @@ def test_an_overlay_still_counts(at_most: int, converted: None) -> None:
 @pytest.mark.parametrize(
     ("version", "file"), [("1.0", "italy-2022.yaml"), ("1.1", "austria-2019.yaml")]
 )
+@pytest.mark.costly
 def test_a_formation_of_ones_own_still_answers(command: str, file: str, converted: None) -> None:
     assert run([command, file]) == 0

@@ -163,6 +163,7 @@ def test_a_mistake_in_an_outline_is_reported_with_its_line(
     assert problem.line > 17
 
 
+@pytest.mark.costly
 def test_the_parties_that_a_delegation_follows_are_checked(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

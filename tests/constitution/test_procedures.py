@@ -421,6 +421,7 @@ def snapshot(builder: StateBuilder) -> tuple[object, ...]:
 
 
 @given(constitutions(), event_logs(), st.lists(st.integers(0, 200), max_size=5))
+@pytest.mark.costly
 def test_stopping_the_builder_on_the_way_changes_nothing(
     raw: dict[str, Any], events: list[dict[str, Any]], stops: list[int]
 ) -> None:

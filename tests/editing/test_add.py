@@ -199,6 +199,7 @@ def test_a_source_that_the_file_has_is_used_again(sweden: Path) -> None:
         assert diff.count("\n+  vg") == 0
 
 
+@pytest.mark.costly
 def test_the_diff_of_a_windows_file_has_no_carriage_returns(sweden: Path) -> None:
     sweden.write_text(sweden.read_text("utf-8"), "utf-8", newline="\r\n")
     assert "\r" not in propose(str(sweden), "2018-12-14: Note: x", URL).draft.diff
@@ -213,6 +214,7 @@ def test_an_id_that_is_taken_gets_a_number(sweden: Path) -> None:
     assert "shafaq-2018-12-13-2: {" in second.draft.diff
 
 
+@pytest.mark.costly
 def test_every_problem_is_reported_and_nothing_written(sweden: Path) -> None:
     before = sweden.read_bytes()
     terms = {"sitting": "2018-12-01", "until": "2018-12-02"}

@@ -74,6 +74,7 @@ def test_a_second_result_can_only_replace_the_first(day: str, capsys: Captured) 
 
 
 @pytest.mark.parametrize(("answers", "seats"), [("y\ny\n", 3), ("n\ny\n", 5), ("y\nn\n", 2)])
+@pytest.mark.costly
 def test_a_terminal_asks_whether_a_defection_is_a_further_one(
     answers: str, seats: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -122,6 +123,7 @@ def resubmit(draft: FileDraft, reference: str, day: date) -> Proposal:
 
 
 @pytest.mark.parametrize("day", [date(2024, 9, 22), date(2024, 10, 6)])
+@pytest.mark.costly
 def test_an_election_of_the_library_gets_another_day(day: date) -> None:
     resubmit(FileDraft.open("austria"), "2024-09-29-election", day).write()
     assert elections("Austria", 2024) == [str(day)]
@@ -153,12 +155,14 @@ def test_a_form_that_is_sent_as_it_was_filled_in_changes_no_fact(place: str) -> 
             assert facts(corrected.on(day, known=DAY)) == facts(draft.record.on(day, known=DAY))
 
 
+@pytest.mark.costly
 def test_a_corrected_election_puts_no_alliance_into_the_cabinet() -> None:
     draft, day = FileDraft.open("france"), date(2024, 7, 7)
     corrected = resubmit(draft, f"{day}-election", day).draft.record
     assert corrected.on(day, known=DAY).cabinet == draft.record.on(day, known=DAY).cabinet
 
 
+@pytest.mark.costly
 def test_the_history_only_grows_and_each_change_can_be_undone() -> None:
     path = user_record("slovakia")
     defection(2).write(Author("form", "anna"))
@@ -186,6 +190,7 @@ def test_the_history_only_grows_and_each_change_can_be_undone() -> None:
     assert history_file(path).read_bytes().startswith(logged)
 
 
+@pytest.mark.costly
 def test_a_restored_event_keeps_its_source_and_does_not_count_twice() -> None:
     defection(2).write()
     delete_events(FileDraft.open("slovakia"), [0])

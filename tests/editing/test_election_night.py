@@ -73,6 +73,7 @@ def test_an_answer_that_fits_nothing_is_refused(answers: dict[str, str]) -> None
         propose("austria", DAY, RESULT, new_lists=answers)
 
 
+@pytest.mark.costly
 def test_a_terminal_asks_and_a_correction_can_answer_anew(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sys, "stdin", terminal := io.StringIO("9\ny\n"))
     terminal.isatty = lambda: True
@@ -83,6 +84,7 @@ def test_a_terminal_asks_and_a_correction_can_answer_anew(monkeypatch: pytest.Mo
     assert fm.load("Austria").on(DAY).side_of("dawn") == "cabinet"
 
 
+@pytest.mark.costly
 def test_a_merged_party_stands_between_its_parts_and_is_listed_after_an_election() -> None:
     merged = add("austria", "2025-12-01", "NEOS and the Greens merge into Dawn").parties["dawn"]
     places = austrian("neos").left_right, austrian("gruene").left_right
@@ -92,6 +94,7 @@ def test_a_merged_party_stands_between_its_parts_and_is_listed_after_an_election
 
 
 @pytest.mark.parametrize("sentence", ["NEOS is renamed Dawn", "Dawn is the successor of NEOS"])
+@pytest.mark.costly
 def test_a_renamed_party_stays_one_party_beyond_the_next_election(sentence: str) -> None:
     renamed = add("austria", "2025-12-01", sentence)
     assert (renamed.name("neos"), renamed.resolve_name("NEOS")) == ("Dawn", "neos")
@@ -124,6 +127,7 @@ def test_no_majority_is_counted_in_a_house_that_is_known_in_part() -> None:
         ("slovakia", "The government loses a no-confidence vote by a vote of 76–60", (76, 60)),
     ],
 )
+@pytest.mark.costly
 def test_a_tally_is_kept(place: str, sentence: str, tally: tuple[int, int]) -> None:
     kept = add(place, DAY, sentence).ballots[-1].tally
     assert (kept.in_favour.used, kept.against.used) == tally
@@ -186,11 +190,13 @@ def test_a_reappointed_head_keeps_the_cabinet(event: str | TypedEvent) -> None:
     assert add("france", DAY, event).cabinet.parties == before
 
 
+@pytest.mark.costly
 def test_a_new_head_inherits_no_cabinet() -> None:
     successor = NewGovernment(kind="government", head="Anne Exemple")
     assert add("france", DAY, successor).cabinet.parties == ()
 
 
+@pytest.mark.costly
 def test_a_mandate_is_extended_by_days_and_its_new_end_is_missed_in_turn() -> None:
     add("israel", "2020-04-13", "The president extends Gantz's mandate by 14 days")
     later = fm.load("Israel").on("2020-04-30")
@@ -224,6 +230,7 @@ def test_a_lone_or_repeated_poll_is_doubted(
     assert [doubt in line for line in doubts] == [True] * bool(doubt)
 
 
+@pytest.mark.costly
 def test_a_new_list_in_a_correction_of_the_library_succeeds_its_party() -> None:
     result = "Election: FPÖ 57, Dawn 51, SPÖ 41, NEOS 18, Greens 16"
     command = ["add", "Austria", result, "--source", URL, "--replaces", "2024-09-29-election"]

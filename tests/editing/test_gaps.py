@@ -43,11 +43,13 @@ def add(place: str, day: int, sentence: str) -> fm.Situation:
     return fm.load(place).on(day_in(place, 27))
 
 
+@pytest.mark.costly
 def test_a_note_does_not_move_the_dateline() -> None:
     before = str(fm.brief(fm.load("Israel").on("2020-04-27")))
     assert str(fm.brief(add("israel", 27, "Note: parliament is in recess"))) == before
 
 
+@pytest.mark.costly
 def test_a_deadline_is_missed_only_once_nothing_else_is_said_to_have_happened() -> None:
     unknown = add("israel", 14, "Gesher backs Netanyahu")
     assert unknown.state.mandate.nominee == "gantz"
@@ -61,6 +63,7 @@ def test_a_deadline_is_missed_only_once_nothing_else_is_said_to_have_happened() 
 
 
 @pytest.mark.parametrize("place", ["israel", "sweden", "czechia", "portugal"])
+@pytest.mark.costly
 def test_an_oath_needs_no_earlier_step(place: str) -> None:
     answer = fm.brief(add(place, 20, "Ann Example is sworn in")).answer
     assert (answer.head, answer.is_acting, answer.cabinet) == ("ann_example", False, ())
@@ -72,11 +75,13 @@ def test_a_rejection_keeps_its_count() -> None:
     assert (tally.in_favour.used, tally.against.used) == (173, 176)
 
 
+@pytest.mark.costly
 def test_a_called_vote_stays_overdue_after_other_news() -> None:
     report = fm.brief(add("sweden", 23, "The Centre Party will vote against Löfven"))
     assert "next-missed-vote" in [sentence.key for sentence in report.lead]
 
 
+@pytest.mark.costly
 def test_a_step_asks_for_the_election_which_may_bring_a_party() -> None:
     with pytest.raises(fm.RecordError, match="election that was due by 23 July"):
         add("spain", 20, "Feijóo is sworn in")
@@ -134,6 +139,7 @@ def test_an_election_by_groups_asks_only_for_what_would_be_a_guess() -> None:
     assert event["election"]["seats"] == {"dawn": {"dutch": 80, "french": 70}}
 
 
+@pytest.mark.costly
 def test_what_held_before_a_change_is_not_told_after_it() -> None:
     dissolved = add("netherlands", 18, "Early election called for 17 March 2021")
     assert "2024" not in str(fm.brief(dissolved))
@@ -149,6 +155,7 @@ def test_a_child_is_not_taken_for_the_parent() -> None:
     assert situation.name(situation.government.head).startswith("Joe Biden Jr")
 
 
+@pytest.mark.costly
 def test_the_day_of_taking_office_is_the_one_given_and_not_the_votes() -> None:
     add("sweden", 18, "Kristersson is elected prime minister")
     assert (

@@ -69,6 +69,7 @@ def test_a_commitment_goes_with_the_end_of_the_one_that_it_replaced(path: Path) 
     assert path.read_bytes() == text.encode()
 
 
+@pytest.mark.costly
 def test_events_are_found_in_every_range_and_in_any_order(path: Path) -> None:
     days = [DAY, date(1990, 1, 5), date(2025, 3, 5)]
     for day in days:

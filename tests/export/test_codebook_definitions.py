@@ -21,6 +21,7 @@ def rows_with(table: str, *columns: str) -> list[Row]:
 
 
 @pytest.mark.parametrize("name", TABLES)
+@pytest.mark.costly
 def test_rows_and_frames_have_the_declared_types(name: str) -> None:
     table = fm.world_table(name)
     frame = table.to_frame()

@@ -151,6 +151,7 @@ def test_the_quorum_changes_on_the_day_of_the_ruling() -> None:
     assert rules[0]["until"] == "2022-02-02"
 
 
+@pytest.mark.costly
 def test_seats_in_a_period_are_those_of_the_situation() -> None:
     for day in ("2021-10-10", "2022-02-06", "2022-06-23"):
         rows = [
@@ -227,6 +228,7 @@ def test_each_cabinet_has_its_own_parties() -> None:
     ("name", "governed", "days"),
     [("iraq-2021", True, 382), ("spain-2015", False, None), ("greece-2025", True, None)],
 )
+@pytest.mark.costly
 def test_a_formation_has_the_days_until_its_government(
     name: str, governed: bool, days: int | None
 ) -> None:
@@ -263,6 +265,7 @@ def test_a_folder_with_files_in_it_is_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", [".DS_Store", "Thumbs.db", "desktop.ini"])
+@pytest.mark.costly
 def test_a_file_managers_own_file_does_not_block_an_export(name: str, tmp_path: Path) -> None:
     (tmp_path / name).touch()
     assert export([formation("sweden-2018")], tmp_path)

@@ -58,6 +58,7 @@ def test_waits_and_first_chambers_are_as_published(cabinet: str, days: int, memb
         ("Ben-Gurion I", (None, 44, None)),
     ],
 )
+@pytest.mark.costly
 def test_a_cabinet_has_its_type_duration_and_cause_of_end(
     cabinet: str, life: tuple[object, ...]
 ) -> None:

@@ -192,6 +192,7 @@ def test_germany_on_the_eve_of_the_election_of_2025() -> None:
     assert average.shares == pytest.approx(result, abs=1.6)
 
 
+@pytest.mark.costly
 def test_the_average_needs_no_heavy_library() -> None:
     code = "import sys, formateur.forecasting.poll_average; sys.exit(bool({'httpx', 'pandas'} & {*sys.modules}))"
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0  # noqa: S603

@@ -22,6 +22,7 @@ def assert_adds_up(forecast: fm.Forecast) -> None:
 
 
 @pytest.mark.parametrize("place", sweep(fm.library_polities(), quick=["germany"]))
+@pytest.mark.costly
 def test_todays_chances_add_up_to_one(place: str) -> None:
     assert_adds_up(fm.forecast(place, with_context=False))
 

@@ -60,6 +60,7 @@ def test_germanys_eve_has_the_new_size_and_holds_the_result() -> None:
 
 
 @pytest.mark.parametrize(("day", "is_dated"), [("2021-03-30", True), ("2021-03-29", False)])
+@pytest.mark.costly
 def test_an_election_is_forecast_from_180_days_before(day: str, is_dated: bool) -> None:
     polls = Prediction(fm.load("Germany").on(day)).polls
     assert polls.election_day == (date(2021, 9, 26) if is_dated else None)

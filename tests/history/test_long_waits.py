@@ -66,6 +66,7 @@ def test_a_country_has_its_name_of_the_day() -> None:
     assert names == ["Macedonia", "North Macedonia"]
 
 
+@pytest.mark.costly
 def test_the_brief_tells_what_was_won_but_not_under_a_later_government() -> None:
     assert "amnesty" in deal_text("Spain", "2023-11-09")
     assert "special powers" in deal_text("Belgium", "2020-03-16")

@@ -31,6 +31,7 @@ def test_a_guessed_day_is_marked_as_guessed() -> None:
 
 
 @pytest.mark.past_record
+@pytest.mark.costly
 def test_a_report_after_the_record_says_how_old_that_is() -> None:
     day = load_period("sweden-2018").ends + timedelta(days=60)
     reading = read(

@@ -183,6 +183,7 @@ def days_that_matter(polity: fm.Polity) -> list[date]:
 
 
 @every_polity
+@pytest.mark.costly
 def test_nothing_changes_between_events(polity: fm.Polity) -> None:
     changes = sorted(event_days(polity) | returns_to_leaders(polity))
     for day in days_that_matter(polity):

@@ -38,6 +38,7 @@ def zipped(members: Iterable[tuple[str | ZipInfo, bytes]], method: int = ZIP_DEF
     return buffer.getvalue()
 
 
+@pytest.mark.costly
 def test_the_site_has_all_of_the_library_but_what_belongs_to_the_program() -> None:
     archive = parse_archive(dict(pages(RECORD_DATE)["record"].files())["record.zip"])
     left_out = {path.relative_to(LIBRARY).as_posix() for path in files_in(LIBRARY)} - {

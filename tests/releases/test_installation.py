@@ -117,6 +117,7 @@ def test_an_own_event_is_paired_with_that_of_the_installed_record(tmp_path: Path
     assert own.read_text("utf-8") == text
 
 
+@pytest.mark.costly
 def test_nothing_is_installed_unasked(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def passes(_old: Path, release: Release, _progress: object) -> Candidate:
         return Candidate(release, {})

@@ -95,6 +95,7 @@ def test_no_file_of_a_user_passes_for_a_published_one(tmp_path: Path) -> None:
     assert "‡" in fm.brief(fm.load("Slovakia", overlays=[path]).on()).render("text")
 
 
+@pytest.mark.costly
 def test_an_election_in_a_formations_file_is_an_error(tmp_path: Path) -> None:
     folder = copytree(past_record() / "sweden", tmp_path / "sweden")
     add_events(folder / "2018.yaml", {"date": "2019-01-10", "election": {"seats": {"m": 349}}})

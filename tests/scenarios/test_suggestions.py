@@ -21,6 +21,7 @@ def test_a_leader_stands_for_the_party_whose_pledge_is_meant() -> None:
     assert [active.commitment.id for active in broken] == ["sadrist-boycott"]
 
 
+@pytest.mark.costly
 def test_a_wing_is_spelt_out_before_it_is_left_out() -> None:
     first = choices("France", "2025-06-01", "RN and the left vote against the government")[0]
     after = fm.assume(fm.load("France").on("2025-06-01"), first).after
@@ -44,6 +45,7 @@ def test_an_alliance_that_somebody_unknown_leaves_does_not_desert_itself() -> No
     assert not any("BJP" in text for text in choices("India", "2024-06-05", "Xyz quits the NDA"))
 
 
+@pytest.mark.costly
 def test_a_question_is_about_those_after_its_if() -> None:
     question = "Would Bayrou survive if the Socialists backed censure along with the RN?"
     assert choices("France", "2025-06-01", question)[0].startswith("The Socialists and the RN vote")

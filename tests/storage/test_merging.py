@@ -94,6 +94,7 @@ def statuses(polity: fm.Polity) -> list[str]:
         ),
     ],
 )
+@pytest.mark.costly
 def test_the_library_catches_up(
     own: str, gained: str, status: str, lead: str, tmp_path: Path
 ) -> None:
@@ -135,6 +136,7 @@ def test_colleagues_files_count_each_event_once_with_its_own_source(tmp_path: Pa
         ),
     ],
 )
+@pytest.mark.costly
 def test_defectors_count_once_however_they_were_grouped(
     own: list[str], gained: str, seats: int, tmp_path: Path
 ) -> None:
@@ -190,6 +192,7 @@ def test_a_decision_can_be_overruled_both_ways(tmp_path: Path) -> None:
         assert fm.load("Slovakia", overlays=[other]).on("2025-12-10").seats_of("smer") == seats
 
 
+@pytest.mark.costly
 def test_what_is_impossible_cannot_be_kept_and_does_not_stop_further_events() -> None:
     before = write(user_record("slovakia"), EXIT, EXIT).read_bytes()
     assert run(["check", "Slovakia"]) == run(["check", "Slovakia", "--keep", "2"]) == 1
@@ -198,6 +201,7 @@ def test_what_is_impossible_cannot_be_kept_and_does_not_stop_further_events() ->
     assert run(["check", "Slovakia", "--drop", "2"]) == 0
 
 
+@pytest.mark.costly
 def test_a_broken_file_stops_only_its_own_country(capsys: Captured) -> None:
     user_record("slovakia").write_text("events: [", encoding="utf-8")
     assert run(["list"]) == run(["check", "--stale", "Slovakia", "Austria"]) == 0
@@ -224,6 +228,7 @@ def split(day: int, members: int, key: str, name: str) -> str:
         (split(22, 5, "dawn", "Dawn"), split(2, 2, "dwn", "Dawn"), {"Dawn": 7}),
     ],
 )
+@pytest.mark.costly
 def test_a_new_party_is_known_by_its_name_and_not_its_id(
     own: str, gained: str, seats: dict[str, int], tmp_path: Path
 ) -> None:
@@ -236,6 +241,7 @@ def test_a_new_party_is_known_by_its_name_and_not_its_id(
 @pytest.mark.parametrize(
     "gained", ["date: 2025-12-10, seats: {smer: -4, ps: 4}", split(10, 3, "mar", "Agrarians")]
 )
+@pytest.mark.costly
 def test_no_other_party_joins_the_cabinet_in_place_of_a_new_one(
     gained: str, tmp_path: Path
 ) -> None:

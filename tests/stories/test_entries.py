@@ -75,6 +75,7 @@ def test_somebodys_old_title_makes_no_interim_head(begin: Begin) -> None:
     assert not latest(begin("estonia", RESIGNS, sentence)).government.acting
 
 
+@pytest.mark.costly
 def test_a_draft_is_no_signed_deal(begin: Begin) -> None:
     desk = begin("estonia", RESIGNS)
     drafts = [f"a {word} coalition deal" for word in sorted(DRAFT_WORDS)]
@@ -95,6 +96,7 @@ def test_no_recognised_event_becomes_a_note(begin: Begin) -> None:
         assert "20 December" in fm.brief(after).headline
 
 
+@pytest.mark.costly
 def test_where_being_asked_may_be_the_appointment_both_meanings_are_named(
     begin: Begin, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -181,6 +183,7 @@ def test_talks_with_both_sides_on_one_day_are_both_told(begin: Begin) -> None:
         assert lead_of(answer(latest(desk))).count("of 101 seats") == 2
 
 
+@pytest.mark.costly
 def test_support_for_which_government_is_asked(begin: Begin) -> None:
     desk = begin("estonia", RESIGNS, "Isamaa nominates Ann Sample as prime minister")
     with pytest.raises(SentenceError) as question:
@@ -192,6 +195,7 @@ def test_support_for_which_government_is_asked(begin: Begin) -> None:
 # --- what a later event ends
 
 
+@pytest.mark.costly
 def test_a_deal_breaks_a_pledge_that_can_still_be_dropped(begin: Begin) -> None:
     desk = begin("estonia", *ASKED, DEAL)
     brief = fm.brief(latest(desk))
@@ -201,6 +205,7 @@ def test_a_deal_breaks_a_pledge_that_can_still_be_dropped(begin: Begin) -> None:
     assert "Isamaa withdrew its pledge" in fm.brief(latest(desk)).render("md")
 
 
+@pytest.mark.costly
 def test_partners_with_rival_candidates_are_not_too_few(begin: Begin) -> None:
     rivals = ["Isamaa backs Ann Sample of Isamaa", "The Reform Party backs Michal"]
     desk = begin("estonia", RESIGNS, *rivals, DEAL)
@@ -209,6 +214,7 @@ def test_partners_with_rival_candidates_are_not_too_few(begin: Begin) -> None:
     assert fm.brief(after).answer.promised == 64
 
 
+@pytest.mark.costly
 def test_a_majoritys_deal_outlasts_the_oath_of_its_rival(begin: Begin) -> None:
     desk = begin("estonia", RESIGNS, DEAL, "Bo Quill of EKRE is sworn in as prime minister")
     assert latest(desk).cabinet.parties == ()
@@ -237,6 +243,7 @@ def test_a_dissolution_in_place_of_an_appointment_leaves_the_caretaker(begin: Be
 # --- what the preview asks
 
 
+@pytest.mark.costly
 def test_a_tick_ends_only_the_part_in_doubt_and_is_undone_with_its_entry(begin: Begin) -> None:
     desk = begin("estonia", RESIGNS, "EKRE will not govern with Isamaa or the Centre Party")
     talks = "EKRE and Isamaa begin coalition talks"
@@ -259,6 +266,7 @@ def test_a_tick_ends_only_the_part_in_doubt_and_is_undone_with_its_entry(begin: 
         ([], [True, False, True], {"schools"}),
     ],
 )
+@pytest.mark.costly
 def test_the_command_asks_about_each_doubt_or_lists_it(
     begin: Begin,
     monkeypatch: pytest.MonkeyPatch,
@@ -288,6 +296,7 @@ def test_a_file_of_version_2_0_keeps_every_event(begin: Begin, place: str) -> No
 
 
 @pytest.mark.parametrize("verb", ["hands back", "gives back", "gives up"])
+@pytest.mark.costly
 def test_a_returned_mandate_is_no_appointment(begin: Begin, verb: str) -> None:
     asked = "Ann Sample is asked to try to form a government"
     desk = begin("malta", RESIGNS, asked, f"Sample {verb} the mandate")

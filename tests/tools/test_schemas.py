@@ -123,6 +123,7 @@ def test_every_shipped_file_fits_its_schema(kind: str, step: int) -> None:
         assert schema_errors(kind, load_as_editor(path.read_text(encoding="utf-8"))) == [], path
 
 
+@pytest.mark.costly
 def test_the_template_fits_the_schema() -> None:
     assert (
         schema_errors(

@@ -1,5 +1,6 @@
 """Which changes of a rule the record notices, which only an example does, and which nothing does."""
 
+import pytest
 from wrong_rules import rule_changes
 
 import formateur as fm
@@ -59,6 +60,7 @@ def test_a_recorded_ballot_notices_what_an_example_would_only_have_shown() -> No
     )
 
 
+@pytest.mark.costly
 def test_almost_every_change_of_the_rules_of_iraq_is_noticed() -> None:
     iraq = load_period("iraq-2021")
     examples, _ = read_examples(read_constitution("iraq-2005")[1])

@@ -170,6 +170,7 @@ def test_a_decided_partial_tally_agrees_with_every_completion(
 
 
 @given(recorded_ballots().filter(lambda sample: sample[0].whole.seated <= 6), bounds())
+@pytest.mark.costly
 def test_the_evaluation_of_a_single_threshold_is_exact(
     sample: tuple[Composition, dict[Cell, int], Tally], bound: Bound
 ) -> None:

@@ -26,6 +26,7 @@ def keys(report: fm.Report) -> list[str]:
     return [sentence.key for sentence in report.sentences]
 
 
+@pytest.mark.costly
 def test_text_json_and_frames_agree_to_the_digit() -> None:
     report, text = forecast("Germany", "2025-02-22"), printed(f"forecast {EVE}")
     data = json.loads(printed(f"forecast {EVE} --format json"))
@@ -41,6 +42,7 @@ def test_text_json_and_frames_agree_to_the_digit() -> None:
     ("place", "day"),
     [("Germany", "2025-02-22"), ("Berlin", "2023-03-01"), ("Israel", "2020-03-17")],
 )
+@pytest.mark.costly
 def test_every_chance_shown_is_rounded_to_five_points_and_none_is_certain(
     place: str, day: str
 ) -> None:
@@ -84,6 +86,7 @@ def test_a_formateur_gets_a_table_of_their_own() -> None:
         ("Sweden", "2010-09-01", "forecast-poll-hindsight"),
     ],
 )
+@pytest.mark.costly
 def test_each_forecast_gives_its_track_record_or_a_caveat(place: str, day: str, key: str) -> None:
     assert key in keys(forecast(place, day))
 
@@ -100,6 +103,7 @@ def test_a_far_election_makes_no_claim_of_calibration() -> None:
 
 
 @pytest.mark.past_record
+@pytest.mark.costly
 def test_losing_its_majority_puts_a_cabinet_in_a_lower_band() -> None:
     before, after = (
         forecast("Germany", "2025-11-15", *assumed).table("survival").rows[0]
@@ -222,6 +226,7 @@ def test_a_poll_of_some_parties_only_is_not_imported(
     assert "name all that may win seats" in capsys.readouterr().err
 
 
+@pytest.mark.costly
 def test_a_users_own_file_gets_its_countrys_polls(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -238,6 +243,7 @@ def test_csv_has_every_table_and_the_credit() -> None:
     assert all("dawum.de" in row["note"] for row in rows)
 
 
+@pytest.mark.costly
 def test_both_blocs_are_among_the_majorities() -> None:
     rows = forecast("Sweden", "2022-09-10").majorities.rows
     coalitions = [{*row["parties"]} for row in rows]

@@ -87,6 +87,7 @@ def test_the_advice_on_a_missing_position_brings_the_odds(
         ("2025-06-01", ["The SPD rules out the Greens"], True),
     ],
 )
+@pytest.mark.costly
 def test_a_campaign_pledge_binds_only_its_own_parliament(
     day: str, assumed: list[str], *, binds: bool
 ) -> None:
@@ -105,6 +106,7 @@ def test_only_standing_pledges_outlast_an_assumed_election() -> None:
 
 
 @pytest.mark.parametrize(("day", "is_far"), [("2023-06-01", True), ("2025-02-22", False)])
+@pytest.mark.costly
 def test_long_before_an_election_seats_lead_and_odds_are_untested(
     day: str, *, is_far: bool
 ) -> None:

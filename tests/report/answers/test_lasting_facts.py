@@ -60,6 +60,7 @@ def arcadia(*events: str) -> fm.Situation:
         ("Belgium", "2020-07-11", "2020-10-20", "emergency cabinet"),
     ],
 )
+@pytest.mark.costly
 def test_a_fact_is_told_once_for_as_long_as_it_lasts(
     place: str, during: str, after: str, words: str
 ) -> None:

@@ -80,6 +80,7 @@ def test_a_scenario_has_the_bar_before_and_after_and_not_the_brief() -> None:
     assert texts.isdisjoint(map(str, fm.brief(scenario.after).lead))
 
 
+@pytest.mark.costly
 def test_a_route_is_assumed_by_its_name_and_breaks_only_what_it_lists() -> None:
     scenario = scenario_of(ALLIES_VETO, "route 3")
     route = fm.analyze(scenario.before).routes[0]
@@ -88,6 +89,7 @@ def test_a_route_is_assumed_by_its_name_and_breaks_only_what_it_lists() -> None:
     assert [obstacle.commitments for obstacle in broken.obstacles] == [route.broken]
 
 
+@pytest.mark.costly
 def test_a_route_that_only_undoes_the_scenario_is_not_offered() -> None:
     scenario = scenario_of(ALLIES_VETO, "The Whites vote against Amber")
     assumed = scenario.after.commitments.keys() - scenario.before.commitments.keys()
@@ -140,6 +142,7 @@ def test_routes_are_searched_in_a_chamber_whose_parties_are_not_on_record() -> N
 
 
 @pytest.mark.parametrize("part", range(3))
+@pytest.mark.costly
 def test_a_party_that_leaves_the_cabinet_keeps_its_seats_in_the_chamber(
     part: int,
 ) -> None:

@@ -32,6 +32,7 @@ def test_a_file_has_each_key_once_and_under_its_own_name(path: Path) -> None:
     assert path.stem == "common" or {key.partition("-")[0] for key in keys} == {path.stem}
 
 
+@pytest.mark.costly
 def test_every_key_that_the_code_spells_out_is_in_the_catalogue() -> None:
     known = {key for path in FILES for key in keys_in(path)}
     used = {*re.findall(r'\b(?:say|phrase|draft)\(\s*"([a-z-]+)"', CODE)}

@@ -82,6 +82,7 @@ def example(name: str = "Reds") -> Report:
 
 
 @given(st.data(), st.integers(4, 700), st.integers(20, 120), st.booleans())
+@pytest.mark.costly
 def test_a_side_reaches_the_line_exactly_if_it_has_the_seats(
     data: st.DataObject, members: int, width: int, is_negative: bool
 ) -> None:

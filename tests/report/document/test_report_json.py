@@ -31,6 +31,7 @@ COMMANDS = [
 
 
 @pytest.mark.parametrize("command", COMMANDS)
+@pytest.mark.costly
 def test_json_is_valid_and_has_the_numbers_of_the_text(
     command: str, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -193,6 +193,7 @@ def test_a_page_has_no_rule_that_has_ended() -> None:
     assert "Then: the vote on the government." in steps["appointment"]["lines"]
 
 
+@pytest.mark.costly
 def test_no_page_says_that_one_outcome_leads_to_two_places() -> None:
     for name in library_constitutions():
         for step in constitution_data(fm.load_constitution(name))["steps"]:

@@ -19,6 +19,7 @@ def test_the_record_agrees_with_the_rules() -> None:
     assert [(run.summary["formation"], run.faults) for run in library_replays() if run.faults] == []
 
 
+@pytest.mark.costly
 def test_an_undetermined_ballot_says_what_is_missing() -> None:
     undetermined = [
         row for run in library_replays() for row in run.rows if row["computed"] == "undetermined"

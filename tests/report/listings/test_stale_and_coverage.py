@@ -45,6 +45,7 @@ def test_a_date_is_listed_from_the_day_after_it_until_its_outcome_is_recorded() 
 
 
 @pytest.mark.past_record
+@pytest.mark.costly
 def test_a_count_is_old_once_something_has_happened_since() -> None:
     seats = "country,party,members,seats,as_of\nDNK,Social Democrats,179,{0},{2}\nDNK,Moderates,,{1},{2}"
     import_csv(seats.format(100, 79, "2025-12-01"))

@@ -69,6 +69,7 @@ def test_a_period_without_news_is_called_quiet() -> None:
     assert (report.lead[0].key, lines(report)) == ("timeline-quiet", [])
 
 
+@pytest.mark.costly
 def test_a_sitting_that_is_no_longer_called_is_no_longer_to_come(tmp_path: Path) -> None:
     again = "calls: {step: investiture, sitting: 2019-01-18, candidate: lofven}"
     path = copytree(LIBRARY / "sweden", tmp_path / "sweden") / "2018.yaml"
@@ -149,6 +150,7 @@ def test_an_event_of_the_users_own_is_marked_in_every_format(tmp_path: Path) -> 
     assert report.render("csv").splitlines()[1].endswith(",true")
 
 
+@pytest.mark.costly
 def test_every_source_that_is_cited_is_listed_once() -> None:
     data = json.loads(news("NLD", "2025-01-01", "2026-06-01").render("json"))
     used = {

@@ -137,6 +137,7 @@ def test_a_citation_says_whose_words_it_has_and_where_it_was_read(source: str, c
     assert ("SVT (at second hand)" in fm.brief(situation).render(width=999)) == ("via" in source)
 
 
+@pytest.mark.costly
 def test_via_is_escaped() -> None:
     via = """{name: '<img src=x>', url: 'https://b.org/"><img>'}"""
     situation = with_source(f"title: A, url: 'https://a.org', via: {via}")

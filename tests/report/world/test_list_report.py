@@ -53,6 +53,7 @@ def test_a_situation_is_classified_by_its_state(place: str, day: str, state: str
     assert state_of(vouched_for(place, day)) == state
 
 
+@pytest.mark.costly
 def test_every_polity_has_a_row_and_filters_combine() -> None:
     rows = ask().table("polities").rows
     assert tuple(row["polity"] for row in rows) == library_polities()
@@ -162,6 +163,7 @@ def test_the_far_right_is_that_of_the_populist_and_is_credited() -> None:
 
 
 @pytest.mark.parametrize("pair", [("margin<0", "margin>=0"), ("type=minority", "type!=minority")])
+@pytest.mark.costly
 def test_an_unknown_cell_matches_neither_a_condition_nor_its_opposite(
     pair: tuple[str, str],
 ) -> None:
@@ -240,11 +242,13 @@ def test_years_with_only_the_ruler_or_nobody_are_named() -> None:
         ("leaders", {"places": ["Frence"]}, "France"),
     ],
 )
+@pytest.mark.costly
 def test_a_mistake_gets_its_remedy(table: str, options: dict[str, Any], remedy: str) -> None:
     with pytest.raises(FormateurError, match=remedy):
         ask(table, **options)
 
 
+@pytest.mark.costly
 def test_the_five_examples_of_the_help_find_rows(capsys: pytest.CaptureFixture[str]) -> None:
     lines = [line for line in EXAMPLES.replace("\\\n", "").splitlines() if "formateur list" in line]
     assert len(lines) == 5
@@ -294,6 +298,7 @@ def test_a_day_without_a_count_is_not_judged_to_be_no_minority() -> None:
     assert unjudged(ask(places=["Italy"], day="2019-03-01", state="minority")) == {"Italy"}
 
 
+@pytest.mark.costly
 def test_silence_on_votes_never_shows_that_there_was_none() -> None:
     report = ask("cabinets", since="2014", day="2016", where=["name=Deutschland", "lost_vote=2015"])
     assert "not everything is on record" in report.lead[1].text

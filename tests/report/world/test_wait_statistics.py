@@ -1,5 +1,7 @@
 """Waits for a government since 1945: published figures, and no selection bias."""
 
+import pytest
+
 import formateur as fm
 from formateur.report.listings.wait_precedents import comparable_parliaments
 from formateur.report.world.wait_statistics import (
@@ -21,6 +23,7 @@ def test_the_longest_and_the_usual_wait_are_those_that_are_known() -> None:
     assert groups["parties", "4 or fewer"].median_days < groups["parties", "7 or more"].median_days
 
 
+@pytest.mark.costly
 def test_every_parliament_whose_rule_is_exported_is_grouped_by_it() -> None:
     rows = fm.world_table("elections").rows
     rules = {(row["country"], row["election"]): row["investiture"] for row in rows}
@@ -35,6 +38,7 @@ def test_the_statistics_leave_out_countries_selected_for_long_waits() -> None:
     )
 
 
+@pytest.mark.costly
 def test_the_page_has_a_dot_for_each_parliament() -> None:
     dots = len(comparable_parliaments())
     assert waits_page().count("Belgium 2010: 541 days, Elio Di Rupo") >= 3

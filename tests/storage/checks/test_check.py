@@ -165,6 +165,7 @@ def test_problems_of_an_overlay_are_at_their_place_in_it(tmp_path: Path) -> None
     ]
 
 
+@pytest.mark.costly
 def test_an_overlay_is_checked_against_the_formation_in_its_folder(tmp_path: Path) -> None:
     own = as_own_file("arcadia", load_period("sweden-2018"))
     (tmp_path / "arcadia.yaml").write_text(own, encoding="utf-8")

@@ -98,6 +98,7 @@ def test_text_that_is_too_long_is_refused_as_a_file_would_be() -> None:
 
 @pytest.mark.parametrize("name", ["sweden-2018", "sweden-1974"])
 @pytest.mark.skipif(os.name == "nt", reason="needs a named pipe")
+@pytest.mark.costly
 def test_a_file_may_come_through_a_pipe(name: str, tmp_path: Path) -> None:
     pipe = tmp_path / "pipe"
     os.mkfifo(pipe)
@@ -257,6 +258,7 @@ def test_deleting_any_line_gives_a_valid_file_or_a_located_error(
         quick=["9999", "[]"],
     ),
 )
+@pytest.mark.costly
 def test_replacing_any_word_gives_a_valid_file_or_a_located_error(
     word: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:

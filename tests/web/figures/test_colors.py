@@ -60,6 +60,7 @@ def palettes(polities: Iterable[str]) -> dict[tuple[ThemeColor, ...], str]:
     [(["austria", "canada"], 5), pytest.param(library_polities(), 500, marks=pytest.mark.slow)],
     ids=["sample", "library"],
 )
+@pytest.mark.costly
 def test_all_groups_of_every_chamber_are_visible_and_distinguishable(
     polities: Iterable[str], least: int
 ) -> None:

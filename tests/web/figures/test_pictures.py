@@ -42,6 +42,7 @@ def test_a_page_names_its_preview_which_has_the_colour_of_every_party(name: str)
 
 
 @pytest.mark.parametrize(("name", "url"), [("finland", None), ("law-iraq-2005", URL)])
+@pytest.mark.costly
 def test_only_countries_and_formations_of_a_site_with_an_address_have_previews(
     name: str, url: str | None
 ) -> None:
@@ -50,6 +51,7 @@ def test_only_countries_and_formations_of_a_site_with_an_address_have_previews(
     assert b"og:image" not in files[f"{name}.html"]
 
 
+@pytest.mark.costly
 def test_a_preview_is_rendered_once(cache: Path) -> None:
     dict(pages(TODAY)["finland"].files(URL))
     (cached,) = cache.glob("*.png")

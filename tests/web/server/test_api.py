@@ -84,6 +84,7 @@ def test_an_answer_is_the_commands_and_fits_its_schema(
         ("api/version?page=iraq&x=1", 422, "'x'"),
     ],
 )
+@pytest.mark.costly
 def test_bad_input_gets_problem_details(
     client: Client, address: str, status: int, detail: str
 ) -> None:
@@ -93,6 +94,7 @@ def test_bad_input_gets_problem_details(
     assert detail in reply.json()["detail"]
 
 
+@pytest.mark.costly
 def test_a_feed_ignores_no_parameter_and_nothing_is_written(client: Client) -> None:
     assert client.get("/follow-iraq.atom?since=2020").status_code == 422
     assert client.post("/api/v1/polities/iraq/brief").status_code == 405

@@ -8,6 +8,7 @@ from formateur.web.server.tools import revocable_rulings
 
 
 @pytest.mark.parametrize("name", ["iraq-2021", "lebanon-2022", "bosnia-2018"])
+@pytest.mark.costly
 def test_every_ruling_that_is_offered_can_be_switched_off(name: str) -> None:
     formation = load_period(name)
     situation = formation.on(formation.ends)

@@ -65,12 +65,14 @@ def test_a_day_has_a_page_its_json_and_a_canonical_address(client: Client) -> No
     assert client.get("/denmark-1975-06-01.json").json() == expected
 
 
+@pytest.mark.costly
 def test_a_day_before_the_record_leads_to_its_first(client: Client) -> None:
     page = client.get("/denmark-1800-01-01.html")
     assert page.status_code == 404
     assert f'href="denmark-{fm.load("Denmark").begins}.html"' in page.text
 
 
+@pytest.mark.costly
 def test_the_other_pages_and_the_static_files_are_those_of_the_site(client: Client) -> None:
     assert client.get("/law-germany-1949.json").json()["country"] == "Germany"
     assert client.get("/follow-germany.atom").headers["content-type"] == "application/atom+xml"
@@ -78,6 +80,7 @@ def test_the_other_pages_and_the_static_files_are_those_of_the_site(client: Clie
     assert client.get("/server.css", headers={"If-None-Match": etag}).status_code == 304
 
 
+@pytest.mark.costly
 def test_each_assumption_can_be_taken_back(client: Client) -> None:
     page = client.get("/germany.html?if=SPD+leaves+the+cabinet&if=Merz+resigns&if=")
     assert links_in(page.text)[:2] == [
@@ -86,6 +89,7 @@ def test_each_assumption_can_be_taken_back(client: Client) -> None:
     ]
 
 
+@pytest.mark.costly
 def test_the_sentence_that_fails_is_named_kept_and_corrected(client: Client) -> None:
     sentences = ["Merz resigns", "SDP leaves the cabinet", "The Greens join the cabinet"]
     page = client.get("/germany.html", params={"if": sentences})
@@ -104,6 +108,7 @@ def test_the_poll_form_offers_polled_parties_that_have_no_seats() -> None:
     assert {*POLL, "BSW"} <= {*polled_parties(fm.load("Germany").on("2025-12-01"))}
 
 
+@pytest.mark.costly
 def test_a_poll_leads_to_the_same_page_from_the_form_and_from_a_sentence(client: Client) -> None:
     offered = re.findall(r'name="party" value="([^"]*)"', client.get("/germany.html").text)
     expected = polled_parties(fm.load("Germany").on(today()))  # it changes as the polls age
@@ -126,6 +131,7 @@ def test_a_poll_that_cannot_be_counted_comes_back(client: Client, shares: list[s
     assert f'name="share" value="{shares[0]}"' in page.text
 
 
+@pytest.mark.costly
 def test_an_event_counts_from_when_it_is_kept_until_it_is_taken_back(
     client: Client, mine: Path
 ) -> None:
@@ -211,6 +217,7 @@ def test_an_old_or_misspelt_address_leads_on(client: Client, address: str, page:
 
 
 @pytest.mark.parametrize("option", ["--port", "--url"])
+@pytest.mark.costly
 def test_a_bad_option_is_named(
     client: Client, option: str, capsys: pytest.CaptureFixture[str]
 ) -> None:

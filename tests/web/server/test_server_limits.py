@@ -93,6 +93,7 @@ def server(tmp_path: Path) -> Iterator[Running]:
     thread.join()
 
 
+@pytest.mark.costly
 def test_an_unknown_address_or_an_overlong_one_starts_no_work(server: Running) -> None:
     statuses = {
         "iraq-2021.a": 404,
@@ -173,6 +174,7 @@ def test_scenarios_in_bulk_are_turned_away_and_leave_a_worker_for_pages(server: 
         wait_until(lambda: server.workers.alive() == MAX_WORKERS)
 
 
+@pytest.mark.costly
 def test_a_page_is_worked_out_once_until_its_own_polity_changes(
     server: Running, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -227,6 +229,7 @@ def test_one_user_never_holds_all_workers(greedy: Visitor, theirs: list[Any], ou
     assert asyncio.run(colleagues_answer()) == "done"
 
 
+@pytest.mark.costly
 def test_a_write_whose_worker_dies_may_have_been_saved() -> None:
     with pytest.raises(HTTPException, match="may have been saved"):
         asyncio.run(Workers().run(request_of(Visitor()), partial(os._exit, 1), "write"))

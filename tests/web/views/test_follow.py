@@ -168,6 +168,7 @@ sources: {mine: {title: my notes, url: 'https://example.org/"><script>alert(1)</
 """
 
 
+@pytest.mark.costly
 def test_what_an_overlay_adds_is_in_the_feed_as_text(tmp_path: Path) -> None:
     (own := tmp_path / "mine.yaml").write_text(OWN, encoding="utf-8")
     text = timeline(

@@ -52,6 +52,7 @@ def test_the_state_of_each_country_is_that_of_its_brief() -> None:
             ]
 
 
+@pytest.mark.costly
 def test_every_country_is_on_the_map_and_in_one_list(html: str) -> None:
     page, pages = (
         BeautifulSoup(html, "html.parser"),
@@ -113,6 +114,7 @@ def test_countries_come_before_regions_and_each_has_its_bar(html: str) -> None:
 
 
 @pytest.mark.past_record
+@pytest.mark.costly
 def test_the_page_of_an_earlier_day_has_its_falls_and_nothing_later() -> None:
     day = date(2025, 9, 8)
     page = BeautifulSoup(home_page(world_tiles(day), day), "html.parser")

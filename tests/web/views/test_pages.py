@@ -129,6 +129,7 @@ def test_a_page_has_the_latest_lines_of_the_timeline() -> None:
     assert [line for line in earlier if prose(line.sentences[0].text) not in html] == []
 
 
+@pytest.mark.costly
 def test_a_vote_that_abstentions_secure_is_not_drawn_as_short() -> None:
     answer = page_of("spain-2016", "2016-10-28").report.answer
     view = seating_of("spain-2016", "2016-10-28").view
@@ -156,6 +157,7 @@ def test_page_and_json_have_the_headline_and_count_of_the_brief_on_every_day() -
             assert int(page.select(".big")[0].text) == count.seats(*SIDES[kind][0])
 
 
+@pytest.mark.costly
 def test_a_bloc_is_shown_as_its_parties_before_it_forms() -> None:
     names = [entry.party.name for entry in seating_of("iraq-2021", "2021-10-10").entries]
     assert "State of Law" in names
@@ -193,6 +195,7 @@ def test_a_picture_without_a_vote_is_only_a_chamber() -> None:
     assert (view.total, view.caption) == (9, "members")
 
 
+@pytest.mark.costly
 def test_picture_and_words_follow_a_party_out_of_the_cabinet() -> None:
     before, after = (seating_of("netherlands-2023", day) for day in ("2025-08-21", "2025-08-22"))
     assert (before.view.total, after.view.total, after.view.line) == (51, 32, 76)
@@ -219,6 +222,7 @@ def test_no_successor_to_a_sitting_government_is_guessed() -> None:
     assert page_of("finland", TODAY).routes == []
 
 
+@pytest.mark.costly
 def test_israel_runs_through_its_mandates_to_an_election() -> None:
     page = BeautifulSoup(page_of("israel-2020", "2020-03-17").html(), "html.parser")
     text = page.select("main")[0].text.replace("\xa0", " ")
