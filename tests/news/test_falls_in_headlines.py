@@ -1,4 +1,4 @@
-"""Every way in which a government falls is flagged, also in a bare headline. All are invented."""
+"""Common wordings of a fall are flagged, also in a bare headline. All are invented."""
 
 import pytest
 
