@@ -70,8 +70,9 @@ def pytest_collection_finish() -> None:
 
 @pytest.fixture(scope="module")  # while Playwright runs, no other test can start an event loop
 def browser() -> Iterator["Browser"]:
-    from playwright.sync_api import sync_playwright
+    from playwright.sync_api import expect, sync_playwright
 
+    expect.set_options(timeout=60_000)  # on a busy machine, the usual five seconds time the page
     with sync_playwright() as playwright:
         program = which("chromium-headless-shell") or which("chromium")  # the first is quicker
         chromium = playwright.chromium.launch(executable_path=program, args=QUIET)

@@ -38,11 +38,11 @@ def test_a_reader_keeps_an_event_breaks_the_file_and_takes_the_event_back(
         tools.get_by_label("What happened, in one sentence").fill("Fico resigns")
         tools.get_by_label("Where you read it").fill("https://example.org/report")
         tools.get_by_role("button", name="See the effect").click()
-        expect(page.locator("#server-effect")).to_contain_text("would fall", timeout=TIMEOUT_MS)
+        expect(page.locator("#server-effect")).to_contain_text("would fall")
         expect(page.locator("#server-effect")).to_be_in_viewport()
         assert Axe().run(page, context="#server-tools").violations_count == 0
         tools.get_by_role("button", name="Keep it").click()
-        expect(headline).to_contain_text("Fico resigned", timeout=TIMEOUT_MS)
+        expect(headline).to_contain_text("Fico resigned")
 
         page.locator("#seats + .export summary").click()
         page.locator("#seats + .export").get_by_role("button", name="Cite").click()
@@ -58,14 +58,14 @@ def test_a_reader_keeps_an_event_breaks_the_file_and_takes_the_event_back(
         file.write_text(text.replace("who:", "whom:"), encoding="utf-8")
         line = text[: text.index("resigns")].count("\n") + 1
         problems = page.locator("#server-problems")
-        expect(problems).to_contain_text(f"line {line}", timeout=TIMEOUT_MS)
+        expect(problems).to_contain_text(f"line {line}")
         assert "Fico resigned" in headline.inner_text()
         file.write_text(text, encoding="utf-8")
-        expect(problems).to_be_hidden(timeout=TIMEOUT_MS)
+        expect(problems).to_be_hidden()
 
         tools.get_by_text("Your events").click()
         tools.get_by_role("button", name="Take back").click()
-        expect(headline).to_have_text(before, timeout=TIMEOUT_MS)
+        expect(headline).to_have_text(before)
         assert errors == []
 
 
@@ -77,9 +77,9 @@ def test_scenarios_and_days_need_no_script(browser: Browser, site: str) -> None:
         tools.get_by_label("What to assume").fill("SDP leaves the cabinet")
         tools.get_by_role("button", name="Assume it").click()
         tools.get_by_role("link", name="The SPD leaves the cabinet").click()
-        expect(page.locator("h1")).to_contain_text("208 of 630", timeout=TIMEOUT_MS)
+        expect(page.locator("h1")).to_contain_text("208 of 630")
         tools.get_by_role("link", name="Take back").click()
         tools.get_by_text("Go to another day").click()
         tools.get_by_label("Day to show").fill("1975-06-01")
         tools.get_by_role("button", name="Show that day").click()
-        expect(page.locator("h1")).to_contain_text("Schmidt", timeout=TIMEOUT_MS)
+        expect(page.locator("h1")).to_contain_text("Schmidt")

@@ -34,7 +34,7 @@ def context(browser: Browser, request: pytest.FixtureRequest) -> Iterator[Browse
     """Its pages fail the test if they ask anything of a network, or their script goes wrong."""
     errors: list[str] = []
     with browser.new_context(viewport=getattr(request, "param", DESKTOP)) as context:
-        context.set_default_timeout(10_000)
+        context.set_default_timeout(60_000)
         context.on("console", lambda line: errors.append(line.text) if line.type == "error" else 0)
         context.on("weberror", lambda error: errors.append(str(error.error)))
         context.on("request", lambda sent: errors.append(sent.url) if sent.url[:4] == "http" else 0)
