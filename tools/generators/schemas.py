@@ -19,7 +19,7 @@ from textwrap import dedent
 from typing import Any
 
 from pydantic import TypeAdapter
-from pydantic.json_schema import GenerateJsonSchema, JsonSchemaValue
+from pydantic.json_schema import GenerateJsonSchema, JsonSchemaValue, models_json_schema
 
 from formateur.constitution.outline import Outline
 from formateur.constitution.procedure import ExamplesFile, Procedure
@@ -118,6 +118,11 @@ def schema(kind: str) -> dict[str, Any]:
     if root.pop("$ref", None):  # a model that contains itself, as an outline its former ones
         root |= root["$defs"][model.__name__]
         root["$defs"][model.__name__] = {"$ref": "#"}
+    if "Event" in root.get("$defs", ()):
+        bodies = [(body, "validation") for body in EVENTS.values()]
+        _, shapes = models_json_schema(bodies, schema_generator=_Generator)
+        root["$defs"] = dict(sorted((root["$defs"] | shapes["$defs"]).items()))
+        del root["$defs"]["EventBody"]
     for name, definition in {**root.setdefault("$defs", {}), model.__name__: root}.items():
         _describe_keys(name, definition)
     if event := root["$defs"].get("Event"):

@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from enum import IntEnum, StrEnum
-from functools import partial
+from functools import cache
 from hashlib import sha256
 from typing import Annotated, Any, ClassVar, Literal, NamedTuple, Union
 
@@ -20,12 +20,11 @@ from pydantic import (
     AwareDatetime,
     BeforeValidator,
     Discriminator,
-    GetCoreSchemaHandler,
-    GetPydanticSchema,
+    SerializeAsAny,
     Tag,
+    TypeAdapter,
     model_validator,
 )
-from pydantic_core import CoreSchema
 
 from formateur.constitution.procedure import Procedure
 from formateur.errors import nearest
@@ -155,26 +154,22 @@ def kind(body: type[EventBody]) -> type[EventBody]:
     return body
 
 
-def _union_of_kinds(_base: Any, handler: GetCoreSchemaHandler) -> CoreSchema:
-    """Return the schema of an event's body; the kinds are registered after this module is read."""
-    kinds = (
-        Annotated[body, BeforeValidator(partial(_body_of, key)), Tag(key)]
-        for key, body in KINDS.items()
-    )
-    union: Any = Annotated[Union[tuple(kinds)], Discriminator(_key_of)]  # noqa: UP007
-    return handler.generate_schema(union)
-
-
-def _key_of(value: Any) -> str:
-    return value.KEY if isinstance(value, EventBody) else next(iter(value))
-
-
-def _body_of(key: str, value: Any) -> Any:
-    """Return the data for a kind's model from the mapping that holds its key."""
+def _read_body(value: Any) -> EventBody:
+    """Validate ``value``, which maps a kind's key to its fields, with the model of that kind."""
     if isinstance(value, EventBody):
         return value
-    plain = KINDS[key].PLAIN
-    return {plain: value[key]} if plain else value[key]
+    [(key, fields)] = value.items()
+    if plain := KINDS[key].PLAIN:
+        fields = {plain: fields}
+    return _keyed_adapter(key).validate_python({key: fields})[key]
+
+
+@cache
+def _keyed_adapter(key: str) -> TypeAdapter[dict[str, EventBody]]:
+    """Return the validator of a kind under its ``key``, which is then part of an error's path."""
+    body: Any = KINDS[key]
+    body.model_rebuild()  # once, for this adapter and for the model's own methods
+    return TypeAdapter(dict[str, body])
 
 
 class OtherDate(FrozenModel):
@@ -263,7 +258,7 @@ class Event(FrozenModel):
     """In a user's file: who added or last corrected it."""
     overlay: FileId | None = None
     """Among the earlier events of a header: the overlay that added it."""
-    what: Annotated[EventBody, GetPydanticSchema(_union_of_kinds)]
+    what: Annotated[SerializeAsAny[EventBody], BeforeValidator(_read_body)]
 
     @model_validator(mode="before")
     @classmethod
