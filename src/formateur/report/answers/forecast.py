@@ -2,17 +2,13 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, fields, replace
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from formateur.analysis.assessment import assess
 from formateur.errors import FormateurError
 from formateur.forecasting.prediction import Prediction, Unavailable
-from formateur.formatting import sentence
-from formateur.polling.electoral_law import electoral_system_of
-from formateur.polling.typed_poll import PartyFigures, looks_like_poll, parse_poll
 from formateur.record.model.polls import Poll
 from formateur.record.polity import Situation
-from formateur.report.answers.assumptions import assume
 from formateur.report.answers.forecast_distribution import Distribution
 from formateur.report.answers.forecast_formation import (
     describe_mandate_and_vote,
@@ -40,7 +36,9 @@ from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.combination_table import options_section
 from formateur.report.wording.assemble import build_report, dateline, has_own_events
 from formateur.report.wording.drafts import compose, draft_note
-from formateur.scenarios.scenario import Scenario
+
+if TYPE_CHECKING:
+    from formateur.scenarios.scenario import Scenario
 
 MAX_LEAD = 3  # sentences
 
@@ -175,18 +173,34 @@ def method_notes(report: Forecast) -> list[Sentence]:
 
 
 def forecast(
-    subject: Situation | Scenario,
+    subject: "Situation | Scenario",
     *assumptions: Any,
     with_context: bool = True,
     full: bool = False,
 ) -> Forecast:
     """Write the forecast of a day; `formateur.forecast` describes the arguments."""
-    scenario, poll = _read_assumptions(subject, assumptions)
-    situation = scenario.after
+    if isinstance(subject, Situation) and not assumptions:
+        return _write_forecast(subject, with_context=with_context, full=full)
+    # Imported here: most forecasts assume nothing, and so need no parser of sentences.
+    from formateur.report.answers.forecast_assumptions import read_assumptions
+
+    scenario, poll = read_assumptions(subject, assumptions)
+    assumed = scenario if scenario.assumptions else None
+    return _write_forecast(scenario.after, assumed, poll, with_context=with_context, full=full)
+
+
+def _write_forecast(
+    situation: Situation,
+    scenario: "Scenario | None" = None,
+    poll: Poll | None = None,
+    *,
+    with_context: bool,
+    full: bool,
+) -> Forecast:
     prediction = Prediction(situation, poll)
     plan = _plan(prediction, full=full, with_context=with_context)
-    sections = _word_plan(plan, situation, is_assumed=bool(scenario.assumptions))
-    if with_context and not scenario.assumptions:
+    sections = _word_plan(plan, situation, is_assumed=scenario is not None)
+    if with_context and scenario is None:
         title = phrase("forecast-title", topic="summary")
         sections.insert(2, Passage("summary", title, Outlook(situation).lead))
     report = build_report(
@@ -197,54 +211,13 @@ def forecast(
         is_counted=not prediction.unavailable or prediction.next_vote is not None,
         method=[note.tagged(note.tag or Tag.METHOD) for note in plan.caveats],
     )
-    if scenario.assumptions:
+    if scenario is not None:
         title = dateline(situation, is_scenario=True)
         report = replace(mark_as_scenario(report, scenario), title=title)
     if has_own_events(situation):
         report = mark_own_rows(report)
     parts = {part.name: getattr(report, part.name) for part in fields(report)}
     return Forecast(**parts, _distribution=plan.distribution)
-
-
-def _read_assumptions(
-    subject: Situation | Scenario, assumptions: Sequence[Any]
-) -> tuple[Scenario, Poll | None]:
-    """Return the scenario of all sentences but a poll, and that poll."""
-    scenario = subject if isinstance(subject, Scenario) else Scenario(subject, subject)
-    polls = [
-        text
-        for text in assumptions
-        if isinstance(text, str | PartyFigures) and looks_like_poll(text)
-    ]
-    if Prediction(scenario.after).unavailable:
-        polls = []  # without a forecast, a poll is a scenario like any other
-    if others := [text for text in assumptions if text not in polls]:
-        further = assume(scenario.after, *others)
-        scenario = Scenario(
-            scenario.before,
-            further.after,
-            scenario.assumptions + further.assumptions,
-            scenario.notes + further.notes,
-            scenario.broken + further.broken,
-        )
-    if not polls:
-        return scenario, None
-    situation, prediction = scenario.after, Prediction(scenario.after)
-    if len(polls) > 1:
-        raise FormateurError("type one poll; to average several, import them: formateur update")
-    if prediction.is_by_districts:
-        raise FormateurError(
-            compose(situation, [describe_unavailable(Unavailable.DISTRICTS, prediction)])[0].text
-        )
-    typed, system = parse_poll(polls[0], situation), electoral_system_of(situation)
-    scenario = replace(
-        scenario,
-        after=replace(situation, parties={**situation.parties, **typed.new_parties}),
-        assumptions=(*scenario.assumptions, sentence(str(polls[0]))),
-        notes=(*scenario.notes, *typed.notes),
-    )
-    shares = system.merge_polled_together(typed.shares) if system else typed.shares
-    return scenario, Poll(prediction.today, "", shares)
 
 
 def _plan(prediction: Prediction, *, full: bool, with_context: bool) -> ForecastPlan:

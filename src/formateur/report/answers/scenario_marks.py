@@ -1,15 +1,18 @@
 """The marks that keep an assumption, or an event of the user's, from passing for the record."""
 
 from dataclasses import replace
+from typing import TYPE_CHECKING
 
 from formateur.report.document.messages import phrase
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Lead, Passage, Sentence, Table
 from formateur.report.wording.assemble import dateline, marks_of
-from formateur.scenarios.scenario import Scenario
+
+if TYPE_CHECKING:
+    from formateur.scenarios.scenario import Scenario
 
 
-def list_assumptions(scenario: Scenario) -> Passage:
+def list_assumptions(scenario: "Scenario") -> Passage:
     """Return what a scenario assumes, marked so that it cannot pass for the record."""
     texts = (*scenario.assumptions, *scenario.notes)
     assumed = tuple(
@@ -18,7 +21,7 @@ def list_assumptions(scenario: Scenario) -> Passage:
     return Passage("assumptions", phrase("scenario-assumed"), assumed)
 
 
-def mark_as_scenario(report: Report, scenario: Scenario) -> Report:
+def mark_as_scenario(report: Report, scenario: "Scenario") -> Report:
     """Return a report on the situation after a scenario, so that it cannot pass for the record."""
     lead, *sections = report.sections
     if isinstance(lead, Lead):

@@ -75,16 +75,17 @@ def options_section(assessment: Assessment, limit: int = MAX_OPTIONS) -> Routes 
     """
     over = [option for option in assessment.options if option.is_over]
     shown = [option for option in assessment.options if option not in over[MAX_OVER:]]
-    section = Routes(phrase("routes-title", topic="options", rule=None), (), topic="options")
-    if shown:
-        section = combination_table("options", shown[:limit])
+    section = combination_table("options", shown[:limit]) if shown else None
     situation = assessment.situation
     is_awaited = assessment.wait and not situation.state.government_since
     is_new = any(option.origin.status != "outgoing" for option in shown)
     is_new = is_new or find_chosen_leader(situation) is not None
     if is_awaited and largest_parties(situation) and not is_new:
+        if section is None:
+            title = phrase("routes-title", topic="options", rule=None)
+            section = Routes(title, (), topic="options")
         return replace(section, otherwise=(say_note("routes-no-option"),))
-    return section if shown else None
+    return section
 
 
 def combination_table(

@@ -21,11 +21,13 @@ from formateur.report.wording.fact_evidence import (
 from formateur.report.wording.naming import Names
 
 
-def deal_section(situation: Situation, deals: Iterable[Entry]) -> Passage:
+def deal_section(situation: Situation, deals: Iterable[Entry]) -> Passage | None:
     """Tell the terms and the portfolios of some events, with their dates unless that is today."""
     drafts: list[Draft] = []
     for entry in deals:
         drafts += describe_deal(entry, situation)
+    if not drafts:
+        return None
     return Passage("deal", phrase("deal-title"), compose(situation, drafts))
 
 

@@ -78,7 +78,7 @@ def polity_report(outlook: Outlook) -> Report:
     ]
     sections.append(who_is_who(situation, sections))
     sections.append(latest_section(situation, sections))
-    sections.append(context_section(outlook.assessment, said=tuple(sections)))
+    sections.append(context_section(outlook.assessment, said=tuple(filter(None, sections))))
     above = [part for part in walk(tuple(sections)) if isinstance(part, Sentence)]
     sections += history_sections(situation, partial(_is_told, outlook, above))
     return build_report(

@@ -15,7 +15,9 @@ from formateur.report.wording.naming import Names
 MAX_PROFILES = 6
 
 
-def who_is_who(situation: Situation, said: Iterable[Section | None] | None = None) -> Passage:
+def who_is_who(
+    situation: Situation, said: Iterable[Section | None] | None = None
+) -> Passage | None:
     """Describe the first parties that the sections ``said`` name; without these, all with seats."""
     names = Names(situation)
     actors: dict[str, Party | Bloc] = {**situation.parties, **situation.blocs}
@@ -46,6 +48,8 @@ def who_is_who(situation: Situation, said: Iterable[Section | None] | None = Non
                     before=getattr(actors[actor], "before", None) or None,
                 )
             )
+    if not sentences:
+        return None
     title = phrase("deadlock-title", topic="profiles")
     return Passage("profiles", title, tuple(sentences), is_list=said is None)
 

@@ -1,0 +1,58 @@
+"""The assumptions of a forecast: a scenario, and at most one typed poll."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from formateur.errors import FormateurError
+from formateur.forecasting.prediction import Prediction, Unavailable
+from formateur.formatting import sentence
+from formateur.polling.electoral_law import electoral_system_of
+from formateur.polling.typed_poll import PartyFigures, looks_like_poll, parse_poll
+from formateur.record.model.polls import Poll
+from formateur.record.polity import Situation
+from formateur.report.answers.assumptions import assume
+from formateur.report.answers.forecast_plan import describe_unavailable
+from formateur.report.wording.drafts import compose
+from formateur.scenarios.scenario import Scenario
+
+
+def read_assumptions(
+    subject: Situation | Scenario, assumptions: Sequence[Any]
+) -> tuple[Scenario, Poll | None]:
+    """Return the scenario of all sentences but a poll, and that poll."""
+    scenario = subject if isinstance(subject, Scenario) else Scenario(subject, subject)
+    polls = [
+        text
+        for text in assumptions
+        if isinstance(text, str | PartyFigures) and looks_like_poll(text)
+    ]
+    if Prediction(scenario.after).unavailable:
+        polls = []  # without a forecast, a poll is a scenario like any other
+    if others := [text for text in assumptions if text not in polls]:
+        further = assume(scenario.after, *others)
+        scenario = Scenario(
+            scenario.before,
+            further.after,
+            scenario.assumptions + further.assumptions,
+            scenario.notes + further.notes,
+            scenario.broken + further.broken,
+        )
+    if not polls:
+        return scenario, None
+    situation, prediction = scenario.after, Prediction(scenario.after)
+    if len(polls) > 1:
+        raise FormateurError("type one poll; to average several, import them: formateur update")
+    if prediction.is_by_districts:
+        raise FormateurError(
+            compose(situation, [describe_unavailable(Unavailable.DISTRICTS, prediction)])[0].text
+        )
+    typed, system = parse_poll(polls[0], situation), electoral_system_of(situation)
+    scenario = replace(
+        scenario,
+        after=replace(situation, parties={**situation.parties, **typed.new_parties}),
+        assumptions=(*scenario.assumptions, sentence(str(polls[0]))),
+        notes=(*scenario.notes, *typed.notes),
+    )
+    shares = system.merge_polled_together(typed.shares) if system else typed.shares
+    return scenario, Poll(prediction.today, "", shares)
