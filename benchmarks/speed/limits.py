@@ -3,10 +3,12 @@
     python benchmarks/speed/limits.py [--all] [--only PART]
 
 A command's figure is its processor time with a filled cache. The unit is the time to start Python
-and import the libraries that every answer needs, measured beside each run on the same core.
+and import the libraries that every answer needs, measured before each run. The limits were set for
+two cores: importing NumPy starts a thread on each core, so that the unit grows with their number.
 """
 
 import argparse
+import os
 import subprocess
 import sys
 from functools import partial
@@ -14,7 +16,7 @@ from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
 
-from checkouts import ROOT, Checkout, compare, measure
+from checkouts import ROOT, Checkout, measure
 from desk_load import measure_desk
 
 from formateur.record.catalog.library import library_polities
@@ -33,7 +35,7 @@ LIMITS = {
 }
 ASKING, ASKING_LIMIT = ("brief", "why", "coalitions", "forecast", "timeline"), 6
 SAMPLE = ("iraq", "israel", "netherlands")  # with many parties or pledges
-PAIRS, FIRST_LIST_BRIEFS, BRIEF_MEGABYTES = 5, 2, 100
+PAIRS, FIRST_LIST_BRIEFS, BRIEF_MEGABYTES = 15, 2, 100
 
 
 def show(name: str, figure: float, limit: float) -> None:
@@ -44,10 +46,14 @@ def measure_commands(polities: tuple[str, ...]) -> None:
     checkout = Checkout(ROOT)
     checkout.run_python("-m", "formateur.releases.prefill")
     asking = {f"{word} {name}": ASKING_LIMIT for name in polities for word in ASKING}
-    unit = partial(checkout.measure, "-c", UNIT)
+    unit = partial(measure, [sys.executable, "-c", UNIT], ROOT, {})
     for command, limit in (LIMITS | asking).items():
         run = partial(checkout.measure, "-m", "formateur", *command.split())
-        show(command, compare(unit, run, PAIRS if command in LIMITS else 1), limit)
+        ratios = []
+        for _ in range(PAIRS if command in LIMITS else 1):
+            unit_seconds = unit().seconds
+            ratios.append(run().seconds / unit_seconds)
+        show(command, median(ratios), limit)
         if command.startswith("brief"):
             show("  megabytes", run().megabytes, BRIEF_MEGABYTES)
 
@@ -71,6 +77,8 @@ def main() -> None:
     parser.add_argument("--all", action="store_true", help="ask for every polity's latest day")
     parser.add_argument("--only", choices=("commands", "install", "server"))
     options = parser.parse_args()
+    if hasattr(os, "sched_setaffinity"):
+        os.sched_setaffinity(0, sorted(os.sched_getaffinity(0))[:2])
     if options.only in (None, "commands"):
         measure_commands(library_polities() if options.all else SAMPLE)
     if options.only in (None, "install"):
