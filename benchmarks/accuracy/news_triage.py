@@ -8,8 +8,9 @@ and one without a polity is borderline and not scored. A language model made the
 In the labels made for version 2.1, ``crisis`` marks a fall, coup, death, removal or dissolution.
 
 Without an option, each quarter of the ``TRAINING`` months is scored with weights from the others.
-``--fit`` writes the weights from all. ``--test`` scores the packaged weights on five other months,
-which must never be tuned on. The last four of 2025 were a first test, whose misses have been read.
+``--fit`` writes the weights from all. ``--test`` scores the packaged weights on twelve other
+months, drawn by lot, and on ``news_headlines.csv``, which a language model invented without seeing
+the method. Never tune on these. The other labelled months were earlier tests, and have been read.
 """
 
 import argparse
@@ -19,6 +20,7 @@ import math
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from datetime import date
 from pathlib import Path
 from typing import NamedTuple
 
@@ -29,11 +31,15 @@ from formateur.news import triage
 from formateur.news.topic import find_country
 
 LABELS = Path(__file__).with_name("news_labels.csv")
+HEADLINES = Path(__file__).with_name("news_headlines.csv")
 TRAINING = (
     "2022-04", "2022-07", "2022-10", "2022-12", "2023-07", "2023-08", "2024-07", "2024-08",
     "2024-09", "2024-10", "2024-11", "2024-12", "2025-01", "2025-03", "2025-05", "2025-06",
 )  # fmt: skip
-TEST = ("2020-06", "2020-08", "2021-01", "2021-04", "2021-10")
+TEST = (
+    "2017-11", "2018-09", "2018-11", "2019-01", "2019-08", "2019-09", "2021-08", "2022-02",
+    "2022-05", "2022-06", "2024-03", "2024-05",
+)  # fmt: skip
 FOLDS = 4
 MIN_ITEMS = 3  # in which a term must occur
 PENALTY, STEPS, STEP_SIZE = 1e-4, 1500, 8.0
@@ -107,13 +113,28 @@ def score(items: Sequence[Item], weights: triage.WordWeights) -> Counter[str]:
     counts = Counter[str]()
     for item in items:
         if item.polities is not None:
-            polity = triage.polity_of_news(item.text, item.topics, weights)
+            day = date.fromisoformat(item.day)
+            polity = triage.polity_of_news(item.text, day, item.topics, weights)
             counts["relevant"] += bool(item.polities)
             counts["flagged"] += polity is not None
             counts["right"] += polity in item.polities
             counts["crises"] += item.is_crisis
             counts["crises found"] += item.is_crisis and polity in item.polities
     return counts
+
+
+def score_headlines() -> None:
+    """Score the invented headlines. Each has only a year, and counts if flagged in any month."""
+    counts = Counter[str]()
+    with HEADLINES.open(encoding="utf-8") as file:
+        for row in csv.DictReader(file):
+            days = [date(int(row["year"]), month, 1) for month in range(1, 13)]
+            flags = (triage.polity_of_news(row["headline"], day) for day in days)
+            polity = next(filter(None, flags), None)
+            counts["crises"] += bool(row["polity"])
+            counts["flags"] += polity is not None
+            counts["right"] += polity == row["polity"]
+    print("headlines: found {right} of {crises} crises, with {flags} flags".format_map(counts))
 
 
 def write(weights: triage.WordWeights) -> None:
@@ -136,6 +157,7 @@ def main() -> None:
         write(fit(training))
         return
     if options.test:
+        score_headlines()
         for month in TEST:
             counts += score(list(read_month(options.archive, month)), triage.packaged_weights())
     else:

@@ -1,9 +1,14 @@
 """Common wordings of a fall are flagged, also in a bare headline. All are invented."""
 
+from datetime import date
+from itertools import product
+
 import pytest
 
-from formateur.news.triage import kind_of_news, polity_of_news
+from formateur.news.keywords import kind_of_news
+from formateur.news.triage import polity_of_news
 
+DAY = date(2026, 1, 1)
 PLACES = {
     "slovakia": ("Slovakia", "Slovak"),
     "niger": ("Niger", "Niger's"),
@@ -39,8 +44,20 @@ FALLS = (
     "{its} president passes away",
     "{name} coup: soldiers say they have taken over",
     "{its} military says it is taking power",
+    "{its} cabinet tenders its resignation",
+    "{its} president disbands parliament",
+    "Junta takes over in {name}",
 )
+HEADS = ("Slovak premier", "Slovakia's leader", "Slovakia's Fico", "Robert Fico", "Fico")
+FATES = (
+    "{} resigns", "{} steps aside", "{} hands in resignation", "{} voted out", "{} is ousted",
+    "MPs vote out {}", "Top court removes {}", "{} dies", "{} shot dead", "{} dissolves assembly",
+    "Army says it has deposed {}", "{} detained by soldiers",
+)  # fmt: skip
+FRAMES = ("{}", "BREAKING: {}", "{} after budget row", "Amid protests, {}", "{}, state TV says")
 NO_FALLS = (
+    "President says he will not resign",
+    "The husband of Queen Ann dies",
     "India removes government subsidies",
     "Government spokesman is fired",
     "Support for the government falls to a record low",
@@ -58,10 +75,35 @@ NO_FALLS = (
 
 @pytest.mark.parametrize("headline", FALLS)
 def test_a_fall_is_flagged_for_its_country(headline: str) -> None:
-    found = [polity_of_news(headline.format(name=name, its=its)) for name, its in PLACES.values()]
+    found = [
+        polity_of_news(headline.format(name=name, its=its), DAY) for name, its in PLACES.values()
+    ]
     assert found == list(PLACES)
 
 
 @pytest.mark.parametrize("headline", NO_FALLS)
 def test_a_demand_a_lesser_office_or_the_background_has_no_keyword(headline: str) -> None:
     assert kind_of_news(headline) is None
+
+
+def test_every_name_of_a_head_goes_with_every_fate() -> None:
+    headlines = [
+        frame.format(fate.format(head)) for head, fate, frame in product(HEADS, FATES, FRAMES)
+    ]
+    assert [text for text in headlines if polity_of_news(text, DAY) != "slovakia"] == []
+
+
+@pytest.mark.parametrize(
+    ("headline", "polity"),
+    [
+        ("Macron dissolves National Assembly after EU vote", "france"),
+        ("Top Court Removes Fico", "slovakia"),
+        ("Merkel resigns", None),  # no longer in office
+        ("Roberto Fico resigns", None),
+        ("Italy's Fico resigns", None),
+        ("Fico opens a bridge", None),
+        ("Parliament is dissolved on Friday", None),  # also the name of St Vincent's head
+    ],
+)
+def test_a_surname_stands_only_for_a_sitting_head(headline: str, polity: str | None) -> None:
+    assert polity_of_news(headline, DAY) == polity

@@ -1,5 +1,7 @@
 """Which items bear on a government. `benchmarks/accuracy/news_triage.py` scores real ones."""
 
+from datetime import date
+
 import pytest
 
 from formateur.news.triage import polity_of_news
@@ -23,7 +25,7 @@ from formateur.record.catalog.library import read_data
 def test_an_item_goes_to_its_polity_or_nowhere(
     text: str, topics: tuple[str, ...], polity: str | None
 ) -> None:
-    assert polity_of_news(text, topics) == polity
+    assert polity_of_news(text, date(2026, 1, 1), topics) == polity
 
 
 def test_every_demonym_is_of_a_known_place_and_of_only_one() -> None:

@@ -153,7 +153,7 @@ class NewsFetch:
         flagged = []
         for report, topics in items:
             self.items += 1
-            if polity_id := polity_of_news(report.text, topics):
+            if polity_id := polity_of_news(report.text, report.day, topics):
                 flagged.append((polity_id, report))
         return flagged
 

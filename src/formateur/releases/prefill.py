@@ -5,6 +5,7 @@ import os
 from concurrent.futures import ProcessPoolExecutor
 from datetime import date
 
+from formateur.news.sitting_heads import library_heads
 from formateur.news.topic import leaders_by_name
 from formateur.record.catalog.countries import places
 from formateur.record.catalog.library import RECORD_DATE, library_polities
@@ -24,6 +25,7 @@ def fill_polity(polity_id: str) -> None:
     """Cache a polity's periods, and its part of every answer on the world."""
     for fill in (polity_tables, news_index, latest_tile):
         fill(polity_id, with_own=False)
+    library_heads(polity_id)
 
 
 def fill_shared() -> None:

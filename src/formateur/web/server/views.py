@@ -22,7 +22,7 @@ from formateur.editing.undo import user_events
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import format_date
-from formateur.news.triage import kind_of_news
+from formateur.news.keywords import kind_of_news
 from formateur.polling.typed_poll import looks_like_poll
 from formateur.record.catalog.library import library_polities, user_record
 from formateur.record.polity import Period, Polity, Situation

@@ -1,0 +1,115 @@
+"""The heads of government and of state whom a headline names by their surname alone.
+
+"Truss resigns" has neither an office nor a country. On 20 October 2022 the record has one head of
+that name, so the headline is about Britain's government. In 2024 it would be about nobody's.
+"""
+
+import re
+from collections import defaultdict
+from datetime import date, timedelta
+from functools import cache, partial
+from itertools import pairwise
+from pathlib import Path
+from typing import NamedTuple
+
+from formateur.formatting import fold_text
+from formateur.record.catalog.cache import cached, files_in
+from formateur.record.catalog.library import LIBRARY, library_polities
+from formateur.record.events import HeadOfStateChange
+from formateur.record.model.schema import Person
+from formateur.storage.polities import base_polity
+from formateur.storage.succession import person_of, terms
+
+AFTERMATH = timedelta(days=7)  # for which a head's fall is still news
+NAME = re.compile(r"[^\W\d]+(?:-[^\W\d]+)*")
+NO_SURNAME = re.compile(r"[IVX]+|Jr|Sr")
+TITLES = frozenset({"president", "minister", "pm", "premier", "chancellor", "king", "queen"})
+# In the news these are words, although heads have had them as surnames.
+COMMON_WORDS = frozenset({"friday", "may", "major", "hung", "lies", "store", "king", "regent"})
+LOWER_CASE_WORD = re.compile(r"\b[a-z]{5}")  # a headline in title case has none so long
+
+
+class HeadTerm(NamedTuple):
+    """The days between which somebody led the country with the ISO ``code``."""
+
+    name: str
+    code: str
+    began: date
+    ended: date
+
+
+def find_sitting_heads(text: str, day: date) -> dict[str, set[str]]:
+    """Return the surnames in a ``text`` that heads have on a ``day``, with their countries' codes.
+
+    Examples
+    --------
+    >>> [find_sitting_heads("Truss resigns", date(year, 10, 20)) for year in (2022, 2024)]
+    [{'Truss': {'GBR'}}, {}]
+    """
+    found = defaultdict(set)
+    for word in NAME.finditer(text):
+        key = _key_of(word[0])
+        if word[0].islower() or key in COMMON_WORDS:
+            continue
+        for term in terms_by_surname().get(key, ()):
+            is_sitting = term.began <= day and day - term.ended <= AFTERMATH
+            if is_sitting and not _is_namesake(word, term.name):
+                found[word[0]].add(term.code)
+    return dict(found)
+
+
+def _is_namesake(surname: re.Match[str], full_name: str) -> bool:
+    """Return whether a name that is not in ``full_name`` stands beside a ``surname`` in a text."""
+    text = surname.string
+    if not LOWER_CASE_WORD.search(text):
+        return False
+    neighbors = re.findall(r"(\w+) $", text[: surname.start()])
+    neighbors += re.findall(r"^ (\w+)", text[surname.end() :])
+    names = [fold_text(word) for word in neighbors if word.istitle()]
+    return any(name not in TITLES and name not in fold_text(full_name) for name in names)
+
+
+@cache
+def terms_by_surname() -> dict[str, list[HeadTerm]]:
+    """Return the terms of all heads in the library, by surname in lower case without accents."""
+    by_surname = defaultdict(list)
+    for polity_id in library_polities():
+        for surname, name, code, began, ended in library_heads(polity_id):
+            term = HeadTerm(name, code, date.fromisoformat(began), date.fromisoformat(ended))
+            by_surname[surname].append(term)
+    return dict(by_surname)
+
+
+def library_heads(polity_id: str) -> list[list[str]]:
+    """Return surname, name, country code, first and last day of each head of a polity."""
+    sources = [*files_in(LIBRARY / polity_id), Path(__file__)]
+    rows: list[list[str]] = cached(f"{polity_id}.heads", sources, partial(_list_heads, polity_id))
+    return rows
+
+
+def _list_heads(polity_id: str) -> list[tuple[str, str, str, date, date]]:
+    polity = base_polity(polity_id)
+    governing = [
+        (term.spells[0].began, person_of(polity, term.spells[0])) for term in terms(polity)
+    ]
+    presiding = []
+    for entry in polity.log:
+        if isinstance(entry.what, HeadOfStateChange):
+            presiding.append((entry.day, polity.file.people.get(entry.what.who)))
+    rows = []
+    for succession in (governing, presiding):
+        for (began, person), (ended, _) in pairwise([*succession, (date.max, None)]):
+            if person is not None:
+                rows.append((_surname_of(person), person.name, polity.file.code, began, ended))
+    return rows
+
+
+def _surname_of(person: Person) -> str:
+    words = NAME.findall(person.surname or person.name.partition(" (")[0])
+    names = [word for word in words if not NO_SURNAME.fullmatch(word)]
+    return _key_of(names[-1]) if names else ""
+
+
+def _key_of(surname: str) -> str:
+    """Return what the spellings of a ``surname`` share: al-Bashir is also Bashir."""
+    return fold_text(surname).removeprefix("al-").removeprefix("el-")
