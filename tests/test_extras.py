@@ -130,6 +130,13 @@ def test_the_hint_names_the_installer_in_use(
     assert f"run: {installer} install " in install_hint("mcp")
 
 
+def test_the_hint_keeps_a_parser_that_was_built_without_a_compiler(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setitem(sys.modules, "mwparserfromhell.parser._tokenizer", None)
+    assert "WITH_EXTENSION" in install_hint("mcp")
+
+
 def test_the_hint_keeps_the_extras_that_are_installed(monkeypatch: pytest.MonkeyPatch) -> None:
     for module in ("distributed", "minisign", "mwparserfromhell", "pandas"):
         monkeypatch.setitem(sys.modules, module, None)

@@ -68,6 +68,8 @@ def install_hint(extra: str) -> str:
     extras = ",".join(name for name in EXTRAS if name == extra or find_spec(EXTRAS[name].module))
     # Double quotes work in every shell, also in Windows' cmd.
     hint = f'in Formateur\'s folder, run: {next(commands, "pip install")} ".[{extras}]"'
+    if extra != "wikitext" and find_spec("mwparserfromhell") and not _has_compiled_tokenizer():
+        hint = f"{WITHOUT_WHEEL['wikitext']} again and, {hint}"
     if extra not in WITHOUT_WHEEL:
         return hint
     hint = f"it has no ready-made package here, so {WITHOUT_WHEEL[extra]} and, {hint}"
@@ -76,3 +78,8 @@ def install_hint(extra: str) -> str:
             f'\nOr take a Python that has one: uv tool install --force --python 3.13 ".[{extras}]"'
         )
     return hint
+
+
+def _has_compiled_tokenizer() -> bool:
+    """Return False if the installed parser of wikitext was built without a C compiler."""
+    return find_spec("mwparserfromhell.parser._tokenizer") is not None

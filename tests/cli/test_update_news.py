@@ -261,3 +261,10 @@ def test_an_undated_report_has_no_date_in_any_answer(service: Service, day: date
     assert (section.quotations[0].date, "since" in section.sentences[0].text) == (None, False)
     for output_format in ("text", "md", "html"):
         assert "undated" in report.render(output_format)
+
+    # When the feed dates it later, it stays one report.
+    Path("wire.rss").write_text(feed(TEXT, dated=f"<pubDate>{day}</pubDate>"))
+    assert update(service, "wire.rss") == 0
+    assert [(item.is_dated, item.day) for item in newer_reports(fm.load("Slovakia"))] == [
+        (True, day)
+    ]

@@ -10,9 +10,11 @@ import formateur as fm
 from formateur.cli import run
 from formateur.editing.importers.poll_reader import read_poll_file, read_polls
 from formateur.editing.importers.poll_table import PollChoices
+from formateur.forecasting.poll_fetching import polled_polities
 from formateur.formatting import format_date
+from formateur.polling.list_names import ListNames
 from formateur.questions.arguments import today
-from formateur.record.catalog.library import user_folder
+from formateur.record.catalog.library import library_polities, user_folder
 from formateur.record.model.polls import Poll
 from formateur.storage.poll_files import (
     DAWUM_CREDIT,
@@ -268,6 +270,30 @@ def test_a_countrys_own_article_is_found_read_as_last_trusted_and_credited(
     assert "oldid=45" in capsys.readouterr().err
     (poll,) = user_polls("estonia")
     assert (poll.shares["isamaa"], poll.credit) == (45, WIKIPEDIA_CREDIT)
+
+
+@pytest.mark.costly
+def test_polls_that_no_registered_editor_has_seen_need_anyway(service: Service) -> None:
+    text = "{|\n!Firm!!Date!!Isamaa!!Kesk!!SDE\n|-\n|A||1 May 2024||45||30||20\n|}"
+    title = "Opinion polling for the next Estonian parliamentary election"
+    service.answers = [article(title, revision(text, "~2024-1"))]
+    assert update(service, "Estonia", "--yes", source="polls") == 1
+    assert not user_polls("estonia")
+    assert update(service, "Estonia", "--yes", "--anyway", source="polls") == 0
+    assert len(user_polls("estonia")) == 1
+
+
+@pytest.mark.costly
+def test_each_seated_party_is_known_by_its_full_name_as_a_heading() -> None:
+    unknown = []
+    for polity_id in polled_polities(library_polities()):
+        polity = fm.load(polity_id)
+        situation = polity.on(polity.ends)
+        names = ListNames(situation)
+        for key, party in situation.parties.items():
+            if situation.lower_seats_of(key) and not names.find(party.name):
+                unknown.append(party.name)
+    assert unknown == []
 
 
 def test_a_place_without_a_source_of_polls_is_told_what_to_give(capsys: Captured) -> None:

@@ -123,6 +123,14 @@ def test_retry_after_is_obeyed_with_progress(
     assert "(“Slow down”); waiting 3" in lines[0]
 
 
+def test_retry_after_is_obeyed_on_an_error_with_status_200(
+    service: Service, pauses: list[float]
+) -> None:
+    lagging = Answer('{"error": {}}', 200, {"Retry-After": "5", "MediaWiki-API-Error": "maxlag"})
+    service.answers = [lagging, Answer("{}")]
+    assert (Client().ask_wikimedia(service.address, {}), pauses) == ({}, [5])
+
+
 @pytest.mark.parametrize(("contact", "waits"), [("", 1), ("desk@example.org", 0)])
 def test_without_a_contact_the_eleventh_request_waits(
     contact: str, waits: int, service: Service, pauses: list[float]

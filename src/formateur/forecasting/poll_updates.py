@@ -144,7 +144,7 @@ def find_doubts(imported: ImportedPolls, polity_id: str) -> dict[tuple[date, str
     """Return by `Poll.key` why a new poll is doubted.
 
     A share is far from those of the nearest polls or, without any, from the party's seats; or the
-    poll repeats another under a longer name.
+    poll repeats another under a longer name, or comes from an unreviewed article.
 
     Examples
     --------
@@ -161,6 +161,11 @@ def find_doubts(imported: ImportedPolls, polity_id: str) -> dict[tuple[date, str
     polity = load_polity(polity_id)
     keys, parties, doubts = sorted(pool), _parties_of(polity), {}
     for poll in (poll for poll in polls if kept.get(poll.key) != poll):
+        if imported.is_unreviewed:
+            doubts[poll.key] = (
+                f"{poll.pollster} of {format_date(poll.published)} is from an article of which no "
+                "recent revision is a registered editor's"
+            )
         place = bisect_left(keys, poll.key)
         around = [pool[key] for key in keys[max(place - NEIGHBOURS, 0) : place + NEIGHBOURS + 1]]
         for list_id, usual in _outlying_shares(poll, around):

@@ -21,7 +21,9 @@ from formateur.storage.poll_files import polled_party_ids
 
 UNION = re.compile(r"union|cdu ?csu")
 JOINT = re.compile(r"\s*[/+–—&]\s*(?=\S)|-| and ")
-PER_CENT_MARK = re.compile(r"(?i)^(pct|share|party)[_ .]|[_ .](pct|share|percent)$| ?\(?%\)?$")
+PER_CENT_MARK = re.compile(
+    r"(?i)^(pct|share|party)[_ .](?!for |of )|[_ .](pct|share|percent)$| ?\(?%\)?$"
+)
 FRINGE_SHARE = 2.0  # per cent; where the law sets no threshold, a smaller party hardly wins seats
 
 

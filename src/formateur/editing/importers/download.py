@@ -142,7 +142,7 @@ def _follow_redirects(request: Request) -> Download:
             trust_env=not is_local,  # a proxy is another machine
         )
         with client, client.stream("GET", url, extensions=extensions) as response:
-            if response.is_success:
+            if response.is_success and not _is_wiki_overloaded(response):
                 return Download(b"".join(_unpack(response, request.max_bytes, deadline)), str(url))
             if response.next_request is None:
                 raise _refusal(response, deadline)
@@ -217,6 +217,11 @@ def _unpack(response: httpx.Response, max_bytes: int, deadline: float) -> Iterat
         raise DownloadError("its packed answer is damaged", is_transient=True)
 
 
+def _is_wiki_overloaded(response: httpx.Response) -> bool:
+    """Return whether MediaWiki asks us to wait, which it may do with the status 200."""
+    return "MediaWiki-API-Error" in response.headers and "Retry-After" in response.headers
+
+
 def _refusal(response: httpx.Response, deadline: float) -> DownloadError:
     """Return the error for a ``response``, with the service's own words unless it is a web page."""
     status = response.status_code
@@ -226,6 +231,7 @@ def _refusal(response: httpx.Response, deadline: float) -> DownloadError:
         if start and not start.startswith(b"<"):
             reason += f" (“{start.decode(errors='replace')}”)"
     is_transient = status == httpx.codes.TOO_MANY_REQUESTS or response.is_server_error
+    is_transient = is_transient or _is_wiki_overloaded(response)
     return DownloadError(reason, status, _retry_after(response), is_transient=is_transient)
 
 

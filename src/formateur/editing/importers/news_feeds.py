@@ -115,9 +115,15 @@ def read_feed(content: bytes, today: date, address: str = "") -> Fetched:
     if not parsed.get("version"):
         problem = "it is no RSS or Atom feed; give the address of the feed itself, not of its site"
         return Fetched(problems=[problem])
+    return _read_entries(parsed, today, address or parsed.feed.get("link", ""))
+
+
+def _read_entries(parsed: Any, today: date, base: str) -> Fetched:
+    """Return the items of a ``parsed`` feed, with their links resolved against ``base``."""
     fetched = Fetched()
     for entry in parsed.entries:
-        url, text = _entry_url(entry, address or parsed.feed.get("link", "")), _entry_text(entry)
+        url = _entry_url(entry, base)
+        text = _entry_text(entry)
         if text and is_address(url):
             publisher = _plain_text(parsed.feed, "title") or host_of(url)
             day = _entry_day(entry, today)

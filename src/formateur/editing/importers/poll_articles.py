@@ -48,8 +48,7 @@ class PollArticle(NamedTuple):
             raise FormateurError(f"{problem}; {remedy}") from None
         link = f"{SITE}/w/index.php?oldid={revision.id}"
         imported.notes.insert(0, f"Read: {revision.title}, as of {revision.day}, {link}")
-        if revision.is_suspect:
-            imported.doubts.append("No recent revision of the article is a registered editor's.")
+        imported.is_unreviewed = revision.is_suspect
         return imported
 
 

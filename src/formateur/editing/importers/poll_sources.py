@@ -72,6 +72,8 @@ class ImportedPolls:
         They are kept if the polls are.
     is_curated
         True for a source whose compiler checks the polls, so that none is doubted.
+    is_unreviewed
+        True for an article that no registered editor has revised lately, so that all are doubted.
     """
 
     polls: dict[str, list[Poll]] = field(default_factory=dict)
@@ -80,6 +82,7 @@ class ImportedPolls:
     aliases: dict[str, dict[str, str]] = field(default_factory=dict)
     new_parties: dict[str, dict[str, Party]] = field(default_factory=dict)
     is_curated: bool = False
+    is_unreviewed: bool = False
     doubts: list[str] = field(default_factory=list)
 
     def skip(self, polity_id: str, error: UnusablePollError, line: int = 0) -> None:

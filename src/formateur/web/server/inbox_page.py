@@ -85,7 +85,7 @@ def inbox_page(today: date, *, may_write: bool) -> str:
     for polity_id in library_polities():
         if polity_id in with_file or may_be_overdue(polity_id, today):
             items += inbox_items(load_or_library(polity_id), today)
-    items.sort(key=lambda item: item.day, reverse=True)
+    items.sort(key=lambda item: (not item.is_undated, item.day), reverse=True)
     waiting = [item for item in items if not item.dismissed]
     templates().globals.update(url=None)  # it is on no public site
     return render(
