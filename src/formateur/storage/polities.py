@@ -16,7 +16,7 @@ from formateur.constitution.outline import Outline, expand_outline
 from formateur.constitution.procedure import Procedure
 from formateur.errors import RecordError, suggest
 from formateur.formatting import capitalize, iso_date
-from formateur.record.catalog.cache import cached, files_in
+from formateur.record.catalog.cache import cached, cached_by_digest, digest, files_in
 from formateur.record.catalog.library import (
     HISTORY_FILE,
     LIBRARY,
@@ -161,10 +161,14 @@ class PolityFolder:
                 days.append(outline.until + ONE_DAY)
         return [str(day) for day in days if day]
 
+    @cached_property
+    def _digest(self) -> str:
+        return digest(files_in(self.path))
+
     def _cached(self, name: str, compute: Callable[[], Any]) -> Any:
         if not self.is_cached:
             return compute()
-        return cached(f"{self.path.name}.{name}", files_in(self.path), compute)
+        return cached_by_digest(f"{self.path.name}.{name}", self._digest, compute)
 
     def document(self, file_name: str) -> Document:
         """Return one of the folder's files; from the cache, only its events have line numbers."""

@@ -41,7 +41,12 @@ def cached(name: str, sources: Iterable[Path], compute: Callable[[], Any]) -> An
     compute
         Returns plain data. Dates come back as text, and tuples as lists.
     """
-    return _cached(name, f"{_reading_code_digest()} {digest(sources)}\n", compute)
+    return cached_by_digest(name, digest(sources), compute)
+
+
+def cached_by_digest(name: str, sources_digest: str, compute: Callable[[], Any]) -> Any:
+    """Like `cached`, for several entries that share their sources, and so one `digest` of them."""
+    return _cached(name, f"{_reading_code_digest()} {sources_digest}\n", compute)
 
 
 def cached_row(
