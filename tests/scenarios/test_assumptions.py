@@ -295,3 +295,18 @@ def test_a_poll_may_have_changes_in_brackets_but_no_lower_limit() -> None:
     assert with_change.assumptions == assume(GERMANY, POLL).assumptions
     with pytest.raises(fm.SentenceError, match="give the share"):
         assume(GERMANY, f"{POLL}, FDP >5%")
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "16 CDU/CSU members defect",
+        "16 CDU/CSU members defect to the SPD",
+        "16 members leave the CDU/CSU to form New Right",
+        "16 members leave the SPD to join the CDU/CSU",
+        "The SPD merges into the CDU/CSU",
+    ],
+)
+def test_members_move_between_parties_and_not_blocs(sentence: str) -> None:
+    with pytest.raises(SentenceError, match="the CDU or the CSU"):
+        fm.assume(situation_on(*GERMANY), sentence)

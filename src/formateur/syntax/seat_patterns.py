@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from fractions import Fraction
 
 from formateur.errors import ModelError
-from formateur.formatting import make_id
+from formateur.formatting import join_list, make_id
 from formateur.record.polity import Situation
 from formateur.record.state.chambers import UPPER
 from formateur.record.state.party_names import name_words
@@ -25,6 +25,15 @@ KNOWN_CONTESTANT = "{parties:actors} | (others | other parties | rest) {others=y
 def _add_new_party_id(slots: Data) -> Data:
     """Return the slot values with ``into`` set to an id for the new party, if one is named."""
     return {**slots, "into": make_id(slots["name"])} if "name" in slots else slots
+
+
+def _refuse_blocs(slots: Data, situation: Situation) -> None:
+    """Raise `ModelError` if ``slots`` move members from or to a bloc: only parties have seats."""
+    for actor in (slots.get("party", ""), slots.get("into", "")):
+        if actor in situation.blocs:
+            parties = [situation.name_with_article(key) for key in situation.parties_of([actor])]
+            bloc = situation.name_with_article(actor)
+            raise ModelError(f"{bloc} is a bloc; name {join_list(parties, 'or')}")
 
 
 @sentence_pattern(
@@ -48,6 +57,7 @@ def _add_new_party_id(slots: Data) -> Data:
 )
 def interpret_split(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for members leaving a party for another, a new one, or to be independents."""
+    _refuse_blocs(slots, sentence.situation)
     if "into" in slots or "name" in slots:
         yield {"split": _add_new_party_id(slots)}
         return
@@ -73,6 +83,7 @@ def interpret_split(sentence: TokenizedSentence, slots: Data) -> Interpretations
 )
 def _interpret_merger(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for parties merging into a new or an existing party."""
+    _refuse_blocs(slots, sentence.situation)
     parties = sentence.situation.parties_of([*slots["parties"], *slots.pop("others", ())])
     if absorbed := [party for party in parties if party != slots.get("into")]:
         yield {"merger": _add_new_party_id({**slots, "parties": absorbed})}
