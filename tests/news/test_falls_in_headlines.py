@@ -100,6 +100,7 @@ def test_every_name_of_a_head_goes_with_every_fate() -> None:
         ("Top Court Removes Fico", "slovakia"),
         ("Merkel resigns", None),  # no longer in office
         ("Roberto Fico resigns", None),
+        ("Ann Fico dies", None),
         ("Italy's Fico resigns", None),
         ("Fico opens a bridge", None),
         ("Parliament is dissolved on Friday", None),  # also the name of St Vincent's head

@@ -26,7 +26,8 @@ NO_SURNAME = re.compile(r"[IVX]+|Jr|Sr")
 TITLES = frozenset({"president", "minister", "pm", "premier", "chancellor", "king", "queen"})
 # In the news these are words, although heads have had them as surnames.
 COMMON_WORDS = frozenset({"friday", "may", "major", "hung", "lies", "store", "king", "regent"})
-LOWER_CASE_WORD = re.compile(r"\b[a-z]{5}")  # a headline in title case has none so long
+# A headline in title case has none of these, and there a capital does not make a name.
+LOWER_CASE_WORD = re.compile(r"\b(?!(?:amid|from|into|over|with)\b)[a-z]{4}")
 
 
 class HeadTerm(NamedTuple):
