@@ -1,7 +1,7 @@
 """The command ``export``."""
 
 from pathlib import Path
-from typing import Annotated, Literal, get_args
+from typing import TYPE_CHECKING, Annotated, Literal, get_args
 
 import typer
 
@@ -16,6 +16,9 @@ from formateur.cli.options import (
 )
 from formateur.cli.signing import Sign, signing
 from formateur.questions.arguments import formation_ids, reject_options, today
+
+if TYPE_CHECKING:
+    from formateur.record.polity import Period
 
 TableName = Literal[
     "formations",
@@ -77,9 +80,7 @@ def export(
 ) -> None:
     """The record as tables, printed or written into a folder."""
     from formateur.errors import FormateurError
-    from formateur.export.dataset import export as write_tables
     from formateur.export.dataset import record_report, situation_report
-    from formateur.storage.formats.atomic_write import save
 
     unused = {"a place": places, "--table": table != "all", "--date": date}
     if record:
@@ -107,7 +108,24 @@ def export(
         print_report(situation_report(load_situation(places, date, overlay), table), output_format)
         return
     periods = [load_period([name], None, overlay)[0] for name in formation_ids(places)]
-    if output and output.suffix:
+    if output:
+        _export_periods(periods, table, output)
+        return
+    print_report(record_report(periods, table), output_format)
+    if table == "all":
+        typer.echo(
+            "\nAs files: add --output FOLDER. For Excel: --table NAME --output FILE.csv", err=True
+        )
+
+
+def _export_periods(periods: list["Period"], table: TableName, output: Path) -> None:
+    """Write the tables of ``periods`` into a file or, if ``output`` has no suffix, a folder."""
+    from formateur.errors import FormateurError
+    from formateur.export.dataset import export as write_tables
+    from formateur.export.dataset import record_report
+    from formateur.storage.formats.atomic_write import save
+
+    if output.suffix:
         if output.suffix not in (".csv", ".json", ".md", ".txt"):
             raise FormateurError(
                 f"{output}: write .csv, which Excel opens, or .json, .md or .txt; "
@@ -118,15 +136,8 @@ def export(
         save(output, text.encode("utf-8-sig" if output.suffix == ".csv" else "utf-8"))
         typer.echo(f"{output} written", err=True)
         return
-    if output:
-        files = write_tables(periods, output)
-        typer.echo(f"{len(files)} files written to {output}", err=True)
-        return
-    print_report(record_report(periods, table), output_format)
-    if table == "all":
-        typer.echo(
-            "\nAs files: add --output FOLDER. For Excel: --table NAME --output FILE.csv", err=True
-        )
+    files = write_tables(periods, output)
+    typer.echo(f"{len(files)} files written to {output}", err=True)
 
 
 def _export_record(output: Path | None, key_file: Path | None) -> None:

@@ -403,29 +403,29 @@ def update(
     from formateur.record.catalog.library import polity_id_of
     from formateur.storage.lookup import resolve_country
 
+    countries = tuple(places or ())
+    table_options = {"--party": parties, "--column": columns, "--pollster": pollster}
     if source.lower() == "news":
         from formateur.cli.update_news import update_news
 
-        of_tables = {"--party": parties, "--column": columns, "--pollster": pollster}
-        others = {**of_tables, "--key": key, "--unsigned": unsigned, "--anyway": anyway}
+        others = {**table_options, "--key": key, "--unsigned": unsigned, "--anyway": anyway}
         reject_options(others, "does not go with news; leave it out")
-        update_news(places or (), feeds or (), service, yes=yes)
+        update_news(countries, feeds or (), service, yes=yes)
         return
     reject_options({"--feed": feeds}, "goes with --from news")
     if is_release(source):
-        unused = {"a country": places, "--service": service}
-        unused |= {"--party": parties, "--column": columns, "--pollster": pollster}
+        unused = {"a country": countries, "--service": service, **table_options}
         reject_options(unused, "does not go with a whole record; leave it out")
         update_release(source, Trust(key, unsigned, anyway), yes=yes)
         return
     reject_options({"--key": key, "--unsigned": unsigned}, "goes with the archive of a record")
     choices = parse_choices(parties or ())
     ask = _ask if is_interactive() and not yes else None
-    if columns or pollster or is_poll_source(source, places or ()):
+    if columns or pollster or is_poll_source(source, countries):
         names = PollChoices(choices, parse_choices(columns or (), "--column"), pollster or "", ask)
-        update_polls(places or (), source, service, names, anyway=anyway, yes=yes)
+        update_polls(countries, source, service, names, anyway=anyway, yes=yes)
         return
-    codes = [resolve_country(polity_id_of(place)) for place in places or ()]
+    codes = [resolve_country(polity_id_of(place)) for place in countries]
     importer = choose_importer(source, service)
     client = open_client(asks_wikimedia=bool(importer.service), yes=yes)
     imported = match_parties(importer.read(codes, today(), client), choices, today(), ask)

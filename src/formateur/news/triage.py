@@ -88,25 +88,35 @@ def polity_of_news(
     """
     weights = weights or packaged_weights()
     heads = find_sitting_heads(text, day)
-    is_relevant = kind_of_news(text) is not None or weights.accepts(terms_of(text, topics))
-    if not is_relevant:
-        heads = {name: codes for name, codes in heads.items() if _falls(name, text)}
-        if not heads:
-            return None
-    led = set[str]().union(*heads.values())
+    if kind_of_news(text) or weights.accepts(terms_of(text, topics)):
+        code = _choose_country(text, topics, set[str]().union(*heads.values()))
+        return country(code).slug if code else None
+
+    fallen: set[str] = set()
+    for surname, codes in heads.items():
+        if _tells_of_fall(surname, text):
+            fallen |= codes
+    if not fallen:
+        return None
+    code = _choose_country(text, topics, fallen)
+    # In another country, the surname is a namesake's.
+    return country(code).slug if code and code in fallen else None
+
+
+def _choose_country(text: str, topics: Sequence[str], head_countries: set[str]) -> str | None:
+    """Return the code of the country that an item names, or else its only ``head_countries``."""
     # The heading of an election names its place; any other may name several, as that of a war does.
     elections = [topic for topic in reversed(topics) if "election" in topic]
     for part in (*elections, SENTENCE_END.split(text)[0], text, *reversed(topics)):
         if is_about_region(part):
             return None
         code = find_country(part)
-        if code is None or (code == UNION and led):
+        if code is None or (code == UNION and head_countries):
             continue
-        # In another country, the surname is a namesake's.
-        return country(code).slug if is_relevant or code in led else None
-    return country(led.pop()).slug if len(led) == 1 else None
+        return code
+    return next(iter(head_countries)) if len(head_countries) == 1 else None
 
 
-def _falls(surname: str, text: str) -> bool:
+def _tells_of_fall(surname: str, text: str) -> bool:
     """Return whether a ``text`` tells of a fall, once a head's ``surname`` is read as a title."""
     return kind_of_news(re.sub(rf"\b{surname}\b", "president", text)) in FALLS

@@ -198,15 +198,18 @@ class PlaceView:
         return bool(self.target.day or self.target.formation)
 
     def _fill_tools(self, situation: Situation, tools: Tools) -> None:
-        """Set the day, the warnings and the form, and preview an event that was typed."""
+        """Set the day, the warnings and the reports; for an editor also the form."""
         if self._is_past:
             tools.day = self.target.day or situation.day
         tools.problems = tools.problems or _warnings(situation.period, self.target.file.path)
         tools.authors, tools.form_kinds = authors_of(situation), form_kinds(situation)
         tools.reports = reports_section(situation)
         tools.confirmation = confirmation(situation)
-        if not self.may_write:
-            return
+        if self.may_write:
+            self._fill_editor_tools(situation, tools)
+
+    def _fill_editor_tools(self, situation: Situation, tools: Tools) -> None:
+        """Open an item of the inbox, a correction or a form; preview an event that was typed."""
         if self.query.item:
             tools.item = find_item(situation.polity, self.query.item, self.today)
         if self.query.item and not (tools.item or tools.conflict):
