@@ -6,6 +6,7 @@ at the first solve.
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from math import inf
 from typing import Any, NamedTuple, TypeVar, Union
 
 from formateur.errors import SolverLimitError
@@ -23,6 +24,8 @@ HIGHS_OPTIONS: dict[str, bool | float | str] = {
     "mip_heuristic_run_rins": False,
     "mip_heuristic_run_rens": False,
     "mip_heuristic_run_root_reduced_cost": False,
+    "mip_pool_soft_limit": 1,  # of cutting planes
+    "mip_pscost_minreliable": 0,  # no strong branching
 }
 
 
@@ -191,6 +194,26 @@ class IntegerProgram:
         SolverLimitError
             If HiGHS has not finished after a minute. An unknown answer is never taken for "no".
         """
+        values = self._optimum(objective, given, is_relaxed=False)
+        return None if values is None else Solution([round(value) for value in values])
+
+    def lower_bound(self, objective: Expression, given: Iterable[Constraint | bool] = ()) -> float:
+        """Return a number below the minimum of ``objective``; infinity if nothing is feasible.
+
+        It comes from the linear relaxation, which is far quicker to solve. The arguments and
+        errors are those of `minimize`.
+        """
+        values = self._optimum(objective, given, is_relaxed=True)
+        if values is None:
+            return inf
+        linear = _as_linear(objective)
+        total = sum(weight * values[index] for index, weight in linear.coefficients.items())
+        return linear.constant + total - 1  # one less, for the solver's tolerances
+
+    def _optimum(
+        self, objective: Expression, given: Iterable[Constraint | bool], *, is_relaxed: bool
+    ) -> list[float] | None:
+        """Return the variables' values at a minimum; they may be fractions if it ``is_relaxed``."""
         lower, upper = [0] * len(self._upper_bounds), list(self._upper_bounds)
         rows = self._rows.copy()
         for constraint in (not self._is_contradictory, *given):
@@ -210,7 +233,7 @@ class IntegerProgram:
         costs = [0] * len(upper)
         for index, weight in _as_linear(objective).coefficients.items():
             costs[index] = weight
-        return _solve(costs, lower, upper, rows) if upper else Solution(())
+        return _solve(costs, lower, upper, rows, is_relaxed=is_relaxed) if upper else []
 
 
 def _is_false(constant: Constraint | bool) -> bool:
@@ -236,13 +259,16 @@ class _Rows:
         return _Rows([*self.starts], [*self.indices], [*self.weights], [*self.lower_bounds])
 
 
-def _solve(costs: list[int], lower: list[int], upper: list[int], rows: _Rows) -> Solution | None:
+def _solve(
+    costs: list[int], lower: list[int], upper: list[int], rows: _Rows, *, is_relaxed: bool
+) -> list[float] | None:
     import highspy
 
     model: Any = highspy.HighsLp()  # its stubs do not know that whole numbers are floats
     model.num_col_, model.num_row_ = len(costs), len(rows.lower_bounds)
     model.col_cost_, model.col_lower_, model.col_upper_ = costs, lower, upper
-    model.integrality_ = [highspy.HighsVarType.kInteger] * len(costs)
+    if not is_relaxed:
+        model.integrality_ = [highspy.HighsVarType.kInteger] * len(costs)
     model.row_lower_ = rows.lower_bounds
     model.row_upper_ = [highspy.kHighsInf] * len(rows.lower_bounds)
     matrix = model.a_matrix_
@@ -269,4 +295,4 @@ def _solve(costs: list[int], lower: list[int], upper: list[int], rows: _Rows) ->
         raise SolverLimitError(
             f"not known: the solver stopped ({solver.modelStatusToString(status)})"
         )
-    return Solution([round(value) for value in solver.getSolution().col_value])
+    return list(solver.getSolution().col_value)

@@ -18,6 +18,9 @@ by cost. Two days after the German election of 2021 they begin like this:
 
 The route at 6.1 is never listed: it repeats the first, and only has another party lead.
 
+A party's stream opens with a `CostBound`, so that it is searched only once the list has reached that
+cost. Of Iraq's 38 parties most are far too small to lead, and are never searched.
+
 There is one exception to the order of cost. A candidate who is a named person has a place among the
 first `LISTED` routes: if twelve routes under Ann cost less than Bob's first, that is listed tenth.
 
@@ -39,7 +42,7 @@ from formateur.analysis.program.conflicts import one_conflict_set
 from formateur.analysis.program.model import Constraints
 from formateur.analysis.program.solver import Solver
 from formateur.analysis.routing.route_costs import Pricing, RouteCosts
-from formateur.analysis.routing.routes import Route, routes_under
+from formateur.analysis.routing.routes import CostBound, Route, least_cost, routes_under
 from formateur.errors import UnknownNameError
 from formateur.record.derived.bargaining import ruptures_among
 from formateur.voting.tally import Action
@@ -68,22 +71,21 @@ class RouteSearch:
             If HiGHS reaches its time limit.
         """
         require_seats(self.question, self.having + self.without)
-        streams = []
+        streams: list[Iterator[Route | CostBound]] = []
         reserved = []  # the cheapest route of each named candidate
         for pricing in self._pricings():
-            stream = routes_under(pricing, self._constraints(pricing))
-            if isinstance(pricing.leader, str):
-                first = next(filter(self._is_admitted, stream), None)
-                if first is None:
-                    continue
+            given = self._constraints(pricing)
+            routes = routes_under(pricing, given)
+            if not isinstance(pricing.leader, str):
+                streams.append(chain([least_cost(pricing, given)], routes))
+            elif first := next(filter(self._is_admitted, routes), None):
                 reserved.append(first)
-                stream = chain([first], stream)
-            streams.append(stream)
+                streams.append(chain([first], routes))
         reserved.sort(key=attrgetter("cost"))
 
         listed: list[Route] = []
         for cheapest in heapq.merge(*streams, key=attrgetter("cost")):
-            if not self._is_admitted(cheapest):
+            if isinstance(cheapest, CostBound) or not self._is_admitted(cheapest):
                 continue
             waiting = [route for route in reserved if route not in listed]
             next_routes = [cheapest]

@@ -420,11 +420,29 @@ class RouteList:
     is_complete: bool
 
 
+class CostBound(NamedTuple):
+    """A ``cost`` that every route under some leader exceeds."""
+
+    cost: float
+
+
+def least_cost(pricing: Pricing, given: Constraints) -> CostBound:
+    """Return a bound on the costs of `routes_under` the same arguments, without finding any."""
+    bound = pricing.model.program.lower_bound(pricing.objective, _with_leader(pricing, given))
+    return CostBound(bound / COST_UNIT)
+
+
+def _with_leader(pricing: Pricing, given: Constraints) -> Constraints:
+    if pricing.leader is None:
+        return given
+    return given + pricing.model.restrict_winner([pricing.leader])
+
+
 def routes_under(pricing: Pricing, given: Constraints) -> Iterator[Route]:
     """Yield the routes under the leader of ``pricing`` that meet ``given``, the cheapest first."""
     model, leader = pricing.model, pricing.leader
-    bounds = (*given, *(model.restrict_winner([leader]) if leader else ()))
-    cuts = list(bounds)
+    bounds = tuple(_with_leader(pricing, given))
+    cuts = [*bounds, *_dominance_cuts(model)]
     while solution := model.solve(pricing.objective, cuts):
         won_over = {members: solution[number] for members, number in model.won_over.items()}
         yield Route(
@@ -438,6 +456,29 @@ def routes_under(pricing: Pricing, given: Constraints) -> Iterator[Route]:
             solution=solution,
         )
         cuts += _blocking_cuts(model, solution)
+
+
+def _dominance_cuts(model: FormationModel) -> Constraints:
+    """Return constraints that spare the solver choices which cannot lower a route's cost.
+
+    If no party has said anything, one that is won over may as well join the cabinet and vote for
+    it. That leaves one variable for each party in place of five.
+    """
+    question = model.question
+    if question.commitments or question.sitting_promises or model.broken:
+        return []
+    if not model.in_cabinet or not all(vote.leads for vote in question.votes):
+        return []
+    for conditions in question.winning_conditions():
+        for condition in conditions:
+            for requirement in condition.requirements:
+                if requirement.weights[Action.FOR] < max(requirement.weights.values()):
+                    return []
+    cuts: Constraints = [binary <= 0 for binary in model.from_outside.values()]
+    for (_, _, action), number in model.actions.items():
+        if action is not Action.FOR:
+            cuts.append(number <= 0)
+    return cuts
 
 
 def _blocking_cuts(model: FormationModel, solution: Solution) -> Constraints:
