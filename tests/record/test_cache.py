@@ -14,7 +14,7 @@ from formateur.record.catalog.cache import cached, files_in
 from formateur.record.catalog.library import LIBRARY
 from formateur.report.timeline.chronology import timeline_report
 from formateur.storage.files import load_period
-from formateur.storage.polities import PolityFolder
+from formateur.storage.polity_folder import PolityFolder
 
 
 @pytest.fixture

@@ -47,7 +47,7 @@ from formateur.storage.formats.yaml_reader import parse_yaml, read_yaml
 from formateur.storage.overlays.merge import OverlayMerge
 from formateur.storage.overlays.overlay import PendingEvent, read_overlay
 from formateur.storage.overlays.pairing import WINDOW_DAYS
-from formateur.storage.polities import PolityFolder
+from formateur.storage.polity_folder import PolityFolder
 from formateur.syntax.parser import parse_sentence
 from formateur.voting.references import find_references
 from formateur.voting.scalars import parse_date

@@ -49,7 +49,8 @@ from formateur.report.world.rows import plain_cells
 from formateur.storage.endings import cabinet_endings
 from formateur.storage.files import load_polity, read_document
 from formateur.storage.overlays.overlay import read_overlay
-from formateur.storage.polities import PolityFolder, library_polity
+from formateur.storage.polities import library_polity
+from formateur.storage.polity_folder import PolityFolder
 from formateur.storage.succession import (
     CabinetSpell,
     cabinets,

@@ -52,7 +52,8 @@ from formateur.storage.lookup import (
     find_polity,
     is_period_id,
 )
-from formateur.storage.polities import library_polity, read_polity
+from formateur.storage.polities import library_polity
+from formateur.storage.polity_folder import read_polity
 
 Overlays = Iterable[str | Path | Document]
 

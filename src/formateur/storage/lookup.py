@@ -33,7 +33,8 @@ from formateur.record.catalog.library import (
 )
 from formateur.record.polity import Polity
 from formateur.storage.formats.yaml_reader import quote_value
-from formateur.storage.polities import PolityFolder, library_polity
+from formateur.storage.polities import library_polity
+from formateur.storage.polity_folder import PolityFolder
 
 YEAR = re.compile(r"\b(?:19|20)\d\d\b")
 YAML_SUFFIXES = (".yaml", ".yml")

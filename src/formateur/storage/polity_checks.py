@@ -26,7 +26,7 @@ from formateur.storage.checks.header_checks import RESERVED_IDS
 from formateur.storage.checks.validation import raise_on_errors, record_problems
 from formateur.storage.documents import validate_schema
 from formateur.storage.overlays.merge import published_problems
-from formateur.storage.polities import PolityFolder
+from formateur.storage.polity_folder import PolityFolder
 from formateur.voting.references import ReferenceKind, find_references
 
 

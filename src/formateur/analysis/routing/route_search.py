@@ -18,7 +18,7 @@ by cost. Two days after the German election of 2021 they begin like this:
 
 The route at 6.1 is never listed: it repeats the first, and only has another party lead.
 
-A party's stream opens with a `CostBound`, so that it is searched only once the list has reached that
+A party's stream opens with a `CostBound`, and is searched only once the list has reached that
 cost. Of Iraq's 38 parties most are far too small to lead, and are never searched.
 
 There is one exception to the order of cost. A candidate who is a named person has a place among the

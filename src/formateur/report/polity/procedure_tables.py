@@ -28,7 +28,7 @@ from formateur.report.parts.constitution_report import (
 )
 from formateur.report.parts.next_steps import describe_needs
 from formateur.report.wording.naming import Names
-from formateur.storage.polities import PolityFolder
+from formateur.storage.polity_folder import PolityFolder
 
 State = Literal["done", "here", "ahead", "rule"]
 

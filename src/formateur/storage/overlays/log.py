@@ -25,7 +25,7 @@ from formateur.record.model.schema import FormationFile, OverlayFile, Person
 from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Period, Polity
 from formateur.record.state.gaps import NO_GAP, RecordGap
-from formateur.storage.polities import PolityFolder
+from formateur.storage.polity_folder import PolityFolder
 
 Data = dict[str, Any]
 

@@ -71,7 +71,7 @@ from formateur.storage.overlays.pairing import (
     same_parties,
     size_of_event,
 )
-from formateur.storage.polities import PolityFolder
+from formateur.storage.polity_folder import PolityFolder
 
 WINDOW = timedelta(days=WINDOW_DAYS)
 # The kinds of which the library has every event: everywhere, and where it follows a formation.
