@@ -513,8 +513,8 @@ def _difference(expected: Mapping[str, object], figures: Mapping[str, object]) -
 
 
 def _solve_shuffled(
-    solve: Callable[..., Any], rng: Random, *program: Any
-) -> integer_program.Solution | None:
+    solve: Callable[..., Any], rng: Random, *program: Any, is_relaxed: bool
+) -> list[float] | None:
     """Solve a program with its variables in a random order."""
     *columns, rows = program
     old_indices = rng.sample(range(len(columns[0])), len(columns[0]))
@@ -522,9 +522,9 @@ def _solve_shuffled(
     solution = solve(
         *([column[old] for old in old_indices] for column in columns),
         replace(rows, indices=[new_index[old] for old in rows.indices]),
+        is_relaxed=is_relaxed,
     )
-    values = solution and [solution.values[new_index[old]] for old in range(len(old_indices))]
-    return values and integer_program.Solution(values)
+    return solution and [solution[new_index[old]] for old in range(len(old_indices))]
 
 
 # --- what they are checked on ---------------------------------------------------------------------

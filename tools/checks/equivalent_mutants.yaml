@@ -6,14 +6,10 @@ voting:
     A threshold that fails does so by at least one member, if the tally adds up and a party's seats
     are compared with the members and not with the turnout.
 analysis:
-  "ThresholdCount.fewest_changes: if lacking >= 0 and gain > 0:":
-    If nothing is lacking, no member is taken.
-  "VoteCount._shortfall_among_free: is_missed = any(threshold.missing > 1 for threshold in self.thresholds)":
+  "VoteCount._shortfall_among_free: if any(threshold.missing > 1 for threshold in self.thresholds):":
     A short cut; the search that follows finds no number either.
-  "VoteCount.smallest_groups: largest = (tuple(order[:size]) for size in range(3, len(order) + 2))":
+  "VoteCount.smallest_groups: for size in range(3, len(by_size) + 2):":
     It tries the group of all parties a second time.
-  "VoteCount.decisive: lacking = 1 if missing else -threshold.margin / threshold.gain":
-    It only compares thresholds that are missed by as much, and the last key orders them alike.
   "FormationModel._add_rule_sets: for size in range(len(rules) + 2)":
     There is no subset larger than the set.
   "FormationModel._add_actions: if len(numbers) >= 1:":

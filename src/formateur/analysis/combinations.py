@@ -7,7 +7,7 @@ assumed, so a pledge about a person does not count; nor does a party that has sa
 
 from collections import Counter
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from fractions import Fraction
 from typing import NamedTuple
 
@@ -88,7 +88,7 @@ class Combination:
             return cls(analysis, count, COMPUTED, present, broken=route.broken, route=route)
         return cls(
             analysis,
-            _without_quorum(count),
+            count.without_quorum(),
             COMPUTED,
             route.supporters,
             route.leader,
@@ -301,9 +301,4 @@ def deciding_count(
             count = other
     if leader is None:
         count = count_condition(solver.effects, count.vote, count.condition, {})
-    return _without_quorum(count)
-
-
-def _without_quorum(count: VoteCount) -> VoteCount:
-    majorities = tuple(item for item in count.thresholds if item.counts != "present")
-    return replace(count, thresholds=majorities)
+    return count.without_quorum()

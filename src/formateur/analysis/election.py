@@ -56,8 +56,8 @@ class CandidateProspect:
 
 def _distance(analysis: Analysis) -> tuple[bool, float, int]:
     """Return how far a contest is from a sure victory."""
-    missing, shortfall, *_ = analysis.count.difficulty
-    return analysis.is_blocked, missing, shortfall
+    difficulty = analysis.count.difficulty
+    return analysis.is_blocked, difficulty.missing, difficulty.shortfall
 
 
 def _rank(prospect: CandidateProspect) -> tuple[bool, float, int]:

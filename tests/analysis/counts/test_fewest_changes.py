@@ -4,7 +4,7 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from formateur.analysis.counts.counting import _fewest_changes, _solve_fewest_changes
+from formateur.analysis.counts.shortfall import fewest_changes, solve_fewest_changes
 
 weights = st.integers(-1, 1)
 vectors = st.frozensets(st.tuples(weights, weights), min_size=1, max_size=2)
@@ -19,4 +19,4 @@ ONLY_SECOND = frozenset({(0, 1)})
 @example(frozenset({((NOTHING, PRESENT), 4), ((NOTHING, ONLY_SECOND), 4)}), (1, 1))  # no order
 @pytest.mark.costly
 def test_it_agrees_with_the_integer_program(members: frozenset, bounds: tuple[int, int]) -> None:
-    assert _fewest_changes(members, bounds) == _solve_fewest_changes(members, bounds)
+    assert fewest_changes(members, bounds) == solve_fewest_changes(members, bounds)

@@ -1,20 +1,33 @@
-"""Counting a vote from positions: each threshold, the shortfall, and who could supply it."""
+"""Counting a vote from positions: each threshold, the shortfall, and who could supply it.
+
+A threshold is counted twice: as *promised*, with the undeclared doing their worst, and *at best*,
+with everybody giving all that their commitments allow. On 6 February 2022 Iraq's quorum is 220.
+Of 329 members 154 boycott, so at best 175 attend, and 45 are missing:
+
+>>> import formateur as fm
+>>> count = fm.analyze(fm.load("Iraq").on("2022-02-06")).count
+>>> quorum = count.decisive
+>>> quorum.required, quorum.at_best, quorum.missing, count.is_within_reach
+(220, 175, 45, False)
+
+Verdicts rest on these counts. What a reader is shown of them is in `analysis.whip`.
+"""
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
 from enum import IntEnum
-from functools import cached_property, lru_cache
-from itertools import combinations, pairwise
-from operator import ge, sub
+from functools import cached_property
+from itertools import combinations
+from typing import NamedTuple
 
 from formateur.analysis.counts.effects import Effects
 from formateur.analysis.counts.formulas import DecidedAt
 from formateur.analysis.counts.positions import MemberPosition, Position, positions_at
+from formateur.analysis.counts.shortfall import MemberClass, Vector, fewest_changes
 from formateur.analysis.goals.candidates import Candidate
 from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.winning_conditions import Requirement, WinningCondition
-from formateur.analysis.integer_program import Expression, IntegerProgram, linear_sum
 from formateur.voting.chamber import Composition
 from formateur.voting.tally import Action
 
@@ -97,42 +110,71 @@ class ThresholdCount:
         worst = weights[Action.NO_SUPPORT]
         if _best(weights, position.promised) > worst:
             return Side.PROMISED
-        return Side.UNDECLARED if _best(weights, position.allowed) > worst else Side.REFUSED
+        if _best(weights, position.allowed) > worst:
+            return Side.UNDECLARED
+        return Side.REFUSED
 
     def seats_on(self, side: Side) -> int:
         """Return how many members are on a side."""
         return sum(position.seats for position, _ in self.weights if self.side_of(position) is side)
 
-    def fewest_changes(self, released: Collection[MemberRange]) -> int | None:
-        """Return the fewest members who must exceed their promises to meet it; None if too few can.
-
-        ``released`` members may act against their commitments.
-        """
-        gains = []
-        for position, weights in self.weights:
-            allowed = Action if position.members in released else position.allowed
-            gains.append(
-                (_best(weights, allowed) - _best(weights, position.promised), position.seats)
-            )
-        lacking, changes = -self.margin, 0
-        for gain, seats in sorted(gains, reverse=True):
-            if lacking > 0 and gain > 0:
-                number = min(seats, -(-lacking // gain))
-                lacking, changes = lacking - number * gain, changes + number
-        return changes if lacking <= 0 else None
-
     def is_met(self, actions: Mapping[str, Action]) -> bool:
-        """True if it is met when some parties take other actions than they have promised."""
-        total = self._promised_sum + sum(
-            (weights[actions[position.party]] - _best(weights, position.promised)) * position.seats
-            for position, weights in self.weights
-            if position.party in actions
-        )
-        return total >= self.requirement.lower_bound
+        """Return whether the threshold is met if parties take ``actions``, by the party's id.
+
+        All other parties do what they have promised.
+        """
+        margin = self.margin
+        for position, weights in self.weights:
+            if position.party in actions:
+                change = weights[actions[position.party]] - _best(weights, position.promised)
+                margin += change * position.seats
+        return margin >= 0
+
+    def weight_of(self, members: MemberRange, action: Action) -> int:
+        """Return what one of ``members`` adds by ``action``; 0 if they are of another group."""
+        weights = self._weights_by_members.get(members)
+        return weights[action] if weights else 0
+
+    @cached_property
+    def _weights_by_members(self) -> dict[MemberRange, Weights]:
+        return {position.members: weights for position, weights in self.weights}
 
 
 def _best(weights: Weights, actions: Iterable[Action]) -> int:
-    return max(map(weights.__getitem__, (Action.NO_SUPPORT, *actions)))
+    """Return the most that a member adds by one of ``actions``, or by giving no support."""
+    best = weights[Action.NO_SUPPORT]
+    for action in actions:
+        best = max(best, weights[action])
+    return best
+
+
+def _members_missing(threshold: ThresholdCount) -> float:
+    return threshold.missing / threshold.gain
+
+
+def _pledges_missing(threshold: ThresholdCount) -> float:
+    return -threshold.margin / threshold.gain
+
+
+class Difficulty(NamedTuple):
+    """How far a vote is from passing. Votes are compared field by field, and less is easier.
+
+    Attributes
+    ----------
+    missing
+        The members who would have to break a refusal.
+    shortfall
+        `VoteCount.shortfall`, or `UNREACHABLE`.
+    pledges_missing
+        The pledges that the decisive threshold lacks; negative if there are some to spare.
+    needs_votes
+        False if attendance alone elects somebody.
+    """
+
+    missing: float
+    shortfall: int
+    pledges_missing: float
+    needs_votes: bool
 
 
 @dataclass(frozen=True, eq=False)
@@ -197,8 +239,9 @@ class VoteCount:
 
     @cached_property
     def _shortfall_among_free(self) -> int | None:
-        is_missed = any(threshold.missing > 0 for threshold in self.thresholds)
-        return None if is_missed else self.fewest_changes(())
+        if any(threshold.missing > 0 for threshold in self.thresholds):
+            return None
+        return self._fewest_changes(keeps_refusals=True)
 
     @cached_property
     def shortfall(self) -> int | None:
@@ -210,37 +253,28 @@ class VoteCount:
         """
         if self.is_within_reach:
             return self._shortfall_among_free
-        return self.fewest_changes({position.members for position in self.positions})
+        return self._fewest_changes(keeps_refusals=False)
 
-    def fewest_changes(self, released: Collection[MemberRange]) -> int | None:
-        """Return how few members must give more than they promised; None if no number is enough.
-
-        ``released`` members may act against their commitments.
-        """
-        if len(self.thresholds) == 1:
-            return self.thresholds[0].fewest_changes(released)
-        weights = [dict(self._weights_by_members(threshold)) for threshold in self.thresholds]
-
-        def vector(members: MemberRange, action: Action) -> tuple[int, ...]:
-            return tuple(table[members][action] if members in table else 0 for table in weights)
-
-        def vectors(members: MemberRange, actions: Iterable[Action]) -> _Vectors:
-            return frozenset(vector(members, action) for action in (Action.NO_SUPPORT, *actions))
-
-        classes = Counter[_MemberClass]()
+    def _fewest_changes(self, *, keeps_refusals: bool) -> int | None:
+        """Return how few members must give more than they promised; None if no number is enough."""
+        classes = Counter[MemberClass]()
         for position in self.positions:
-            members = position.members
-            allowed = Action if members in released else position.allowed
-            classes[vectors(members, position.promised), vectors(members, allowed)] += members.seats
+            actions = position.allowed if keeps_refusals else Action
+            promised = self._vectors(position.members, position.promised)
+            allowed = self._vectors(position.members, actions)
+            classes[MemberClass(promised, allowed)] += position.seats
         bounds = tuple(threshold.requirement.lower_bound for threshold in self.thresholds)
-        return _fewest_changes(frozenset(classes.items()), bounds)
+        return fewest_changes(frozenset(classes.items()), bounds)
 
-    @staticmethod
-    def _weights_by_members(threshold: ThresholdCount) -> Iterable[tuple[MemberRange, Weights]]:
-        return ((position.members, weights) for position, weights in threshold.weights)
+    def _vectors(self, members: MemberRange, actions: Iterable[Action]) -> frozenset[Vector]:
+        """Return what one of ``members`` adds to the thresholds by each of ``actions``, or none."""
+        vectors = set()
+        for action in (Action.NO_SUPPORT, *actions):
+            vectors.add(tuple(item.weight_of(members, action) for item in self.thresholds))
+        return frozenset(vectors)
 
     def passes_if(self, parties: Iterable[str], action: Action) -> bool:
-        """True if it passes when some parties take an action, and all others keep to theirs."""
+        """Return whether the vote passes if ``parties`` take ``action``, and no others move."""
         actions = dict.fromkeys(parties, action)
         return all(threshold.is_met(actions) for threshold in self.thresholds)
 
@@ -254,55 +288,77 @@ class VoteCount:
     @cached_property
     def suppliers(self) -> tuple[str, ...]:
         """The parties that are free to supply the whole shortfall alone, the largest first."""
-        bound = {position.party for position in self.positions if not position.is_free}
-        parties = (party for party in self.seats_by_party(self.positions) if party not in bound)
         if not self.shortfall:
             return ()
-        return tuple(party for party in parties if self.passes_if([party], Action.FOR))
+        bound = {position.party for position in self.positions if not position.is_free}
+        free = [party for party in self.seats_by_party(self.positions) if party not in bound]
+        return tuple(party for party in free if self.passes_if([party], Action.FOR))
 
     def smallest_groups(
         self, parties: Iterable[str], action: Action, *, passes: bool
     ) -> tuple[tuple[str, ...], ...]:
-        """Return the smallest groups of some parties whose taking an action passes or fails it.
+        """Return the smallest groups of ``parties`` by whose ``action`` the vote passes, or fails.
 
         These are single parties, or else pairs, or else the one group that takes the largest
-        first. There is none if even all of them together do not decide it.
+        first. There is none if even all ``parties`` together do not decide the vote.
         """
-        wanted = {*parties}
-        order = [party for party in self.seats_by_party(self.positions) if party in wanted]
-        largest = (tuple(order[:size]) for size in range(3, len(order) + 1))
-        for groups, limit in (
-            (combinations(order, 1), None),
-            (combinations(order, 2), None),
-            (largest, 1),
-        ):
-            if decisive := [group for group in groups if self.passes_if(group, action) is passes]:
-                return tuple(decisive[:limit])
+        wanted = set(parties)
+        by_size = [party for party in self.seats_by_party(self.positions) if party in wanted]
+        for size in (1, 2):
+            groups = combinations(by_size, size)
+            decisive = tuple(group for group in groups if self.passes_if(group, action) is passes)
+            if decisive:
+                return decisive
+        for size in range(3, len(by_size) + 1):
+            largest = tuple(by_size[:size])
+            if self.passes_if(largest, action) is passes:
+                return (largest,)
         return ()
 
     @cached_property
     def decisive(self) -> ThresholdCount | None:
         """The threshold that is furthest from being met, or nearest to being missed.
 
-        An ordinary quorum counts as such only if somebody boycotts, and then also where it lacks as
-        many as the votes do. None if the ballot elects somebody whoever comes.
+        None if the ballot elects somebody whoever comes.
         """
-        is_boycotted = self.seats(Position.BOYCOTTS) > 0
+        # Of equals the first is taken: the quorum during a boycott, and otherwise the majority.
+        quorums = [item for item in self.thresholds if item.counts == "present"]
+        majorities = [item for item in self.thresholds if item.counts != "present"]
+        thresholds = quorums + majorities if self._is_boycotted else majorities + quorums
 
-        def difficulty(threshold: ThresholdCount) -> tuple[float, bool, bool, float, bool]:
-            is_quorum = threshold.counts == "present"
-            is_routine = is_quorum and threshold.required <= self.composition.majority
-            missing = max(threshold.missing, 0) / threshold.gain
-            lacking = 0 if missing else -threshold.margin / threshold.gain
-            is_pressing = lacking > 0 and (is_boycotted or not is_routine)
-            is_settled = is_routine and not is_boycotted and threshold.margin >= 0
-            return missing, is_pressing, not is_settled, lacking, is_quorum == is_boycotted
+        # Iraq, 6 February 2022: at most 175 can attend, so the quorum of 220 decides.
+        unreachable = [item for item in thresholds if item.missing > 0]
+        if unreachable:
+            return max(unreachable, key=_members_missing)
 
-        return max(self.thresholds, key=difficulty, default=None)
+        contested = [item for item in thresholds if not self._is_routine(item)]
+        if any(item.margin < 0 for item in contested):
+            return max(contested, key=_pledges_missing)
+
+        # The votes are there, but too few may have promised to attend.
+        unmet = [item for item in thresholds if item.margin < 0]
+        if unmet:
+            return max(unmet, key=_pledges_missing)
+        return max(contested or thresholds, key=_pledges_missing, default=None)
+
+    @cached_property
+    def _is_boycotted(self) -> bool:
+        return self.seats(Position.BOYCOTTS) > 0
+
+    def _is_routine(self, threshold: ThresholdCount) -> bool:
+        """Return whether ``threshold`` is a quorum of at most a majority, and nobody boycotts."""
+        if threshold.counts != "present" or self._is_boycotted:
+            return False
+        return threshold.required <= self.composition.majority
+
+    def without_quorum(self) -> "VoteCount":
+        """Return the count of the majorities alone, as if enough members attended."""
+        majorities = tuple(item for item in self.thresholds if item.counts != "present")
+        return replace(self, thresholds=majorities)
 
     @property
     def refusing(self) -> list[MemberPosition]:
-        """Those who deny the `decisive` threshold what it counts."""
+        """The members who refuse what the `decisive` threshold counts."""
         threshold = self.decisive
         if threshold is None:
             return []
@@ -310,131 +366,62 @@ class VoteCount:
         return [position for position in counted if threshold.side_of(position) is Side.REFUSED]
 
     @cached_property
-    def difficulty(self) -> tuple[float, int, float, bool]:
-        """A sort key: counts that are nearer to passing come first."""
+    def difficulty(self) -> Difficulty:
+        """How far the vote is from passing."""
         threshold = self.decisive
         if threshold is None:
-            return 0, 0, -UNREACHABLE, False
-        # Each threshold may be within reach and not all at once: a quorum, and enough absences.
-        missing = 0 if self.is_within_reach else max(threshold.missing, 1) / threshold.gain
+            return Difficulty(0, 0, pledges_missing=-UNREACHABLE, needs_votes=False)
+        missing = 0.0
+        if not self.is_within_reach:
+            # Each threshold may be within reach and not all at once: a quorum, and enough absences.
+            missing = max(threshold.missing, 1) / threshold.gain
         shortfall = UNREACHABLE if self.shortfall is None else self.shortfall
-        margin = threshold.margin / threshold.gain
-        return missing, shortfall, -margin, not self.condition.needs_only_presence
+        needs_votes = not self.condition.needs_only_presence
+        return Difficulty(missing, shortfall, _pledges_missing(threshold), needs_votes)
 
 
-def count_vote(
-    effects: Effects,
-    vote: int,
-    holders: Mapping[str, Candidate],
-) -> VoteCount | None:
+def count_vote(effects: Effects, vote: int, holders: Mapping[str, Candidate]) -> VoteCount | None:
     """Count a vote for the ballot, and the candidate, that come nearest to passing.
 
-    ``holders`` fixes who wins some offices. None if the vote has no ballot.
+    ``vote`` is an index into ``Question.votes``, and ``holders`` fixes who wins some offices.
+    The result is None if the vote has no ballot.
     """
     question = effects.question
     office = question.votes[vote].fills or ""
     choices = [holders]
     if office in question.candidates and office not in holders:
         choices = [{**holders, office: candidate} for candidate in question.candidates[office]]
-    conditions = question.winning_conditions()[vote]
-    counts = [
-        count_condition(effects, vote, condition, choice)
-        for choice in choices
-        for condition in conditions
-    ]
-    if len(counts) < 2:
-        return next(iter(counts), None)
-    return min(counts, key=lambda count: count.difficulty)
+
+    counts = []
+    for choice in choices:
+        for condition in question.winning_conditions()[vote]:
+            counts.append(count_condition(effects, vote, condition, choice))
+    if len(counts) == 1:
+        return counts[0]  # which saves working out its difficulty
+    return min(counts, key=lambda count: count.difficulty, default=None)
 
 
 def count_condition(
     effects: Effects, vote: int, condition: WinningCondition, holders: Mapping[str, Candidate]
 ) -> VoteCount:
-    """Count a vote for one way to win it; an office that ``holders`` lacks is left open."""
-    question, ballot = effects.question, DecidedAt(vote, condition.ballot)
+    """Count a vote for one winning ``condition``; an office that ``holders`` lacks is left open."""
+    question = effects.question
+    ballot = DecidedAt(vote, condition.ballot)
     positions = positions_at(effects, holders, ballot)
     winner = holders.get(question.votes[vote].fills or "")
+
     thresholds = []
     for requirement in condition.requirements:
-        if winner is None or requirement.rival != winner:  # nobody has to beat themselves
-            counted = (
-                position
-                for position in positions
-                if position.members.is_counted(vote, requirement.group)
-            )
-            weights = [
-                (position, effects.weights(position.members, ballot, requirement))
-                for position in counted
-            ]
-            thresholds.append(ThresholdCount(requirement, tuple(weights)))
+        if winner is not None and requirement.rival == winner:
+            continue  # nobody has to beat themselves
+        weights = []
+        for position in positions:
+            if position.members.is_counted(vote, requirement.group):
+                weights.append((position, effects.weights(position.members, ballot, requirement)))
+        thresholds.append(ThresholdCount(requirement, tuple(weights)))
     return VoteCount(
         vote, condition, question.compositions[vote], holders, positions, tuple(thresholds)
     )
-
-
-_Vectors = frozenset[tuple[int, ...]]  # for some actions, what one member adds to each requirement
-_MemberClass = tuple[_Vectors, _Vectors]  # those of the promised actions, and of the allowed ones
-
-
-@lru_cache(maxsize=4096)
-def _fewest_changes(
-    classes: frozenset[tuple[_MemberClass, int]], bounds: tuple[int, ...]
-) -> int | None:
-    """Return the fewest members who must take an unpromised action to meet all ``bounds``.
-
-    ``classes`` has each kind of member with their number. Usually one action is best for every
-    requirement at once: a vote in favour also helps the quorum. Then it is enough to take the
-    members who add most first, which spares a command the loading of the solver.
-    """
-    missing = list(bounds)
-    gains = []  # for each class: what a member adds by changing, and how many members it has
-    for (promised, allowed), seats in classes:
-        given, best = _dominant(promised), _dominant(promised | allowed)
-        if given is None or best is None:
-            return _solve_fewest_changes(classes, bounds)
-        missing = [lack - seats * weight for lack, weight in zip(missing, given, strict=True)]
-        gains.append((tuple(map(sub, best, given)), seats))
-    gains.sort(reverse=True)
-    for (larger, _), (smaller, _) in pairwise(gains):
-        if not all(map(ge, larger, smaller)):
-            return _solve_fewest_changes(classes, bounds)
-
-    changes = 0
-    for gain, seats in gains:
-        for _ in range(seats):
-            if max(missing, default=0) <= 0:
-                return changes
-            missing = list(map(sub, missing, gain))
-            changes += 1
-    return changes if max(missing, default=0) <= 0 else None
-
-
-def _dominant(vectors: _Vectors) -> tuple[int, ...] | None:
-    """Return the one of ``vectors`` that is highest in every place; None if there is none."""
-    highest = tuple(map(max, zip(*vectors, strict=True)))
-    return highest if highest in vectors else None
-
-
-def _solve_fewest_changes(
-    classes: frozenset[tuple[_MemberClass, int]], bounds: tuple[int, ...]
-) -> int | None:
-    """Return what `_fewest_changes` does, by an integer program; this works in every case."""
-    program = IntegerProgram()
-    totals: list[list[Expression]] = [[] for _ in bounds]
-    changes = []
-    for (promised, allowed), seats in classes:
-        numbers = {vector: program.add_variable(seats) for vector in promised | allowed}
-        program.add_constraint(linear_sum(numbers.values()) >= seats)
-        program.add_constraint(linear_sum(numbers.values()) <= seats)
-        for vector, number in numbers.items():
-            for total, weight in zip(totals, vector, strict=True):
-                total.append(number * weight)
-            if vector not in promised:
-                changes.append(number)
-    for total, bound in zip(totals, bounds, strict=True):
-        program.add_constraint(linear_sum(total) >= bound)
-    solution = program.minimize(linear_sum(changes))
-    return solution[linear_sum(changes)] if solution else None
 
 
 def single_parties(groups: Iterable[tuple[str, ...]]) -> tuple[str, ...]:

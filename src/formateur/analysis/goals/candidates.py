@@ -4,14 +4,20 @@ A candidate is anybody whom the record names for the office: nominated, given a 
 named when a sitting was called, or backed or demanded in a commitment. Those who have withdrawn,
 are barred, or have used up their attempts are excluded. If nobody is left, an `UnnamedCandidate`
 takes their place.
+
+Nobody had a mandate in Germany on 21 November 2017, but Angela Merkel's party backed her:
+
+>>> import formateur as fm
+>>> fm.analyze(fm.load("Germany").on("2017-11-21")).question.candidates["chancellor"]
+('merkel',)
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from formateur.analysis.goals.pending_votes import Vote, called_vote
 from formateur.constitution.procedure import Procedure
-from formateur.constitution.steps import GOVERNMENT_VOTES
+from formateur.constitution.steps import GOVERNMENT_VOTES, Step
 from formateur.record.derived.party_sizes import sort_by_size
 from formateur.record.events import Act
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Holding
@@ -36,77 +42,90 @@ def party_of(situation: Situation, candidate: Candidate | None) -> str | None:
     return person.party if person else None
 
 
-def candidates(
+def sitting_candidates(
+    situation: Situation,
+    procedure: Procedure,
+    vote: Vote,
+    office: str,
+    leading: str | None,
+    commitments: Sequence[Commitment],
+) -> tuple[Candidate, ...]:
+    """Return who can win ``office`` at one sitting, where a nominee shuts out everybody else.
+
+    ``leading`` is the office that leads the government, if ``vote`` decides on that.
+    """
+    if vote.must_fail:  # whoever governs must survive
+        return (_holder(situation, office),)
+    if nominee := _sole_nominee(situation, procedure, vote):
+        return (nominee,)
+
+    named: list[str] = []
+    if vote.step in procedure.steps:
+        named += situation.nominees_at(vote.step)
+        if not named and office == leading:
+            named += _nominated_leaders(situation, procedure, (vote,))
+    named += _backed_people(commitments, office, leading)
+    eligible = _eligible(situation, office, named)
+    return eligible or unnamed_candidates(situation, procedure, office, leading, commitments)
+
+
+def path_candidates(
     situation: Situation,
     procedure: Procedure,
     votes: tuple[Vote, ...],
+    office: str,
     leading: str | None,
-    commitments: Iterable[Commitment],
-    *,
-    is_sitting: bool,
-    under: Candidate | None = None,
-) -> dict[str, tuple[Candidate, ...]]:
-    """Return the possible winners of each office that the votes fill, and of ``leading``.
+    commitments: Sequence[Commitment],
+) -> tuple[Candidate, ...]:
+    """Return who can win ``office`` in the course of ``votes``; see `sitting_candidates`.
 
-    ``under`` fixes who leads the government. With ``is_sitting``, the votes are one sitting, at
-    which a nominee shuts out everybody else.
+    That somebody has a mandate, or is about to be voted on, shuts nobody out: they may fail.
     """
-    commitments = tuple(commitments)
-    domains: dict[str, tuple[Candidate, ...]] = {}
-    for office in dict.fromkeys([*(vote.fills for vote in votes), leading]):
-        if not office:
-            continue
-        if is_sitting:
-            named, is_closed = _sitting_candidates(situation, procedure, votes, office, leading)
-        else:
-            named, is_closed = _path_candidates(situation, procedure, votes, office)
-        if is_closed:
-            domains[office] = named
-            continue
-        named = (
-            *named,
-            *(
-                person
-                for commitment in commitments
-                for person in _candidates_named_by(commitment, office, leading)
-            ),
-        )
-        eligible = tuple(
-            person
-            for person in dict.fromkeys(named)
-            if is_still_eligible(situation, office, str(person))
-        )
-        if eligible and office == leading and not is_sitting:
-            eligible += _unnamed_leader_of_deal(situation, eligible)
-        domains[office] = eligible or unnamed_candidates(
-            situation, procedure, office, leading, commitments
-        )
-    if leading and under == UnnamedCandidate():
-        domains[leading] = unnamed_candidates(situation, procedure, leading, leading, commitments)
-    elif leading and under:
-        domains[leading] = (under,)
-    return domains
+    steps = [vote.step for vote in votes if vote.fills == office]
+    is_head = office == procedure.leading_office
+    if is_head and not steps and office in situation.state.filled:
+        return (_holder(situation, office),)  # only the ministers are still to be voted on
+
+    named: list[str] = []
+    if steps:
+        named += situation.nominees_at(steps[0])
+    for sitting in situation.sittings:
+        if sitting.candidate and _is_vote_for_office(procedure, sitting.step, office):
+            named.append(sitting.candidate)
+    if is_head:
+        named += _nominated_leaders(situation, procedure, votes)
+        named += mandate_holders(situation)
+    named += _backed_people(commitments, office, leading)
+
+    eligible = _eligible(situation, office, named)
+    if not eligible:
+        return unnamed_candidates(situation, procedure, office, leading, commitments)
+    if office == leading:
+        return eligible + _unnamed_leader_of_deal(situation, eligible)
+    return eligible
 
 
 def eligible_leaders(
     situation: Situation, procedure: Procedure, leading: str, commitments: Iterable[Commitment]
 ) -> tuple[str, ...]:
-    """Return everybody whom the record names and who can still lead a government."""
-    mandated = mandate_holders(situation)
-    votes = [name for name, step in procedure.steps.items() if step.fills == leading]
-    named = [
-        *mandated,
-        *nominated_leaders(situation, procedure, ()),
-        *(person for name in votes for person in situation.nominees_at(name)),
-    ]
-    named += [
-        person
-        for commitment in commitments
-        for person in _candidates_named_by(commitment, leading, leading)
-    ]
-    return tuple(
-        person for person in dict.fromkeys(named) if is_still_eligible(situation, leading, person)
-    )
+    """Return everybody whom the record names and who can still win the ``leading`` office."""
+    named = list(mandate_holders(situation))
+    named += _nominated_leaders(situation, procedure, ())
+    for name, step in procedure.steps.items():
+        if step.fills == leading:
+            named += situation.nominees_at(name)
+    named += _backed_people(commitments, leading, leading)
+    return _eligible(situation, leading, named)
+
+
+def _holder(situation: Situation, office: str) -> Candidate:
+    return situation.state.holders.get(office) or UnnamedCandidate()
+
+
+def _eligible(situation: Situation, office: str, people: Iterable[str]) -> tuple[str, ...]:
+    """Return those of ``people`` who may still win ``office``, each once and in their order."""
+    distinct = dict.fromkeys(people)
+    return tuple(person for person in distinct if is_still_eligible(situation, office, person))
 
 
 def is_still_eligible(situation: Situation, office: str | None, person: str) -> bool:
@@ -125,32 +144,14 @@ def _is_vote_for_office(procedure: Procedure, step: str, office: str | None) -> 
 # --- whom the record names ------------------------------------------------------------------------
 
 
-def _sitting_candidates(
-    situation: Situation,
-    procedure: Procedure,
-    votes: tuple[Vote, ...],
-    office: str,
-    leading: str | None,
-) -> tuple[tuple[Candidate, ...], bool]:
-    """Return who is named for an office at one sitting, and whether nobody else can get it."""
-    (vote,) = votes
-    if vote.must_fail:  # whoever governs, must survive
-        holder = situation.state.holders.get(office)
-        return (holder or UnnamedCandidate(),), True
-    if nominee := _sole_nominee(situation, procedure, vote):
-        return (nominee,), True
-    if vote.step not in procedure.steps:
-        return (), False
-    named = tuple(situation.nominees_at(vote.step))
-    if not named and office == leading:
-        return nominated_leaders(situation, procedure, votes), False
-    return named, False
-
-
 def _sole_nominee(situation: Situation, procedure: Procedure, vote: Vote) -> Candidate | None:
-    """Return the one person whom a vote is on, if it is on one."""
-    step, sitting = procedure.steps.get(vote.step), called_vote(situation)
-    called = sitting.candidate if sitting and sitting.step == vote.step else None
+    """Return the one person whom ``vote`` is on; None if several may stand."""
+    called = None
+    sitting = called_vote(situation)
+    if sitting and sitting.step == vote.step:
+        called = sitting.candidate
+
+    step = procedure.steps.get(vote.step)
     if step and step.votes_on == "candidates":
         return called
     track = situation.state.track_at(vote.step)
@@ -163,37 +164,14 @@ def _presumed_leader(situation: Situation, procedure: Procedure, vote: Vote) -> 
     """Return who has the mandate; if nobody has, a vote on a government is on the sitting one."""
     if not vote.leads:
         return None
-    if mandated := next(iter(mandate_holders(situation)), None):
-        return mandated
-    step, heads = procedure.steps.get(vote.step), situation.state.heads
+    if situation.formateur:
+        return situation.formateur
+    step = procedure.steps.get(vote.step)
     if vote.fills or (step and step.votes_on not in GOVERNMENT_VOTES):
         return None
-    return heads[-1].who if heads and not situation.government.acting else None
-
-
-def _path_candidates(
-    situation: Situation, procedure: Procedure, votes: tuple[Vote, ...], office: str
-) -> tuple[tuple[Candidate, ...], bool]:
-    """Return who is named for an office on the way to a goal, and whether nobody else can get it.
-
-    That somebody has been charged, or is about to be voted on, shuts nobody out: they may fail.
-    """
-    step = next((vote.step for vote in votes if vote.fills == office), None)
-    called = [
-        sitting.candidate
-        for sitting in situation.sittings
-        if sitting.candidate and _is_vote_for_office(procedure, sitting.step, office)
-    ]
-    named = [*(situation.nominees_at(step) if step else ()), *called]
-    if office != procedure.leading_office:
-        return tuple(named), False
-    if step is None and office in situation.state.filled:  # only the ministers are to be voted on
-        return (situation.state.holders.get(office) or UnnamedCandidate(),), True
-    return (
-        *named,
-        *nominated_leaders(situation, procedure, votes),
-        *mandate_holders(situation),
-    ), False
+    if situation.government.acting or not situation.state.heads:
+        return None
+    return situation.state.heads[-1].who
 
 
 def mandate_holders(situation: Situation) -> tuple[str, ...]:
@@ -201,7 +179,7 @@ def mandate_holders(situation: Situation) -> tuple[str, ...]:
     return (situation.formateur,) if situation.formateur else ()
 
 
-def nominated_leaders(
+def _nominated_leaders(
     situation: Situation, procedure: Procedure, votes: tuple[Vote, ...]
 ) -> tuple[str, ...]:
     """Return who has been nominated, or given a mandate, to lead the cabinet in this formation.
@@ -210,31 +188,37 @@ def nominated_leaders(
     """
     steps = [name for name, step in procedure.steps.items() if step.kind == "act"]
     steps += [vote.step for vote in votes if vote.is_nomination]
+    named: list[str] = []
+    for name in steps:
+        named += situation.nominees_at(name)
+
     start = situation.state.formation_start or situation.period.begins
-    acts = (
-        entry.what
-        for entry in situation.valid_entries
-        if isinstance(entry.what, Act) and entry.day >= start
-    )
-    named = [person for name in steps for person in situation.nominees_at(name)]
-    for act in acts:
+    for entry in situation.valid_entries:
+        act = entry.what
+        if entry.day < start or not isinstance(act, Act) or not act.whom:
+            continue
         step = procedure.steps.get(act.step)
-        if act.whom and step and step.chooses_person and not procedure.is_before_mandate(step.then):
+        if step and step.chooses_person and not procedure.is_before_mandate(step.then):
             named.append(act.whom)
-    return tuple(dict.fromkeys(named))
+    return tuple(named)
 
 
-def _candidates_named_by(commitment: Commitment, office: str, leading: str | None) -> Iterator[str]:
-    """Yield whom a commitment backs for an office, or demands in it."""
-    wanted = commitment.subject
-    if (
-        isinstance(wanted, Candidacy)
-        and commitment.is_supportive
-        and (wanted.office or leading) == office
-    ):
-        yield from wanted.candidate
-    elif isinstance(wanted, Holding) and wanted.office == office:
-        yield from wanted.in_
+def _backed_people(
+    commitments: Iterable[Commitment], office: str, leading: str | None
+) -> list[str]:
+    """Return whom ``commitments`` back or demand for ``office``.
+
+    A backing that names no office is for the ``leading`` one.
+    """
+    people: list[str] = []
+    for commitment in commitments:
+        subject = commitment.subject
+        if isinstance(subject, Candidacy) and commitment.is_supportive:
+            if (subject.office or leading) == office:
+                people += subject.candidate
+        elif isinstance(subject, Holding) and subject.office == office:
+            people += subject.in_
+    return people
 
 
 # --- somebody not yet named -----------------------------------------------------------------------
@@ -249,19 +233,19 @@ def unnamed_candidates(
 ) -> tuple[Candidate, ...]:
     """Return an `UnnamedCandidate` for each party that may get an office, or is backed for it."""
     if office != leading:
-        wanted = set(situation.parties_of(_demanded_holders(office, commitments))) & set(
-            situation.parties
-        )
-        return (UnnamedCandidate(), *(UnnamedCandidate(party) for party in sorted(wanted)))
-    parties = [
-        party
-        for party in situation.composition().parties
-        if not situation.parties[party].independents
-    ]
-    entitled = _entitled_parties(situation, procedure, parties)
+        demanded = situation.parties_of(_demanded_holders(office, commitments))
+        parties = sorted(situation.parties.keys() & demanded)
+        return (UnnamedCandidate(), *map(UnnamedCandidate, parties))
+
     seats = situation.composition().parties
-    entitled.sort(key=lambda party: (-seats[party], party))
-    return tuple(UnnamedCandidate(party) for party in entitled) or (UnnamedCandidate(),)
+    parties = [party for party in seats if not situation.parties[party].independents]
+    for step in procedure.steps.values():
+        if _is_reserved_for_largest(step):
+            parties = _parties_of_largest(situation, step, parties)
+    if not parties:
+        return (UnnamedCandidate(),)
+    parties.sort(key=lambda party: (-seats[party], party))
+    return tuple(map(UnnamedCandidate, parties))
 
 
 def _unnamed_leader_of_deal(
@@ -287,20 +271,29 @@ def _demanded_holders(office: str, commitments: Iterable[Commitment]) -> Iterato
             yield from subject.of
 
 
-def _entitled_parties(situation: Situation, procedure: Procedure, parties: list[str]) -> list[str]:
-    """Return the parties whose candidate may get the mandate: all, or only the largest."""
-    for step in procedure.steps.values():
-        whom = str(step.whom or (step.mandates[0].whom if step.mandates else ""))
-        of_the_largest = whom.startswith(("nominee of the largest", "leader of the largest"))
-        if step.kind == "act" and len(step.mandates) < 2 and of_the_largest:
-            blocs = situation.blocs if step.sizes and "blocs" in step.sizes.of else {}
-            sizes = {bloc: situation.bloc_seats(bloc) for bloc in blocs}
-            sizes |= {party: situation.lower_seats_of(party) for party in parties}
-            # of several, any
-            largest = [actor for actor, size in sizes.items() if size == max(sizes.values())]
-            in_them = situation.parties_of(largest)
-            parties = [party for party in parties if party in in_them]
-    return parties
+def _is_reserved_for_largest(step: Step) -> bool:
+    """Return whether ``step`` gives its only mandate to the largest party or bloc."""
+    if step.kind != "act" or len(step.mandates) > 1:
+        return False
+    whom = step.whom
+    if not whom and step.mandates:
+        whom = step.mandates[0].whom
+    return str(whom).startswith(("nominee of the largest", "leader of the largest"))
+
+
+def _parties_of_largest(situation: Situation, step: Step, parties: list[str]) -> list[str]:
+    """Return the largest of ``parties``, or those of the largest bloc if ``step`` counts blocs.
+
+    In a tie, all that are tied are returned.
+    """
+    sizes = {}
+    if step.sizes and "blocs" in step.sizes.of:
+        sizes = {bloc: situation.bloc_seats(bloc) for bloc in situation.blocs}
+    for party in parties:
+        sizes[party] = situation.lower_seats_of(party)
+    most = max(sizes.values(), default=0)
+    largest = situation.parties_of(actor for actor, size in sizes.items() if size == most)
+    return [party for party in parties if party in largest]
 
 
 def named_person(situation: Situation, candidate: Candidate | None) -> str | None:

@@ -31,8 +31,9 @@ from typing import Literal
 from formateur.analysis.goals.candidates import (
     Candidate,
     UnnamedCandidate,
-    candidates,
     is_still_eligible,
+    path_candidates,
+    sitting_candidates,
     unnamed_candidates,
 )
 from formateur.analysis.goals.implied import (
@@ -458,7 +459,7 @@ def build_question(
         domains = {office: (under,) if under and under != UnnamedCandidate() else anybody}
     else:
         commitments = (*binding, *promises)
-        domains = candidates(
+        domains = _candidates(
             situation, procedure, votes, leading, commitments, is_sitting=is_sitting, under=under
         )
     rules = _revocable_rules(situation, day, votes)
@@ -635,6 +636,37 @@ def _next_sitting_vote(
         return day, procedure, (), None
     vote = vote_of_sitting(situation, procedure, step)
     return day, procedure, (vote,), procedure.leading_office if vote.leads else None
+
+
+def _candidates(
+    situation: Situation,
+    procedure: Procedure,
+    votes: tuple[Vote, ...],
+    leading: str | None,
+    commitments: tuple[Commitment, ...],
+    *,
+    is_sitting: bool,
+    under: Candidate | None,
+) -> dict[str, tuple[Candidate, ...]]:
+    """Return the possible winners of each office that ``votes`` fill, and of ``leading``.
+
+    ``under`` fixes who leads the government.
+    """
+    offices = [vote.fills for vote in votes if vote.fills]
+    if leading:
+        offices.append(leading)
+    domains = {}
+    for office in dict.fromkeys(offices):
+        if office == leading and under == UnnamedCandidate():
+            found = unnamed_candidates(situation, procedure, office, leading, commitments)
+        elif office == leading and under:
+            found = (under,)
+        elif is_sitting:
+            found = sitting_candidates(situation, procedure, votes[0], office, leading, commitments)
+        else:
+            found = path_candidates(situation, procedure, votes, office, leading, commitments)
+        domains[office] = found
+    return domains
 
 
 def _revocable_rules(
