@@ -139,7 +139,9 @@ def test_routes_keep_to_law_and_logic() -> None:
 
 def test_where_abstentions_count_against_a_party_stays_away_and_the_line_falls() -> None:
     row = next(
-        row for row in rows(routes_report(on("Czechia", "2018-06-27"))) if "kscm" in row.tolerating
+        row
+        for row in rows(routes_report(on("Czechia", "2018-06-27"), limit=10))
+        if "kscm" in row.tolerating
     )
     assert ("staying away" in row.cells["tolerating"], row.bar.threshold.seats) == (True, 93)
 

@@ -79,7 +79,7 @@ def test_a_nomination_is_not_the_first_day(
         (fm.brief, "Norway", "2021-10-13", "has a deal", "2021-10"),
         (fm.brief, "Slovenia", "2018-08-22", "enough", "sta-2018-08-10"),
         (fm.why, "Bulgaria", "2021-08-14", "refused", "nova-2021-08-14"),
-        (fm.why, "Lebanon", "2021-09-19", "has the votes", "national"),
+        (fm.why, "Lebanon", "2021-09-19", "is set to win", "national"),
         (fm.brief, "North Macedonia", None, "majority coalition", "2024-06-24"),
     ],
 )
@@ -108,8 +108,10 @@ def test_a_sentence_is_no_more_exact_than_its_source() -> None:
     assert "Round of talks began by 10 April" in fm.why(fm.load("Iraq").on("2005-04-21")).render(
         width=999
     )
-    assert "ended coalition talks" not in fm.why(fm.load("Israel").on("2019-12-10")).headline
-    assert "(inferred)" in fm.why(fm.load("Israel").on("2019-12-11")).headline
+    assert "ended coalition talks" not in " ".join(
+        map(str, fm.why(fm.load("Israel").on("2019-12-10")).lead)
+    )
+    assert "(inferred)" in fm.why(fm.load("Israel").on("2019-12-11")).lead[1].text
 
 
 def test_no_territory_is_said_to_be_anybodys() -> None:

@@ -304,7 +304,7 @@ def test_only_the_largest_party_may_name_a_head_where_the_law_says_so() -> None:
 def test_between_the_vote_and_the_appointment_a_government_is_only_waited_for() -> None:
     assert fm.analyze(on("mini-2020", "2020-01-20"), "government") is None
     assert "elected Ben Bright" in fm.brief(on("mini-2020", "2020-01-20")).headline
-    assert fm.why(on("mini-2020", "2020-01-21")).lead[0].key == "talks-chosen"
+    assert fm.why(on("mini-2020", "2020-01-21")).lead[1].key == "talks-chosen"
 
 
 # --- who governs, and what is known ----------------------------------------------------------------------------------

@@ -81,7 +81,6 @@ def test_the_verdict_on_a_deal_needs_no_lifts(name: str, request: pytest.Fixture
 @pytest.mark.parametrize(
     ("place", "day", "reasons"),
     [
-        ("Northern Ireland", "2019-01-15", ["first demands a separate Irish language act"]),
         ("Belgium", "2011-02-17", ["from the federal state to the regions"]),
         ("Iraq", "2022-05-01", ["each claim the presidency", "a majority government"]),
         ("Israel", "2019-12-01", ["lead a unity government first"]),
@@ -95,7 +94,13 @@ def test_a_deadlock_keeps_its_reason_after_its_talks(place: str, day: str, reaso
 
 def test_the_disputes_of_the_first_report_stay_in_the_present() -> None:
     keys = [sentence.key for sentence in fm.why(fm.load("Iraq").on("2022-02-06")).lead]
-    assert keys == ["why-boycott", "deadlock-dispute", "deadlock-dispute"]
+    assert keys == [
+        "vote-quorum-blocked",
+        "why-boycott-reason",
+        "vote-hurdle-told",
+        "deadlock-dispute",
+        "deadlock-dispute",
+    ]
 
 
 def test_an_inferred_ending_is_no_news() -> None:

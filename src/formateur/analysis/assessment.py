@@ -39,6 +39,7 @@ from formateur.analysis.findings.lasting import find_lasting_facts, find_stayed_
 from formateur.analysis.findings.legislation import find_decision_causes, find_upper_house_minority
 from formateur.analysis.findings.negotiations import (
     find_broken_pledges,
+    find_chosen_leader,
     find_election_ahead,
     find_parallel_talks,
     find_provisional_count,
@@ -54,12 +55,20 @@ from formateur.analysis.findings.stakes import DissolutionAtStake, find_stakes
 from formateur.analysis.findings.standings import find_standing
 from formateur.analysis.findings.time_limits import TimeLimit, find_late_step, next_limits
 from formateur.analysis.goals.pending_votes import default_goal, votes_to_government
-from formateur.analysis.goals.question import Goal, parse_goal
+from formateur.analysis.goals.question import Goal, build_question, parse_goal
+from formateur.analysis.hurdles import (
+    BindingThreshold,
+    find_binding_threshold,
+    government_vote,
+    special_vote,
+)
 from formateur.analysis.named_options import QuorumReturns, find_options, find_returns
 from formateur.analysis.queries import analyze, best_path
 from formateur.analysis.results import Analysis
 from formateur.analysis.stability import CabinetType, Stability, assess_stability
+from formateur.analysis.whip import WhipCount, seats_of_actors
 from formateur.constitution.decisions import DecisionKind
+from formateur.record.derived.bargaining import Round, running_round
 from formateur.record.derived.completeness import is_count_current
 from formateur.record.derived.party_sizes import largest_parties
 from formateur.record.model.commitment_terms import Firmness
@@ -224,6 +233,60 @@ class Assessment:
     def lost_vote(self) -> FailedVote | None:
         """The vote on which today has ended in failure, while a government or office is open."""
         return find_lost_vote(self.situation, self.level) if self.is_forming else None
+
+    # --- the threshold ----------------------------------------------------------------------------
+
+    @cached_property
+    def coalition(self) -> Round | None:
+        """The deal or the coalition talks that have come furthest; exploratory talks are none."""
+        talks = running_round(self.situation)
+        return talks if talks and talks.is_coalition else None
+
+    @property
+    def leading_side(self) -> tuple[str, ...]:
+        """The parties and blocs of the `coalition`, or else the largest party."""
+        if self.coalition is None:
+            return tuple(largest_parties(self.situation)[:1])
+        return self.coalition.actors(self.situation) + self.coalition.supporters(self.situation)
+
+    @cached_property
+    def binding_vote(self) -> WhipCount | None:
+        """The vote ahead with a special threshold, or else the one on the government.
+
+        None if nothing is awaited, or no vote can be counted.
+        """
+        situation = self.situation
+        if not self.is_forming or not largest_parties(situation):
+            return None
+        if self.pending and (special := special_vote(self.pending)):
+            return special
+        if situation.state.government_since:
+            return None
+        question = build_question(situation, "government", level=self.level)
+        if question is None and not find_chosen_leader(situation):
+            question = build_question(situation, "successor", level=self.level)
+        if question is None or not question.has_seats:
+            return None
+        government = Analysis.of(question)
+        return special_vote(government) or government_vote(government, self.leading_side)
+
+    @cached_property
+    def hurdle(self) -> BindingThreshold | None:
+        """The quorum, special majority or second chamber that stands in the way."""
+        whip, vote = self.binding_vote, self.vote
+        if whip is None:
+            return None
+        chamber = whip.count.composition
+        side = seats_of_actors(self.situation, chamber, self.leading_side).total()
+        if vote and vote.step == whip.vote.step and whip.threshold.kind != "quorum":
+            if vote.analysis.is_secured:
+                return None
+            whip, side = vote.whip, vote.whip.tally.with_partners
+        elif vote and vote.analysis.is_secured and vote.analysis.vote.leads and whip.vote.leads:
+            return None
+        if self.situation.state.government_since and self.stability and not (vote and vote.person):
+            side = self.stability.supported
+        return find_binding_threshold(whip, side)
 
     # --- the goal ---------------------------------------------------------------------------------
 
@@ -415,7 +478,7 @@ class Assessment:
     def findings(self) -> tuple[Finding, ...]:
         """All findings, each once."""
         of_day = (self.standing, self.last_count, self.obstacle, *self.circumstances)
-        others = (self.stakes, self.turn, *self.causes, self.declarations)
+        others = (self.stakes, self.turn, *self.causes, self.declarations, self.hurdle)
         attempt = self.wait.last_attempt if self.wait else None
         of_wait = (*self.reasons, attempt, *self.background)
         return tuple(dict.fromkeys(filter(None, (*of_day, *others, *of_wait))))

@@ -19,6 +19,7 @@ from formateur.analysis.routing.route_search import (
 )
 from formateur.analysis.routing.routes import MAJOR_PARTIES
 from formateur.constitution.decisions import DecisionKind
+from formateur.record.derived.bargaining import RoundStatus
 from formateur.record.derived.party_sizes import largest_parties, merge_blocs
 from formateur.record.polity import Situation
 
@@ -43,14 +44,29 @@ class CoalitionTable:
     having: tuple[str, ...] = ()
     without: tuple[str, ...] = ()
 
-    def rows(self) -> Iterator[Combination]:
-        """Yield the options, the sum that was asked for, and the routes; each line-up once."""
+    @property
+    def has_live_majority(self) -> bool:
+        """True if an option for a government is alive, has the votes, and breaks no commitment."""
+        for option in self.options:
+            if option.is_over or option.origin.status in ("outgoing", RoundStatus.PAUSED):
+                continue
+            if option.analysis.question.leading and option.is_enough and not option.broken:
+                return True
+        return False
+
+    def named_rows(self) -> list[Combination]:
+        """Return the options and the sum that was asked for, each line-up once."""
         require_seats(self.analysis.question, self.having + self.without)
         counted: list[Combination] = []
         for row in (*self._matching_options(), *self._sums()):
             if not any(row.has_line_up_of(other) for other in counted):
                 counted.append(row)
-                yield row
+        return counted
+
+    def rows(self) -> Iterator[Combination]:
+        """Yield the `named_rows`, and then the routes that differ from them."""
+        counted = self.named_rows()
+        yield from counted
         for row in self.routes():
             if not any(row.has_line_up_of(other) for other in counted):
                 yield row

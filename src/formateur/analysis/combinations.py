@@ -9,12 +9,13 @@ from collections import Counter
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from fractions import Fraction
+from functools import cached_property
 from typing import NamedTuple
 
 from formateur.analysis.counts.choices import Choice, ChoiceModel, truth_under
 from formateur.analysis.counts.counting import VoteCount, count_condition
 from formateur.analysis.counts.formulas import DecidedAt
-from formateur.analysis.counts.positions import Basis, MemberPosition, Position
+from formateur.analysis.counts.positions import Basis, MemberPosition, Position, seats_in
 from formateur.analysis.findings.deadlock import find_appointed_head, find_disputes
 from formateur.analysis.findings.defeats import lost_confidence
 from formateur.analysis.goals.candidates import Candidate, party_of
@@ -22,10 +23,17 @@ from formateur.analysis.goals.winning_conditions import WinningCondition
 from formateur.analysis.program.solver import Solver
 from formateur.analysis.results import Analysis, refusals_to_rely
 from formateur.analysis.routing.routes import Route
-from formateur.analysis.vote_arithmetic import rule_kind, votes_needed
+from formateur.analysis.vote_arithmetic import rule_kind
+from formateur.analysis.whip import (
+    LegalThreshold,
+    has_broken_away,
+    legal_threshold,
+    neutral_actions,
+    seats_of_actors,
+)
 from formateur.record.derived.bargaining import RoundStatus, failed_candidates, ruptures_among
 from formateur.record.events.disputes import Dispute
-from formateur.record.model.event import Entry
+from formateur.record.model.event import Entry, Subject
 from formateur.record.state.chambers import UPPER
 from formateur.voting.tally import Action
 
@@ -62,6 +70,8 @@ class Combination:
         True if it has the votes, whatever all others do.
     route, later_ballot
         The program's solution, if it is one; and the ballot that it wins, from 2, if not the next.
+    boycotting
+        How many of the supporters boycott the next vote, and so are not pledged at it.
     """
 
     analysis: Analysis = field(repr=False)
@@ -76,6 +86,7 @@ class Combination:
     is_enough: bool = True
     route: Route | None = field(default=None, repr=False)
     later_ballot: int | None = None
+    boycotting: int = 0
 
     @classmethod
     def of_route(cls, route: Route, analysis: Analysis) -> "Combination":
@@ -103,29 +114,58 @@ class Combination:
         """How many members it has."""
         return sum(self.supporters.values())
 
+    @cached_property
+    def threshold(self) -> LegalThreshold:
+        """What it takes to win, given those who let it pass."""
+        if self.route:
+            neutral = Counter[Action]()
+            for action in (Action.ABSTAINS, Action.STAYS_AWAY):
+                neutral[action] = sum(self.route.seats_by_party(action).values())
+        else:
+            positions = [item for item in self.count.positions if item.party in self.tolerating]
+            for item in self.count.positions_of(Position.BOYCOTTS):
+                if self.leader and item not in positions:
+                    positions.append(item)
+            neutral = neutral_actions(self.count, positions)
+        return legal_threshold(self.analysis, self.count, +neutral)
+
     @property
-    def needed(self) -> int:
-        """The number that decides; a share of the votes is taken without those who let it pass."""
-        threshold = self.count.decisive
-        if threshold is None or rule_kind(self.count) != "relative" or threshold.requirement.group:
-            return votes_needed(self.count)
-        neutral = sum(self.tolerating.values())
-        voting = self.count.composition.whole.seated - neutral
-        for votes in range(voting + 1):
-            numbers = {Action.FOR: votes, Action.NO_SUPPORT: voting - votes}
-            if threshold.requirement.is_met_by(numbers | {Action.STAYS_AWAY: neutral}):
-                return votes
-        return votes_needed(self.count)
+    def votes_if_joined(self) -> int:
+        """Its votes if those who only let it pass voted in favour."""
+        return self.votes + sum(self.tolerating.values())
+
+    @property
+    def others(self) -> int:
+        """How many members neither support it nor let it pass."""
+        return seats_in(self.count.positions) - self.votes_if_joined
+
+    @property
+    def votes_missing(self) -> int:
+        """How many votes it lacks if all `others` vote against."""
+        return 0 if self.is_enough else max(self.threshold.needed - self.votes, 0)
 
     @property
     def shortfall(self) -> int | None:
         """How many votes it lacks; None where that depends on what the silent parties do."""
         if self.is_enough:
             return 0
-        needed = votes_needed(self.count)
-        if rule_kind(self.count) == "absolute" and self.votes < needed:
-            return needed - self.votes
+        if self.threshold.kind == "absolute" and self.votes_missing:
+            return self.votes_missing
         return None
+
+    @property
+    def seats_at_end(self) -> int | None:
+        """The seats that ended talks had on their last day, if these have changed since."""
+        situation, counted = self.analysis.situation, self.count.composition
+        latest = situation.basis.get(Subject.SEATS)
+        if self.origin.status != RoundStatus.ENDED or latest is None:
+            return None
+        day = self.origin.evidence[0].day
+        if not situation.period.begins <= day < latest.day:
+            return None
+        then = situation.on(day, known=situation.known).chamber(counted.chamber)
+        change = sum(then.seats_of(party) - counted.seats_of(party) for party in self.supporters)
+        return self.votes + change if change else None
 
     @property
     def is_over(self) -> bool:
@@ -216,10 +256,7 @@ def count_combination(
     """
     situation, effects = analysis.situation, Solver.of(analysis.question).effects
     count = deciding_count(analysis, leader, (*actors, *support))
-    named = Counter[str]()
-    for actor in (*actors, *support):
-        for party, number in situation.members_of(actor).items():
-            named[party] += number or count.composition.seats_of(party)
+    named = seats_of_actors(situation, count.composition, (*actors, *support))
     outside = situation.parties_of(support)
 
     assignment = []
@@ -227,6 +264,8 @@ def count_combination(
     for position in count.positions:
         choices = Counter[str]()
         is_rebel = position.members.is_individual and position.kind is Position.AGAINST
+        if leader and origin.status in set(RoundStatus):
+            is_rebel = has_broken_away(position, origin.evidence[0].day)
         taken = 0 if is_rebel else min(named[position.party], position.seats)
         role = Choice.CABINET
         if position.party in outside:

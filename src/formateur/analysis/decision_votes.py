@@ -4,28 +4,24 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from formateur.analysis.counts.counting import VoteCount
 from formateur.analysis.counts.positions import MemberPosition, Position
 from formateur.analysis.queries import analyze_paths, best_path
 from formateur.analysis.results import Analysis
+from formateur.analysis.whip import WhipCount
 from formateur.constitution.decisions import Decision, DecisionKind, Path
 from formateur.record.model.commitment_terms import Firmness
 from formateur.record.model.fates import Gravity
 from formateur.record.polity import Situation
-from formateur.voting.tally import Action
 
 
 @dataclass(frozen=True, eq=False)
-class ChamberVote:
+class ChamberVote(WhipCount):
     """One vote on a path, counted for the side that wants to win it.
 
     That side is the government with whoever has promised to vote with it. Where the government is
     against, it is everybody who is free to vote in favour; where it has no position, it is the
     government's parties, should they want to.
     """
-
-    analysis: Analysis
-    count: VoteCount
 
     @property
     def chamber(self) -> str:
@@ -40,7 +36,7 @@ class ChamberVote:
     def is_on_side(self, position: MemberPosition) -> bool:
         """True if these members are counted with the side that wants to win the vote."""
         situation = self.analysis.situation
-        government_side = self.analysis.question.votes[self.count.vote].government_side
+        government_side = self.vote.government_side
         if (
             position.kind is not Position.UNDECLARED
             or government_side == "for"
@@ -61,41 +57,10 @@ class ChamberVote:
         outside = (position for position in self.count.positions if not self.is_on_side(position))
         return {position.party for position in outside if not position.members.is_individual}
 
-    @cached_property
-    def voters(self) -> int:
-        """How many members vote, if all do who have not said that they abstain or stay away."""
-        composition = self.count.composition
-        if self.unknown_chambers:
-            return composition.whole.seated
-        neutral = self.count.seats(Position.ABSTAINS, Position.BOYCOTTS)
-        return sum(composition.parties.values()) - neutral
-
-    @cached_property
-    def needed(self) -> int:
-        """The fewest of these votes with which the side wins."""
-        requirements = self.count.condition.requirements
-        # Where the chair is a group of its own, every rule is about a group.
-        rules = [rule for rule in requirements if rule.group is None] or requirements
-        neutral = {
-            Action.ABSTAINS: self.count.seats(Position.ABSTAINS),
-            Action.STAYS_AWAY: self.count.seats(Position.BOYCOTTS),
-        }
-
-        def wins(votes: int) -> bool:
-            numbers = {Action.FOR: votes, Action.ATTENDS: max(self.voters - votes, 0), **neutral}
-            return all(rule.is_met_by(numbers) for rule in rules)
-
-        return next(filter(wins, range(self.count.composition.whole.members + 1)), self.voters + 1)
-
     @property
     def shortfall(self) -> int:
         """How many more members the side must win over."""
-        return max(self.needed - self.seats, 0)
-
-    @property
-    def votes_to_defeat(self) -> int:
-        """How many votes against the side defeat it."""
-        return self.voters - self.needed + 1
+        return max(self.threshold.needed - self.seats, 0)
 
 
 def path_of(analysis: Analysis) -> Path:
@@ -108,7 +73,9 @@ def hardest_votes(analysis: Analysis) -> list[ChamberVote]:
     hardest: dict[str, ChamberVote] = {}
     for vote in (ChamberVote(analysis, count) for count in analysis.counts):
         known = hardest.get(vote.chamber)
-        if not vote.unknown_chambers and (known is None or vote.needed > known.needed):
+        if not vote.unknown_chambers and (
+            known is None or vote.threshold.needed > known.threshold.needed
+        ):
             hardest[vote.chamber] = vote
     return list(hardest.values())
 

@@ -19,15 +19,15 @@ from formateur.analysis.findings.obstacles import find_boycott
 from formateur.analysis.goals.candidates import is_still_eligible, mandate_holders, party_of
 from formateur.analysis.goals.implied import own_parties
 from formateur.analysis.goals.question import build_question
-from formateur.analysis.goals.winning_conditions import WinningCondition
 from formateur.analysis.queries import analyze
 from formateur.analysis.results import Analysis
-from formateur.analysis.vote_arithmetic import votes_needed
+from formateur.analysis.vote_arithmetic import rival_analysis
+from formateur.analysis.whip import WhipCount, legal_threshold
 from formateur.record.derived.bargaining import (
     Round,
     RoundStatus,
     failed_candidates,
-    rounds_of_talks,
+    open_rounds,
 )
 from formateur.record.derived.party_sizes import has_majority, largest_parties, merge_blocs
 from formateur.record.events.cabinet import Agreement
@@ -60,7 +60,7 @@ def find_options(
         if question and question.has_seats:
             options += _backed_candidates(Analysis.of(question), pending)
 
-    rounds = rounds_of_talks(situation)
+    rounds = open_rounds(situation)
     if since := situation.state.government_since:
         since = max(since, situation.day - timedelta(days=MID_TERM_DAYS))
         rounds = [item for item in rounds if item.entry.day > since]
@@ -81,12 +81,7 @@ def _government_options(
     """Return what is alive, then what is over, and last what merely exists."""
     situation = analysis.situation
     candidates = _backed_candidates(analysis, pending)
-    options = []
-    for talks in sorted(rounds, key=lambda item: (item.progress, item.entry.day), reverse=True):
-        # On today's seats, ended talks would look like others once one of their parties is gone.
-        is_intact = all(situation.seats_of(party) for party in talks.parties)
-        if not talks.is_over or (is_intact and len(merge_blocs(situation, talks.members)) > 1):
-            options.append(_count_round(analysis, talks, candidates, level))
+    options = _count_rounds(analysis, rounds, candidates, pending, level)
     for candidate in candidates:
         if any(_has_ended(talks, candidate) for talks in rounds):
             continue
@@ -99,7 +94,7 @@ def _government_options(
 
     alive = [option for option in options if not option.is_over]
     is_under_way = any(talks.is_running for talks in rounds)
-    if any(talks.status in DEALS for talks in rounds):
+    if any(talks.has_deal for talks in rounds):
         return alive
     options.sort(key=lambda option: option.is_over)
     if situation.state.government_since:
@@ -114,6 +109,40 @@ def _government_options(
             options.append(standing)
             alive.append(standing)
     return options
+
+
+def _count_rounds(
+    analysis: Analysis,
+    rounds: list[Round],
+    candidates: list[Combination],
+    pending: Analysis | None,
+    level: Firmness,
+) -> list[Combination]:
+    """Count the ``rounds`` of talks, the furthest and latest first."""
+    situation = analysis.situation
+    whip = WhipCount.of(pending) if pending and rounds else None
+    is_backed = whip and any(item.leader == whip.candidate for item in candidates)
+    options = []
+    for talks in sorted(rounds, key=lambda item: (item.progress, item.entry.day), reverse=True):
+        # On today's seats, ended talks would look like others once one of their parties is gone.
+        is_intact = all(situation.seats_of(party) for party in talks.parties)
+        if whip and whip.talks == talks and whip.partners and (whip.has_mandate or is_backed):
+            options.append(_count_with_candidate(whip, talks, candidates, level))
+        elif not talks.is_over or (is_intact and len(merge_blocs(situation, talks.members)) > 1):
+            options.append(_count_round(analysis, talks, candidates, level))
+    return options
+
+
+def _count_with_candidate(
+    whip: WhipCount, talks: Round, candidates: list[Combination], level: Firmness
+) -> Combination:
+    """Count ``talks`` as the whip count does: with all who back its candidate.
+
+    The row has a leader only if the record names one, by the talks or by a mandate.
+    """
+    led = replace(talks, leader=str(whip.candidate))
+    option = _count_round(whip.analysis, led, candidates, level)
+    return option if talks.leader or whip.has_mandate else replace(option, leader=None)
 
 
 def _has_ended(talks: Round, candidate: Combination) -> bool:
@@ -149,7 +178,9 @@ def _count_round(
     elif leader and leader not in analysis.candidates:
         analysis = analyze(situation, analysis.question.goal, level=level, under=leader) or analysis
     origin = Origin(str(talks.status), (talks.entry,), talks.nickname, talks.is_minority)
-    option = count_combination(analysis, origin, talks.actors(situation), talks.support, leader)
+    option = count_combination(
+        analysis, origin, talks.actors(situation), talks.supporters(situation), leader
+    )
     overtaken = [key for key in option.broken if _has_overtaken(talks, key, situation)]
     return replace(option, broken=tuple(key for key in option.broken if key not in overtaken))
 
@@ -162,7 +193,7 @@ def _has_overtaken(talks: Round, key: str, situation: Situation) -> bool:
     commitment = active.commitment
     if commitment.members or talks.members.isdisjoint(situation.parties_of(commitment.by)):
         return False
-    if talks.status in DEALS:
+    if talks.has_deal:
         return True
     return commitment.kind in ("never_with", "opposition") and not commitment.unless
 
@@ -190,11 +221,15 @@ def _backed_candidates(analysis: Analysis, pending: Analysis | None) -> list[Com
         origin = Origin("candidate", tuple(pledges))
         if own.question.leading and person in mandate_holders(situation):
             origin = origin._replace(status="mandate")
-        elif seats_in(backers) < CONTENDER_SHARE * votes_needed(count):
+        elif seats_in(backers) < CONTENDER_SHARE * legal_threshold(own, count).seats:
             continue
         elif person in failed and all(entry.day <= failed[person].day for entry in pledges):
             origin = Origin("failed", (failed[person],))
         option = count_combination(own, origin, leader=person)
+        if pending and pending.candidate == person:
+            absent = pending.count.positions_of(Position.BOYCOTTS)
+            absent = [item for item in absent if item.party in option.supporters]
+            option = replace(option, boycotting=seats_in(absent))
         broken = option.broken if option.is_enough else option.broken + own.vetoes
         options.append(replace(option, broken=tuple(dict.fromkeys(broken))))
     return sorted(options, key=lambda option: (option.origin.status != "mandate", -option.votes))
@@ -213,9 +248,7 @@ def _analyses_by_person(analysis: Analysis, pending: Analysis | None) -> dict[st
     if pending and pending.question.office == analysis.question.office:
         if contest := pending.question.contest:
             for rival in contest.rivals:
-                others = tuple(other for other in contest.candidates if other != rival)
-                reverse = replace(contest, candidate=rival, rivals=others)
-                analyses[rival] = Analysis.of(pending.question.for_contest(reverse))
+                analyses[rival] = rival_analysis(pending, contest, rival)
         if contest or pending.question.chooses_cabinet:
             analyses[pending.candidate] = pending
     found = {}
@@ -224,6 +257,8 @@ def _analyses_by_person(analysis: Analysis, pending: Analysis | None) -> dict[st
         if isinstance(person, str) and is_still_eligible(own.situation, question.office, person):
             # Who boycotts in order to hold out for a candidate still backs them.
             boycotts = [item for item in question.commitments if item.kind == "stays_away"]
+            if boycotts and WhipCount.of(own).threshold.lowered_by:
+                boycotts = []  # here absence is a way to let them pass
             found[person] = replace(own, question=question.without(boycotts)) if boycotts else own
     return found
 
@@ -318,13 +353,7 @@ def find_returns(analysis: Analysis) -> QuorumReturns | None:
     rulings = {}
     for rule in analysis.question.rules:
         conditions = analysis.question.winning_conditions(frozenset({rule.id}))[count.vote]
-        quorum = min(map(quorum_of, conditions), default=0)
+        quorum = min((condition.quorum for condition in conditions), default=0)
         if quorum < boycott.quorum:
             rulings[rule.id] = quorum
     return QuorumReturns(analysis, boycott.quorum, boycott.shortfall, returns, rulings)
-
-
-def quorum_of(condition: WinningCondition) -> int:
-    """Return how many must be present for one way to win a ballot; 0 if it has no quorum."""
-    quorums = [rule.lower_bound for rule in condition.requirements if rule.counts == "present"]
-    return max(quorums, default=0)

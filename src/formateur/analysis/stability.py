@@ -14,6 +14,7 @@ from formateur.analysis.counts.positions import MemberPosition, Position, seats_
 from formateur.analysis.goals.candidates import Candidate, party_of
 from formateur.analysis.goals.question import build_question, decision_questions, majority_question
 from formateur.analysis.results import Analysis
+from formateur.analysis.whip import WhipCount
 from formateur.record.derived.completeness import is_count_current
 from formateur.record.model.commitments import Opposition
 from formateur.record.model.fates import Fate
@@ -41,8 +42,13 @@ class Stability:
     """
 
     situation: Situation = field(repr=False)
-    count: VoteCount = field(repr=False)
+    whip: WhipCount = field(repr=False)
     motion: str | None
+
+    @property
+    def count(self) -> VoteCount:
+        """The positions on the government."""
+        return self.whip.count
 
     @property
     def composition(self) -> Composition:
@@ -210,7 +216,8 @@ def assess_stability(situation: Situation, chamber: str | None = None) -> Stabil
     if not seated.keys() & {*situation.parties_of(governing_parties(situation))}:
         return None
     motion = question.votes[0].step if censure else None
-    return Stability(situation, Analysis.of(question).counts[0], motion)
+    analysis = Analysis.of(question)
+    return Stability(situation, WhipCount(analysis, analysis.counts[0]), motion)
 
 
 def second_chamber_stabilities(situation: Situation) -> list[Stability]:
@@ -220,9 +227,11 @@ def second_chamber_stabilities(situation: Situation) -> list[Stability]:
         return []
     found = []
     for question in decision_questions(situation, "censure")[:1]:
-        for count in Analysis.of(question).counts:
+        analysis = Analysis.of(question)
+        for count in analysis.counts:
             if count.composition.chamber != situation.composition().chamber:
-                found.append(Stability(situation, count, question.votes[count.vote].step))
+                whip = WhipCount(analysis, count)
+                found.append(Stability(situation, whip, whip.vote.step))
     return found
 
 

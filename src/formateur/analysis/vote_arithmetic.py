@@ -1,5 +1,6 @@
-"""What a count comes to: the kind of rule that decides, the votes needed, and those of rivals."""
+"""What a count comes to: the kind of rule that decides, and the votes of rivals."""
 
+from dataclasses import replace
 from typing import Literal
 
 from formateur.analysis.counts.counting import ThresholdCount, VoteCount
@@ -40,16 +41,9 @@ def threshold_group(threshold: ThresholdCount, composition: Composition) -> str 
     return group if is_part else None
 
 
-def votes_needed(count: VoteCount) -> int:
-    """Return the number that decides a vote; where it depends on turnout, if everybody votes."""
-    threshold, composition = count.decisive, count.composition
-    if threshold is None or threshold.requirement.group or threshold.requirement.rivals:
-        return composition.majority
-    if threshold.counts:
-        return threshold.required
-    weights, seated = threshold.requirement.weights, composition.whole.seated
-    worst = seated * min(weights.values())
-    return -((worst - threshold.requirement.lower_bound) // threshold.gain)
+def has_groups(count: VoteCount) -> bool:
+    """True if a vote must also be won within groups of members, such as the unionists."""
+    return any(threshold_group(item, count.composition) for item in count.thresholds)
 
 
 def candidate_at_vote(analysis: Analysis, count: VoteCount) -> Candidate | None:
@@ -58,15 +52,30 @@ def candidate_at_vote(analysis: Analysis, count: VoteCount) -> Candidate | None:
     return count.holders.get(question.votes[count.vote].fills or question.leading or "")
 
 
+def rival_analysis(analysis: Analysis, contest: Contest, rival: Candidate) -> Analysis:
+    """Return the ``contest`` of ``analysis`` as it stands for one ``rival``."""
+    others = tuple(other for other in contest.candidates if other != rival)
+    reverse = replace(contest, candidate=rival, rivals=others)
+    return Analysis.of(analysis.question.for_contest(reverse))
+
+
+def analysis_for(analysis: Analysis, candidate: Candidate | None) -> Analysis | None:
+    """Return ``analysis`` for another ``candidate``; None if they do not stand at its vote."""
+    question = analysis.question
+    if question.contest and candidate in question.contest.rivals:
+        return rival_analysis(analysis, question.contest, candidate)
+    if not question.contest and candidate in question.candidates.get(question.office or "", ()):
+        return replace(analysis, candidates=(candidate,))
+    return None
+
+
 def rival_backers(analysis: Analysis) -> dict[Candidate, frozenset[MemberRange]]:
     """Return who votes for each other candidate at a contested ballot, the strongest first."""
     contest, backers = analysis.question.contest, {}
     if contest is None:
         return {}
     for rival in contest.rivals:
-        others = tuple(other for other in contest.candidates if other != rival)
-        reverse = Contest(contest.ballot, rival, others, contest.is_separate)
-        positions = Analysis.of(analysis.question.for_contest(reverse)).positions
+        positions = rival_analysis(analysis, contest, rival).positions
         backers[rival] = frozenset(
             position.members for position in positions if position.kind is Position.FOR
         )

@@ -73,7 +73,8 @@ def coalitions(
         Count by seats alone: the blocking coalitions; those that theories such as
         ``minimal-winning`` expect; or those of ``parties``, ``blocs`` or ``members``.
     limit
-        The most rows; by default the options and 10 routes, or 20 coalitions by seats.
+        The most rows; by default the options and, unless a live one has the votes, 10 routes;
+        or 20 coalitions by seats.
     power, index
         Give voting power instead, by indices such as ``banzhaf``. Like ``theory``, ``index``
         also takes ``all``, and ``list`` to name them.

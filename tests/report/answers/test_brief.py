@@ -83,7 +83,7 @@ def rows(report: fm.Report) -> dict[str, int]:
             "2015-10-07",
             ["news-marked", "candidate-open", "obstacle-pivot", "next-undated"],
         ),
-        ("Israel", "2021-06-01", ["candidate-open", "obstacle-undeclared", "next-mandate"]),
+        ("Israel", "2021-06-01", ["candidate-partners", "next-mandate"]),
         (
             "Nepal",
             "2010-11-10",
@@ -110,7 +110,11 @@ def rows(report: fm.Report) -> dict[str, int]:
             ["news-withdrew", "talks-waiting", "talks-largest", "crisis-notice", "news-talks"],
         ),
         # A boycott of 18 months ago makes no headline.
-        ("Lebanon", "2025-01-06", ["vote-due", "obstacle-old-boycott", "deadlock-dispute"]),
+        (
+            "Lebanon",
+            "2025-01-06",
+            ["vote-due", "obstacle-old-boycott", "vote-hurdle", "deadlock-dispute"],
+        ),
     ],
 )
 def test_the_lead_chooses_its_sentences(place: str, day: str, expected: list[str]) -> None:

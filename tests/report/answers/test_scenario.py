@@ -36,21 +36,21 @@ def scenario_of(where: tuple[str, str], *sentences: str) -> fm.Scenario:
         (
             GERMANY,
             "The vote of no confidence needs a third of the members",
-            "exposed",
-            ("could bring",),
+            "survival",
+            ("could lose",),
         ),
         (GERMANY, "CDU/CSU 190, SPD 110, …", "support", ("lose", "300")),
         (GERMANY, "Merz will resign", "notice", ()),
         (GERMANY, "Merz is sworn in as chancellor", "same", ()),
         (IRAQ, "the quorum is half of the members", "quorum", ("no longer", "165")),
-        (IRAQ, "The PUK stays away", "blocked", ("still", "63", "45")),
+        (IRAQ, "The PUK stays away", "blocked", ("still", "157 present (down from 175)", "220")),
         (
             IRAQ,
             "The Sadrists and the KDP merge into New Iraq; The PUK stays away",
             "blocked",
             ("still",),
         ),
-        (("japan-2025", "2025-10-19"), "Ishin backs Takaichi", "ahead", ("Sanae Takaichi", "232")),
+        (("japan-2025", "2025-10-19"), "Ishin backs Takaichi", "unsure", ("Sanae Takaichi", "232")),
         (
             ("Italy", "2025-11-01"),
             "Meloni resigns; the president charges Ada Amber; Amber is sworn in as PM",
@@ -108,8 +108,8 @@ def test_a_scenario_that_only_stands_against_an_option_says_so() -> None:
 @pytest.mark.parametrize(
     ("sentence", "figures", "breaks_a_pledge"),
     [
-        ("The CDU, the CSU and the AfD form a government", "360 of 630 seats, a majority", True),
-        ("The SPD, the Greens and the Left form the cabinet", "269 of 630 seats, 47 short", False),
+        ("The CDU, the CSU and the AfD form a government", "360 of 630 seats; 316", True),
+        ("The SPD, the Greens and the Left form the cabinet", "269 of 630 seats; 316", False),
         ("The SPD and the Greens form a minority government", "205 of 630", False),
         ("The SPD forms a minority government", "120 of 630", False),
         ("CDU/CSU and Greens form a coalition supported by the SSW", "294 of 630", True),
@@ -127,7 +127,7 @@ def test_another_coalition_is_counted_and_not_given_to_the_head_in_office(
 def test_a_headline_does_not_pass_off_conditional_votes_as_certain() -> None:
     sentence = "The Greens will back Merz if the AfD joins the government"
     report = fm.what_if(scenario_of(("Germany", "2025-05-05"), sentence))
-    assert "413 of 630 in favour (85 of them on conditions)" in report.headline
+    assert "413 votes pledged (up from 328), 85 of them on conditions" in report.headline
 
 
 def test_an_assumed_deadline_that_is_long_past_dissolves_parliament_on_the_day() -> None:
@@ -222,8 +222,9 @@ def test_rebels_change_the_count_and_perhaps_the_government_s_survival(
 ) -> None:
     report = fm.what_if(scenario_of(("United Kingdom", "2025-11-01"), rebellion))
     assert report.find(Comparison)[0].after.seats("for") == seats
-    assert [sentence.key for sentence in report.lead] == ["scenario-support", "scenario-survival"]
-    assert survival in report.lead[1].text
+    told = {sentence.key: sentence.text for sentence in report.lead}
+    assert survival in told["scenario-survival"]
+    assert str(seats) in told["scenario-support"]
 
 
 def test_a_changed_cabinet_is_reported_with_the_commitments_that_it_breaks() -> None:
@@ -249,7 +250,7 @@ def test_a_route_to_a_successor_is_reported_with_its_count() -> None:
     for route in routes:
         first = fm.what_if(fm.assume(today, route)).lead[0]
         assert first.key == "scenario-secured"
-        assert f"{route.votes_for} of 200" in first.text
+        assert f"{route.votes_for} votes pledged" in first.text
 
 
 def test_the_decision_that_is_asked_about_comes_first() -> None:
@@ -350,7 +351,7 @@ def test_a_route_is_reported_where_the_steps_to_a_government_are_not_on_record()
     day = fm.load("Latvia").on("2014-11-01")
     assert day.are_steps_unknown
     votes = fm.analyze(day).routes[0].votes_for
-    assert f"with {votes} of 100 in favour" in fm.what_if(fm.assume(day, "route 1")).headline
+    assert f"with {votes} votes pledged" in fm.what_if(fm.assume(day, "route 1")).headline
 
 
 def test_a_party_that_has_just_left_is_not_offered_as_the_next_partner() -> None:

@@ -16,7 +16,7 @@ CAUSES = [
     ("iraq-2021", "2022-02-07", "failed-boycott"),
     ("iraq-2021", "2022-03-25", "boycott-short"),
     (*ALLIES_VETO, "vetoed"),
-    ("Sweden", "2019-01-13", "depends"),
+    ("Sweden", "2019-01-13", "talks-coalition"),
     ("Northern Ireland", "2022-12-06", "opposed"),
     ("Spain", "2016-01-13", "deadlock-dispute"),
     ("Spain", "2023-09-27", "failed-blocked"),
@@ -41,14 +41,22 @@ def on(place: str, day: str) -> fm.Situation:
 
 
 @pytest.mark.parametrize(("place", "day", "cause"), CAUSES)
-def test_why_gives_the_cause_and_never_repeats_the_brief(place: str, day: str, cause: str) -> None:
+def test_why_gives_the_cause_and_repeats_only_the_news(place: str, day: str, cause: str) -> None:
     situation = on(place, day)
     report = fm.why(situation)
-    assert report.lead[0].key.removeprefix("why-") == cause
+    first, *others = fm.brief(situation).lead
+    reasons = [item for item in report.lead if item.text != first.text or item.key == cause]
+    assert reasons[0].key.removeprefix("why-").removesuffix("-reason") == cause
     # The record's reasons, which both must tell.
-    shared = ("deadlock-dispute", "deadlock-dispute-dated", "news-talks")
+    shared = (
+        "deadlock-dispute",
+        "deadlock-dispute-dated",
+        "news-talks",
+        "talks-coalition",
+        "vote-hurdle-told",
+    )
     texts = {sentence.text for sentence in report.sentences if sentence.key not in shared}
-    assert texts.isdisjoint(sentence.text for sentence in fm.brief(situation).lead)
+    assert texts.isdisjoint(sentence.text for sentence in others)
     assert not report.find(SeatCount)
     obstacles = [item for section in report.find(Obstacles) for item in section.obstacles]
     ids = [key for item in obstacles for key in item.commitments]
@@ -75,7 +83,7 @@ def test_a_minority_depends_on_the_one_undeclared_party_that_a_motion_needs() ->
 def test_no_votes_are_asked_for_where_only_the_quorum_is_in_doubt() -> None:
     pledges = ["cdu-attends", "cdu-tolerates-ramelow"]
     scenario = fm.assume(on("Thuringia", "2020-03-02"), without=pledges)
-    assert "only if enough others attend to make a quorum" in fm.why(scenario.after).headline
+    assert "only if enough others attend to make a quorum" in fm.why(scenario.after).lead[1].text
 
 
 def test_each_obstacle_has_its_authors_its_day_and_a_source() -> None:
@@ -172,7 +180,7 @@ def test_after_the_last_mandate_nobody_else_is_said_to_be_asked() -> None:
 @pytest.mark.parametrize(("day", "is_told"), [("2025-09-09", True), ("2025-09-20", False)])
 def test_a_fall_is_told_for_a_week_though_a_successor_is_named(day: str, is_told: bool) -> None:
     lead = " ".join(map(str, fm.why(on("France", day)).lead))
-    assert ("Bayrou's government was voted out" in lead) is is_told
+    assert ("Bayrou's government lost a confidence vote" in lead) is is_told
 
 
 def test_support_that_a_party_has_stated_is_not_also_called_unconfirmed() -> None:

@@ -72,7 +72,7 @@ def test_a_statement_without_evidence_is_marked_and_a_note_is_not() -> None:
 
 
 def footnoted_days(report: fm.Report) -> set[date | None]:
-    return {source.date for source in report.sources if source.id in report.lead[0].footnotes[:3]}
+    return {source.date for source in report.sources if source.id in report.lead[1].footnotes[:3]}
 
 
 def test_a_boycott_cites_its_announcements_and_not_who_the_parties_are() -> None:
@@ -80,16 +80,17 @@ def test_a_boycott_cites_its_announcements_and_not_who_the_parties_are() -> None
     assert footnoted_days(report) == {date(2022, 2, day) for day in (5, 6, 7)}
     description = report.find(Passage)[-1].sentences[0]
     assert description.text.startswith("Sadrists: followers of")
-    assert description.sources[0] not in report.lead[0].sources
+    assert description.sources[0] not in report.lead[1].sources
     assert date(2026, 4, 10) in footnoted_days(fm.why(fm.load("Iraq").on("2026-04-10")))
 
 
 def test_a_veto_cites_the_pledges_of_those_who_refuse() -> None:
     situation = fm.load("Israel").on("2026-11-20")
     report = fm.why(situation)
-    vetoes = [item for item in report.lead[0].evidence if "relies on" in item.text]
+    reason = next(item for item in report.lead if item.key.startswith("why-vetoed"))
+    vetoes = [item for item in reason.evidence if "relies on" in item.text]
     assert vetoes
-    assert {item.sources[0].id for item in vetoes} <= {*report.lead[0].footnotes}
+    assert {item.sources[0].id for item in vetoes} <= {*reason.footnotes}
 
 
 def test_a_verdict_has_its_sum_and_footnotes_for_pledges_rule_and_seats() -> None:

@@ -213,9 +213,9 @@ def test_rebels_leave_the_seats_of_a_government_and_its_key_says_so() -> None:
         seating_of("britain", TODAY),
         seating_of("britain", TODAY, "90 Labour MPs rebel"),
     )
-    assert after.view.total == before.view.total - 90
+    assert (after.view.kind, after.view.total) == ("against", 90)
     labour = {e.position: e.party.seats for e in after.entries if e.party.name == "Labour"}
-    assert labour == {"Government": after.view.total, "Opposition": 90}
+    assert labour == {"For": before.view.total - 90, "Against": 90}
 
 
 def test_no_successor_to_a_sitting_government_is_guessed() -> None:

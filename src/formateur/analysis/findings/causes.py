@@ -44,8 +44,8 @@ from formateur.analysis.vote_arithmetic import (
     defections_to_defeat,
     is_open_race,
     turns_on_quorum,
-    votes_needed,
 )
+from formateur.analysis.whip import WhipCount
 from formateur.constitution.occasions import last_chance_after
 from formateur.record.derived.party_sizes import largest_parties
 from formateur.record.model.commitments import NeverWith, NotRelyingOn
@@ -216,9 +216,10 @@ def _find_winning_coalition(vote: KeyVote) -> WinningCoalition:
     own = party_of(vote.situation, vote.analysis.candidate)
     backing, willing = parties_in(vote.backers), vote.count.positions_of(*WILLING)
     if parties_in(willing) == (own,):  # it may need others on the way, as to elect a president
-        highest = max(vote.analysis.counts, key=votes_needed)
-        if votes_needed(highest) > max(votes_needed(vote.count), seats_in(willing)):
-            willing = highest.positions_of(Position.FOR) or willing
+        whips = [WhipCount(vote.analysis, count) for count in vote.analysis.counts]
+        highest = max(whips, key=lambda whip: whip.threshold.seats)
+        if highest.threshold.seats > max(vote.whip.threshold.seats, seats_in(willing)):
+            willing = highest.count.positions_of(Position.FOR) or willing
             backing = parties_in(willing)
     return WinningCoalition(
         tuple(party for party in backing if party != own) or backing,

@@ -167,7 +167,9 @@ def find_failed_sittings(situation: Situation) -> FailedSittings | None:
     It is overtaken when that vote is won, by a deal and, on a government, by a new attempt.
     """
     failed = failures_in_a_row(situation)
-    if not failed or _is_overtaken(failed[-1], situation):
+    if not failed:
+        return _find_reported_attempts(situation)
+    if _is_overtaken(failed[-1], situation):
         return None
     last = failed[-1]
     number, sittings = count_attempts(failed, situation)
@@ -185,6 +187,17 @@ def find_failed_sittings(situation: Situation) -> FailedSittings | None:
         is_walkout=is_walkout(last, situation),
         evidence=sittings,
     )
+
+
+def _find_reported_attempts(situation: Situation) -> FailedSittings | None:
+    """Return the failures at the pending step, if only their number is on record."""
+    for entry in _latest_first(situation):
+        event = entry.what
+        if isinstance(event, events.Attempts) and event.step == situation.stage:
+            return FailedSittings(event.step, event.failed, entry.day, entry.day, evidence=(entry,))
+        if _begins_attempt(event, situation):
+            break
+    return None
 
 
 def count_attempts(

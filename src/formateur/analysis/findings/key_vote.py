@@ -20,12 +20,15 @@ from formateur.analysis.findings.finding import STALE_DAYS, Finding, Parties, st
 from formateur.analysis.goals.candidates import Candidate, named_person, party_of
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.later_ballots import analyze_later_ballot
+from formateur.analysis.program.solver import Solver
 from formateur.analysis.queries import next_election
-from formateur.analysis.results import Analysis
+from formateur.analysis.results import Analysis, refusals_to_rely
 from formateur.analysis.stability import leading_parties
-from formateur.analysis.vote_arithmetic import RuleKind, candidate_at_vote, rule_kind, votes_needed
+from formateur.analysis.vote_arithmetic import RuleKind, candidate_at_vote, rule_kind
+from formateur.analysis.whip import WhipCount
 from formateur.constitution.occasions import Occasion, occasion_of
 from formateur.record.polity import Situation
+from formateur.record.state.situation_parts import RecordedBallot
 from formateur.voting.tally import Action
 
 ABSENT = frozenset({Action.STAYS_AWAY, Action.NO_SUPPORT})
@@ -59,8 +62,13 @@ class KeyVote:
 
     @property
     def count(self) -> VoteCount:
-        """Its count, which the bar shows too."""
+        """Its count of pledges."""
         return self.analysis.count
+
+    @cached_property
+    def whip(self) -> WhipCount:
+        """Its tally and threshold, as every answer shows them."""
+        return WhipCount.of(self.analysis)
 
     @property
     def step(self) -> str:
@@ -124,7 +132,7 @@ class KeyVote:
         contest = self.analysis.question.contest
         if contest is None or not contest.rivals or self.analysis.is_secured:
             return False
-        return 3 * seats_in(self.backers) < votes_needed(self.count)
+        return 3 * self.whip.tally.pledged < self.whip.threshold.seats
 
     @property
     def has_contender(self) -> bool:
@@ -137,6 +145,28 @@ class KeyVote:
         against = whole_parties_in(self.count.positions_of(Position.AGAINST))
         return self.day is None and self.party in against
 
+    @cached_property
+    def won_ballot(self) -> RecordedBallot | None:
+        """The latest ballot, if the candidate won it with more votes than are pledged now.
+
+        A ballot has totals and no parties, so it is in no row of the count.
+        """
+        situation = self.situation
+        if not (situation.ballots and self.person) or situation.state.government_since:
+            return None
+        ballot = situation.ballots[-1]
+        if ballot.recorded != "passed" or self.person != (ballot.elected or ballot.candidate):
+            return None
+        if ballot.day < (situation.state.formation_start or date.min) or self.outlook != "open":
+            return None
+        is_same_chamber = ballot.composition.chamber == self.count.composition.chamber
+        if not (is_same_chamber and self.analysis.vote.leads):
+            return None
+        votes = votes_won(ballot, self.person)
+        if votes is None:  # then any pledge by an ally says more
+            return None if self.has_allies else ballot
+        return ballot if votes > self.whip.tally.with_partners else None
+
     # --- who is on which side ---------------------------------------------------------------------
 
     @property
@@ -146,9 +176,10 @@ class KeyVote:
 
     @property
     def opponents(self) -> list[MemberPosition]:
-        """Those against; while the vote is open, not those who are only presumed to be."""
+        """Those against; the presumed only if a vote that counts those in favour is blocked."""
         opposed = self.count.positions_of(Position.AGAINST)
-        if self.analysis.is_blocked:
+        opposed = [position for position in opposed if position not in self.whip.partners]
+        if self.analysis.is_blocked and self.whip.threshold.kind != "negative":
             return opposed
         return [position for position in opposed if position.basis is not Basis.PRESUMED]
 
@@ -166,6 +197,17 @@ class KeyVote:
     def own_parties(self) -> Parties:
         """The candidate's party and its sister party, as far as they back the candidate."""
         return leading_parties(self.situation, self.candidate, self.backers)
+
+    @property
+    def turns_on_partners(self) -> bool:
+        """True if pledges leave it open, and the total with partners is the best figure known."""
+        return self.outlook == "open" and bool(self.whip.partners) and self.won_ballot is None
+
+    @property
+    def has_allies(self) -> bool:
+        """True if another party than their own backs the candidate, or is a partner in talks."""
+        parties = parties_in(self.backers + self.whip.partners)
+        return not set(parties) <= set(self.own_parties)
 
     @cached_property
     def presumed_allies(self) -> list[MemberPosition]:
@@ -241,6 +283,12 @@ class KeyVote:
         return self.analysis.is_secured or (self.is_censure_called and self.analysis.is_blocked)
 
 
+def votes_won(ballot: RecordedBallot, person: str | None) -> int | None:
+    """Return the votes for ``person`` at ``ballot``; None if they are not on record."""
+    figure = ballot.tally.votes.get(person or "") or ballot.tally.in_favour
+    return figure.used if figure else None
+
+
 def last_stated(positions: Iterable[MemberPosition]) -> date:
     """Return the day of the latest statement behind some positions."""
     return max(entry.day for entry in statements_of(positions))
@@ -251,3 +299,12 @@ def has_statements(analysis: Analysis) -> bool:
     question = analysis.question
     commitments = (*question.commitments, *question.sitting_promises)
     return any(commitment.id in analysis.situation.commitments for commitment in commitments)
+
+
+def has_refusals(analysis: Analysis) -> bool:
+    """True if a commitment on record rules out anything that could reach the goal."""
+    restricting = Solver.of(analysis.question).model.broken
+    for key in restricting.keys() & analysis.situation.commitments.keys():
+        if analysis.situation.commitments[key].commitment.kind not in ("together", "backs"):
+            return True
+    return bool(refusals_to_rely(analysis.question))

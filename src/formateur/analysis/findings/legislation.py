@@ -68,12 +68,12 @@ def _find_count(outlook: DecisionOutlook) -> Finding:
     best = outlook.best
     if not short_votes(best) and (unknown := unknown_chambers(best)):
         return UncountedChambers(tuple(unknown))
-    vote = min(hardest_votes(best), key=lambda vote: vote.seats - vote.needed)
+    vote = min(hardest_votes(best), key=lambda vote: vote.seats - vote.threshold.needed)
     if outlook.is_survival:
         return _find_censure_count(vote)
     kind, votes = _classify(outlook)
-    margins = tuple((other.chamber, other.seats - other.needed) for other in votes)
-    return DecisionCount(kind, vote.chamber, vote.seats, vote.needed, margins)
+    margins = tuple((other.chamber, other.seats - other.threshold.needed) for other in votes)
+    return DecisionCount(kind, vote.chamber, vote.seats, vote.threshold.needed, margins)
 
 
 def _classify(outlook: DecisionOutlook) -> tuple[str, list[ChamberVote]]:
@@ -93,9 +93,9 @@ def _find_censure_count(vote: ChamberVote) -> CensureCount:
         outlook if vote.count.is_within_reach else "falls",
         vote.chamber,
         vote.seats,
-        others=vote.voters - vote.seats,
+        others=vote.threshold.voters - vote.seats,
         against=seats_in(pledged),
-        needed=vote.votes_to_defeat,
+        needed=vote.threshold.blocking,
         evidence=statements_of(pledged),
     )
 

@@ -15,7 +15,7 @@ from formateur.analysis.findings.finding import (
     first_found,
 )
 from formateur.analysis.goals.candidates import named_person
-from formateur.analysis.stability import organized_parties
+from formateur.analysis.whip import seats_of_actors
 from formateur.constitution.occasions import is_formality
 from formateur.record import events
 from formateur.record.derived.bargaining import (
@@ -29,6 +29,7 @@ from formateur.record.derived.bargaining import (
 from formateur.record.derived.party_sizes import (
     has_majority,
     is_chamber_pending,
+    larger_independents,
     largest_parties,
     merge_blocs,
 )
@@ -54,6 +55,7 @@ class ElectionLead(Finding):
     seats: int | None = None
     members: int | None = None
     has_majority: bool | None = None
+    independents: int = 0  # if they outnumber every party
 
 
 class ChosenLeader(Finding):
@@ -133,7 +135,10 @@ def find_election_lead(situation: Situation) -> ElectionLead | None:
     if not most or not situation.parties.keys() >= {*largest}:
         return ElectionLead(day, evidence=events_behind(situation, Subject.ELECTION))
     evidence = events_behind(situation, Subject.ELECTION, Subject.SEATS)[:1]
-    return ElectionLead(day, largest, most, members, 2 * most > members, evidence=evidence)
+    independents = sum(larger_independents(parties, won).values())
+    return ElectionLead(
+        day, largest, most, members, 2 * most > members, independents, evidence=evidence
+    )
 
 
 def _seats_won(situation: Situation, entry: Entry | None) -> tuple[Mapping[str, int], int]:
@@ -256,8 +261,8 @@ def find_parallel_talks(situation: Situation) -> CoalitionTalks | None:
 
 def _count_talks(talks: Round, situation: Situation) -> CoalitionTalks:
     chamber = situation.composition()
-    support = tuple(organized_parties(situation, talks.support))
-    seats = sum(situation.seats_in(chamber, actor) for actor in talks.actors(situation) + support)
+    support = talks.supporters(situation)
+    seats = seats_of_actors(situation, chamber, talks.actors(situation) + support).total()
     return CoalitionTalks(
         talks.parties,
         str(talks.status),
@@ -364,7 +369,8 @@ def _is_firm_exclusion(active: ActiveCommitment) -> bool:
     return commitment.kind in EXCLUSIONS and commitment.level >= Firmness.PLEDGE
 
 
-def _find_largest_party(situation: Situation) -> LargestParty | LargestBloc | None:
+def find_largest_party(situation: Situation) -> LargestParty | LargestBloc | None:
+    """Return the largest party or bloc; None while the result of the election is the news."""
     bloc = find_largest_bloc(situation)
     if bloc and (bloc.is_claimed or not is_election_fresh(situation)):
         return bloc
@@ -375,7 +381,7 @@ def _find_largest_party(situation: Situation) -> LargestParty | LargestBloc | No
     return LargestParty(tuple(largest), seats, chamber.whole.members, has_majority(situation))
 
 
-TALKS_FINDERS = (find_talks, find_cordon, _find_largest_party)  # by priority
+TALKS_FINDERS = (find_talks, find_cordon, find_largest_party)  # by priority
 
 
 def find_talks_obstacle(situation: Situation) -> Finding | None:

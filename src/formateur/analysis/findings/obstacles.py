@@ -16,8 +16,8 @@ from formateur.analysis.findings.finding import (
     statements_of,
 )
 from formateur.analysis.findings.key_vote import WILLING, KeyVote, last_stated
-from formateur.analysis.findings.negotiations import find_talks
-from formateur.analysis.vote_arithmetic import threshold_group, votes_needed
+from formateur.analysis.vote_arithmetic import threshold_group
+from formateur.record.derived.bargaining import RoundStatus
 from formateur.record.derived.party_sizes import merge_blocs
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import ActiveCommitment
@@ -72,14 +72,13 @@ def find_boycott(vote: KeyVote) -> Boycott | None:
     absent, quorum = vote.boycotting, vote.count.decisive
     if not absent or quorum is None or vote.rule != "quorum":
         return None
-    spare = vote.count.composition.whole.seated - votes_needed(vote.count)
     return Boycott(
         parties_in(absent),
         authors_of(grounds_of(absent)) or parties_in(absent),
         seats_in(absent),
         quorum.required,
         shortfall=quorum.missing,
-        threatens_quorum=2 * seats_in(absent) > spare,
+        threatens_quorum=2 * seats_in(absent) >= vote.whip.threshold.blocking,
         evidence=statements_of(absent),
     )
 
@@ -221,20 +220,14 @@ class PartnerTalks(Finding):
 
 
 def _find_partner_talks(vote: KeyVote) -> PartnerTalks | None:
-    if not vote.analysis.vote.leads:
-        return None  # talks on a government promise no votes for another office
-    talks, chamber = find_talks(vote.situation), vote.count.composition
-    if talks is None or talks.stage == "paused" or vote.party not in talks.parties:
+    whip, majority = vote.whip, vote.count.composition.majority
+    if whip.talks is None or whip.talks.status is RoundStatus.PAUSED or not whip.negotiating:
         return None
-    partners = tuple(party for party in talks.parties if party not in parties_in(vote.backers))
-    if not partners:
-        return None
-    seats = seats_in(vote.backers) + sum(map(chamber.seats_of, partners))
-    if vote.rule == "negative" and vote.day and seats < chamber.majority:
+    seats = whip.tally.pledged + seats_in(whip.negotiating)
+    if vote.rule == "negative" and vote.day and seats < majority:
         return None  # at that vote only those against count
-    return PartnerTalks(
-        partners, seats, seats >= chamber.majority, talks.has_deal, evidence=talks.evidence
-    )
+    parties, evidence = parties_in(whip.negotiating), (whip.talks.entry,)
+    return PartnerTalks(parties, seats, seats >= majority, whip.talks.has_deal, evidence=evidence)
 
 
 class ConditionalOpposition(Finding):
@@ -284,6 +277,7 @@ class UndeclaredParties(Finding):
 def find_undeclared(vote: KeyVote) -> UndeclaredParties | None:
     """Return who has not declared, if their votes could win it."""
     undeclared = vote.count.positions_of(Position.UNDECLARED)
+    undeclared = [position for position in undeclared if position not in vote.whip.partners]
     if vote.analysis.is_blocked or not (undeclared and grounds_of(vote.count.positions)):
         return None
     return UndeclaredParties(parties_in(undeclared), seats_in(undeclared))

@@ -1,5 +1,6 @@
 """Why a wait goes on: the record's reasons and the count's, in the order of their weight."""
 
+import re
 from dataclasses import dataclass
 from datetime import timedelta
 from functools import cached_property
@@ -49,6 +50,7 @@ from formateur.analysis.findings.negotiations import (
     find_deal_of_day,
     find_election_ahead,
     find_election_lead,
+    find_largest_party,
     find_parallel_talks,
     find_proposal,
     find_talks,
@@ -301,6 +303,9 @@ class WaitReasons:
         """Say what is awaited and, unless a ``change`` is news, that the record has no reason."""
         situation = self.situation
         change = _found(find_added_pledge(situation), *change)
+        if cause == NotOnRecord("talks") and not change and situation.day not in situation.gap:
+            seats = find_largest_party(situation) or find_election_lead(situation)
+            return _found(seats, cause, find_latest_news(situation))
         if not change and is_election_fresh(situation) and situation.day in situation.gap:
             change = _found(find_election_lead(situation))
         if change:
@@ -339,6 +344,14 @@ def repeats_veto(dispute: OpenDispute, obstacle: Finding | None) -> bool:
     if not isinstance(obstacle, Veto) or dispute.over != "procedure":
         return False
     return {*dispute.between} <= {*obstacle.allies, *obstacle.parties}
+
+
+def repeats_ending(reason: Finding, attempt: Finding | None) -> bool:
+    """True if ``reason`` is an older dispute about the very thing that has ended an ``attempt``."""
+    if not isinstance(reason, OpenDispute) or not isinstance(attempt, EndedTalks | EndedMandate):
+        return False
+    subject = re.sub(r"^(an?|the) ", "", reason.about)
+    return not reason.is_current and subject in (attempt.why or "")
 
 
 def _in_order(fall: Finding, recorded: tuple[Finding, ...]) -> tuple[Finding, ...]:

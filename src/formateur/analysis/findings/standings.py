@@ -6,7 +6,7 @@ from formateur.analysis.counts.positions import Position, seats_in
 from formateur.analysis.findings.finding import Finding, statements_of
 from formateur.analysis.findings.key_vote import KeyVote
 from formateur.analysis.findings.obstacles import find_boycott, find_old_boycott
-from formateur.analysis.vote_arithmetic import rival_backers, votes_needed
+from formateur.analysis.whip import WhipCount
 from formateur.record.model.event import Entry
 
 
@@ -98,9 +98,10 @@ def find_standing(vote: KeyVote) -> Finding:
 def _find_earlier_hurdle(vote: KeyVote) -> EarlierHurdle | None:
     if not (vote.analysis.is_secured and vote.analysis.vote.leads):
         return None
-    votes, chamber = seats_in(vote.backers), vote.count.composition
+    votes, chamber = vote.whip.tally.pledged, vote.count.composition
     for count in vote.analysis.counts:
-        earlier, needed = vote.analysis.question.votes[count.vote], votes_needed(count)
+        whip = WhipCount(vote.analysis, count)
+        earlier, needed = whip.vote, whip.threshold.seats
         if earlier.leads or count.composition.chamber != chamber.chamber:
             continue
         if needed > max(votes, chamber.majority):
@@ -121,7 +122,7 @@ def _find_attendance(vote: KeyVote) -> Attendance | None:
         quorum.promised,
         at_most=quorum.at_best,
         away=seats_in(vote.boycotting),
-        absences_to_deny=vote.count.composition.whole.seated - quorum.required + 1,
+        absences_to_deny=vote.whip.threshold.blocking,
         winner=vote.winner,
         is_later_ballot=vote.winner is not None and _is_at_later_ballot(vote),
         evidence=statements_of(vote.backers if vote.winner else vote.boycotting),
@@ -129,14 +130,14 @@ def _find_attendance(vote: KeyVote) -> Attendance | None:
 
 
 def _find_race(vote: KeyVote) -> Race | None:
-    votes, is_won = seats_in(vote.backers), vote.analysis.is_secured
+    votes, is_won = vote.whip.tally.pledged, vote.analysis.is_secured
     if vote.rule == "negative" or (is_won and not vote.relies_on_plurality):
         return None
-    rivals = rival_backers(vote.analysis)
+    rivals = vote.whip.tally.rivals
     if not rivals:
         return None
-    rival, members = next(iter(rivals.items()))
-    rival_votes, evidence = sum(part.seats for part in members), statements_of(vote.backers)
+    rival, rival_votes = rivals[0]
+    evidence = statements_of(vote.backers)
     return Race(vote.person, votes, str(rival), rival_votes, is_won, evidence=evidence)
 
 
@@ -145,8 +146,8 @@ def _find_backing(vote: KeyVote) -> Backing:
     return Backing(
         vote.person,
         "open" if is_open else vote.outlook,
-        seats_in(vote.backers),
-        votes_needed(vote.count),
+        vote.whip.tally.pledged,
+        vote.whip.threshold.seats,
         is_later_ballot=_is_at_later_ballot(vote),
         evidence=statements_of(vote.backers),
     )
@@ -158,7 +159,7 @@ def _is_at_later_ballot(vote: KeyVote) -> bool:
 
 
 def _find_bid(vote: KeyVote) -> Bid:
-    votes, chamber, outlook = seats_in(vote.backers), vote.count.composition, vote.outlook
+    votes, chamber, outlook = vote.whip.tally.pledged, vote.count.composition, vote.outlook
     party = vote.party if vote.party and chamber.seats_of(vote.party) == votes else None
     incoming = vote.situation.incoming
     if (

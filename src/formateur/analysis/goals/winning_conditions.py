@@ -75,6 +75,12 @@ class WinningCondition:
     requirements: tuple[Requirement, ...]
 
     @property
+    def quorum(self) -> int:
+        """How many members must be present; 0 if there is no quorum."""
+        quorums = [rule.lower_bound for rule in self.requirements if rule.counts == "present"]
+        return max(quorums, default=0)
+
+    @property
     def needs_only_presence(self) -> bool:
         """True if somebody is elected as soon as enough members come."""
         return all(requirement.counts == "present" for requirement in self.requirements)

@@ -12,7 +12,7 @@ head_of_government: {title: Prime Minister}
 head_of_state: {title: King, leads: true}
 note: The king chooses the prime minister; parties may not stand in elections.
 parties:
-  exofficio: {name: Speaker from outside the house, short: speaker, article: the, aliases: [Ex officio]}
+  exofficio: {name: Speaker from outside the house, short: speaker, article: the, aliases: [Ex officio], independents: true}
   appointed: {name: Members named by the king, short: members named by the king, aliases: [Appointed], independents: true}
   women: {name: Women elected by the house for the regions, short: women elected for the regions, aliases: [Women], independents: true}
   independents: {name: Elected members, short: elected members, plural: true, aliases: [Independents], independents: true}

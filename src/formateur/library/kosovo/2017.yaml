@@ -76,6 +76,9 @@ events:
     news: true
     sources: [recorder-2017-08-14]
   - date: 2017-08-24
+    attempts: {step: speaker, failed: 6}
+    sources: [unmik-2017-08-25]
+  - date: 2017-08-24
     incident: the PAN coalition admitted at a sixth sitting that it lacked the votes for a speaker, and asked for ten more days
     news: true
     sources: [unmik-2017-08-25]

@@ -13,7 +13,7 @@ head_of_state: {title: King}
 note: There are no firm parties; nobles elect nine of the 26 members.
 parties:
   independents: {name: Members elected by the people, short: people's members, article: the, plural: true, aliases: [People]}
-  nobles: {name: Members elected by the nobles, short: nobles, article: the, plural: true}
+  nobles: {name: Members elected by the nobles, short: nobles, article: the, plural: true, independents: true}
 people:
   fatafehi_tu_ipelehake: {name: Fatafehi Tuʻipelehake}
   baron_vaea: {name: Baron Vaea}

@@ -52,6 +52,10 @@ class Round:
         covered = situation.parties_of(self.blocs)
         return self.blocs + tuple(party for party in self.parties if party not in covered)
 
+    def supporters(self, situation: Situation) -> tuple[str, ...]:
+        """Return its outside support without independents, of whom only some are meant."""
+        return tuple(party for party in self.support if not situation.parties[party].independents)
+
     @property
     def members(self) -> frozenset[str]:
         """The parties inside the cabinet and outside."""
@@ -66,6 +70,16 @@ class Round:
     def is_over(self) -> bool:
         """True if it came to nothing."""
         return self.status in (RoundStatus.ENDED, RoundStatus.DROPPED)
+
+    @property
+    def has_deal(self) -> bool:
+        """True once there is a draft or an agreement."""
+        return self.status in (RoundStatus.CONCLUDED, RoundStatus.AGREED)
+
+    @property
+    def is_coalition(self) -> bool:
+        """True for a deal, and for coalition talks that are neither exploratory nor interrupted."""
+        return self.has_deal or self.status in (RoundStatus.TALKING, RoundStatus.FORMAL)
 
     @property
     def is_running(self) -> bool:
@@ -246,6 +260,18 @@ def ends_proposal(event: Talks, situation: Situation) -> bool:
     """True if an event ends what was only proposed, so that nobody has left any talks."""
     rounds = rounds_of_talks(situation)
     return any(item.entry.what is event and item.status is RoundStatus.DROPPED for item in rounds)
+
+
+def open_rounds(situation: Situation) -> list[Round]:
+    """Return the `rounds_of_talks`, without talks that a newly appointed cabinet has overtaken."""
+    government, rounds = situation.government, rounds_of_talks(situation)
+    if government.acting or not (government.appointed and government.cabinet.parties):
+        return rounds
+    kept = []
+    for item in rounds:
+        if item.has_deal or not item.is_running or item.entry.day >= government.appointed:
+            kept.append(item)
+    return kept
 
 
 def furthest_rounds(situation: Situation) -> list[Round]:

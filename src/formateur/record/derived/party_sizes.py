@@ -1,18 +1,38 @@
 """Parties and blocs by their seats in the first chamber."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from formateur.record.events import Election
 from formateur.record.model.event import Subject
+from formateur.record.model.schema import Party
 from formateur.record.polity import Situation
+from formateur.voting.chamber import Composition
+
+UNLISTED = "others"  # the id of the seats that a source does not break down
 
 
-def largest_parties(situation: Situation) -> list[str]:
-    """Return the party with most seats in the first chamber, or all that are tied for it."""
-    seats = situation.composition().parties
+def largest_parties(situation: Situation, chamber: Composition | None = None) -> list[str]:
+    """Return the party with most seats, or all that are tied; by default in the first chamber."""
+    seats = (chamber or situation.composition()).parties
     parties = {party: seats[party] for party in seats if not situation.parties[party].independents}
     most = max(parties.values(), default=0)
     return sorted(party for party in parties if parties[party] == most and most)
+
+
+def larger_independents(parties: Mapping[str, Party], seats: Mapping[str, int]) -> dict[str, int]:
+    """Return the ``seats`` of the members of no party, if together they outnumber every party."""
+    independents, most = {}, 0
+    for party, number in seats.items():
+        if not parties[party].independents:
+            most = max(most, number)
+        elif party not in (UNLISTED, "single_seats"):  # these are small parties
+            independents[party] = number
+    return independents if sum(independents.values()) > most else {}
+
+
+def outnumbering_independents(situation: Situation) -> int:
+    """Return the first chamber's independents, if they outnumber every party; otherwise 0."""
+    return sum(larger_independents(situation.parties, situation.composition().parties).values())
 
 
 def is_chamber_pending(situation: Situation) -> bool:

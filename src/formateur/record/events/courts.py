@@ -60,7 +60,7 @@ class LegalChallenge(EventBody):
 
 @kind
 class Ruling(EventBody):
-    """A court's decision. It does exactly one thing."""
+    """A court's decision. It does exactly one thing, or only says something."""
 
     KEY = "ruling"
 
@@ -95,7 +95,7 @@ class Ruling(EventBody):
     @model_validator(mode="after")
     def _check_single_effect(self) -> "Ruling":
         given = [verb for verb in VERBS if getattr(self, verb)]
-        if len(given) != 1:
+        if len(given) > 1 or not (given or self.says):
             raise ValueError(
                 f"a ruling does exactly one of {', '.join(VERBS)}; got {', '.join(given) or 'none'}"
             )

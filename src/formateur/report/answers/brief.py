@@ -174,7 +174,9 @@ def background_sentences(outlook: Outlook) -> Iterator[Sentence]:
         # Where a boycott denies the quorum, the section on that names its ruling.
         is_told = outlook.assessment.returns is not None
         drafts = [
-            *recent_rulings(situation, outlook.assessment.pending, with_quorum=not is_told),
+            *recent_rulings(
+                situation, outlook.assessment.pending, outlook.told_events, with_quorum=not is_told
+            ),
             *_failures(outlook),
         ]
         drafts += _incumbent(outlook.assessment)

@@ -6,11 +6,16 @@ from dataclasses import asdict, replace
 from formateur.analysis.assessment import Assessment, assess, assess_coalitions
 from formateur.analysis.coalition_table import CoalitionTable, coalition_table
 from formateur.analysis.findings.government import Crisis, find_uncounted_chambers
+from formateur.analysis.findings.negotiations import find_talks
 from formateur.analysis.results import Analysis
 from formateur.analysis.routing.route_search import LISTED
 from formateur.constitution.decisions import DecisionKind
 from formateur.errors import FormateurError
-from formateur.record.derived.party_sizes import has_majority, largest_parties
+from formateur.record.derived.party_sizes import (
+    has_majority,
+    largest_parties,
+    outnumbering_independents,
+)
 from formateur.record.polity import Situation
 from formateur.report.answers.decision_brief import decision_brief, describe_decision
 from formateur.report.document.messages import say, say_note, sum_evidence
@@ -23,6 +28,9 @@ from formateur.report.document.sections import (
     Sentence,
     Table,
 )
+from formateur.report.lead.lead_vote import word_hurdle
+from formateur.report.lead.lead_words import Words, word_finding
+from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.combination_table import combination_table
 from formateur.report.parts.counts import chamber_count
 from formateur.report.parts.crises import describe_crisis
@@ -49,7 +57,8 @@ def routes_report(
     vote, ballot
         List those to a vote between elections, or to one step, ballot or motion, instead.
     limit
-        The most rows to list; by default the options and ten more.
+        The most rows to list; by default the options and, unless one that is alive has the votes,
+        ten more.
     having, without
         Names of parties or blocs that must vote in favour, or must give no support.
     with_seats
@@ -74,19 +83,26 @@ def routes_report(
     if table is None:
         return decision_brief(situation, vote or "")
     table = _filter_by_parties(table, situation, having, without)
+    is_computed = bool(limit or having or without) or not table.has_live_majority
     limit = limit or len(table.options) + LISTED
-    listed = table.numbered(limit + 1)  # one more than is shown, to learn whether there are more
+    # One more than is shown, to learn whether there are more.
+    listed = table.numbered(limit + 1) if is_computed else list(enumerate(table.named_rows(), 1))
     has_more = len(listed) > limit
     numbers = [number for number, _ in listed[:limit]]
     rows = [row for _, row in listed[:limit]]
 
     assessment = assess_coalitions(situation, vote)
+    hurdle = None if vote or ballot else assess(situation).hurdle
     lead = _describe_seats(table.analysis, assessment)
+    if not (vote or ballot):
+        lead = _describe_formation(situation, lead)
     if not has_more and not any(row.is_enough for row in rows):
         lead.append(_describe_no_route(table))
     sections: list[Section | None] = [Lead(tuple(lead)), seats]
     if rows:
-        routes = combination_table("coalitions", rows, numbers)
+        routes = combination_table("coalitions", rows, numbers, hurdle)
+        if not is_computed:
+            routes = replace(routes, otherwise=(say_note("coalitions-on-request"),))
         data = [_row(item) for item in routes.routes]  # the same rows, for programs
         sections += [routes, Table("", data, {}, topic="routes")]
 
@@ -121,6 +137,21 @@ def _filter_by_parties(
     return replace(table, having=wanted, without=unwanted)
 
 
+def _describe_formation(situation: Situation, seats: list[Sentence]) -> list[Sentence]:
+    """Give the count of a candidate, of the talks, or else the ``seats``; then what binds."""
+    outlook = Outlook(situation)
+    assessment = outlook.assessment
+    if situation.state.government_since or not largest_parties(situation):
+        return seats
+    if assessment.vote and assessment.vote.analysis.vote.leads and outlook.headline_count:
+        hurdle = word_hurdle(assessment, [assessment.standing])
+        return list(compose(situation, [outlook.headline_count, *hurdle]))
+    hurdle = word_hurdle(assessment, [])
+    if assessment.is_forming and assessment.coalition and (talks := find_talks(situation)):
+        return list(compose(situation, [word_finding(talks, Words(situation)), *hurdle]))
+    return [*seats, *compose(situation, hurdle)]
+
+
 def _describe_seats(analysis: Analysis, assessment: Assessment) -> list[Sentence]:
     """Say how the vote or the government in office stands, or else which party is the largest."""
     if assessment.decision:
@@ -133,6 +164,7 @@ def _describe_seats(analysis: Analysis, assessment: Assessment) -> list[Sentence
                 "coalitions-majority" if has_majority(situation) else "coalitions-hung",
                 party_evidence(situation, largest[:1]),
                 parties=Names(situation).parties(largest),
+                independents=outnumbering_independents(situation),
                 is_tie=len(largest) > 1,
                 seats=chamber.seats_of(largest[0]),
                 members=chamber.whole.members,

@@ -5,7 +5,6 @@ from dataclasses import replace
 from typing import Any
 
 from formateur.analysis.assessment import Assessment, assess
-from formateur.analysis.counts.positions import Position
 from formateur.analysis.decision_votes import (
     ChamberVote,
     DecisionOutlook,
@@ -39,9 +38,9 @@ from formateur.record.polity import Situation
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import as_heading, join, phrase, say, say_note, statement
 from formateur.report.document.reports import Report
-from formateur.report.document.sections import Lead, Passage, SeatCount, Section, Sentence, Table
+from formateur.report.document.sections import Lead, Passage, Section, Sentence, Table
 from formateur.report.lead.lead_dates import missed_outcome
-from formateur.report.parts.counts import build_threshold, vote_count
+from formateur.report.parts.counts import vote_count
 from formateur.report.wording.assemble import build_report
 from formateur.report.wording.count_evidence import vote_evidence
 from formateur.report.wording.drafts import compose, draft
@@ -105,22 +104,6 @@ def _note(text: str | None, rule: Evidence) -> tuple[Sentence, ...]:
     return (statement(text, "constitution", rule),) if text else ()
 
 
-def chamber_bar(vote: ChamberVote) -> SeatCount:
-    """Return the positions at a vote, against the number that the sentences give."""
-    count = vote.count
-    if not count.seats(Position.BOYCOTTS):  # then a quorum is a formality
-        votes = tuple(rule for rule in count.thresholds if rule.counts != "present")
-        count = replace(count, thresholds=votes)
-    bar = vote_count(vote.analysis, count)
-    if vote.analysis.question.votes[count.vote].must_fail:
-        threshold = build_threshold("negative", vote.votes_to_defeat, is_censure=True)
-        return replace(bar, threshold=threshold)
-    line = bar.threshold
-    if line and line.counts == "in_favour" and line.seats != vote.needed:
-        return replace(bar, threshold=build_threshold("absolute", vote.needed))
-    return bar
-
-
 def decision_report(
     kind: str,
     assessment: Assessment,
@@ -146,7 +129,9 @@ def decision_report(
     if report.answer is None or outlook.is_survival or vote.unknown_chambers:
         return report
     at_most = vote.count.free_seats()
-    answer = replace(report.answer, counts="in_favour", required=vote.needed, at_most=at_most)
+    answer = replace(
+        report.answer, counts="in_favour", required=vote.threshold.needed, at_most=at_most
+    )
     return replace(report, answer=answer)
 
 
@@ -306,7 +291,7 @@ def decision_brief(situation: Situation, kind: DecisionKind | str) -> Report:
         *_note_on_path(outlook),
         *_describe_elected_chamber(situation),
     )
-    sections: list[Section] = [Lead(lead), *map(chamber_bar, outlook.votes)]
+    sections: list[Section] = [Lead(lead), *map(vote_count, outlook.votes)]
     return decision_report("brief", assessment, sections)
 
 
@@ -355,7 +340,7 @@ def _describe_requirements(outlook: DecisionOutlook) -> Iterator[Sentence]:
     rule = decision_evidence(ordinary.situation, decision)
     needed: dict[str, int] = {}
     for vote in (ChamberVote(ordinary, count) for count in ordinary.counts):
-        votes = vote.votes_to_defeat if outlook.is_survival else vote.needed
+        votes = vote.threshold.blocking if outlook.is_survival else vote.threshold.needed
         needed[vote.chamber] = max(votes, needed.get(vote.chamber, 0))
     requirements = (
         phrase(
@@ -386,7 +371,7 @@ def _rule_table(analysis: Analysis) -> Table:
                 "cite": rule.cite,
                 "vote": as_heading(step_label(question.procedure, motion.step)),
                 "rule": phrase("decision-rule", rule=rule.needs_text, cite=rule.cite),
-                "needed": vote.needed,
+                "needed": vote.threshold.needed,
                 "seats": None if vote.unknown_chambers else vote.seats,
                 "shortfall": None if vote.unknown_chambers else vote.shortfall,
             }

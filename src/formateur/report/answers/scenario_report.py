@@ -4,46 +4,61 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from functools import cached_property
 
-from formateur.analysis.assessment import Assessment, assess
+from formateur.analysis.assessment import Assessment, assess, assess_coalitions
 from formateur.analysis.coalition_table import smallest_majorities
-from formateur.analysis.counts.positions import Position
+from formateur.analysis.combinations import Origin, count_combination
+from formateur.analysis.decision_votes import why_not_counted
 from formateur.analysis.findings.key_vote import KeyVote
 from formateur.analysis.findings.legislation import OtherPath, find_suppliers_by_seats
 from formateur.analysis.findings.negotiations import find_chosen_leader
-from formateur.analysis.findings.obstacles import find_veto
 from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.goals.question import Goal
-from formateur.analysis.later_ballots import is_at_later_ballot
 from formateur.analysis.queries import analyses_by_leader, analyze
 from formateur.analysis.results import Analysis
 from formateur.analysis.stability import assess_stability
-from formateur.analysis.vote_arithmetic import rule_kind, turns_on_quorum, votes_needed
+from formateur.analysis.vote_arithmetic import (
+    analysis_for,
+    turns_on_quorum,
+)
+from formateur.analysis.whip import VoteShift, find_shift
 from formateur.constitution.decisions import DecisionKind
 from formateur.constitution.step_text import step_label
 from formateur.formatting import capitalize
-from formateur.record.derived.party_sizes import largest_parties
-from formateur.record.events import Agreement, CabinetChange, ConfidenceVote, Election, Notice
+from formateur.record.derived.party_sizes import largest_parties, outnumbering_independents
+from formateur.record.events import (
+    Agreement,
+    CabinetChange,
+    ConfidenceVote,
+    Election,
+    Notice,
+    Talks,
+)
 from formateur.record.events.disputes import Dispute
 from formateur.record.model.commitment_terms import Commitment
-from formateur.record.model.commitments import Abstains, Backs, Custom, Votes
+from formateur.record.model.commitments import Abstains, Backs, Votes
 from formateur.record.model.event import EventBody
 from formateur.record.model.fates import Gravity
 from formateur.record.polity import Situation
 from formateur.report.answers.assumptions import RouteScenario
 from formateur.report.answers.decision_brief import (
-    chamber_bar,
     decision_report,
     describe_decision,
     explain_no_count,
 )
 from formateur.report.answers.scenario_marks import list_assumptions
+from formateur.report.answers.scenario_votes import (
+    describe_figures,
+    describe_shift,
+    describe_survival,
+    is_constructive,
+    say_change,
+)
 from formateur.report.document.messages import (
     Argument,
     Name,
     join,
     phrase,
-    sum_evidence,
     with_evidence,
 )
 from formateur.report.document.reports import Report
@@ -55,20 +70,24 @@ from formateur.report.document.sections import (
     Routes,
     SeatCount,
     Sentence,
-    Tag,
 )
-from formateur.report.lead.lead_causes import describe_aim, name_government
+from formateur.report.lead.lead_causes import name_government
+from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.combination_table import (
     combination_table,
     options_section,
     returns_section,
 )
 from formateur.report.parts.counts import chamber_count, government_count, vote_count
-from formateur.report.wording.assemble import build_report
-from formateur.report.wording.count_evidence import majority_evidence, vote_evidence
+from formateur.report.wording.assemble import as_clause, build_report
+from formateur.report.wording.count_evidence import (
+    majority_evidence,
+    threshold_arguments,
+    vote_evidence,
+)
 from formateur.report.wording.fact_evidence import event_evidence
 from formateur.report.wording.naming import Names
-from formateur.report.wording.pledges import describe_subject, list_obstacles, name_authors
+from formateur.report.wording.pledges import list_obstacles, name_authors
 from formateur.scenarios.breaches import breaches_of
 from formateur.scenarios.scenario import Scenario
 from formateur.syntax.rule_patterns import assumed_deadline
@@ -92,8 +111,8 @@ def what_if(scenario: Scenario, goal: Goal | str | None = None) -> Report:
     -------
     Report
         A `Lead` of at most three changes, each marked ``is_assumed``; the broken commitments as
-        `Obstacles`; a `Comparison` of the seats, if they differ; and the options if they
-        differ, or the majorities of typed seats.
+        `Obstacles`; a `Comparison` of the vote that it touches, or else the seats;
+        and the options if they differ, or the majorities of typed seats.
         ``answer`` is that of the situation after the scenario.
 
     Raises
@@ -116,9 +135,11 @@ def what_if(scenario: Scenario, goal: Goal | str | None = None) -> Report:
     now, routes = difference.analyses[1], _combinations(difference)
     first, *others = difference.changes[:MAX_CHANGES]
     if routes and difference.is_same:
-        first = _change("scenario-other-routes")
+        first = say_change("scenario-other-routes")
     # Who could supply the missing seats matters only if the scenario changes the vote or cabinet.
-    is_vote_changed = assessment.vote and not difference.is_vote_same
+    is_vote_changed = assessment.vote and any(
+        shift.after.analysis is assessment.pending for shift in difference.shifts[:1]
+    )
     is_count_changed = is_vote_changed or scenario.after.cabinet != scenario.before.cabinet
     has_room = len(difference.changes) < MAX_CHANGES
     if is_count_changed and has_room and not (difference.is_same or difference.is_election):
@@ -130,7 +151,11 @@ def what_if(scenario: Scenario, goal: Goal | str | None = None) -> Report:
         first, text=phrase("scenario-headline", kind=kind, parties=parties, change=first.text)
     )
     evidence = event_evidence(scenario.after, *scenario.after.added_entries)
-    if assessment.pending:
+    if difference.shifts:
+        touched = difference.shifts[0].after
+        now = touched.analysis
+        evidence += vote_evidence(now, count=touched.count)
+    elif assessment.pending:
         evidence += vote_evidence(assessment.pending)
     elif assessment.stability:
         evidence += majority_evidence(scenario.after)
@@ -159,13 +184,22 @@ def _decision_what_if(scenario: Scenario, kind: DecisionKind) -> Report:
         if reasons != explain_no_count(scenario.before, kind):
             change = Difference(scenario.before, scenario.after).changes[0]
             text = phrase("scenario-headline", kind=None, parties=None, change=change.text)
-            reasons = (replace(change, text=text), _change("scenario-no-vote"))
+            reasons = (replace(change, text=text), say_change("scenario-no-vote"))
         lead = Lead(reasons)
         return build_report("scenario", scenario.after, [lead, *assumptions])
-    earlier = {vote.chamber: chamber_bar(vote) for vote in before.votes} if before else {}
+    earlier = {vote.chamber: vote for vote in before.votes} if before else {}
+    shifts = [VoteShift(earlier.get(vote.chamber), vote) for vote in after.votes]
     findings = [cause for cause in assessment.causes if not isinstance(cause, OtherPath)]
-    lead = Lead(tuple(describe_decision(after, findings, is_assumed=True)))
-    bars = (_compare(earlier.get(vote.chamber), chamber_bar(vote)) for vote in after.votes)
+    headline, *others = describe_decision(after, findings, is_assumed=True)
+    tallies, bars = [], []
+    for shift in shifts:
+        if shift.has_moved:
+            tally = describe_figures(shift)
+            tallies.append(with_evidence(_capitalized(tally), headline.evidence))
+        bars.append(
+            _compare(vote_count(shift.before) if shift.before else None, vote_count(shift.after))
+        )
+    lead = Lead((headline, *tallies, *others))
     return decision_report("scenario", assessment, [lead, *assumptions, *bars])
 
 
@@ -194,13 +228,6 @@ def describe_effect(before: Situation, after: Situation) -> str:
     return "\n".join(_capitalized(change).text for change in changes)
 
 
-def _change(key: str, /, **arguments: Argument) -> Sentence:
-    """Return a change as the catalogue has it, in lower case, so that it can follow a condition."""
-    return Sentence(
-        phrase(key, **arguments), key, sum_evidence("evidence-scenario"), is_assumed=True
-    )
-
-
 def _capitalized(change: Sentence) -> Sentence:
     return replace(change, text=capitalize(change.text))
 
@@ -211,26 +238,33 @@ def _combinations(difference: "Difference") -> Routes | None:
         rows = smallest_majorities(analysis, MAX_MAJORITIES)
         return combination_table("majorities", rows) if rows else None
     before, after = options_section(assess(difference.old)), options_section(assess(difference.new))
-    return after if after and after.routes and after != before else None
+    return after if after and after.routes and _line_ups(after) != _line_ups(before) else None
+
+
+def _line_ups(table: Routes | None) -> list[object]:
+    """Return what the rows of ``table`` come to, whatever events they rest on."""
+    rows = table.routes if table else ()
+    return [
+        (row.leader, row.supporters, row.tolerating, row.status, len(row.sentences)) for row in rows
+    ]
 
 
 def _describe_suppliers(assessment: Assessment) -> Iterator[Sentence]:
     """Name each party that has the seats which the candidate or the government would lack."""
+    if assessment.vote and assessment.vote.whip.partners:
+        return  # the partners are the suppliers
     if found := find_suppliers_by_seats(assessment.vote, assessment.stability):
         parties = Names(assessment.situation).parties(found.alone, "or")
-        yield _change("scenario-suppliers", votes=found.votes, parties=parties)
+        yield say_change("scenario-suppliers", votes=found.votes, parties=parties)
+
+
+def _seats_of_government(situation: Situation) -> SeatCount | None:
+    return government_count(situation) or chamber_count(situation)
 
 
 def _followed(assessment: Assessment) -> Analysis | None:
     """Return the analysis of the goal that was asked for, or else of any vote that is pending."""
     return assessment.analysis if assessment.asked else assessment.pending or assessment.analysis
-
-
-def _key_numbers(analysis: Analysis) -> tuple[object, ...]:
-    """Return the verdict and numbers of a vote, to see whether a scenario changes them."""
-    is_counted = turns_on_quorum(analysis) or analysis.is_blocked
-    at_best = analysis.threshold.missing if analysis.threshold and is_counted else None
-    return analysis.verdict, at_best, analysis.shortfall, analysis.count.seats(Position.FOR)
 
 
 def _premise(scenario: Scenario, difference: "Difference") -> tuple[str | None, Name | None]:
@@ -245,89 +279,6 @@ def _premise(scenario: Scenario, difference: "Difference") -> tuple[str | None, 
         return "route", None
     all_abstain = all(commitment.kind in ("tolerates", "abstains") for commitment in commitments)
     return "abstain" if all_abstain else "route", name_authors(commitments, names)
-
-
-def _describe_vote(was: Analysis | None, now: Analysis, who: str | None = None) -> Sentence:
-    """Say how the vote would stand ``now``, compared with how it ``was`` on the record.
-
-    ``was`` is None if there is nothing to compare with. ``who`` replaces the name of its subject.
-    """
-    common = _compared_vote(was, now, who)
-    same = was if was and was.verdict is now.verdict else None
-    if now.question.is_on_sitting_government and now.question.votes[0].must_fail:
-        common["is_constructive"] = _is_constructive(now.situation)
-        survival = _change("scenario-survival", verdict=str(now.verdict), **common)
-        return survival.tagged(Tag.SUCCESSOR if common["is_constructive"] else None)
-    if now.is_blocked:
-        return _describe_blocked(same, now, common)
-    if (line := now.threshold) and turns_on_quorum(now):
-        key = "scenario-quorum-met" if now.is_secured else "scenario-quorum"
-        return _change(key, required=line.required, available=line.at_best, **common)
-    if now.is_secured:
-        return _describe_secured(now, common)
-    return _describe_open(same, now, common)
-
-
-def _compared_vote(was: Analysis | None, now: Analysis, who: str | None) -> dict[str, Argument]:
-    """Return the arguments of every message on a vote: its aim, and the verdict on the record."""
-    if was is None:
-        earlier = None
-    elif was.verdict is now.verdict:
-        earlier = "same"
-    else:
-        earlier = "will" if was.is_secured else str(was.verdict)
-    aim = describe_aim(now)
-    return {**aim, "was": earlier, "who": who or aim["who"], "unit": rule_kind(now.count)}
-
-
-def _describe_blocked(was: Analysis | None, now: Analysis, common: dict[str, Argument]) -> Sentence:
-    if custom := _blocking_custom(now):
-        holder = describe_subject(custom, Names(now.situation)) | {"says": custom.says}
-        return replace(_change("scenario-custom", **common, **holder), sources=custom.sources)
-    before = _missing(was) if was and _missing(was) != _missing(now) else 0
-    return _change("scenario-blocked", missing=_missing(now), before=before or None, **common)
-
-
-def _describe_secured(now: Analysis, common: dict[str, Argument]) -> Sentence:
-    count, chamber = now.count, now.count.composition
-    votes, abstaining = count.seats(Position.FOR), count.seats(Position.ABSTAINS)
-    is_main = chamber.whole.members >= now.situation.composition().whole.members
-    figures = common | {
-        "votes": votes if is_main else 0,
-        "members": chamber.whole.members,
-        "abstaining": abstaining if votes < chamber.majority else 0,
-    }
-    if now.threshold and now.threshold.counts == "against":
-        against = chamber.whole.seated - votes - abstaining
-        return _change(
-            "scenario-unblocked", against=against, required=votes_needed(count), **figures
-        )
-    conditional = count.conditional_seats(Position.FOR)
-    figures["is_later"] = is_at_later_ballot(now)
-    return _change("scenario-secured", is_secret=now.is_secret, conditional=conditional, **figures)
-
-
-def _describe_open(was: Analysis | None, now: Analysis, common: dict[str, Argument]) -> Sentence:
-    if not now.shortfall and (veto := find_veto(KeyVote(now))):
-        return _change(
-            "scenario-possible", parties=Names(now.situation).parties(veto.parties), **common
-        )
-    needed = was.shortfall if was and was.shortfall != now.shortfall else None
-    return _change("scenario-open", shortfall=now.shortfall or 0, before=needed, **common)
-
-
-def _blocking_custom(analysis: Analysis) -> Custom | None:
-    """Return the custom that bars a candidate from an office, if nothing else is in the way."""
-    obstacles = map(analysis.question.commitment, analysis.obstacles)
-    customs = [item for item in obstacles if isinstance(item, Custom)]
-    return customs[0] if customs and len(customs) == len(analysis.obstacles) else None
-
-
-def _missing(analysis: Analysis) -> int:
-    """Return how many are missing even if all who are free join in; 0 if no number says it."""
-    threshold = analysis.threshold
-    is_counted = rule_kind(analysis.count) in ("quorum", "absolute")
-    return max(threshold.missing, 0) if threshold and is_counted else 0
 
 
 @dataclass(frozen=True)
@@ -347,11 +298,6 @@ class Difference:
     def events(self) -> list[EventBody]:
         """The events that were added."""
         return [entry.what for entry in self.new.entries[len(self.old.entries) :]]
-
-    @property
-    def agreements(self) -> list[Agreement]:
-        """The coalition agreements that were added."""
-        return [event for event in self.events if isinstance(event, Agreement)]
 
     @property
     def dropped_rules(self) -> list[str]:
@@ -389,76 +335,78 @@ class Difference:
     @cached_property
     def changes(self) -> list[Sentence]:
         """The sentences on what differs, most important first; else one that nothing does."""
-        return self._changes or [_change("scenario-same")]
+        return self._changes or [say_change("scenario-same")]
 
     @property
     def is_same(self) -> bool:
         """True if nothing differs, and `_explain_no_change` has no reason to give for that."""
         return not self._changes
 
-    @property
-    def is_vote_same(self) -> bool:
-        """True if the vote that is followed has the same candidate, verdict and numbers."""
-        was, now = self.analyses
-        if was is None or now is None:
-            return False
-        return was.candidate == now.candidate and _key_numbers(was) == _key_numbers(now)
+    @cached_property
+    def shifts(self) -> list[VoteShift]:
+        """The votes that the change touches. The first is the one that the bars show."""
+        if self.is_election:
+            return []
+        return self._successor_shifts or self._pending_shifts() or self._motion_shifts()
 
     @cached_property
     def _changes(self) -> list[Sentence]:
-        changes = [*self._chamber_changes()]
+        changes = list(self._chamber_changes())
         if not self.is_election:
-            changes += [
-                *self._successor_changes(),
-                *self._government_changes(),
-                *self._coalition_changes(),
-                *ProcedureDifference(self.old, self.new, self.names).changes(self.events),
-                *(self._later_ballot_changes() or self._vote_changes()),
-            ]
-            changes += [*self._survival_changes(is_first=not changes)]
+            changes += self._government_changes()
+            changes += self._coalition_changes()
+            changes += ProcedureDifference(self.old, self.new, self.names).changes(self.events)
+            changes += self._later_ballot_changes()
+            if self.shifts:
+                del changes[MAX_CHANGES - 1 :]  # the vote always has its place
+            for shift in self.shifts:
+                changes += describe_shift(shift)
+            if self.shifts and self.new.state.government_since and not self._is_majority_shaken:
+                changes += self._support_changes(phrase("why-government", who=None))
+            changes += self._survival_changes(is_first=not changes)
         if changes:
             return list(dict.fromkeys(changes))
         explanation = self._explain_no_change()
         return [explanation] if explanation else []
 
     def comparison(self) -> Comparison | SeatCount | None:
-        """Return the bars before and after; one if only the scenario has it, None if they agree."""
+        """Return the bars before and after; one if they agree, or only the scenario has it."""
         before, after = self._bars()
         if after is None:
             return None
         if before and (before.rows, before.threshold) == (after.rows, after.threshold):
-            return None
+            return after
         return _compare(before, after)
 
     def _bars(self) -> tuple[SeatCount | None, SeatCount | None]:
-        """Return the seats before and after: at the vote in question, or else in the chamber."""
-        was, now = self.analyses
-        if self._successors:
-            now = self._successors[0]
-            was = analyze(self.old, "successor", under=now.candidate)
-        elif self.is_election or now is None or now.question.goal.kind == "successor":
-            before = government_count(self.old) or chamber_count(self.old)
-            after = government_count(self.new) or chamber_count(self.new)
-            return before, after
-        if was is None:
-            return None, vote_count(now)
-        # If another candidate is now ahead, show that candidate in both bars.
-        is_other = was.question.contest is None and was.candidate != now.candidate
-        if is_other and now.candidate in was.candidates:
-            was = replace(was, candidates=(now.candidate,))
-        return vote_count(was), vote_count(now)
+        """Return the seats before and after: at the vote that is touched, or else of the day."""
+        if self.shifts:
+            before, after = self.shifts[0]
+            return vote_count(before) if before else None, vote_count(after)
+        if self.is_election or not assess(self.new).is_forming:
+            return _seats_of_government(self.old), _seats_of_government(self.new)
+        earlier = next(iter(Outlook(self.old).counts), None)
+        later = next(iter(Outlook(self.new).counts), None)
+        is_same_count = earlier and later and earlier.title == later.title
+        return earlier if is_same_count else None, later
 
     def _explain_no_change(self) -> Sentence | None:
         """Say why nothing changes, if there is a particular reason."""
         for event in self.events:
             if isinstance(event, Dispute):
-                return _change("scenario-dispute", over=event.over)
+                return say_change("scenario-dispute", over=event.over)
             if isinstance(event, Notice):
-                return _change("scenario-notice")
+                return say_change("scenario-notice")
             if isinstance(event, CabinetChange):
                 parties = self.new.parties_of(event.parties)
                 if not any(map(self.new.lower_seats_of, parties)):
-                    return _change("scenario-no-seats", parties=self.names.parties(event.parties))
+                    return say_change(
+                        "scenario-no-seats", parties=self.names.parties(event.parties)
+                    )
+        for motion in self._named_motions:
+            kind = Goal.parse(motion).decision
+            if kind and (reasons := explain_no_count(self.new, kind)):
+                return say_change("scenario-uncounted", reason=as_clause(reasons[0].text))
         return None
 
     # --- parliament and government ----------------------------------------------------------------
@@ -467,23 +415,24 @@ class Difference:
         """Say that parliament is dissolved, or what an assumed election changes."""
         new, names = self.new, self.names
         if (end := new.state.dissolution) and not self.old.state.dissolution:
-            yield _change(
+            yield say_change(
                 "scenario-dissolved", date=names.day(end.election_due) if end.election_due else None
             )
         if self.is_election:
             yield from self._support_changes()
             if largest := largest_parties(new):
-                yield _change(
+                yield say_change(
                     "scenario-largest",
                     parties=names.parties(largest),
                     number=len(largest),
+                    independents=outnumbering_independents(new),
                     seats=new.composition().seats_of(largest[0]),
                     members=new.composition().whole.members,
                 )
 
     @cached_property
-    def _successors(self) -> list[Analysis]:
-        """The analyses of a next government under each newly backed leader."""
+    def _successor_shifts(self) -> list[VoteShift]:
+        """The vote on a next government under each newly backed leader."""
         new, leaders = self.new, list[Candidate]()
         if assess(new, self.goal).goal != "successor":
             return []
@@ -494,74 +443,82 @@ class Difference:
                     *commitment.subject.candidate,
                     *map(UnnamedCandidate, commitment.subject.of),
                 ]
-        analyses = []
+        shifts = []
         for leader in dict.fromkeys(leaders):
             if leader == new.government.head:
                 continue
             if analysis := analyze(new, "successor", under=leader):
-                analyses.append(analysis)
-        return analyses
-
-    def _successor_changes(self) -> Iterator[Sentence]:
-        return (_describe_vote(None, analysis) for analysis in self._successors)
+                shifts.append(find_shift(analyze(self.old, "successor", under=leader), analysis))
+        return shifts
 
     def _government_changes(self) -> Iterator[Sentence]:
         """Say whether a government forms, falls or changes, and who gains an office."""
         old, new, names = self.old, self.new, self.names
         government = name_government(Names(old))
         if new.government.head != old.government.head and names.head and not new.government.acting:
-            yield _change("scenario-new-head", who=names.head, before=Names(old).head)
+            yield say_change("scenario-new-head", who=names.head, before=Names(old).head)
         elif new.government.head != old.government.head and names.head and new.cabinet.status:
-            yield _change("scenario-interim-head", who=names.head)
+            yield say_change("scenario-interim-head", who=names.head)
         elif (chosen := find_chosen_leader(new)) and chosen != find_chosen_leader(old):
-            yield _change("scenario-chosen", who=names.person(chosen.person), office=names.office())
+            yield say_change(
+                "scenario-chosen", who=names.person(chosen.person), office=names.office()
+            )
         elif new.state.government_since and not old.state.government_since:
-            yield _change("scenario-formed", country=names.country, who=names.head)
+            yield say_change("scenario-formed", country=names.country, who=names.head)
         elif old.state.government_since and not new.state.government_since:
-            yield _change("scenario-falls", government=government)
+            yield say_change("scenario-falls", government=government)
         elif new.has_suffered(Gravity.FALLEN) and not old.has_suffered(Gravity.FALLEN):
             if not old.government.acting:  # else it has fallen already
-                yield _change("scenario-ends", government=government)
+                yield say_change("scenario-ends", government=government)
         elif new.cabinet != old.cabinet and not new.cabinet.parties:
             key = "scenario-no-party" if old.cabinet.parties else "scenario-no-cabinet"
-            yield _change(key, government=government)
-        elif new.state.government_since or new.cabinet != old.cabinet:
+            yield say_change(key, government=government)
+        elif self._is_majority_shaken or (new.state.government_since and not self.shifts):
             yield from self._support_changes()
         for office, holder in new.state.holders.items():
             if office != new.procedure.leading_office and holder != old.state.holders.get(office):
                 title, who = names.office(office), names.known_person(holder)
-                yield _change("scenario-holder", who=who, office=title, is_filled=bool(holder))
+                yield say_change("scenario-holder", who=who, office=title, is_filled=bool(holder))
 
     def _coalition_changes(self) -> Iterator[Sentence]:
-        """Say how many seats the parties of an agreement have, unless they have taken office."""
-        new, chamber = self.new, self.new.composition()
-        if new.cabinet != self.old.cabinet:
+        """Say how many votes the parties of new talks or a deal have, unless they are in office."""
+        new = self.new
+        if new.cabinet != self.old.cabinet or not largest_parties(new):
             return
-        for agreement in self.agreements:
-            backing = new.parties_of((*agreement.parties, *agreement.support))
-            if seats := sum(map(chamber.seats_of, backing)):
-                yield _change(
+        for event in self.events:
+            if not isinstance(event, Agreement | Talks):
+                continue
+            if isinstance(event, Talks) and (self.shifts or event.do in ("end", "pause")):
+                continue
+            if (analysis := assess_coalitions(new).analysis) is None:
+                continue
+            row = count_combination(analysis, Origin("asked"), event.parties, event.support)
+            chamber = row.count.composition
+            if row.votes:
+                yield say_change(
                     "scenario-coalition",
-                    parties=self.names.parties(agreement.parties),
-                    seats=seats,
+                    parties=self.names.parties(event.parties),
+                    seats=row.votes_if_joined,
                     members=chamber.whole.members,
-                    has_support=bool(agreement.support),
-                    missing=max(chamber.majority - seats, 0),
+                    has_support=bool(event.support),
+                    is_counted=bool(self.shifts),  # then the next sentence has the threshold
+                    **threshold_arguments(row.threshold),
                 )
 
-    def _support_changes(self) -> Iterator[Sentence]:
-        """Say how the government's seats change, and whether it keeps its majority."""
+    def _support_changes(self, name: str | None = None) -> Iterator[Sentence]:
+        """Say how the government's seats change; ``name`` replaces that by its head."""
         was, now = assess_stability(self.old), assess_stability(self.new)
         if now is None:
             return
         common: dict[str, Argument] = {
-            "government": name_government(self.names),
+            "government": name or name_government(self.names),
             "seats": now.supported,
             "has_support": now.supported > now.cabinet,
             "members": now.composition.whole.members,
+            "majority": now.majority,
         }
         if was is None or now.cabinet_type is None:
-            yield _change("scenario-support", change="unknown", **common)
+            yield say_change("scenario-support", change="unknown", **common)
         elif (was.supported, was.composition.whole.members) != (now.supported, common["members"]):
             has_majority = now.supported >= now.majority
             if was.supported >= was.majority:
@@ -570,22 +527,20 @@ class Difference:
                 change = "gains" if has_majority else "lacks"
             is_resized = was.composition.whole.members != now.composition.whole.members
             key = "scenario-resized" if is_resized else "scenario-support"
-            yield _change(key, change=change, before=was.supported, **common)
+            yield say_change(key, change=change, before=was.supported, **common)
         elif was.cabinet != now.cabinet:
-            yield _change("scenario-cabinet", cabinet=now.cabinet, before=was.cabinet, **common)
-        elif was.survives != now.survives and self.new.procedure != self.old.procedure:
-            yield _change("scenario-exposed", is_safe=now.survives, **common)
+            yield say_change("scenario-cabinet", cabinet=now.cabinet, before=was.cabinet, **common)
 
     def _survival_changes(self, *, is_first: bool) -> Iterator[Sentence]:
-        """Say how a vote of no confidence would go, if that changes or members rebel."""
-        votes = [commitment for commitment in self.commitments if isinstance(commitment, Votes)]
+        """Say how a vote of no confidence would go, if another cabinet or seats change that."""
         if not self.new.state.government_since or called_vote(self.new):
             return
-        if not (votes or self._is_majority_shaken):
+        if self.shifts or not self._is_majority_shaken:
             return
-        for kind, was, now in self._motions_at_stake(votes):
-            is_named = is_first or kind != "censure"  # an earlier sentence names it
-            yield _describe_vote(was, now, None if is_named else phrase("why-government", who=None))
+        was, now = analyze(self.old, "censure"), analyze(self.new, "censure")
+        if was and now and was.verdict is not now.verdict:
+            who = None if is_first else phrase("why-government", who=None)  # else it has been named
+            yield describe_survival(find_shift(was, now), who)
 
     @property
     def _is_majority_shaken(self) -> bool:
@@ -594,15 +549,26 @@ class Difference:
         is_countable = bool(new.cabinet.parties) or new.government.head == old.government.head
         return is_countable and (new.cabinet != old.cabinet or new.seats != old.seats)
 
-    def _motions_at_stake(
-        self, votes: list[Votes]
-    ) -> Iterator[tuple[str, Analysis | None, Analysis]]:
-        """Yield each motion before and after, if votes are declared or its verdict changes."""
-        named = (commitment.motion for commitment in votes if commitment.motion)
-        for kind in dict.fromkeys([*named, "censure"]):
-            was, now = analyze(self.old, kind), analyze(self.new, kind)
-            if now and (votes or (was and was.verdict is not now.verdict)):
-                yield kind, was, now
+    @property
+    def _named_motions(self) -> list[str]:
+        """The motions on which votes are assumed."""
+        return [item.motion for item in self.commitments if isinstance(item, Votes) and item.motion]
+
+    def _motion_shifts(self) -> list[VoteShift]:
+        """Return the motions on which votes are assumed; else that of censure, if it has moved."""
+        if not self.new.state.government_since:
+            return []
+        named = self._named_motions
+        if self._is_majority_shaken and not self.commitments:
+            return []  # then the government's seats are the figure that moves
+        shifts = []
+        for motion in dict.fromkeys(named or ["censure"]):
+            kind = Goal.parse(motion).decision
+            if kind and why_not_counted(self.new, kind):
+                continue
+            if now := analyze(self.new, motion):
+                shifts.append(find_shift(analyze(self.old, motion), now))
+        return [shift for shift in shifts if named or shift.has_moved]
 
     # --- the next vote ----------------------------------------------------------------------------
 
@@ -613,7 +579,7 @@ class Difference:
         if now is None or (was and self.new is not self.old):
             return []
         return [
-            _change(
+            say_change(
                 "scenario-later-win",
                 who=self.names.person(now.candidate),
                 ordinal=now.ordinal,
@@ -622,28 +588,43 @@ class Difference:
             )
         ]
 
-    def _vote_changes(self) -> Iterator[Sentence]:
-        """Say how the next vote would stand; failing that, a government under each candidate."""
+    def _pending_shifts(self) -> list[VoteShift]:
+        """Return the next vote, or that on another leader whom the change is about."""
         was, now = self.analyses
-        if now is None or now.question.goal.kind == "successor" or self._successors:
-            return
+        if now is None or now.question.goal.kind == "successor":
+            return []
         is_called = called_vote(self.new) and not called_vote(self.old)
-        is_other = was and was.candidate != now.candidate and not turns_on_quorum(now)
-        if was and (is_other or _key_numbers(was) != _key_numbers(now)):
-            if _is_open_plurality(now):
-                yield _describe_race(None if is_other else was, now, self.names)
-            else:
-                yield _describe_vote(None if is_other else was, now)
-        elif is_called:
-            yield _describe_vote(None, now)
-        elif was:
-            yield from self._changes_by_leader()
+        if was is None:
+            return [find_shift(None, now)] if is_called else []
 
-    def _changes_by_leader(self) -> Iterator[Sentence]:
-        earlier = analyses_by_leader(self.old)
-        for leader, analysis in analyses_by_leader(self.new).items():
-            if leader in earlier and _key_numbers(earlier[leader]) != _key_numbers(analysis):
-                yield _describe_vote(earlier[leader], analysis)
+        targets = {target for item in self.commitments for target in item.targets}
+        if was.candidate != now.candidate and was.candidate in targets:
+            now = analysis_for(now, was.candidate) or now  # although another is now ahead
+        is_other = was.candidate != now.candidate and not turns_on_quorum(now)
+        shift = find_shift(analysis_for(was, now.candidate) if is_other else was, now)
+        is_on_somebody = not now.question.chooses_cabinet or isinstance(now.candidate, str)
+        has_moved = shift.has_moved or is_other
+        # Without a candidate, the count is for whichever party would find it easiest.
+        if not is_on_somebody and not self.commitments:
+            has_moved = was.verdict is not now.verdict
+        followed = [shift] if has_moved or is_called else []
+
+        if followed and (now.candidate in targets or now.question.contest or not targets):
+            return followed
+        others = [
+            item for item in self._leader_shifts() if item.after.candidate != shift.after.candidate
+        ]
+        meant = [item for item in others if item.after.candidate in targets]
+        return (meant + followed) or others
+
+    def _leader_shifts(self) -> Iterator[VoteShift]:
+        """Yield the vote on a government under each candidate, where it has moved."""
+        if self.new.state.government_since:
+            return
+        for leader, now in analyses_by_leader(self.new).items():
+            shift = find_shift(analyze(self.old, "government", under=leader), now)
+            if shift.has_moved:
+                yield shift
 
 
 @dataclass(frozen=True)
@@ -665,9 +646,9 @@ class ProcedureDifference:
     def _confidence_changes(self, events: list[EventBody]) -> Iterator[Sentence]:
         outcomes = [event.outcome for event in events if isinstance(event, ConfidenceVote)]
         if None in outcomes:
-            yield _change("scenario-no-confidence-rule")
+            yield say_change("scenario-no-confidence-rule")
         if "won" in outcomes:
-            yield _change("scenario-stays", government=name_government(self.names))
+            yield say_change("scenario-stays", government=name_government(self.names))
 
     def _ballot_changes(self) -> Iterator[Sentence]:
         """Say that a vote would leave the government in office, or be held again."""
@@ -675,9 +656,9 @@ class ProcedureDifference:
         is_unmoved = new.government == old.government and not (new.track or new.state.dissolution)
         for ballot in new.ballots[len(old.ballots) :]:
             if is_unmoved and new.state.government_since and ballot.step not in procedure.steps:
-                yield _change("scenario-stays", government=name_government(self.names))
+                yield say_change("scenario-stays", government=name_government(self.names))
             elif ballot.recorded != "passed" and new.stage and new.stage == old.stage:
-                yield _change("scenario-repeated", vote=step_label(procedure, ballot.step))
+                yield say_change("scenario-repeated", vote=step_label(procedure, ballot.step))
 
     def _step_changes(self) -> Iterator[Sentence]:
         """Say who would have the mandate or which step is next, unless a new head is in office."""
@@ -687,17 +668,17 @@ class ProcedureDifference:
             return
         nominee = self.names.known_person(new.track.nominee)
         if nominee and new.track.nominee != (old.track and old.track.nominee):
-            yield _change("scenario-mandate", who=nominee)
+            yield say_change("scenario-mandate", who=nominee)
         elif new.stage and new.stage != old.stage:
-            yield _change("scenario-next", step=step_label(new.procedure, new.stage))
+            yield say_change("scenario-next", step=step_label(new.procedure, new.stage))
 
     def _rule_changes(self) -> Iterator[Sentence]:
         """Say what a rule would change that no count shows."""
         new = self.new
         if (last := assumed_deadline(new)) and not new.state.dissolution:
-            yield _change("scenario-deadline", date=self.names.day(last), is_past=last < new.day)
-        if _is_constructive(new) and not _is_constructive(self.old) and new.state.government_since:
-            yield _change("scenario-constructive", government=name_government(self.names))
+            yield say_change("scenario-deadline", date=self.names.day(last), is_past=last < new.day)
+        if is_constructive(new) and not is_constructive(self.old) and new.state.government_since:
+            yield say_change("scenario-constructive", government=name_government(self.names))
 
     def _candidate_changes(self) -> Iterator[Sentence]:
         """Say who enters or leaves the race."""
@@ -706,30 +687,8 @@ class ProcedureDifference:
             if old.state.track_at(step) == new.state.track_at(step):
                 was, now = old.candidates_at(step), new.candidates_at(step)
                 if gone := [person(who) for who in was if who not in now]:
-                    yield _change(
+                    yield say_change(
                         "scenario-out", who=join(gone), rest=join(map(person, now)) or None
                     )
                 if entered := [person(who) for who in now if who not in was]:
-                    yield _change("scenario-in", who=join(entered))
-
-
-def _is_constructive(situation: Situation) -> bool:
-    return any(motion.constructive for motion in situation.procedure.motions.values())
-
-
-def _is_open_plurality(analysis: Analysis) -> bool:
-    """True if most votes win, and it is open who gets them."""
-    is_decided = analysis.is_blocked or analysis.is_secured
-    return rule_kind(analysis.count) == "plurality" and not is_decided
-
-
-def _describe_race(was: Analysis | None, now: Analysis, names: Names) -> Sentence:
-    votes = now.count.seats(Position.FOR)
-    before = was.count.seats(Position.FOR) if was else None
-    return _change(
-        "scenario-ahead",
-        who=names.candidate(now.candidate),
-        votes=votes,
-        members=now.count.composition.whole.members,
-        before=before if before != votes else None,
-    )
+                    yield say_change("scenario-in", who=join(entered))

@@ -11,7 +11,6 @@ from formateur.analysis.findings.causes import (
     exclusions,
     relevant_commitments,
 )
-from formateur.analysis.findings.deadlock import RecordSilence
 from formateur.analysis.findings.defeats import FailedVote
 from formateur.analysis.findings.key_vote import WILLING, KeyVote
 from formateur.analysis.findings.negotiations import CoalitionTalks
@@ -22,7 +21,6 @@ from formateur.constitution.occasions import is_formality
 from formateur.errors import SolverLimitError
 from formateur.record.descriptions import describe_commitment
 from formateur.record.model.commitment_terms import Firmness
-from formateur.record.model.event import Subject
 from formateur.record.polity import Situation
 from formateur.report.answers.decision_brief import decision_why
 from formateur.report.answers.wait_background import context_section
@@ -34,19 +32,16 @@ from formateur.report.document.sections import (
     Passage,
     Section,
     Sentence,
+    Tag,
 )
-from formateur.report.lead.lead_causes import CauseWords, word_cause
-from formateur.report.lead.outlook import Outlook
+from formateur.report.lead.why_lead import WhyLead
 from formateur.report.parts.combination_table import options_section, returns_section
 from formateur.report.parts.next_steps import next_steps_section
 from formateur.report.timeline.latest import latest_section
 from formateur.report.wording.assemble import (
     build_report,
-    date_conclusion,
-    date_standing,
 )
 from formateur.report.wording.count_evidence import pledge_evidence, vote_inputs
-from formateur.report.wording.drafts import Draft, compose
 from formateur.report.wording.fact_evidence import decision_evidence, event_evidence
 from formateur.report.wording.naming import Names
 from formateur.report.wording.pledges import describe_rule, list_obstacles
@@ -98,7 +93,7 @@ def why(
         analysis,
         assessment=assessment,
         is_counted=explanation.is_counted,
-        is_conclusion=_opens_with_count(assessment),
+        is_conclusion=WhyLead(assessment).opens_with_count,
     )
 
 
@@ -112,43 +107,7 @@ class Explanation(NamedTuple):
 
 
 def _lead(assessment: Assessment, *more: Sentence) -> Lead:
-    situation = assessment.situation
-    vote = assessment.failed_vote.eve if assessment.failed_vote else assessment.goal_vote
-    crisis = _untold_crisis(assessment)
-    told = {message.entries[0].event.reference for message in crisis}
-    sentences = list(compose(situation, crisis))
-    for reason in assessment.reasons:
-        is_repeated = not reason.RESTS_ON and any(
-            entry.event.reference in told for entry in reason.evidence[-1:]
-        )
-        if is_repeated or (crisis and isinstance(reason, RecordSilence)):
-            continue
-        sentence = word_cause(reason, CauseWords(situation, vote, opens=not sentences))
-        if sentences and isinstance(reason, Threat):  # so the headline does not date it
-            sentence = date_standing(date_conclusion(sentence, situation), situation)
-        sentences.append(sentence)
-    return Lead((*sentences, *more))
-
-
-def _opens_with_count(assessment: Assessment) -> bool:
-    """True if the first sentence is a conclusion from the seats, and not news."""
-    first = assessment.reasons[0]
-    if isinstance(first, CoalitionTalks) and first.evidence[0].day in assessment.situation.gap:
-        return False
-    return Subject.SEATS in first.RESTS_ON and not _untold_crisis(assessment)
-
-
-def _untold_crisis(assessment: Assessment) -> list[Draft]:
-    """Return the crisis with which the brief opens, unless the first reason tells part of it."""
-    if assessment.asked or assessment.failed_vote:
-        return []
-    crisis, first = Outlook(assessment.situation).opening_crisis, assessment.reasons[0]
-    if Subject.SEATS in first.RESTS_ON:  # a count may rest on an exit, and not tell it
-        return crisis
-    told = {entry.event.reference for entry in first.evidence}
-    latest = [message.entries[0] for message in crisis]
-    latest = [entry for entry in latest if entry.day == latest[0].day]
-    return [] if any(entry.event.reference in told for entry in latest) else crisis
+    return Lead((*WhyLead(assessment).sentences(), *more))
 
 
 def _obstacles(assessment: Assessment, vote: KeyVote, title: str) -> Obstacles:
@@ -229,7 +188,10 @@ def _explain_failure(assessment: Assessment, failed: FailedVote) -> Explanation:
     if failed.is_overcome:
         success = event_evidence(situation, situation.ballots_today[-1].entry)
         law = next_steps_section(situation) if assessment.time_limits else None
-        return Explanation(_lead(assessment, say("why-later-success", success)), pledges, law)
+        lead = _lead(assessment)
+        if lead.sentences[0].tag is not Tag.BALLOT:  # or else that success is the news
+            lead = Lead((*lead.sentences, say("why-later-success", success)))
+        return Explanation(lead, pledges, law)
     return Explanation(_lead(assessment), pledges, next_steps_section(situation))
 
 

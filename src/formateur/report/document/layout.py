@@ -303,9 +303,8 @@ def split_bar(count: SeatCount) -> tuple[list[Segment], list[Segment]]:
     """Return the segments before the threshold's line and after it; without one, all are before."""
     segments = [Segment(row.side, _seat_colors(row)) for row in count.rows]
     vacant = Segment("vacant", [None] * (count.members - sum(row.seats for row in count.rows)))
-    line, position = count.threshold.seats if count.threshold else count.members, len(segments)
+    line, position = count.line_position, len(segments)
     if count.threshold and count.threshold.counts == "against":
-        line = count.members - line
         # Nothing may stand between the votes against and the end from which they are counted.
         segments.sort(key=lambda segment: segment.fill == "against")
         position -= sum(segment.fill == "against" for segment in segments)

@@ -133,6 +133,9 @@ class PartySeats:
         object.__setattr__(self, "is_unchecked", is_any_unchecked(self.evidence))
 
 
+PARTNER_ROWS = ("in_talks", "in_deal")  # the keys of rows that are shown, and not counted, as for
+
+
 @dataclass(frozen=True, slots=True)
 class SeatRow:
     """Everybody with one position, the largest party first.
@@ -183,6 +186,15 @@ class SeatCount:
     topic: Literal["vote", "government", "result", "chamber"] = "vote"
     type: Literal["seats"] = "seats"
 
+    @property
+    def line_position(self) -> int:
+        """After how many seats from the left the threshold is drawn; without one, after all."""
+        if self.threshold is None:
+            return self.members
+        if self.threshold.counts == "against":
+            return self.members - self.threshold.seats
+        return self.threshold.seats
+
     def seats(self, *sides: Side) -> int:
         """Return how many members are on some sides."""
         return sum(row.seats for row in self.rows if row.side in sides)
@@ -204,6 +216,7 @@ class RouteItem:
     ``supporters`` and ``tolerating`` have the seats of each party, and ``swaps`` pairs of a party
     and one that could take its place. ``breaks`` are ids of commitments and rules. To take the
     route as a scenario, drop the ids in ``lifts`` and assume the sentences in ``assumes``.
+    ``votes_if_joined`` is its total if the ``tolerating`` voted in favour.
     """
 
     sentences: tuple[Sentence, ...]
@@ -226,6 +239,7 @@ class RouteItem:
     status: str = "computed"
     shortfall: int | None = 0
     cells: Row = field(default_factory=dict, compare=False, repr=False)
+    votes_if_joined: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -451,6 +465,8 @@ class Answer:
     single number decides. ``obstacles`` are ids of commitments. People and parties are ids.
     After ``complete_until`` only the user's events are known. They vouch for what ``set_after_gap``
     names (``head``, ``cabinet``, ``seats``, ``stage``); the rest is as of that day.
+    The last five fields are the whip count of the vote at ``step``, as text and charts give it;
+    they are None for a government that has no candidate.
     """
 
     status: str
@@ -477,6 +493,11 @@ class Answer:
     fate: str | None = None
     complete_until: dt.date | None = None
     set_after_gap: tuple[str, ...] = ()
+    pledged: int | None = None
+    with_partners: int | None = None
+    threshold: int | None = None
+    threshold_counts: str | None = None
+    blocking: int | None = None
 
 
 def walk(value: object) -> Iterator[object]:

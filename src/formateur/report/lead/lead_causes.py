@@ -51,6 +51,21 @@ SILENCE_MESSAGES = {
     "boycott": "why-attendance",
     "candidate": "why-no-leader",
 }
+WITH_OUTCOME = (  # the messages that also have a form with the reason alone
+    "why-boycott",
+    "why-boycott-short",
+    "why-plurality",
+    "why-vetoed",
+    "why-opposed",
+    "why-secured",
+    "why-secured-alone",
+    "why-failed-boycott",
+    "why-failed-quorum",
+    "why-failed-blocked",
+    "why-failed-open",
+    "why-failed-upset",
+    "why-failed-silent",
+)
 THREAT_MESSAGES = {  # by its source, and whether it names parties
     ("opposition", True): "why-exposed-needs",
     ("opposition", False): "why-exposed",
@@ -127,6 +142,11 @@ class CauseWords(Words):
     """The names of a day, and the vote whose verdict is explained."""
 
     opens: bool = True  # True for the first sentence, which names the country
+    is_outcome_told: bool = False  # by an earlier sentence, so that only the reason is left to give
+
+    def message(self, key: str) -> str:
+        """Return the ``key`` of a message, or that of its form without the outcome."""
+        return f"{key}-reason" if self.is_outcome_told and key in WITH_OUTCOME else key
 
     def several(self, parties: Iterable[str]) -> Name:
         """Name the largest of some parties, one more than a brief does."""
@@ -143,7 +163,7 @@ class CauseWords(Words):
         elif isinstance(finding, Veto):  # it names pledges, and gives no number
             evidence = event_evidence(self.situation, *finding.evidence) + evidence
         return word(
-            key,
+            self.message(key),
             evidence,
             is_person=aim["who"] == self.known_person(analysis.candidate),
             is_chamber=self.vote.winner is None and is_aim_of_chamber(analysis),
@@ -252,6 +272,13 @@ def _talks(talks: CoalitionTalks, words: CauseWords) -> Sentence:
     return compose(words.situation, [message])[0]
 
 
+def word_start_of_talks(talks: CoalitionTalks, words: CauseWords) -> Sentence:
+    """Give the date of ``talks`` whose parties and seats an earlier sentence has given."""
+    day = words.date_of(talks.evidence[0])
+    message = draft("why-talks-date", *talks.evidence, stage=talks.stage, date=day)
+    return compose(words.situation, [message])[0]
+
+
 @word_cause.register
 def _chosen(chosen: ChosenLeader, words: CauseWords) -> Sentence:
     # Unlike in the brief, no sentence before it has told of the vote.
@@ -319,11 +346,16 @@ def _defeat(defeat: Defeat, words: CauseWords) -> Sentence:
     vote = step_label(words.situation.procedure, defeat.step)
     if person := words.known_person(defeat.candidate):
         vote = phrase("why-vote-on", who=person)
+    if (
+        not (words.opens or words.is_outcome_told)
+        and words.situation.ballots_today[-1].recorded == "passed"
+    ):
+        vote = phrase("why-earlier", vote=vote)
     evidence = event_evidence(words.situation, *defeat.evidence)
     if words.vote:
         evidence += vote_evidence(words.vote.analysis)
     return say(
-        f"why-failed-{defeat.cause}",
+        words.message(f"why-failed-{defeat.cause}"),
         evidence,
         vote=vote,
         parties=CauseWords(words.situation.eve).several(defeat.parties),

@@ -20,6 +20,7 @@ from formateur.analysis.findings.negotiations import (
 )
 from formateur.constitution.step_text import verb_phrase
 from formateur.formatting import sentence
+from formateur.record.derived.party_sizes import outnumbering_independents
 from formateur.record.derived.provenance import naming_event
 from formateur.record.descriptions import describe_commitment
 from formateur.record.model.event import Aspect, Subject
@@ -69,6 +70,7 @@ def _election(result: ElectionLead, words: Words) -> Draft:
         party=words.parties(result.parties),
         seats=result.seats,
         members=result.members,
+        independents=result.independents,
         is_tie=len(result.parties) > 1,
     ).resting_on(() if result.evidence else seat_evidence(words.situation))
 
@@ -171,7 +173,8 @@ def _cordon(cordon: Cordon, words: Words) -> Draft:
         presumed=words.parties(cordon.presumed, limit=4) or None,
         is_hedged=True,
         party=words.party(cordon.party),
-        is_known=is_election_fresh(words.situation),
+        is_known=is_election_fresh(words.situation)
+        or bool(outnumbering_independents(words.situation)),
     )
 
 
@@ -184,6 +187,7 @@ def _largest(largest: LargestParty, words: Words) -> Draft:
         is_majority=largest.has_majority,
         seats=largest.seats,
         members=largest.members,
+        independents=outnumbering_independents(words.situation),
         is_tie=len(largest.parties) > 1,
     ).resting_on(seat_evidence(words.situation))
 

@@ -1,13 +1,19 @@
 """The wording of findings on a vote: where it stands, what it turns on, and why it was lost."""
 
+from collections.abc import Sequence
+from dataclasses import replace
+
+from formateur.analysis.assessment import Assessment, assess
+from formateur.analysis.counts.positions import parties_in
+from formateur.analysis.findings.deadlock import is_walkout
 from formateur.analysis.findings.defeats import (
     AnnouncedBoycott,
     AnnouncedOpposition,
     FallenGovernment,
     SecretDefection,
 )
-from formateur.analysis.findings.finding import MAX_NAMED
-from formateur.analysis.findings.key_vote import LaterBallot
+from formateur.analysis.findings.finding import MAX_NAMED, Finding
+from formateur.analysis.findings.key_vote import KeyVote, LaterBallot, votes_won
 from formateur.analysis.findings.obstacles import (
     Absence,
     Boycott,
@@ -36,15 +42,24 @@ from formateur.analysis.findings.standings import (
     VoteAhead,
 )
 from formateur.analysis.goals.pending_votes import called_vote
-from formateur.constitution.step_text import group_label, step_label
+from formateur.analysis.hurdles import BindingThreshold
+from formateur.analysis.whip import WhipCount
+from formateur.constitution.step_text import group_label, step_label, verb_phrase
 from formateur.record.derived.party_sizes import merge_blocs
 from formateur.record.derived.provenance import deal_event, naming_event
 from formateur.record.descriptions import describe_conditions
 from formateur.record.model.event import Aspect
-from formateur.report.document.messages import format_month, join
+from formateur.record.state.situation_parts import RecordedBallot
+from formateur.report.document.messages import format_month, join, sum_evidence
 from formateur.report.lead.lead_words import Words, word_finding
+from formateur.report.parts.news import ballot_news
 from formateur.report.wording.drafts import Draft, draft
-from formateur.report.wording.fact_evidence import event_evidence, rule_evidence, step_evidence
+from formateur.report.wording.fact_evidence import (
+    event_evidence,
+    rule_evidence,
+    seat_evidence,
+    step_evidence,
+)
 
 PARTY_MESSAGES = {  # for findings that only name some parties
     PresumedSupport: "obstacle-presumed",
@@ -76,6 +91,7 @@ def _vote_ahead(ahead: VoteAhead, words: Words) -> Draft:
 
 @word_finding.register
 def _attendance(attendance: Attendance, words: Words) -> Draft:
+    hurdle = assess(words.situation).hurdle
     return words.on_vote(
         "vote-quorum-winner" if attendance.winner else f"vote-quorum-{attendance.outlook}",
         attendance,
@@ -85,7 +101,56 @@ def _attendance(attendance: Attendance, words: Words) -> Draft:
         promised=attendance.promised,
         away=attendance.away,
         denying=attendance.absences_to_deny,
+        is_third=hurdle is not None and hurdle.reason == "quorum" and hurdle.is_blocking_third,
     )
+
+
+@word_finding.register
+def _hurdle(hurdle: BindingThreshold, words: Words) -> Draft:
+    situation = words.situation
+    arguments = hurdle.facts | {
+        "task": verb_phrase(situation.procedure, hurdle.step),
+        "chamber": words.chamber(hurdle.chamber),
+        "is_third": hurdle.is_blocking_third,
+    }
+    evidence = sum_evidence("evidence-blocking", needed=hurdle.needed, blocking=hurdle.blocking)
+    rule = rule_evidence(situation, hurdle.step)
+    return draft("vote-hurdle", **arguments).resting_on(
+        evidence + rule + seat_evidence(situation, hurdle.chamber)[:1]
+    )
+
+
+def word_hurdle(
+    assessment: Assessment, told: Sequence[Finding | RecordedBallot | None]
+) -> list[Draft]:
+    """Give those figures of the threshold that binds which are not among what is ``told``."""
+    hurdle = assessment.hurdle
+    if hurdle is None:
+        return []
+    if any(isinstance(item, Attendance) and item.outlook == "open" for item in told):
+        return []  # that sentence has both figures
+    message = word_finding(hurdle, Words(assessment.situation))
+    if any(_gives_threshold(item, hurdle, assessment.vote) for item in told):
+        return [replace(message, key="vote-hurdle-told")]
+    return [message]
+
+
+def _gives_threshold(
+    told: Finding | RecordedBallot | None, hurdle: BindingThreshold, vote: KeyVote | None
+) -> bool:
+    """Return whether the sentence on ``told`` says how many ``hurdle`` needs."""
+    if isinstance(told, EarlierHurdle):
+        return True
+    if vote is None or vote.step != hurdle.step:
+        return False
+    if hurdle.reason == "quorum":
+        if isinstance(told, RecordedBallot):
+            is_counted = told.recorded == "no_quorum" and bool(told.present and told.present.used)
+            return is_counted and not is_walkout(told, vote.situation)
+        return isinstance(told, Attendance | Boycott)
+    if isinstance(told, Bid):
+        return vote.turns_on_partners
+    return isinstance(told, Backing | Race) and vote.rule == "absolute"
 
 
 @word_finding.register
@@ -113,6 +178,16 @@ def _earlier_hurdle(hurdle: EarlierHurdle, words: Words) -> Draft:
 
 @word_finding.register
 def _bid(bid: Bid, words: Words) -> Draft:
+    vote = words.vote
+    if vote and (ballot := vote.won_ballot):
+        return draft(
+            "candidate-chosen",
+            ballot.entry,
+            who=words.known_person(bid.candidate),
+            votes=votes_won(ballot, bid.candidate),
+            members=ballot.composition.whole.members,
+            date=words.date_of(ballot.entry),
+        )
     message = words.about_vote(
         f"candidate-{bid.outlook}",
         bid,
@@ -123,11 +198,24 @@ def _bid(bid: Bid, words: Words) -> Draft:
     )
     situation = words.situation
     named = event_evidence(situation, naming_event(situation, bid.candidate), aspect=Aspect.HOLDER)
+    if vote and vote.turns_on_partners:
+        return _with_partners(message, vote.whip, words).resting_on(named + words.counted(bid))
     if bid.outlook in ("unknown", "unbacked"):  # then the news is that somebody is trying
         return message.resting_on(named + words.counted(bid))
     if bid.outlook == "agreed":
         message = message.resting_on(event_evidence(situation, deal_event(situation)))
     return message.resting_on(words.counted(bid) + named)
+
+
+def _with_partners(bid: Draft, whip: WhipCount, words: Words) -> Draft:
+    """Return the sentence on a ``bid`` with the partners of ``whip`` beside the pledged votes."""
+    assert whip.talks  # noqa: S101 - there are partners
+    message = replace(bid, key="candidate-partners", entries=(whip.talks.entry, *bid.entries))
+    return message.amend(
+        parties=words.parties(parties_in(whip.partners), limit=MAX_NAMED + 1),
+        total=whip.tally.with_partners,
+        has_deal=whip.talks.has_deal,
+    ).resting_on(event_evidence(words.situation, whip.talks.entry))
 
 
 # --- what it turns on -----------------------------------------------------------------------------
@@ -210,12 +298,13 @@ def _veto(veto: Veto, words: Words) -> Draft:
 
 @word_finding.register
 def _partner_talks(talks: PartnerTalks, words: Words) -> Draft:
+    running = words.vote.whip.talks if words.vote else None
     return words.on_vote(
         "obstacle-talks",
         talks,
         parties=words.parties(talks.parties),
         seats=talks.seats,
-        is_majority=talks.has_majority,
+        stage=str(running.status) if running else None,
         has_deal=talks.has_deal,
     )
 
@@ -243,7 +332,7 @@ def _pivot(pivot: PivotalParty, words: Words) -> Draft:
 @word_finding.register
 def _undeclared(undeclared: UndeclaredParties, words: Words) -> Draft:
     vote = words.vote
-    if vote and vote.analysis.vote.must_fail and vote.rule == "negative":
+    if vote and vote.analysis.vote.must_fail and vote.whip.threshold.kind == "negative":
         return words.on_vote("obstacle-undeclared-censure", undeclared, seats=undeclared.seats)
     return words.on_vote("obstacle-undeclared", undeclared, seats=undeclared.seats)
 
@@ -288,6 +377,6 @@ def _secret_defection(defection: SecretDefection, words: Words) -> Draft:
 
 @word_finding.register
 def _fall(fall: FallenGovernment, words: Words) -> Draft:
-    return draft(
-        "obstacle-fallen", *fall.evidence, who=words.person(fall.head), date=words.day(fall.day)
+    return ballot_news(words.situation.ballots[-1], words.situation).draft.amend(
+        who=words.person(fall.head)
     )

@@ -12,11 +12,10 @@ from formateur.analysis.findings.standings import Backing, Bid, Race
 from formateur.analysis.formation_rules import is_path_read
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.later_ballots import analyze_later_ballot
-from formateur.analysis.vote_arithmetic import votes_needed
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import Argument, Name
 from formateur.report.parts.news import vote_arguments
-from formateur.report.wording.count_evidence import vote_evidence
+from formateur.report.wording.count_evidence import threshold_arguments, vote_evidence
 from formateur.report.wording.drafts import Draft, draft
 from formateur.report.wording.fact_evidence import event_evidence
 from formateur.report.wording.naming import Names
@@ -68,20 +67,19 @@ class Words(Names):
         vote = self.vote
         assert vote  # noqa: S101 - only findings on a vote ask for them
         count, chamber = vote.count, vote.count.composition
+        tally, threshold = vote.whip.tally, vote.whip.threshold
         is_small = chamber.whole.members < self.situation.composition().whole.members
         return vote_arguments(self.situation, vote.step) | {
             "who": self.known_person(vote.person),
             "date": self.day(vote.day) if vote.day else None,
-            "rule": vote.rule,
-            "needed": votes_needed(count),
+            **threshold_arguments(threshold),
             "members": chamber.whole.members,
-            "backing": seats_in(vote.backers),
+            "backing": tally.pledged,
             "conditional": count.conditional_seats(Position.FOR),
             "against": seats_in(vote.opponents),
             "against_conditional": count.conditional_seats(Position.AGAINST),
             "shortfall": count.shortfall,
-            # Abstentions lower what is missing; that number would not add up to the bar's.
-            "is_exact": votes_needed(count) - seats_in(vote.backers) == count.shortfall,
+            "is_exact": vote.whip.votes_missing is not None,
             "small_body": self.chamber(chamber.chamber) if is_small else None,
             "is_inferred": any(position.is_inferred for position in vote.backers),
             "is_likely": bool(vote.presumed_allies),

@@ -4,14 +4,14 @@ The brief, the pages, the timeline and the feeds all take their first sentences 
 has three parts. In Iraq on 7 February 2022 they are:
 
 1. The *opening*: the day's news and the state of play. Parliament failed to elect a president, as
-   58 members came and 220 were needed; three blocs had announced a boycott.
+   58 members came and 220 were needed; three blocs had announced a boycott; 110 can block.
 2. The *reasons* for a wait: the KDP and the PUK each claim the presidency.
 3. The *closing*: what comes next, and outside pressure. The deadline is 8 February; an Iranian
    envoy has met the Coordination Framework.
 
 >>> import formateur as fm
->>> [sentence.key for sentence in Outlook(fm.load("Iraq").on("2022-02-07")).lead]
-['news-no-quorum', 'obstacle-boycott-was', 'deadlock-dispute', 'next-deadline', 'next-pressure']
+>>> [sentence.key for sentence in Outlook(fm.load("Iraq").on("2022-02-07")).lead[:5]]
+['news-no-quorum', 'obstacle-boycott-was', 'vote-hurdle-told', 'deadlock-dispute', 'next-deadline']
 
 The reasons are chosen last, because they get the room that the other parts leave of
 `MAX_SENTENCES`; there is always room for one. A finding that the news already implies is left out
@@ -29,6 +29,7 @@ from functools import cached_property
 from formateur.analysis.agenda import Phase, is_vote_called
 from formateur.analysis.assessment import Assessment, assess
 from formateur.analysis.findings.deadlock import (
+    NEWS_DAYS,
     EndedMandate,
     EndedTalks,
     FailedSittings,
@@ -55,16 +56,20 @@ from formateur.analysis.findings.negotiations import (
     PendingAct,
     find_deal_of_day,
     find_parallel_talks,
+    find_wait,
     is_election_fresh,
 )
 from formateur.analysis.findings.obstacles import (
     FrontRunners,
+    PartnerTalks,
+    PivotalParty,
     UndeclaredParties,
 )
-from formateur.analysis.findings.reasons import repeats_veto
-from formateur.analysis.findings.standings import VoteAhead
+from formateur.analysis.findings.reasons import repeats_ending, repeats_veto
+from formateur.analysis.findings.standings import Bid, EarlierHurdle, VoteAhead
+from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.stability import CabinetType
-from formateur.record.derived.bargaining import current_talks
+from formateur.constitution.occasions import is_formality
 from formateur.record.derived.party_sizes import is_chamber_pending
 from formateur.record.events import (
     Act,
@@ -73,6 +78,8 @@ from formateur.record.events import (
     GovernmentChange,
     Notice,
     PutForward,
+    Ruling,
+    Scheduled,
     Talks,
 )
 from formateur.record.events.offices import Withdrawn
@@ -85,10 +92,12 @@ from formateur.report.lead import lead_dates, lead_government, lead_talks
 from formateur.report.lead.crisis_news import crisis_of_day, with_recent_crisis
 from formateur.report.lead.lead_dates import Ahead
 from formateur.report.lead.lead_deadlock import marked_news
+from formateur.report.lead.lead_vote import word_hurdle
 from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.parts.counts import (
     ballot_count,
     chamber_count,
+    formation_count,
     government_count,
     vote_count,
     with_boycott,
@@ -96,6 +105,7 @@ from formateur.report.parts.counts import (
 from formateur.report.parts.news import (
     LONG_WAIT,
     Development,
+    EventReader,
     News,
     Weight,
     days_to_last_step,
@@ -144,13 +154,39 @@ class Outlook:
         return compose(self.situation, [*self._drafts, *later])[len(self.lead) :]
 
     @property
-    def opening_crisis(self) -> list[Draft]:
+    def _opening_crisis(self) -> list[Draft]:
         """The news of a crisis, if the lead opens with that; an interim head is part of it."""
-        crisis = []
+        crisis: list[Draft] = []
         for item in (*self._news, self._recent_news):
-            if item and item.is_upheaval:
+            if item is None or not item.is_upheaval:
+                continue
+            is_overtaken = crisis and item.ballot and crisis[0].tag is Tag.BALLOT
+            if not is_overtaken:
                 crisis.append(item.draft)
         return crisis if crisis and self._drafts[0] in crisis else []
+
+    @property
+    def shared_opening(self) -> list[Draft]:
+        """The first sentence, if it is news or a `headline_count`; ``why`` then opens with it."""
+        if crisis := self._opening_crisis:
+            return crisis
+        first = self._drafts[0]
+        if first.is_standing:
+            return [first] if first == self.headline_count else []
+        is_recent = self._recent_news is not None and first == self._recent_news.draft
+        is_today = first in self._news_drafts() or first in self._marked_news()[0]
+        return [first] if is_recent or is_today else []
+
+    @property
+    def headline_count(self) -> Draft | None:
+        """The summary, if it is of a dated vote, or of a candidate's votes with their allies."""
+        vote = self.assessment.vote
+        if vote is None or self._awaits_undated_vote:
+            return None
+        is_bid = isinstance(self.assessment.standing, Bid | EarlierHurdle)
+        return (
+            self._summary if vote.day or vote.won_ballot or (is_bid and vote.has_allies) else None
+        )
 
     @property
     def told_events(self) -> list[Entry]:
@@ -164,6 +200,7 @@ class Outlook:
         """The sentences of the lead: the opening, the reasons for a wait, and the closing."""
         marked_first, marked_last = self._marked_news()
         opening = self._opening(marked_first)
+        opening += self._hurdle
         if self.assessment.last_count:
             opening.append(self._word(self.assessment.last_count))
         for circumstance in self.assessment.circumstances:
@@ -194,16 +231,32 @@ class Outlook:
     def _opening(self, marked: list[Draft]) -> list[Draft]:
         """Return the news and the state of play.
 
-        ``marked`` is today's marked news. It precedes only older news, and a nomination.
+        ``marked`` is today's marked news. It precedes only older news.
         """
         news = self._news_drafts() + self._deal_seats()
         if self.lost_ballot:
             return news + self._defeat() + marked
         first = self._news[0] if self._news else None
+        if first and any(_quotes_nomination(item, first) for item in marked):
+            return marked + news[1:] + self._state_of_play()
         is_older = first and first.draft.entries[0].day < self.situation.day
-        if is_older or (first and isinstance(first.event, PutForward)):
+        if is_older:
             return marked + news + self._state_of_play()
         return news + marked + self._state_of_play()
+
+    @cached_property
+    def _hurdle(self) -> list[Draft]:
+        """The sentence on the threshold that binds, if the opening lacks one of its figures."""
+        assessment = self.assessment
+        if self.lost_ballot:
+            return word_hurdle(assessment, [self.lost_ballot])
+        return word_hurdle(assessment, [assessment.standing, assessment.obstacle])
+
+    @property
+    def has_partners_in_summary(self) -> bool:
+        """True if the summary names the candidate's partners in a deal or in talks."""
+        vote = self.assessment.vote
+        return isinstance(self.assessment.standing, Bid) and bool(vote and vote.turns_on_partners)
 
     def _deal_seats(self) -> list[Draft]:
         """Give the seats of the day's deal, if it is news and the state of play does not."""
@@ -233,6 +286,8 @@ class Outlook:
         item comes after. Of older marked news one item comes after, if there is no other news.
         """
         situation, vote, news = self.situation, self.assessment.vote, marked_news(self.situation)
+        told = [item.draft.entries for item in (*self._news, self._recent_news) if item]
+        news = [item for item in news if item.entries not in told]
         is_eve = vote is not None and vote.day is not None and (vote.day - situation.day).days <= 1
         is_todays = any(item.entries[0].known == situation.day for item in news)
         if not is_todays and self._news:
@@ -251,9 +306,9 @@ class Outlook:
         if wait:
             disputes = tuple(item for item in disputes if item.is_current) + wait.dated_disputes
         reasons: list[Finding] = [item for item in disputes if not repeats_veto(item, obstacle)]
-        room = MAX_SENTENCES - len(others)
+        room = MAX_SENTENCES - len(others) + len(self._hurdle)
 
-        attempt = wait and (wait.suspension or wait.last_attempt)
+        attempt = (wait.suspension or wait.last_attempt) if wait else None
         if isinstance(attempt, FailedSittings) and len(reasons) >= room:
             attempt = None  # a dispute says more, and the background has the count
         told = [entry for message in others for entry in message.entries]
@@ -261,7 +316,8 @@ class Outlook:
             reasons.insert(0, attempt)
         if not wait and (sitting := find_sitting_on_vacancy(self.situation)):
             reasons.append(sitting)
-        return [self._word(reason) for reason in reasons[: max(1, room)]]
+        del reasons[max(1, room) :]
+        return [self._word(item) for item in reasons if not repeats_ending(item, attempt)]
 
     @cached_property
     def failed_sittings(self) -> FailedSittings | None:
@@ -276,6 +332,14 @@ class Outlook:
         """True if the standing is a vote for which no day has been set."""
         standing = self.assessment.standing
         return isinstance(standing, VoteAhead) and standing.day is None
+
+    @property
+    def _awaits_speaker(self) -> bool:
+        """True if a formation is held up at a formality for which no day has been set."""
+        vote = self.assessment.vote
+        if vote is None or not self._awaits_undated_vote or self.situation.state.government_since:
+            return False
+        return is_formality(self.situation.procedure, vote.step)
 
     def _needs_own_sentence(self, failed: FailedSittings) -> bool:
         """Return whether the ``failed`` sittings get a sentence among the reasons.
@@ -351,12 +415,14 @@ class Outlook:
             drafts = recent
         elif is_election_fresh(self.situation):  # the result is still the greater news
             drafts = [self._summary, *recent]
+        elif self._awaits_speaker:  # a reader first wants to know that nobody governs
+            drafts = [*recent, self._word(find_wait(self.situation)), self._summary]
         else:
             drafts = [*recent, self._summary]
 
         if isinstance(obstacle, CoalitionTalks) and self._is_in_news(obstacle):
             drafts += self._seats_in_talks(obstacle)
-        elif obstacle and not self._gives_way_to_dispute(obstacle):
+        elif obstacle and not self._is_superfluous(obstacle):
             drafts.append(self._word(obstacle))
         return drafts
 
@@ -368,11 +434,20 @@ class Outlook:
         told = filter(self._is_in_news, (talks, parallel))
         return [self._word(item).amend(stage="named") for item in told]
 
-    def _gives_way_to_dispute(self, obstacle: Finding) -> bool:
-        """Return whether ``obstacle`` is left out because a dispute explains the wait better.
+    def _is_superfluous(self, obstacle: Finding) -> bool:
+        """Return whether ``obstacle`` is left out, because the summary or a dispute says more.
 
-        That holds for findings that only describe the chamber, and only while no vote is called.
+        A dispute does so for findings that only describe the chamber, while no vote is called.
         """
+        vote = self.assessment.vote
+        if (
+            vote
+            and vote.won_ballot
+            and isinstance(obstacle, UndeclaredParties | PivotalParty | PartnerTalks)
+        ):
+            return True
+        if isinstance(obstacle, PartnerTalks):
+            return self.has_partners_in_summary
         is_filler = isinstance(obstacle, LargestParty | FrontRunners | UndeclaredParties)
         return is_filler and bool(self.assessment.disputes) and not is_vote_called(self.situation)
 
@@ -388,6 +463,8 @@ class Outlook:
                 return is_elected and lead_government.is_told_by_type(situation)
             case VoteAhead(day=None):  # that the vote failed says that it is still to come
                 return bool(self._recent_news and self._recent_news.ballot)
+            case Bid() if self.assessment.vote and (won := self.assessment.vote.won_ballot):
+                return any(item.ballot == won for item in told)
             case FailedSittings():
                 return not self._needs_own_sentence(finding)
             case FallenGovernment() if finding.day == situation.day:
@@ -437,9 +514,11 @@ class Outlook:
 
     @cached_property
     def _recent_news(self) -> News | None:
-        """The main news of the last week, if a government is awaited and today has no news."""
-        if self._news or self.assessment.phase is Phase.GOVERNMENT:
+        """The main news of the last week if today has none; under a government, only a ruling."""
+        if self._news:
             return None
+        if self.assessment.phase is Phase.GOVERNMENT:
+            return _recent_ruling(self.situation)
         if self.assessment.vote and not self._awaits_undated_vote:
             return _recent_collapse(self.situation)
         news = _news_of_week(self.situation)
@@ -471,10 +550,10 @@ class Outlook:
         situation, vote = self.situation, self.assessment.vote
         if self.lost_ballot:
             yield self._count_before_defeat(self.lost_ballot)
-        elif vote and vote.has_positions and not vote.is_between_sittings:
-            yield vote_count(vote.analysis)
+        elif vote and self._shows_positions(vote):
+            yield vote_count(vote.whip)
         elif self.assessment.is_forming:
-            yield chamber_count(situation, current_talks(situation)[1])
+            yield formation_count(self.assessment)
         elif situation.is_presidential:
             chambers = situation.procedure.chambers.items()
             names = [name for name, chamber in chambers if not chamber.joins]
@@ -483,6 +562,12 @@ class Outlook:
         else:
             is_partisan = has_countable_cabinet(situation)
             yield (is_partisan and government_count(situation)) or chamber_count(situation)
+
+    def _shows_positions(self, vote: KeyVote) -> bool:
+        """Return whether the bar is of ``vote``, and not of a threshold that must be met first."""
+        if isinstance(self.assessment.standing, EarlierHurdle) or vote.is_between_sittings:
+            return False
+        return vote.has_positions or bool(vote.whip.partners)
 
     def _count_before_defeat(self, ballot: RecordedBallot) -> SeatCount | None:
         """Return the result or, if it is not on record, the positions of the evening before."""
@@ -498,8 +583,16 @@ class Outlook:
             return with_boycott(result, self._eve.boycotting, self._eve.situation)
         if result or self._eve is None:
             return result
-        count = vote_count(self._eve.analysis)
+        count = vote_count(self._eve.whip)
         return replace(count, title=phrase("seats-title-eve", title=count.title))
+
+
+def _quotes_nomination(marked: Draft, news: News) -> bool:
+    """Return whether ``news`` is a nomination that ``marked`` tells in the record's own words."""
+    if not isinstance(news.event, PutForward):
+        return False
+    text, arguments = str(marked.arguments.get("text", "")), news.draft.arguments
+    return str(arguments["who"]) in text and str(arguments["office"]) in text
 
 
 def _votes_for(ballot: RecordedBallot) -> int:
@@ -530,7 +623,7 @@ def _tells(news: News, finding: Finding, situation: Situation) -> bool:
 def _main_news(news: list[News], situation: Situation) -> list[News]:
     """Select at most a few items for the lead from ``news``, which has the weightiest first."""
     if is_vote_called(situation):  # the vote matters more than how it came to be called
-        news = [item for item in news if item.weight >= Weight.OFFICE or _is_added(item, situation)]
+        news = [item for item in news if _outweighs_called_vote(item, situation)]
     if not news:
         return []
     if news[0].weight is Weight.GOVERNMENT:
@@ -541,9 +634,17 @@ def _main_news(news: list[News], situation: Situation) -> list[News]:
     return news[:1] + [item for item in news[1:MAX_NEWS] if item.weight >= Weight.TALKS]
 
 
-def _is_added(item: News, situation: Situation) -> bool:
-    """True for news from after the record's end, which is all that is known of its day."""
-    return item.draft.entries[0].day in situation.gap
+def _outweighs_called_vote(item: News, situation: Situation) -> bool:
+    """Return whether the news ``item`` is told although a vote has been called."""
+    if item.weight >= Weight.OFFICE:
+        return True
+    if item.draft.entries[0].day in situation.gap:
+        return True  # after the record's end, it is all that is known of its day
+    called = called_vote(situation)
+    if called and (called.day - situation.day).days <= 1:
+        return False
+    is_mandate = isinstance(item.event, Act) and item.event.gives_mandate(situation.procedure)
+    return is_mandate or isinstance(item.event, Ruling | Agreement)
 
 
 def _without_returned_mandate(news: list[News], situation: Situation) -> list[News]:
@@ -584,6 +685,18 @@ def _news_of_week(situation: Situation) -> News | None:
         if news and news[0].weight > Weight.MINOR:
             is_caretaker = getattr(news[0].event, "status", None) == "caretaker"
             return crisis_of_day(news)[0] if is_caretaker else news[0]
+    return None
+
+
+def _recent_ruling(situation: Situation) -> News | None:
+    """Return a court's judgment of the last fortnight, if nothing has happened since."""
+    for entry in reversed(situation.valid_entries):
+        if (situation.day - entry.day).days > NEWS_DAYS:
+            break
+        if isinstance(entry.what, Ruling) and not entry.what.stays:  # a stay is a lasting fact
+            return next(iter(EventReader(situation).read(entry)), None)
+        if not (entry.event.observed or isinstance(entry.what, Scheduled)):
+            break
     return None
 
 

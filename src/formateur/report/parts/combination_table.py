@@ -10,13 +10,15 @@ from formateur.analysis.assessment import Assessment
 from formateur.analysis.combinations import Combination
 from formateur.analysis.counts.positions import Position, seats_in
 from formateur.analysis.findings.finding import statements_of
+from formateur.analysis.findings.key_vote import has_refusals
 from formateur.analysis.findings.negotiations import find_chosen_leader
 from formateur.analysis.goals.candidates import party_of
 from formateur.analysis.goals.implied import is_implied
-from formateur.analysis.named_options import quorum_of
+from formateur.analysis.hurdles import BindingThreshold
 from formateur.analysis.routing.patrons import pressure_on
 from formateur.analysis.routing.routes import Route, swaps_of
-from formateur.analysis.vote_arithmetic import rule_kind, threshold_group, votes_needed
+from formateur.analysis.vote_arithmetic import threshold_group
+from formateur.constitution.step_text import verb_phrase
 from formateur.formatting import capitalize, sentence
 from formateur.record import events
 from formateur.record.derived.party_sizes import largest_parties
@@ -37,9 +39,10 @@ from formateur.report.document.sections import (
     Threshold,
     evidence_in,
 )
-from formateur.report.parts.counts import build_threshold, party_seats
+from formateur.report.parts.counts import party_seats, threshold_line
 from formateur.report.wording.count_evidence import (
     pledge_evidence,
+    threshold_arguments,
     vote_evidence,
     vote_inputs,
     write_sum,
@@ -75,7 +78,9 @@ def options_section(assessment: Assessment, limit: int = MAX_OPTIONS) -> Routes 
     """
     over = [option for option in assessment.options if option.is_over]
     shown = [option for option in assessment.options if option not in over[MAX_OVER:]]
-    section = combination_table("options", shown[:limit]) if shown else None
+    section = (
+        combination_table("options", shown[:limit], hurdle=assessment.hurdle) if shown else None
+    )
     situation = assessment.situation
     is_awaited = assessment.wait and not situation.state.government_since
     is_new = any(option.origin.status != "outgoing" for option in shown)
@@ -89,23 +94,51 @@ def options_section(assessment: Assessment, limit: int = MAX_OPTIONS) -> Routes 
 
 
 def combination_table(
-    topic: str, combinations: Sequence[Combination], numbers: Sequence[int | None] = ()
+    topic: str,
+    combinations: Sequence[Combination],
+    numbers: Sequence[int | None] = (),
+    hurdle: BindingThreshold | None = None,
 ) -> Routes:
-    """Return one or more combinations as a table; the rule for most of them is in its title."""
-    rules = Counter(CombinationRow(combination).rule for combination in combinations)
-    usual_rule = rules.most_common(1)[0][0]
+    """Return one or more combinations as a table; the rule for most of them is in its title.
+
+    So is a ``hurdle`` at an earlier vote, and that computed rows rest on no refusals.
+    """
+    last = combinations[-1]
+    steps = {item.analysis.question.votes[item.count.vote].step for item in combinations}
+    if hurdle and (hurdle.reason == "second_chamber" or steps == {hurdle.step}):
+        hurdle = None  # it is the rule of these rows
+    if last.analysis.situation.state.government_since:
+        hurdle = None  # a successor need not wait for it
+    usual_rule = _usual_rule(combinations)
     routes = [item.route for item in combinations if item.route]
     items = []
     for combination, number in zip_longest(combinations, numbers):
-        row = CombinationRow(combination, usual_rule)
+        row = CombinationRow(combination, usual_rule, hurdle if topic == "coalitions" else None)
         cells = {"number": number, **row.cells}
         items.append(replace(row.item(routes), number=number, cells=cells))
+    if hurdle:
+        task = verb_phrase(last.analysis.situation.procedure, hurdle.step)
+        usual_rule = phrase("routes-hurdle", rule=usual_rule, task=task, **hurdle.facts)
+    is_arithmetic = bool(routes) and not has_refusals(last.analysis)
     return Routes(
-        phrase("routes-title", topic=topic, rule=usual_rule),
+        phrase("routes-title", topic="arithmetic" if is_arithmetic else topic, rule=usual_rule),
         tuple(items),
-        goal=str(combinations[-1].analysis.question.goal),
+        goal=str(last.analysis.question.goal),
         topic=topic,
     )
+
+
+def _usual_rule(combinations: Sequence[Combination]) -> str:
+    """Return the rule for a table's title: that of most rows, if nobody abstains.
+
+    But a table of options has that of its first row if abstentions lower it, as the lead does.
+    """
+    first = combinations[0]
+    if first.threshold.lowered_by and not any(item.route for item in combinations):
+        return CombinationRow(first).rule
+    unlowered = [item for item in combinations if not item.threshold.lowered_by]
+    rules = Counter(CombinationRow(item).rule for item in unlowered or combinations)
+    return rules.most_common(1)[0][0]
 
 
 def returns_section(assessment: Assessment) -> Routes | None:
@@ -155,6 +188,7 @@ class CombinationRow:
 
     combination: Combination
     usual_rule: str | None = None  # that of the table's title
+    hurdle: BindingThreshold | None = None  # at an earlier vote
 
     @cached_property
     def names(self) -> Names:
@@ -166,7 +200,7 @@ class CombinationRow:
         """What a reader sees, by column."""
         return {
             "parties": self.label,
-            "tolerating": self._tolerating,
+            "tolerating": self._if_joined,
             "votes": self._votes,
             "status": self._status,
             "against": self.objections,
@@ -191,12 +225,13 @@ class CombinationRow:
             supporters=row.supporters,
             tolerating=row.tolerating,
             votes_for=row.votes,
-            votes_against=seats_in(row.count.positions) - row.votes - sum(row.tolerating.values()),
+            votes_against=row.others,
             present=row.votes,
             breaks=row.broken,
             later_ballot=row.later_ballot,
             status=row.origin.status,
             shortfall=row.shortfall,
+            votes_if_joined=row.votes_if_joined,
         )
         if (route := row.route) is None:
             return item
@@ -258,11 +293,17 @@ class CombinationRow:
         """Who lets it pass; they stay away where an abstention would count against it."""
         row = self.combination
         parties = self._list(row.tolerating)
-        for threshold in row.count.thresholds:
-            weights = threshold.requirement.weights
-            if parties and row.route and weights[Action.STAYS_AWAY] > weights[Action.ABSTAINS]:
-                return phrase("routes-absent", parties=parties)
+        if parties and row.threshold.by_absence:
+            return phrase("routes-absent", parties=parties)
         return parties
+
+    @property
+    def _if_joined(self) -> str:
+        """Who lets it pass, with its total if they voted in favour."""
+        row = self.combination
+        if not row.tolerating:
+            return ""
+        return phrase("routes-if-joined", parties=self._tolerating, votes=row.votes_if_joined)
 
     @property
     def _votes(self) -> str:
@@ -291,14 +332,14 @@ class CombinationRow:
     def _threshold(self) -> Threshold:
         count, question = self.combination.count, self.combination.analysis.question
         is_censure = question.votes[count.vote].must_fail and question.is_on_sitting_government
-        return build_threshold(rule_kind(count), votes_needed(count), is_censure=is_censure)
+        return threshold_line(self.combination.threshold, is_censure=is_censure)
 
     @cached_property
     def rule(self) -> str:
         """What it takes to win, with the chamber, ballot and quorum where these are not plain."""
         row = self.combination
         count, question = row.count, row.analysis.question
-        chamber, quorum = count.composition, quorum_of(count.condition)
+        chamber, quorum = count.composition, count.condition.quorum
         step = question.procedure.steps.get(question.votes[count.vote].step)
         ordinal = None
         if step and any(ballot.needs != step.ballots[0].needs for ballot in step.ballots):
@@ -311,8 +352,7 @@ class CombinationRow:
         }
         return phrase(
             "routes-rule",
-            kind=rule_kind(count),
-            seats=self._threshold.seats,
+            **threshold_arguments(row.threshold),
             chamber=self.names.chamber(chamber.chamber) if len(chambers) > 1 else None,
             ordinal=row.later_ballot or ordinal,
             quorum=quorum if is_high else None,
@@ -335,10 +375,7 @@ class CombinationRow:
                 parties = party_seats(self.names.situation, chamber, seats)
                 label = phrase("routes-row", side=side)
                 rows.append(SeatRow(side, label, sum(seats.values()), parties))
-        line = self._threshold
-        if row.needed != line.seats:
-            line = build_threshold("absolute", row.needed)
-        return SeatCount("", chamber.chamber, chamber.whole.members, tuple(rows), line)
+        return SeatCount("", chamber.chamber, chamber.whole.members, tuple(rows), self._threshold)
 
     @cached_property
     def _status(self) -> Sentence:
@@ -347,9 +384,10 @@ class CombinationRow:
         first = origin.evidence[0] if origin.evidence else None
         proposer = first.what.by if first and isinstance(first.what, events.Talks) else None
         backers = row.count.positions_of(Position.FOR) if row.leader and not row.route else []
-        shortfall = row.shortfall
-        if shortfall is None:  # it depends on the silent parties, so measure it from a majority
-            shortfall = max(row.count.composition.majority - row.votes, 0)
+        shortfall = 0 if row.is_over else row.votes_missing
+        below_hurdle = 0
+        if self.hurdle and not row.is_over:
+            below_hurdle = max(self.hurdle.needed - row.votes, 0)
         return say(
             "routes-status",
             self._evidence,
@@ -360,7 +398,13 @@ class CombinationRow:
             rule=None if self.usual_rule in (None, self.rule) else self.rule,
             without=names.parties(origin.without) or None,
             shortfall=shortfall,
-            is_fixed=row.shortfall is not None,
+            kind=row.threshold.kind,
+            boycotting=row.boycotting,
+            others=row.others,
+            then=row.seats_at_end,
+            hurdle=self.hurdle.needed if self.hurdle else None,
+            reason=self.hurdle.reason if self.hurdle else None,
+            below_hurdle=below_hurdle,
             conditional=seats_in(item for item in backers if item.is_conditional),
         )
 

@@ -1,6 +1,6 @@
 """Seat counts by position, for bars and tables: at a vote, behind a government, or as elected.
 
-Every sentence that gives a count takes it from the same positions, so that there is one number.
+The rows and the threshold of a vote are those of its `WhipCount`; here they are only labelled.
 """
 
 from collections import Counter
@@ -8,23 +8,25 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from formateur.analysis.counts.counting import Side as Contribution
-from formateur.analysis.counts.counting import VoteCount
+from formateur.analysis.assessment import Assessment
 from formateur.analysis.counts.positions import Basis, MemberPosition, Position
 from formateur.analysis.findings.entitlements import LargestBloc, find_largest_bloc
 from formateur.analysis.findings.finding import STALE_DAYS
-from formateur.analysis.goals.candidates import Candidate, party_of
-from formateur.analysis.goals.members import MemberRange
-from formateur.analysis.results import Analysis
+from formateur.analysis.goals.candidates import party_of
 from formateur.analysis.stability import Stability, assess_stability
 from formateur.analysis.vote_arithmetic import (
-    candidate_at_vote,
-    rival_backers,
-    rule_kind,
+    has_groups,
     threshold_group,
-    votes_needed,
 )
-from formateur.record.derived.party_sizes import is_chamber_pending, largest_parties, merge_blocs
+from formateur.analysis.whip import LegalThreshold, WhipCount, legal_threshold, seats_of_actors
+from formateur.constitution.step_text import verb_phrase
+from formateur.record.derived.party_sizes import (
+    UNLISTED,
+    is_chamber_pending,
+    larger_independents,
+    largest_parties,
+    merge_blocs,
+)
 from formateur.record.derived.provenance import side_events
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import RecordedBallot
@@ -40,6 +42,7 @@ from formateur.report.document.sections import (
     Threshold,
 )
 from formateur.report.wording.assemble import authors_of, date_count, marks_of
+from formateur.report.wording.count_evidence import threshold_arguments
 from formateur.report.wording.fact_evidence import event_evidence, seat_evidence
 from formateur.report.wording.naming import Names, color_of
 from formateur.voting.chamber import Composition
@@ -52,6 +55,8 @@ SIDES: Mapping[str, Side] = {  # the rows of a table, in the order of the bar
     "for": "for",
     "government": "for",
     "for_if": "conditional",
+    "in_deal": "conditional",
+    "in_talks": "conditional",
     "attends": "attends",
     "support": "abstains",
     "abstains": "abstains",
@@ -69,81 +74,51 @@ SIDES: Mapping[str, Side] = {  # the rows of a table, in the order of the bar
 }
 
 
-def vote_count(analysis: Analysis, count: VoteCount | None = None) -> SeatCount:
-    """Return the seats by position at a vote, by default the hardest, with its threshold.
+def vote_count(whip: WhipCount) -> SeatCount:
+    """Return a whip count as a bar and its table.
 
     Examples
     --------
     >>> import formateur as fm
-    >>> seats = vote_count(fm.analyze(fm.load("Israel").on("2020-03-17")))
+    >>> seats = vote_count(WhipCount.of(fm.analyze(fm.load("Israel").on("2020-03-17"))))
     >>> [(row.side, row.seats) for row in seats.rows], seats.threshold.seats
     ([('for', 61), ('undeclared', 1), ('against', 58)], 61)
     """
-    count = count or analysis.count
-    situation, kind = analysis.situation, rule_kind(count)
-    names, vote = Names(situation), analysis.question.votes[count.vote]
-    rivals = rival_backers(analysis) if kind != "quorum" else {}
-    rows = vote_rows(analysis, count)
-    holder = candidate_at_vote(analysis, count)
+    count, situation = whip.count, whip.analysis.situation
+    names = Names(situation)
     subject = "vote"
-    if kind == "quorum":
+    if whip.threshold.kind == "quorum":
         subject = "quorum"
-    elif vote.must_fail and analysis.question.is_on_sitting_government:
+    elif whip.vote.must_fail and whip.analysis.question.is_on_sitting_government:
         subject = "government"
-    elif names.known_person(holder) or party_of(situation, holder):
+    elif names.known_person(whip.candidate) or party_of(situation, whip.candidate):
         subject = "candidate"
-    who = names.candidate(holder).short
-    rival = names.candidate(next(iter(rivals), None)).short
-    labels: dict[str, str | bool] = {"who": who, "rival": rival, "is_contest": bool(rivals)}
-    threshold = build_threshold(kind, votes_needed(count), is_censure=vote.must_fail)
-    if any(threshold_group(other, count.composition) for other in count.thresholds):
-        threshold = replace(threshold, is_sufficient=False)
+    labels: dict[str, str | bool] = {
+        "who": names.candidate(whip.candidate).short,
+        "rival": names.candidate(next(iter(whip.rivals), None)).short,
+        "is_contest": bool(whip.rivals),
+    }
+    line = threshold_line(whip.threshold, is_censure=whip.vote.must_fail)
+    if has_groups(count):
+        line = replace(line, is_sufficient=False)
     if count.decisive and threshold_group(count.decisive, count.composition):
-        return _seat_count(situation, count.composition, rows, None, subject, **labels)
-    return _seat_count(situation, count.composition, rows, threshold, subject, **labels)
+        return _seat_count(situation, count.composition, whip.rows, None, subject, **labels)
+    return _seat_count(situation, count.composition, whip.rows, line, subject, **labels)
 
 
-def vote_rows(
-    analysis: Analysis, count: VoteCount | None = None
-) -> dict[str, list[MemberPosition]]:
-    """Return the positions at a vote, by the key of their row in `vote_count`."""
-    count = count or analysis.count
-    is_quorum = rule_kind(count) == "quorum"
-    rivals = {} if is_quorum else rival_backers(analysis)
-    rows: dict[str, list[MemberPosition]] = {}
-    for position in count.positions:
-        row = _attendance_row(position, count) if is_quorum else _row(position, rivals)
-        rows.setdefault(row, []).append(position)
-    return rows
+def threshold_line(threshold: LegalThreshold, *, is_censure: bool = False) -> Threshold:
+    """Return the line on a bar for the threshold of a vote to come."""
+    label = phrase("seats-threshold", is_censure=is_censure, **threshold_arguments(threshold))
+    is_plurality = threshold.kind == "plurality"
+    return Threshold(threshold.seats, threshold.counts, label, threshold.is_fixed, is_plurality)
 
 
-def _attendance_row(position: MemberPosition, count: VoteCount) -> str:
-    """Return the key of a position's row where attendance decides."""
-    assert count.decisive  # noqa: S101 - it is a quorum
-    rows = {Contribution.PROMISED: "attends", Contribution.REFUSED: "boycotts"}
-    return rows.get(count.decisive.side_of(position), "undeclared")
-
-
-def _row(position: MemberPosition, rivals: Mapping[Candidate, frozenset[MemberRange]]) -> str:
-    """Return the key of the table row in which a position at a vote is shown."""
-    if position.kind is not Position.FOR:
-        for place, backers in enumerate(rivals.values()):
-            if position.members in backers:
-                return "other_candidates" if place else "rival"
-    if position.basis is Basis.PRESUMED:
-        return "presumed"
-    if position.is_conditional and position.kind in (Position.FOR, Position.AGAINST):
-        return f"{position.kind}_if"
-    return str(position.kind)
-
-
-def build_threshold(kind: str, seats: int, *, is_censure: bool = False) -> Threshold:
-    """Return the line on a bar, for a `RuleKind` or a plain ``majority``."""
-    label = phrase("seats-threshold", kind=kind, seats=seats, is_censure=is_censure)
+def _fixed_line(kind: str, seats: int) -> Threshold:
+    """Return the line for a ballot that has been held, or for a plain ``majority``."""
+    label = phrase("seats-threshold", rule=kind, needed=seats, is_censure=False, lowered_by=0)
     if kind in ("quorum", "negative"):
         return Threshold(seats, "present" if kind == "quorum" else "against", label)
-    is_fixed = kind not in ("relative", "plurality")
-    return Threshold(seats, "in_favour", label, is_fixed, is_plurality=kind == "plurality")
+    return Threshold(seats, "in_favour", label)
 
 
 def government_count(situation: Situation, chamber: str | None = None) -> SeatCount | None:
@@ -151,7 +126,7 @@ def government_count(situation: Situation, chamber: str | None = None) -> SeatCo
     stability = assess_stability(situation, chamber)
     if stability is None:
         return None
-    threshold = build_threshold("majority", stability.majority)
+    threshold = _fixed_line("majority", stability.majority)
     count = _seat_count(situation, stability.composition, government_rows(stability), threshold)
     # The headline may give the seats of the elected chamber, which does not sit yet.
     if is_chamber_pending(situation) and count.chamber == situation.composition().chamber:
@@ -337,26 +312,57 @@ def _party_seats(
     )
 
 
-def chamber_count(situation: Situation, coalition: Iterable[str] = ()) -> SeatCount | None:
-    """Return the chamber with a coalition, or else its largest party, against a majority.
-
-    None if its seats are not on record.
-    """
+def chamber_count(situation: Situation) -> SeatCount | None:
+    """Return the first chamber's largest party against a majority; None if seats are unknown."""
     composition = situation.composition()
-    seats = {party: number for party, number in composition.parties.items() if number}
-    inside = [party for party in situation.parties_of(coalition) if party in seats]
-    if not inside and (largest := find_largest_bloc(situation)):
-        return _count_of_groups(situation, _groups_by_claim(largest, seats, situation))
-    first = inside or largest_parties(situation)
-    if not first:
+    groups = _groups_by_size(situation, composition)
+    return _count_of_groups(situation, composition, groups) if groups else None
+
+
+def formation_count(assessment: Assessment) -> SeatCount | None:
+    """Return the parties in talks, or else the largest, against the threshold that binds."""
+    situation, whip, talks = assessment.situation, assessment.binding_vote, assessment.coalition
+    composition = situation.composition()
+    if whip and assessment.hurdle:
+        composition = whip.count.composition
+
+    inside = seats_of_actors(situation, composition, assessment.leading_side if talks else ())
+    everybody = Counter(composition.parties)
+    groups = _groups_by_size(situation, composition)
+    if inside:
+        groups = [("for", "coalition", inside), ("undeclared", "other_parties", everybody - inside)]
+    if not groups:
         return None
-    groups: list[SeatGroup] = [
-        ("for", "coalition" if inside else "largest", _subset(seats, first)),
-        ("undeclared", "other_parties", _subset(seats, seats.keys() - {*first})),
+
+    count = _count_of_groups(
+        situation, composition, groups, has_deal=bool(talks and talks.has_deal)
+    )
+    if whip is None or whip.count.composition.chamber != composition.chamber:
+        return count
+    # The bar has no row of abstainers, so its line is that of a full chamber.
+    line = threshold_line(legal_threshold(whip.analysis, whip.count))
+    if not whip.vote.leads:
+        task = verb_phrase(situation.procedure, whip.vote.step)
+        count = replace(count, title=phrase("seats-title-task", title=count.title, task=task))
+    return replace(count, threshold=line)
+
+
+def _groups_by_size(situation: Situation, composition: Composition) -> list[SeatGroup]:
+    """Set the largest party or bloc apart from the others; nothing if the seats are unknown."""
+    seats = {party: number for party, number in composition.parties.items() if number}
+    if bloc := find_largest_bloc(situation):
+        return _groups_by_claim(bloc, seats, situation)
+    largest = largest_parties(situation, composition)
+    if not largest:
+        return [("undeclared", "no_parties", seats)] if len(seats.keys() - {UNLISTED}) > 1 else []
+    if len(largest) > 1:  # a tie is no coalition
+        return [("undeclared", "parties", seats)]
+    independents = larger_independents(situation.parties, seats)
+    return [
+        ("for", "largest", _subset(seats, largest)),
+        ("undeclared", "no_party", independents),
+        ("undeclared", "other_parties", _subset(seats, seats.keys() - {*largest, *independents})),
     ]
-    if len(first) > 1 and not inside:  # a tie is no coalition
-        groups = [("undeclared", "parties", seats)]
-    return _count_of_groups(situation, groups)
 
 
 def _groups_by_claim(
@@ -376,12 +382,17 @@ def _groups_by_claim(
     ]
 
 
-def _count_of_groups(situation: Situation, groups: list[SeatGroup]) -> SeatCount:
-    composition = situation.composition()
+def _count_of_groups(
+    situation: Situation,
+    composition: Composition,
+    groups: list[SeatGroup],
+    *,
+    has_deal: bool = False,
+) -> SeatCount:
     rows = (
         SeatRow(
             side,
-            phrase("seats-row", row=key),
+            phrase("seats-row", row=key, has_deal=has_deal),
             sum(group.values()),
             party_seats(situation, composition, group),
             key,
@@ -394,7 +405,7 @@ def _count_of_groups(situation: Situation, groups: list[SeatGroup]) -> SeatCount
         composition.chamber,
         composition.whole.members,
         tuple(rows),
-        build_threshold("majority", composition.majority),
+        _fixed_line("majority", composition.majority),
         tuple(_non_voting(situation, composition)),
         topic="chamber",
     )
@@ -410,7 +421,7 @@ def ballot_count(ballot: RecordedBallot, situation: Situation) -> SeatCount | No
         absent = present and ballot.composition.whole.seated - present
         cells = [("attends", phrase("seats-row", row="present"), present)]
         cells += [("boycotts", phrase("seats-row", row="absent"), absent)]
-        threshold = build_threshold("quorum", quotas.present) if quotas.present else None
+        threshold = _fixed_line("quorum", quotas.present) if quotas.present else None
     else:
         ranked = sorted(tally.votes.items(), key=lambda pair: -(pair[1].used or 0))
         cells = [
@@ -424,9 +435,9 @@ def ballot_count(ballot: RecordedBallot, situation: Situation) -> SeatCount | No
             if figure
         ]
         is_fixed = quotas.in_favour and not quotas.at_full_attendance
-        threshold = build_threshold("absolute", quotas.in_favour or 0) if is_fixed else None
+        threshold = _fixed_line("absolute", quotas.in_favour or 0) if is_fixed else None
         if quotas.against_at_most is not None:
-            threshold = build_threshold("negative", quotas.against_at_most + 1)
+            threshold = _fixed_line("negative", quotas.against_at_most + 1)
     rows = tuple(SeatRow(side, str(label), seats) for side, label, seats in cells if seats)
     if not rows:
         return None

@@ -29,10 +29,8 @@ from typing import NamedTuple
 from formateur.analysis.findings.deadlock import OpenDispute
 from formateur.analysis.findings.defeats import decisive_ballot
 from formateur.analysis.findings.finding import RECENT_DAYS
-from formateur.analysis.findings.lasting import find_lasting_facts
 from formateur.analysis.findings.negotiations import is_known_candidacy
 from formateur.analysis.findings.pressure import PatronAim
-from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.results import Analysis
 from formateur.constitution.occasions import Occasion, is_formality, occasion_of
 from formateur.constitution.step_text import acting_body, is_deputy_step, step_label, verb_phrase
@@ -148,7 +146,8 @@ def select_news(situation: Situation) -> list[News]:
             continue
         if isinstance(entry.what, events.PutForward) and is_known_candidacy(entry, situation):
             continue
-        for item in reader.read(entry):
+        for read in reader.read(entry):
+            item = _weigh_ruling(read, situation)
             if item.weight >= Weight.MINOR:
                 # The lead goes on to say who is in a new government, and when an election is.
                 message = item.draft.amend(cabinet=None, election=None)
@@ -157,11 +156,29 @@ def select_news(situation: Situation) -> list[News]:
                 news.append(replace(item, draft=message))
     if ballots := situation.ballots_today:
         news.append(ballot_news(decisive_ballot(ballots, situation.procedure), situation))
+    # A nomination ends other candidacies, and is the greater news.
+    news.sort(key=lambda item: isinstance(item.event, events.PutForward))
     return sorted(news, key=lambda item: item.weight)[::-1]
 
 
+def _weigh_ruling(item: News, situation: Situation) -> News:
+    """Return ``item`` with its weight in a lead, where every ruling is news on its day."""
+    ruling = item.event
+    if not isinstance(ruling, events.Ruling) or ruling.stays:  # a stay is told while it lasts
+        return item
+    paths = list(ruling.sets)
+    for amendment in situation.procedure.amendments:
+        if amendment.id == ruling.applies:
+            paths += amendment.set
+    if any(situation.stage in path.split(".") for path in paths):
+        return replace(item, weight=Weight.OFFICE)  # it changes the very next step
+    if ruling.applies or ruling.annuls or ruling.sets:
+        return replace(item, weight=Weight.MANDATE)
+    return replace(item, weight=max(item.weight, Weight.MINOR))
+
+
 def recent_rulings(
-    situation: Situation, analysis: Analysis | None, *, with_quorum: bool
+    situation: Situation, analysis: Analysis | None, in_lead: Sequence[Entry], *, with_quorum: bool
 ) -> Iterator[Draft]:
     """Yield the court rulings that are the background of the vote of ``analysis``.
 
@@ -172,7 +189,7 @@ def recent_rulings(
     is_quorum_lost = any(ballot.recorded == "no_quorum" for ballot in situation.ballots_today)
     if with_quorum and (is_quorum_ahead or is_quorum_lost):
         for rule in reversed(situation.rules_on(situation.day)):
-            is_recent = (situation.day - rule.from_).days <= RULING_DAYS
+            is_recent = 0 < (situation.day - rule.from_).days <= RULING_DAYS
             sets_quorum = any("quorum" in path.split(".") for path in rule.set)
             if rule.kind == "ruling" and is_recent and sets_quorum:
                 yield draft(
@@ -182,14 +199,10 @@ def recent_rulings(
                 ).resting_on(amendment_evidence(situation, rule))
                 break
 
-    in_lead = [fact.evidence[0] for fact in find_lasting_facts(situation)]
     for entry in situation.valid_entries:
         if not isinstance(entry.what, events.Ruling) or entry in in_lead:
             continue
         if (situation.day - entry.day).days > RECENT_DAYS:
-            continue
-        # Today's ruling is in the lead's news, unless a called vote has displaced it.
-        if entry.day == situation.day and not called_vote(situation):
             continue
         for item in EventReader(situation).read(entry):
             if item.weight >= Weight.MINOR:

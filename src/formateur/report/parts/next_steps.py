@@ -109,6 +109,11 @@ def _describe_stage(situation: Situation, step: str | None, *, is_safe: bool) ->
         yield from _describe_powers(situation)
     elif unconfirmed := find_unconfirmed_government(situation):
         yield from _describe_first_vote(situation, unconfirmed.step)
+    elif step and step in procedure.motions_of_kind("confidence"):
+        cite = procedure.elements[step].cite
+        vote, needs = step_label(procedure, step), describe_needs(situation, step)
+        rule = rule_evidence(situation, step)
+        yield say("law-vote", rule, vote=vote, date=None, needs=needs, quorum=0, cite=cite)
     else:
         yield from _describe_removal(situation)
 

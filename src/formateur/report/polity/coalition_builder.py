@@ -10,7 +10,6 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Literal
 
-from formateur.analysis.assessment import assess
 from formateur.analysis.counts.choices import IN_FAVOR, Assignment, Choice, ChoiceModel, truth_under
 from formateur.analysis.counts.formulas import DecidedAt
 from formateur.analysis.counts.grounding import ground
@@ -21,16 +20,16 @@ from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.pending_votes import MAJORITY, MOTION, Vote
 from formateur.analysis.goals.question import Question, build_question
 from formateur.analysis.goals.winning_conditions import Requirement, WinningCondition
-from formateur.analysis.results import Analysis
 from formateur.analysis.stability import assess_stability
 from formateur.analysis.vote_arithmetic import rule_kind
+from formateur.analysis.whip import WhipCount
 from formateur.constitution.step_text import step_label
 from formateur.record.model.commitment_terms import Firmness
 from formateur.record.polity import Situation
 from formateur.report.document.messages import phrase, say_note
 from formateur.report.document.sections import PartySeats, RouteItem, SeatCount, SeatRow, Sentence
 from formateur.report.lead.outlook import Outlook
-from formateur.report.parts.counts import government_rows, party_seats, vote_rows
+from formateur.report.parts.counts import government_rows, party_seats
 from formateur.report.parts.next_steps import describe_threshold
 from formateur.report.wording.assemble import date_count
 from formateur.report.wording.naming import Names
@@ -58,6 +57,8 @@ CHOICE_OF_ROW: Mapping[str, Choice] = {  # by the key of a row; all others are a
     "support": Choice.SUPPORTS,
     "abstains": Choice.ABSTAINS,
     "attends": Choice.ATTENDS,
+    "in_talks": Choice.UNDECLARED,  # a partner has pledged nothing yet
+    "in_deal": Choice.UNDECLARED,
     "undeclared": Choice.UNDECLARED,
     "independents": Choice.UNDECLARED,
     "unknown": Choice.UNDECLARED,
@@ -254,17 +255,19 @@ def create_builder(outlook: Outlook) -> CoalitionBuilder | None:
     if count is None or outlook.lost_ballot or len(situation.composition().parties) < 2:
         return None
     if count.topic == "vote" and outlook.assessment.pending:
-        return _vote_builder(outlook.assessment.pending, count)
+        return _vote_builder(WhipCount.of(outlook.assessment.pending), count)
     if situation.is_led_by_head_of_state:
         return None
     if count.topic == "chamber" and outlook.assessment.is_forming:
-        return _talks_builder(situation, count) or majority_builder(situation, count)
+        return _talks_builder(outlook.assessment.binding_vote, count) or majority_builder(
+            situation, count
+        )
     return majority_builder(situation, count)
 
 
-def _vote_builder(analysis: Analysis, count: SeatCount) -> CoalitionBuilder:
-    """Return the builder for the hardest vote of an analysis."""
-    tally, question, situation = analysis.count, analysis.question, analysis.situation
+def _vote_builder(whip: WhipCount, count: SeatCount) -> CoalitionBuilder:
+    """Return the builder for the vote of ``whip``, starting from the rows of ``count``."""
+    tally, question, situation = whip.count, whip.analysis.question, whip.analysis.situation
     vote, ballot = question.votes[tally.vote], DecidedAt(tally.vote, tally.condition.ballot)
     requirement = tally.decisive.requirement if tally.decisive else None
     mode: Mode = "candidate" if question.chooses_cabinet and vote.leads else "vote"
@@ -278,12 +281,18 @@ def _vote_builder(analysis: Analysis, count: SeatCount) -> CoalitionBuilder:
     model = ChoiceModel(
         ground(question), ballot, units, conditions, holders, counts_attendance=mode == "quorum"
     )
-    groups = _groups(situation, count, units, vote_rows(analysis))
+    groups = _groups(situation, count, units, whip.rows if count.topic == "vote" else {})
+    if count.topic == "chamber":  # parties in talks start as present, or in favour
+        groups = tuple(_outside_cabinet(group, CHOICES[mode][0]) for group in groups)
     if mode == "candidate" and (leader := holders.get(question.leading or "")):
         groups = tuple(_with_cabinet(group, model, leader) for group in groups)
     return CoalitionBuilder(
         situation, mode, model, groups, requirement if count.threshold else None
     )
+
+
+def _outside_cabinet(group: Group, choice: Choice) -> Group:
+    return replace(group, start=choice) if group.start is Choice.CABINET else group
 
 
 def _with_cabinet(group: Group, model: ChoiceModel, leader: Candidate) -> Group:
@@ -298,22 +307,22 @@ def _with_cabinet(group: Group, model: ChoiceModel, leader: Candidate) -> Group:
     return replace(group, start=Choice.SUPPORTS if is_outside else Choice.CABINET)
 
 
-def _talks_builder(situation: Situation, count: SeatCount) -> CoalitionBuilder | None:
-    """Return the builder for the first chamber's vote on a government that has no candidate."""
-    analysis = assess(situation, "government").analysis
-    if analysis is None or not analysis.question.chooses_cabinet:
+def _talks_builder(whip: WhipCount | None, count: SeatCount) -> CoalitionBuilder | None:
+    """Return the builder for the vote that binds while a government has no candidate."""
+    if whip is None or whip.count.composition.chamber != count.chamber:
         return None
-    question = analysis.question
-    for tally in reversed(analysis.counts):
-        is_here = question.votes[tally.vote].leads and tally.composition.chamber == count.chamber
-        if is_here and rule_kind(tally) in ("absolute", "relative", "negative"):
-            assert tally.decisive  # noqa: S101 - it is no plurality
-            ballot = DecidedAt(tally.vote, tally.condition.ballot)
-            model = _model_with_any_leader(question, ballot, count)
-            groups = _groups(situation, count, model.units, {})
-            requirement = None if tally.decisive.requirement.group else tally.decisive.requirement
-            return CoalitionBuilder(situation, "talks", model, groups, requirement)
-    return None
+    if not whip.vote.leads or whip.threshold.kind == "quorum":
+        return _vote_builder(whip, count)
+    question, decisive = whip.analysis.question, whip.count.decisive
+    if question.goal.kind != "government" or not question.chooses_cabinet:
+        return None
+    if decisive is None or whip.threshold.kind == "plurality":
+        return None
+    ballot = DecidedAt(whip.count.vote, whip.count.condition.ballot)
+    model = _model_with_any_leader(question, ballot, count)
+    groups = _groups(question.situation, count, model.units, {})
+    requirement = None if decisive.requirement.group else decisive.requirement
+    return CoalitionBuilder(question.situation, "talks", model, groups, requirement)
 
 
 def majority_builder(
@@ -389,8 +398,11 @@ def _groups(
             own = (unit for unit in in_row if unit.party in party.parties)
             entries.append((row, party, tuple(sorted(map(units.index, own)))))
     others = Choice.AGAINST if positions else Choice.UNDECLARED
+    starts = dict(CHOICE_OF_ROW)
+    if count.threshold and count.threshold.counts == "against":
+        starts["presumed"] = Choice.UNDECLARED  # or a presumption would bring a government down
     groups: dict[str, Group] = {}
     for row, party, indices in sorted(entries, key=lambda entry: -entry[1].seats):
         key = f"{party.id}.{row.key}" if party.id in groups else str(party.id)
-        groups[key] = Group(key, row, party, indices, CHOICE_OF_ROW.get(row.key, others))
+        groups[key] = Group(key, row, party, indices, starts.get(row.key, others))
     return tuple(groups.values())

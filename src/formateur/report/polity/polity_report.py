@@ -6,10 +6,10 @@ from functools import partial
 
 from formateur.analysis.agenda import Phase
 from formateur.analysis.decision_votes import DecisionOutlook
+from formateur.analysis.whip import WhipCount
 from formateur.record.derived.deals import standing_deals
 from formateur.record.polity import Situation
 from formateur.report.answers.brief import background_sentences
-from formateur.report.answers.decision_brief import chamber_bar
 from formateur.report.answers.wait_background import context_section
 from formateur.report.answers.why import why
 from formateur.report.document.messages import phrase, say
@@ -120,14 +120,14 @@ def _chamber_counts(outlook: Outlook, chambers: list[str]) -> list[SeatCount]:
     if phase is Phase.GOVERNMENT:
         return _government_counts(outlook.situation, chambers)
     if analysis and phase is Phase.VOTE and not outlook.lost_ballot:
-        return [vote_count(analysis, count) for count in analysis.counts]
+        return [vote_count(WhipCount(analysis, count)) for count in analysis.counts]
     return []
 
 
 def _government_counts(situation: Situation, chambers: list[str]) -> list[SeatCount]:
     counts = [government_count(situation, name) for name in chambers]
     if not all(counts) and (bill := DecisionOutlook.of(situation, "bill")):
-        bars = map(chamber_bar, bill.votes)  # delegations are in no cabinet
+        bars = map(vote_count, bill.votes)  # delegations are in no cabinet
         counts += [replace(bar, title=phrase("page-on-bill", title=bar.title)) for bar in bars]
     return [*filter(None, counts)]
 

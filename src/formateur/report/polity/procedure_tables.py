@@ -199,7 +199,7 @@ def _thresholds(situation: Situation, kind: DecisionKind) -> list[Row]:
 def _hardness(vote: ChamberVote) -> tuple[int, int]:
     """Return a key that sorts votes by chamber, and then by the votes needed."""
     chambers = [*vote.analysis.situation.procedure.chambers]
-    return chambers.index(vote.count.composition.chamber), vote.needed
+    return chambers.index(vote.count.composition.chamber), vote.threshold.needed
 
 
 def _seats_of_side(vote: ChamberVote | None) -> Row:
@@ -208,5 +208,5 @@ def _seats_of_side(vote: ChamberVote | None) -> Row:
         return {"side": None, "seats": None, "has": None}
     motion = vote.analysis.question.votes[vote.count.vote]
     side = "others" if motion.must_fail or motion.government_side == "against" else "government"
-    seats = vote.voters - vote.seats if motion.must_fail else vote.seats
+    seats = vote.threshold.voters - vote.seats if motion.must_fail else vote.seats
     return {"side": side, "seats": seats, "has": phrase("page-has", side=side, seats=seats)}

@@ -8,7 +8,8 @@ from typing import NamedTuple
 from formateur.analysis.findings.deadlock import find_ended_attempt
 from formateur.analysis.goals.candidates import Candidate, is_for_own_candidate
 from formateur.analysis.queries import analyze
-from formateur.analysis.vote_arithmetic import candidate_at_vote, rule_kind
+from formateur.analysis.vote_arithmetic import candidate_at_vote
+from formateur.analysis.whip import WhipCount
 from formateur.constitution.step_text import is_deputy_step
 from formateur.record import events
 from formateur.record.derived.party_sizes import merge_blocs
@@ -393,8 +394,9 @@ class EventLineWriter(EventReader):
             return None
         if now.candidate not in then.candidates:
             return None
-        counts = vote_count(replace(then, candidates=(now.candidate,))), vote_count(now)
-        if (kind := rule_kind(now.count)) == "quorum":
+        earlier, whip = WhipCount.of(replace(then, candidates=(now.candidate,))), WhipCount.of(now)
+        counts = vote_count(earlier), vote_count(whip)
+        if (kind := whip.threshold.kind) == "quorum":
             return _compare("quorum", *counts)
         if not self.names.known_person(holder := candidate_at_vote(now, now.count)):
             return None

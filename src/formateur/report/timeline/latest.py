@@ -9,6 +9,7 @@ from formateur.record.model.event import Entry
 from formateur.record.polity import Situation
 from formateur.report.document.messages import phrase
 from formateur.report.document.sections import Chronology, DatedLine, Section, Sentence, walk
+from formateur.report.parts.news import vote_arguments
 from formateur.report.timeline.event_lines import EventLineWriter
 from formateur.report.wording.fact_evidence import event_evidence
 from formateur.report.wording.naming import Names
@@ -66,9 +67,8 @@ def _is_still_news(entry: Entry, situation: Situation) -> bool:
     ]
     match entry.what:
         case events.HeldBallot(step=step):
-            return not any(
-                isinstance(item, events.HeldBallot) and item.step == step for item in later
-            )
+            steps = [item.step for item in later if isinstance(item, events.HeldBallot)]
+            return not any(_is_same_vote(step, other, situation) for other in steps)
         case events.Talks() | events.Suspension() | events.Act():
             return not any(type(item) is type(entry.what) for item in later)
         case events.Withdrawn() | events.PutForward():
@@ -81,3 +81,11 @@ def _is_still_news(entry: Entry, situation: Situation) -> bool:
                 for sitting in situation.sittings
             )
     return not isinstance(entry.what, events.Dispute | events.Settlement)
+
+
+def _is_same_vote(first: str, second: str, situation: Situation) -> bool:
+    """True if two steps read alike, as do one chamber's votes on a programme and on ministers."""
+    if first == second:
+        return True
+    one, other = vote_arguments(situation, first), vote_arguments(situation, second)
+    return one["body"] == other["body"] and one["occasion"] == other["occasion"] == "confidence"

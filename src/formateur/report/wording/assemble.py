@@ -11,6 +11,7 @@ from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.results import Analysis
 from formateur.analysis.stability import governing_parties
 from formateur.analysis.status import status_of
+from formateur.analysis.whip import WhipCount
 from formateur.constitution.steps import Motion
 from formateur.formatting import join_list
 from formateur.record.catalog.library import is_shared, user_record
@@ -266,6 +267,8 @@ def _answer(assessment: Assessment, analysis: Analysis | None) -> Answer:
         )
     if analysis is None:
         return answer
+    if isinstance(analysis.candidate, str) or not analysis.question.chooses_cabinet:
+        answer = _with_whip_count(answer, WhipCount.of(analysis))
     step, called = analysis.vote.step, called_vote(situation)
     threshold = analysis.threshold if analysis.threshold and analysis.threshold.counts else None
     return replace(
@@ -282,6 +285,19 @@ def _answer(assessment: Assessment, analysis: Analysis | None) -> Answer:
         undeclared=analysis.undeclared,
         shortfall=analysis.shortfall,
         obstacles=analysis.obstacles,
+    )
+
+
+def _with_whip_count(answer: Answer, whip: WhipCount) -> Answer:
+    if whip.analysis.situation.unknown_chambers(whip.count.composition.chamber):
+        return answer
+    return replace(
+        answer,
+        pledged=whip.tally.pledged,
+        with_partners=whip.tally.with_partners,
+        threshold=whip.threshold.seats,
+        threshold_counts=whip.threshold.counts,
+        blocking=whip.threshold.blocking,
     )
 
 

@@ -9,13 +9,14 @@ from formateur.analysis.counts.positions import Basis, Position
 from formateur.analysis.findings.finding import events_of, on_record, statements_of
 from formateur.analysis.results import Analysis
 from formateur.analysis.stability import assess_stability, second_chamber_stabilities
-from formateur.analysis.vote_arithmetic import rule_kind, threshold_group, votes_needed
+from formateur.analysis.vote_arithmetic import rule_kind, threshold_group
+from formateur.analysis.whip import LegalThreshold, WhipCount
 from formateur.constitution.step_text import group_label
 from formateur.record.derived.provenance import deal_event, steps_on
 from formateur.record.model.event import Aspect, Entry
 from formateur.record.polity import Situation
 from formateur.report.document.evidence import Evidence, as_background, merge_items
-from formateur.report.document.messages import format_day, phrase, sum_evidence
+from formateur.report.document.messages import Argument, format_day, phrase, sum_evidence
 from formateur.report.wording.fact_evidence import (
     event_evidence,
     government_evidence,
@@ -79,7 +80,7 @@ def vote_evidence(
     '329 members − 154 boycotting = 175; the quorum is 220.'
     """
     count = count or analysis.count
-    return _vote_sum(analysis.situation, count) + vote_inputs(analysis, named, count)
+    return _vote_sum(WhipCount(analysis, count)) + vote_inputs(analysis, named, count)
 
 
 def vote_inputs(
@@ -148,9 +149,20 @@ def _cabinet_evidence(analysis: Analysis) -> Evidence:
     return event_evidence(situation, deal_event(situation))
 
 
-def _vote_sum(situation: Situation, count: VoteCount) -> Evidence:
-    """Word the arithmetic of a ``count`` against the threshold that decides it."""
-    kind, threshold = rule_kind(count), count.decisive
+def threshold_arguments(threshold: LegalThreshold) -> dict[str, Argument]:
+    """Return the arguments by which any message gives a ``threshold``; see ``common.ftl``."""
+    return {
+        "rule": threshold.kind,
+        "needed": threshold.seats,
+        "lowered_by": threshold.lowered_by,
+        "by_absence": threshold.by_absence,
+    }
+
+
+def _vote_sum(whip: WhipCount) -> Evidence:
+    """Word the arithmetic of a vote against the threshold that decides it."""
+    situation, count = whip.analysis.situation, whip.count
+    kind, threshold = whip.threshold.kind, count.decisive
     if threshold and (group := threshold_group(threshold, count.composition)):
         return sum_evidence(
             "evidence-group",
@@ -173,10 +185,14 @@ def _vote_sum(situation: Situation, count: VoteCount) -> Evidence:
         )
     sides = []
     for side in Position:
-        if seats := count.seats_by_party(count.positions_of(side)):
+        positions = [item for item in count.positions_of(side) if item not in whip.partners]
+        if seats := count.seats_by_party(positions):
             sides.append(phrase("evidence-side", side=str(side), sum=_add_up(situation, seats)))
+    if partners := count.seats_by_party(whip.partners):
+        total = whip.tally.with_partners
+        sides.append(phrase("evidence-partners", sum=_add_up(situation, partners), total=total))
     return sum_evidence(
-        "evidence-vote", sides=" ".join(sides), rule=kind, needed=votes_needed(count)
+        "evidence-vote", sides=" ".join(sides), **threshold_arguments(whip.threshold)
     )
 
 
@@ -221,7 +237,7 @@ def majority_evidence(
     )
     rule: Evidence = ()
     if with_rule and stability.motion:
-        total, rule = _vote_sum(situation, count), rule_evidence(situation, stability.motion)
+        total, rule = _vote_sum(stability.whip), rule_evidence(situation, stability.motion)
     pledges = event_evidence(situation, *statements_of(count.positions))
     if not with_rule:  # then it only adds up seats
         pledges = as_background(pledges)

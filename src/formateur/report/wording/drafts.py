@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import TypeGuard
 
+from formateur.formatting import capitalize
 from formateur.record.model.event import Aspect, Entry
 from formateur.record.polity import Situation
 from formateur.report.document.evidence import Evidence
@@ -129,6 +130,15 @@ def _evidence_of(message: Draft, situation: Situation) -> Evidence:
 def compose_line(situation: Situation, message: Draft) -> Sentence:
     """Turn a draft into a line of a list, without the country."""
     return compose(situation, [message.amend(opens=False)])[0]
+
+
+def following(sentence: Sentence, earlier: Iterable[Draft]) -> Sentence:
+    """Return ``sentence`` with surnames for the people whom ``earlier`` sentences have named."""
+    named: set[Name] = set()
+    for message in earlier:
+        named.update(filter(_is_person, message.arguments.values()))
+    text = _with_surnames(sentence.text, named)
+    return sentence if text == sentence.text else replace(sentence, text=capitalize(text))
 
 
 def _with_surnames(text: str, mentioned: set[Name]) -> str:

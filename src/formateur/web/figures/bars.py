@@ -5,7 +5,14 @@ from dataclasses import dataclass
 from typing import Any
 
 from formateur.report.document.messages import plain_note
-from formateur.report.document.sections import RouteItem, Row, SeatCount, Sentence, Side
+from formateur.report.document.sections import (
+    PARTNER_ROWS,
+    RouteItem,
+    Row,
+    SeatCount,
+    Sentence,
+    Side,
+)
 from formateur.web.figures.colors import NEUTRAL, ThemeColor, assign_colors
 
 
@@ -17,6 +24,7 @@ class Piece:
     seats: int
     color: ThemeColor = NEUTRAL
     is_pale: bool = False
+    is_counted: bool = True  # False for partners, who have pledged nothing
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +43,9 @@ class SeatBar:
     @property
     def total(self) -> int | None:
         """The number at its end; None if it is not on record, or not the one that decides."""
-        return sum(piece.seats for piece in self.pieces) if self.pieces and self.has_total else None
+        if not (self.pieces and self.has_total):
+            return None
+        return sum(piece.seats for piece in self.pieces if piece.is_counted)
 
     @property
     def row(self) -> dict[str, Any]:
@@ -63,7 +73,9 @@ def count_bar(
             color = party.id and (
                 page_colors.get(party.id) or (party.color and assign_colors([party.color])[0])
             )
-            pieces.append(Piece(party.name, party.seats, color or NEUTRAL, row.side == "abstains"))
+            is_partner = row.key in PARTNER_ROWS
+            is_pale = is_partner or row.side == "abstains"
+            pieces.append(Piece(party.name, party.seats, color or NEUTRAL, is_pale, not is_partner))
     title, has_total = title or plain_note(count.title), "abstains" not in sides
     return SeatBar(title, pieces, count.members, line, label, sentences, has_total=has_total)
 

@@ -16,7 +16,7 @@ from formateur.web.figures.seating import COUNTED, EXCLUDED, OPEN, Seating
 from formateur.web.render import typeset
 
 VERDICTS = ("passes", "open", "fails", "later", "unmet")
-PHRASES = ("line", "rebels", "dropped", "which", "unchanged")
+PHRASES = ("rebels", "dropped", "which", "unchanged")
 NOTICES = ("older", "count", "subject", "party", "choice", "rebels", "same", "pledge", "seats")
 SIDES: Mapping[str, Mapping[Choice, int]] = {  # where dots go; those of other choices are hollow
     "majority": {Choice.CABINET: COUNTED, Choice.SUPPORTS: OPEN},
@@ -103,10 +103,10 @@ def _unit_data(unit: MemberRange) -> dict[str, Any]:
 
 def _view_once_changed(builder: CoalitionBuilder, view: View) -> View:
     """Return what the picture counts after the first tap; a bare chamber then shows a coalition."""
-    if builder.mode == "talks":
-        return replace(view, topic="vote", counts_pale=False)
-    if view.topic == "chamber":
-        return replace(view, topic="coalition", counts_pale=True)
+    if builder.mode != "majority" and view.topic != "vote":
+        return replace(view, topic="vote", counts_pale=False, own_caption="")
+    if view.topic in ("chamber", "coalition"):
+        return replace(view, topic="coalition", counts_pale=True, own_caption="")
     return view
 
 
@@ -114,13 +114,14 @@ def _line(builder: CoalitionBuilder, seating: Seating, view: View) -> dict[str, 
     """Return the inequality that gives the shortfall, and the threshold if that is fixed."""
     requirement, threshold = builder.requirement, seating.count.threshold
     if requirement is None or threshold is None:
-        return {"decisive": None, "line": None}
+        return {"decisive": None, "line": None, "lineLabel": ""}
     weights = requirement.weights
     is_fixed = bool(requirement.counts) and (requirement.most is None or view.kind == "against")
     is_as_drawn = is_fixed and builder.mode != "talks"
     return {
         "decisive": formula_data(builder.model.inequality(requirement)),
         "gain": max(weights[Action.FOR] - weights[Action.NO_SUPPORT], 1),
+        "lineLabel": phrase("page-line-against" if threshold.counts == "against" else "page-line"),
         "line": {"seats": threshold.seats, "label": threshold.label} if is_as_drawn else None,
     }
 

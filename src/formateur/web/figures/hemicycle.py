@@ -54,9 +54,11 @@ class View:
     held
         How many came, or voted so, once a vote has been held.
     has_gap
-        False where abstentions move the line, so that the distance to it means nothing.
-    dated_caption
-        For a government's seats that are not current: when they were won or held.
+        False where the distance to the line would mislead.
+    own_caption
+        Replaces that of the topic: when old seats were won, or how far talks have come.
+    wider_total
+        The total with the partners in a deal or in talks, or with those presumed against.
     """
 
     members: int
@@ -68,7 +70,8 @@ class View:
     counts_pale: bool = False
     held: int | None = None
     has_gap: bool = True
-    dated_caption: str = ""
+    own_caption: str = ""
+    wider_total: int | None = None
 
     @property
     def styles(self) -> tuple[str, ...]:
@@ -87,15 +90,18 @@ class View:
     @property
     def caption(self) -> str:
         """What the number in the middle counts."""
-        if self.dated_caption:
-            return self.dated_caption
+        if self.own_caption:
+            return self.own_caption
         return phrase(f"page-count-{self.topic}", kind=self.kind, most=self.counts_pale)
 
     @property
     def side_labels(self) -> list[str]:
         """What the members on each of the three sides do."""
         kind = self.kind if self.topic in ("vote", "result") else "government"
-        return [phrase(f"page-side-{kind}", side=side) for side in range(len(STYLES))]
+        return [
+            phrase(f"page-side-{kind}", side=side, partners=self.wider_total)
+            for side in range(len(STYLES))
+        ]
 
 
 def paint_with_variables(color: ThemeColor) -> Markup:
@@ -193,10 +199,12 @@ def _tone(view: View) -> str:
         return "stop" if is_reached else "calm"
     if is_reached:
         return "go"
-    return "stop" if view.total else "calm"
+    return "stop" if view.total and not view.wider_total else "calm"
 
 
 def _describe_gap(view: View) -> str:
+    if view.wider_total:
+        return phrase("page-wider-total", kind=view.kind, seats=view.wider_total)
     if not (view.line and view.total and view.has_gap):
         return ""
     short = view.line - view.total

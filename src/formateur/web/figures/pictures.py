@@ -108,7 +108,7 @@ class PictureContent:
     def view(self) -> View | None:
         """The hemicycle; None if no seats are on record."""
         count = next(iter(self.report.find(SeatCount)), None) or chamber_count(self.situation)
-        return Seating(count, self.situation, answer=self.report.answer).view if count else None
+        return Seating(count, self.situation).view if count else None
 
     @property
     def headline(self) -> str:

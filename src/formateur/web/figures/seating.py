@@ -8,10 +8,18 @@ from math import inf, isfinite
 from formateur.formatting import join_list
 from formateur.record.derived.completeness import count_date, is_count_current
 from formateur.record.polity import Situation
+from formateur.record.state.chambers import UPPER
 from formateur.report.document.messages import format_month, format_short_day, phrase
-from formateur.report.document.sections import Answer, PartySeats, SeatCount, SeatRow, Side
+from formateur.report.document.sections import (
+    PARTNER_ROWS,
+    PartySeats,
+    SeatCount,
+    SeatRow,
+    Side,
+)
 from formateur.report.polity.coalition_builder import CoalitionBuilder
 from formateur.report.wording.assemble import marks_of
+from formateur.report.wording.naming import Names
 from formateur.web.figures.colors import NEUTRAL, ThemeColor, assign_colors
 from formateur.web.figures.hemicycle import Kind, Slice, Topic, View
 
@@ -46,15 +54,11 @@ class KeyEntry:
 
 @dataclass(frozen=True, eq=False)
 class Seating:
-    """The picture of a count. With a ``builder``, even the smallest parties have an entry.
-
-    ``answer`` is that of the report, which tells whether a vote is won as it stands.
-    """
+    """The picture of a count. With a ``builder``, even the smallest parties have an entry."""
 
     count: SeatCount
     situation: Situation = field(repr=False)
     builder: CoalitionBuilder | None = None
-    answer: Answer | None = None
 
     @cached_property
     def entries(self) -> tuple[KeyEntry, ...]:
@@ -102,51 +106,84 @@ class Seating:
     def kind(self) -> Kind:
         """What is counted. Where votes against decide and there are none, it is those in favour."""
         count, threshold = self.count, self.count.threshold
-        if threshold and (threshold.counts != "against" or count.seats("against")):
+        if threshold and threshold.counts != "against":
             return KINDS[threshold.counts]
+        if threshold and count.seats("against") and (threshold.is_fixed or not self.builder):
+            return "against"
         return "quorum" if count.seats("attends") else "for"
 
     @cached_property
     def view(self) -> View:
         """What the hemicycle shows."""
         count, kind = self.count, self.kind
+        # These sit next to those who have pledged.
+        near = {row.label for row in count.rows if row.key in self._unpledged_rows}
         slices = tuple(
             Slice(entry.party.name, entry.color, entry.party.seats, entry.side)
-            for entry in self.entries
+            for entry in sorted(self.entries, key=lambda entry: entry.position not in near)
         )
-        if self.is_plain:
-            return View(count.members, kind, slices, "chamber")
         line, label = self._line
+        if self.is_plain and line and line > count.members // 2 + 1:  # a majority is not enough
+            return View(count.members, kind, slices, "chamber", line, label, has_gap=False)
+        if self.is_plain:
+            caption = ""
+            if count.chamber == UPPER:  # the headline may be about the first chamber
+                caption = phrase("page-count-upper", chamber=Names(self.situation).chamber(UPPER))
+            return View(count.members, kind, slices, "chamber", own_caption=caption)
         if count.topic == "result":
             held = count.seats(*SIDES[kind][COUNTED])
             return View(count.members, kind, slices, "result", line, label, held=held)
         if count.topic != "vote":
             topic: Topic = "government" if count.topic == "government" else "coalition"
-            return self._dated(
-                View(count.members, kind, slices, topic, line, label, counts_pale=True)
-            )
+            view = View(count.members, kind, slices, topic, line, label, counts_pale=True)
+            if topic == "coalition":  # seats to spare would read as a verdict
+                is_short = view.total < (line or 0) and self._is_line_counted
+                view = replace(view, has_gap=is_short, own_caption=count.rows[0].label.lower())
+            return self._dated(view)
         return self._vote_view(slices)
 
     @property
-    def _line(self) -> tuple[int | None, str]:
-        """The threshold's seats and label, if it is a number of what the picture counts."""
+    def _unpledged_rows(self) -> tuple[str, ...]:
+        """The keys of the rows that lean to the side that is counted, without having said so."""
+        return ("presumed",) if self.kind == "against" else PARTNER_ROWS
+
+    @property
+    def _is_line_counted(self) -> bool:
+        """True if the threshold is a number of what the picture counts."""
         threshold = self.count.threshold
-        if threshold is None or threshold.is_plurality or KINDS[threshold.counts] != self.kind:
+        return threshold is not None and KINDS[threshold.counts] == self.kind
+
+    @property
+    def _line(self) -> tuple[int | None, str]:
+        """After how many of the seats that are counted the threshold stands, and its label."""
+        count, threshold = self.count, self.count.threshold
+        if threshold is None or threshold.is_plurality:
             return None, ""
-        return threshold.seats, threshold.label
+        if self._is_line_counted:
+            return threshold.seats, threshold.label
+        if count.topic == "result":
+            return None, ""
+        # Votes against fill the chamber from the other end: beyond the line they are too few.
+        voters = sum(row.seats for row in count.rows) - count.seats("abstains", "boycotts")
+        return max(voters - threshold.seats + 1, 1), threshold.label
 
     def _vote_view(self, slices: tuple[Slice, ...]) -> View:
         """Return the picture of a vote to come, with what is still missing."""
-        count, kind, threshold = self.count, self.kind, self.count.threshold
+        count, kind = self.count, self.kind
         line, label = self._line
-        counted, still_open = (count.seats(*sides) for sides in SIDES[kind])
-        is_secured = self.answer is not None and self.answer.verdict in ("will", "on paper")
-        if line and is_secured and kind == "for" and counted < line:
-            line = None  # abstentions have lowered it, so it would show a gap that is none
-        is_out_of_reach = kind == "quorum" and counted + still_open < (line or 0)
-        is_fixed = (threshold and threshold.is_fixed) or not count.seats("abstains", "boycotts")
+        counted = sum(part.seats for part in slices if part.side == COUNTED)
+        still_open = sum(part.seats for part in slices if part.side == OPEN)
+        unpledged = sum(row.seats for row in count.rows if row.key in self._unpledged_rows)
         return View(
-            count.members, kind, slices, "vote", line, label, is_out_of_reach, has_gap=is_fixed
+            count.members,
+            kind,
+            slices,
+            "vote",
+            line,
+            label,
+            counts_pale=kind == "quorum" and counted + still_open < (line or 0),
+            has_gap=self._is_line_counted,
+            wider_total=counted + unpledged if unpledged else None,
         )
 
     def _dated(self, view: View) -> View:
@@ -156,13 +193,15 @@ class Seating:
             return view
         is_first = self.count.chamber == self.situation.composition().chamber
         month = format_month(dated.day) if is_first else None
-        return replace(view, has_gap=False, dated_caption=phrase("page-count-dated", month=month))
+        return replace(view, has_gap=False, own_caption=phrase("page-count-dated", month=month))
 
     def _side(self, row: SeatRow) -> int:
         if self.count.topic == "government":
             return {"government": COUNTED, "support": OPEN}.get(row.key, EXCLUDED)
         if self.count.topic == "chamber":
             return COUNTED if row.side == "for" or self.is_plain else EXCLUDED
+        if row.key in self._unpledged_rows:
+            return OPEN
         counted, still_open = SIDES[self.kind]
         if row.side in counted:
             return COUNTED

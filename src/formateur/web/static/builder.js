@@ -170,7 +170,7 @@
     part(".gap").setAttribute("class", `gap ${tone}`);
     const turned = part(".line").getAttribute("transform").replace(/\(\S+/, `(${angle(outcome.line ?? 0) - 90}`);
     part(".line").setAttribute("transform", turned);
-    part(".needed").textContent = model.line?.label ?? fill(text.line, outcome);
+    part(".needed").textContent = model.line?.label ?? fill(model.lineLabel, outcome);
     part(".big").textContent = outcome.total;
     part(".mid").textContent = text.caption;
     part(".margin").textContent = fill(text.labels[outcome.verdict], outcome);

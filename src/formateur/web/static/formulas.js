@@ -61,7 +61,8 @@ const Formulas = (() => {
     const settled = assignment.map(seats => regroup(seats, choice => model.choices[choice].settled));
     const atRisk = pledges(null).filter(id => evaluate(model.breaches[id], settled));
     const line = model.line?.seats ?? (decisive && Math.max(total + short, 0));
-    return { assignment, tally, total, short, line, verdict, broken: pledges(true), undecided: pledges(null), atRisk };
+    const blocking = (tally.against ?? 0) + (tally.undeclared ?? 0) - short + 1;
+    return { assignment, tally, total, short, line, blocking, verdict, broken: pledges(true), undecided: pledges(null), atRisk };
   }
 
   return { outcome };

@@ -229,7 +229,7 @@ class PolityPage:
         """The hemicycle and its key; None if no seats are on record."""
         if not self.counts:
             return None
-        return Seating(self.counts[0], self.shown, self.builder, self.report.answer)
+        return Seating(self.counts[0], self.shown, self.builder)
 
     @cached_property
     def _colors(self) -> dict[str, ThemeColor]:

@@ -25,7 +25,7 @@ def report_page(reading: Reading, *, in_site: bool = False) -> str:
     """Return the HTML of a reading; with ``in_site``, styles are linked, not embedded."""
     situation = reading.situation
     count = next(iter(reading.brief.find(SeatCount)), None)
-    seating = Seating(count, situation, answer=reading.brief.answer) if count else None
+    seating = Seating(count, situation) if count else None
     publishers = dict.fromkeys(map(short_citation, footnoted_sources(reading.brief)))
     return render(
         "reading.html.j2",

@@ -39,7 +39,7 @@ class Tile(BaseModel, frozen=True):
 
     ``due`` is the first of its ``dates`` that is more than the legal end of a term. ``bar`` has its
     parties while it waits for a government, ``bar_title`` says what their sides are about, and
-    ``majority`` is the number of seats that a government would need.
+    ``line_label`` names the threshold of the bar, which stands at ``line_x`` per cent.
     """
 
     country: str
@@ -55,7 +55,8 @@ class Tile(BaseModel, frozen=True):
     is_assumed: bool
     is_junta: bool
     headline: str
-    majority: int
+    line_label: str
+    line_x: float
     bar: list[dict[str, Any]]
     bar_title: str
     due: Item | None
@@ -94,14 +95,18 @@ def _tile(situation: Situation) -> Tile:
     dates = {due: _due(due, polity) for due in upcoming_dates(situation)}
     outlook = Outlook(situation)
     bar, bar_title = [], ""
+    line_label, line_x = "", 100.0
     if cells["state"] == "forming" and outlook.counts:
-        bar = seat_bar(Seating(outlook.counts[0], situation))
-        bar_title = outlook.counts[0].title
+        count = outlook.counts[0]
+        bar, bar_title = seat_bar(Seating(count, situation)), count.title
+        line_label = count.threshold.label if count.threshold else ""
+        line_x = round(100 * count.line_position / count.members, 1)
     return Tile(
         **cells,
         is_junta=situation.cabinet.status == "junta",
         headline=outlook.lead[0].text,
-        majority=situation.composition().majority,
+        line_label=line_label,
+        line_x=line_x,
         bar=bar,
         bar_title=bar_title,
         due=next((dates[due] for due in dates if due.is_fixed or due.kind != "election"), None),

@@ -75,3 +75,33 @@ candidate-unknown = { $opens ->
        *[other] , starting from the { $backing } seats of { his } party, { $party }, in a chamber of { $members }.
     }
 }
+candidate-partners = { who-start }{ $opens ->
+    [yes] { $role ->
+        [mandated] , asked to form a government in { $country },
+       *[other] {""}
+    }
+   *[no] {""}
+} { $has_deal ->
+    [yes] has a deal with { $parties }, which
+   *[no] is in talks with { $parties }, which
+} would { $backing ->
+    [0] give { him }
+   *[other] take { him } from { $backing } to
+} { $total } of { candidate-whose } { $members } { $small_body ->
+    [none] seats
+   *[other] seats in { $small_body }
+}; { common-it-takes }.
+candidate-whose = { $opens ->
+    [yes] { $role ->
+        [mandated] {""}
+       *[other] { POSSESSIVE($country) }
+    }
+   *[no] {""}
+}
+candidate-chosen = { who-start } is forming a government{ $opens ->
+    [yes] {" "}in { $country }
+   *[no] {""}
+}, having won { $votes ->
+    [none] the backing of parliament
+   *[other] the backing of { $votes } of { $members } lawmakers
+} { ON($date) }.

@@ -1,10 +1,10 @@
 ### The list of coalitions.
 
 coalitions-majority = { $parties } { AGREE($parties, one: "has", other: "have") } a majority, with { $seats } of { $members } seats.
-coalitions-hung = No party has a majority: { $parties } { AGREE($parties, one: "has", other: "have") } the most seats, { $seats } of { $members }{ $is_tie ->
-    [yes] {" "}each.
-   *[no] .
-}
+coalitions-hung = No party has a majority: { $parties } { AGREE($parties, one: "has", other: "have") } { common-most }, { $seats } of { $members }{ $is_tie ->
+    [yes] {" "}each
+   *[no] {""}
+}{ common-independents }.
 coalitions-no-parties = No party's seats are on record.
 coalitions-none = No { $is_successor ->
     [yes] other combination
@@ -25,3 +25,4 @@ coalitions-ranking = Computed rows are in the order of what the parties would gi
 }
 coalitions-more = The option --limit lists more.
 coalitions-one-chamber = A government also depends on { $chamber }, whose seats are not on record and so not counted.
+coalitions-on-request = An option on record has the votes. To compute others, add --limit 10, --having PARTY or --without PARTY.

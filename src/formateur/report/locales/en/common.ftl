@@ -178,3 +178,30 @@ common-provided = { $provided ->
     [none] {""}
    *[other] {" "}if { $provided }
 }
+
+## A threshold: $rule, $needed, $lowered_by and $by_absence come from threshold_arguments.
+
+common-lowered = { $lowered_by ->
+    [0] {""}
+   *[other] {" "}if { $lowered_by } { $by_absence ->
+        [yes] { AGREE($lowered_by, one: "stays", other: "stay") } away
+       *[no] { AGREE($lowered_by, one: "abstains", other: "abstain") }
+    }
+}
+common-it-takes = { $rule ->
+    [quorum] the quorum is { $needed }
+    [negative] { $needed } against would mean defeat
+    [plurality] most votes win
+   *[other] { $needed } are needed
+}{ common-lowered }
+
+## $independents is 0 unless they outnumber every party.
+
+common-independents = { $independents ->
+    [0] {""}
+   *[other] , behind { $independents } members of no party
+}
+common-most = the most seats{ $independents ->
+    [0] {""}
+   *[other] {" "}of any party
+}

@@ -18,10 +18,14 @@ evidence-side = { $side ->
 }: { $sum }.
 evidence-vote = { $sides } { $rule ->
     [absolute] It takes { $needed } votes.
-    [negative] It takes { $needed } votes against to defeat it.
-    [relative] It takes { $needed } votes if all members vote.
+    [negative] It takes { $needed } votes against to defeat it{ common-lowered }.
+    [relative] It takes { $needed } votes{ $lowered_by ->
+        [0] {" "}if all members vote
+       *[other] { common-lowered }
+    }.
    *[plurality] Most votes win.
 }
+evidence-partners = Partners: { $sum }, which makes { $total }.
 evidence-group = Among { $group }, { $backing } of { $members } are in favour and { $refusing } refuse{ $needed ->
     [none] .
    *[other] ; it takes { $needed }.
@@ -128,3 +132,4 @@ evidence-doubt = { $fields ->
     [none] { evidence-event }
    *[other] { $fields } of { evidence-event }
 }
+evidence-blocking = Without { $blocking } of the members, fewer than { $needed } are left.

@@ -71,7 +71,13 @@ news-consulted = { $form ->
 }{ news-in-country } { $is_passed ->
     [yes] { $deed }
    *[no] failed to { $task }
-}{ common-on-date }.
+}{ common-on-date }{ $is_passed ->
+    [yes] { $yes ->
+        [none] .
+       *[other] , with { $yes } in favour.
+    }
+   *[no] .
+}
 news-rejected = { $who } failed to win a vote for { $office } in { $parliament }{ common-on-date }{ news-score-lost }.
 news-all-rejected = { $parliament } rejected every candidate for { $office }{ common-on-date }{ $yes ->
     [none] .
@@ -146,7 +152,7 @@ news-office-or-candidacy = { $is_holder ->
     [yes] { $who } as { $office }
    *[no] { POSSESSIVE($who) } candidacy for { $office }
 }
-news-ruling = The { $court } ruled{ common-on-date } that { $says }.
+news-ruling = The { $court }{ news-in-country } ruled{ common-on-date } that { $says }.
 news-stay = The { $court }{ news-in-country } suspended { $what }{ common-on-date }{ $until ->
     [none] .
    *[other] , until { $until }.
@@ -156,7 +162,7 @@ news-motion-ended = { $vote }{ news-in-country } was { $ends ->
    *[dismissed] thrown out without a vote
 }{ common-on-date }.
 news-attempts = { $parliament } failed to { $task }{ common-on-date }, at attempt number { $number }.
-news-annulment = The { $court } annulled{ common-on-date } the decision of { $day }.
+news-annulment = The { $court }{ news-in-country } annulled{ common-on-date } the decision of { $day }.
 news-act = { $opens ->
     [yes] In { $country }, { $actor }
    *[no] { $actor }

@@ -5,7 +5,7 @@ obstacle-boycott = { $is_mentioned ->
     [yes] { $parties } { AGREE($parties, one: "is", other: "are") } behind the boycott.
    *[no] { $parties } { AGREE($parties, one: "plans", other: "plan") } to stay away, and the vote needs { $needed } lawmakers present.
 }
-obstacle-boycott-was = { $parties }, with { $seats } seats, had announced a boycott{ $others ->
+obstacle-boycott-was = { $parties } had announced a boycott by { $seats } lawmakers{ $others ->
     [none] .
    *[other] , and { $others } also stayed away.
 }
@@ -32,14 +32,17 @@ obstacle-pivot = On the pledges so far, { $who } cannot win against the votes of
 }
 obstacle-talks = { who-start } { $has_deal ->
     [yes] has a deal
-   *[no] is in talks
-} with { $parties }, whose votes would bring the total to { $seats }{ $is_majority ->
-    [yes] , a majority.
-   *[no] , short of a majority.
+   *[no] is { $stage ->
+        [exploratory] in exploratory talks
+        [remaining] left in talks
+       *[other] in talks
+    }
+} with { $parties }, whose votes would bring the total to { $seats }{ $date ->
+    [none] ; { common-it-takes }.
+   *[other] .
 }
 obstacle-later-win = { whose-start } own backers would be enough at { common-later-ballot }, when fewer votes are needed.
 obstacle-later-count = { who-start } { common-later-result }
-obstacle-fallen = { whose-start } government was voted out on { $date }.
 obstacle-undeclared-censure = It takes { $needed } votes to bring down a government, and { common-undeclared }
 obstacle-undeclared = { who-start } needs { $is_exact ->
     [yes] { SPELL($shortfall) } more { AGREE($shortfall, one: "vote", other: "votes") }

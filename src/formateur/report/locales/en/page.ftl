@@ -21,7 +21,12 @@ page-count-dated = { $month ->
    *[other] in { $month }
 }
 page-count-coalition = in the coalition
+page-count-upper = in { $chamber }
 page-count-chamber = members
+page-wider-total = { $kind ->
+    [against] { $seats } presumed
+   *[for] { $seats } with partners
+}
 page-gap = { $state ->
     [short] { $seats } short
     [open] { $seats } to go
@@ -36,12 +41,18 @@ page-side-quorum = { $side ->
 }
 page-side-for = { $side ->
     [0] for
-    [1] undeclared or abstaining
+    [1] { $partners ->
+        [none] undeclared or abstaining
+       *[other] partners, undeclared or abstaining
+    }
    *[2] against
 }
 page-side-against = { $side ->
     [0] against
-    [1] undeclared
+    [1] { $partners ->
+        [none] undeclared
+       *[other] presumed against, or undeclared
+    }
    *[2] not against
 }
 page-side-government = { $side ->
@@ -133,6 +144,7 @@ page-label-fails = { $kind ->
 page-label-later = enough later
 page-label-unmet = not enough
 page-line = [line] needed
+page-line-against = [blocking] against would block
 page-breaks = { $number ->
     [0] { "" }
    *[other] , { $is_passing ->

@@ -3,6 +3,7 @@
 routes-title = { $topic ->
     [options] On the table
     [majorities] Majorities on these seats
+    [arithmetic] Arithmetic only: no refusals are on record
    *[coalitions] Combinations
 }{ $rule ->
     [none] {""}
@@ -38,7 +39,7 @@ routes-parties = { $leader ->
     [none] {""}
    *[other] {" "}(“{ $nickname }”)
 }
-routes-absent = { $parties } (by staying away)
+routes-absent = { $parties }, by staying away
 routes-part = { $party } ({ $seats } of { $of })
 routes-votes-in = { $votes } in { $chamber }{ $parties ->
     [none] {""}
@@ -48,11 +49,16 @@ routes-summary = { $parties }{ $tolerating ->
     [none] {""}
    *[other] ; abstaining: { $tolerating }
 } (votes: { $votes }).
-routes-rule = { $kind ->
-    [quorum] { $seats } must attend
-    [negative] { $seats } against would defeat it
+routes-if-joined = { $parties } (joining would make { $votes })
+routes-hurdle = { $rule }; first { $needed } { $reason ->
+    [quorum] must attend
+   *[other] must vote
+} to { $task }
+routes-rule = { $rule ->
+    [quorum] { $needed } must attend
+    [negative] { $needed } against would defeat it
     [plurality] most votes win
-   *[other] { $seats } needed
+   *[other] { $needed } needed
 }{ $chamber ->
     [none] {""}
    *[other] {" "}in { $chamber }
@@ -61,9 +67,12 @@ routes-rule = { $kind ->
     [first] {" "}at the first ballot
     [later] {" "}at a later ballot
    *[other] {" "}at { common-later-ballot }
-}{ $kind ->
-    [relative] , fewer if some abstain
-   *[other] {""}
+}{ $lowered_by ->
+    [0] { $rule ->
+        [relative] , fewer if some abstain
+       *[other] {""}
+    }
+   *[other] { common-lowered }
 }{ $has_groups ->
     [yes] , with enough votes in each group
    *[no] {""}
@@ -116,12 +125,25 @@ routes-status = { $status ->
 }{ $conditional ->
     [0] {""}
    *[other] ; { $conditional } on conditions
+}{ $boycotting ->
+    [0] {""}
+   *[other] ; includes { $boycotting } boycotting
 }{ $shortfall ->
     [0] {""}
-   *[other] ; { $shortfall } short{ $is_fixed ->
-        [yes] {""}
-       *[no] {" "}of a majority
+   *[other] ; { $kind ->
+        [negative] { $others } could vote against
+        [plurality] { $shortfall } short of a majority
+       *[other] { $shortfall } short
     }
+}{ $below_hurdle ->
+    [0] {""}
+   *[other] ; { $reason ->
+        [quorum] { $below_hurdle } more must attend
+       *[other] needs { $below_hurdle } more to reach { $hurdle }
+    }
+}{ $then ->
+    [none] {""}
+   *[other] , when they had { $then } seats
 }{ $rule ->
     [none] {""}
    *[other] {" "}({ $rule })

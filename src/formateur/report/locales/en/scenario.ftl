@@ -42,6 +42,7 @@ scenario-custom = { $who } could not { $aim } without breaking the custom that {
 scenario-notice = nothing would change until the resignation took effect.
 scenario-no-seats = nothing can be counted, because the record has no seats for { $parties }.
 scenario-no-cabinet = the government's seats could not be counted, because the record does not say who is in the cabinet.
+scenario-uncounted = { $reason }
 scenario-no-vote = The vote in question could then not be counted.
 scenario-no-confidence-rule = the outcome is unknown, because the rules on record do not cover a vote of confidence.
 
@@ -59,13 +60,13 @@ scenario-constructive = { $government } could be voted out only by a majority th
 scenario-largest = { $parties } would { $number ->
     [one] be the largest party, with { $seats }
    *[other] tie for first place, each with { $seats }
-} of { $members } seats.
+} of { $members } seats{ common-independents }.
 scenario-coalition = a government of { $parties } would have { $seats } of { $members } seats{ $has_support ->
     [yes] { " " }with its outside support
    *[no] {""}
-}, { $missing ->
-    [0] a majority.
-   *[other] { SPELL($missing) } short of a majority.
+}{ $is_counted ->
+    [yes] .
+   *[no] ; { common-it-takes }.
 }
 scenario-new-head = { $who } would lead the government{ $before ->
     [none] .
@@ -88,9 +89,9 @@ scenario-support = { $government } would { $change ->
     [lacks] still lack a majority, with { $seats } rather than { $before }
    *[unknown] have { $seats }
 } of { $members } seats{ $has_support ->
-    [yes] , counting outside support.
-   *[no] .
-}
+    [yes] , counting outside support
+   *[no] {""}
+}; a majority is { $majority }.
 scenario-resized = { $government } would { $change ->
     [loses] lose its majority
     [gains] gain a majority
@@ -101,10 +102,6 @@ scenario-resized = { $government } would { $change ->
    *[no] .
 }
 scenario-cabinet = { $government } would still count on { $seats } of { $members } seats, but { $cabinet } of them would be in the cabinet rather than { $before }.
-scenario-exposed = the opposition { $is_safe ->
-    [yes] could no longer
-   *[no] could
-} bring down { $government } by itself.
 scenario-holder = { $who ->
     [none] the post of { $office } would { $is_filled ->
         [yes] change hands.
@@ -123,65 +120,86 @@ scenario-out = { $who } would be out of the race{ $rest ->
    *[other] , leaving { $rest }.
 }
 scenario-in = { $who } would enter the race.
-scenario-ahead = { $who } would lead the race with { $votes } of { $members } votes pledged{ scenario-instead }.
 
-## A vote. $before is the same number on the record, if it differs; $unit is what is counted.
+## A vote. $was is the verdict on the record, and $count a scenario-count.
 
-scenario-instead = { $before ->
+scenario-from = { $direction ->
     [none] { "" }
-   *[other] { " " }rather than { $before }
+    [up] { " " }(up from { $before })
+   *[down] { " " }(down from { $before })
 }
-scenario-secured = { $who } would { $was ->
-    [same] still have
-   *[other] have
-} the votes to { $aim }{ $is_later ->
+scenario-figure = { $figure ->
+    [available] at most { $seats } present{ scenario-from }
+    [attending] { $seats } sure to attend{ scenario-from }
+    [with_partners] { $seats }{ scenario-from } counting the partners in { $has_deal ->
+        [yes] the deal
+       *[no] talks
+    }
+    [abstaining] { $seats } abstaining{ scenario-from }
+    [absent] { $seats } boycotting{ scenario-from }
+    [against] { $seats } declared against{ scenario-from }
+    [with_presumed] { $seats } against{ scenario-from } if the rest of the opposition voted so
+   *[pledged] { $seats } { AGREE($seats, one: "vote", other: "votes") } pledged{ scenario-from }{ $conditional ->
+        [0] { "" }
+       *[other] , { $conditional } of them on conditions
+    }
+}
+scenario-motion-figure = { $figure ->
+    [against] { $seats } { AGREE($seats, one: "vote", other: "votes") } pledged{ scenario-from }
+    [with_presumed] { $seats } { AGREE($seats, one: "vote", other: "votes") }{ scenario-from } if the rest of the opposition backed it
+    [abstaining] { $seats } { AGREE($seats, one: "abstention", other: "abstentions") }{ scenario-from }
+    [pledged] { $seats } opposing it{ scenario-from }
+   *[other] { scenario-figure }
+}
+scenario-rival = { $seats } for { $who }{ scenario-from }
+scenario-count = { $figures }{ $chamber ->
+    [none] { "" }
+   *[other] { " " }in { $chamber }
+}{ $step ->
+    [none] { "" }
+   *[other] { " " }at { $step }
+}; { $is_motion ->
+    [yes] it takes { $needed }{ common-lowered }
+   *[no] { common-it-takes }
+}{ scenario-from }{ $has_groups ->
+    [yes] , with enough in each group
+   *[no] { "" }
+}
+scenario-tally = { $is_motion ->
+    [yes] the motion would have
+   *[no] there would be
+} { $count }.
+scenario-motion = a motion of no confidence in { $who } would have { $count }.
+scenario-secured = { $who } would{ scenario-still } have the votes to { $aim }{ $is_later ->
     [yes] { " " }at a later ballot
    *[no] { "" }
 }{ $is_secret ->
     [yes] { " " }if the pledges held in a secret ballot
    *[no] { "" }
-}{ $votes ->
-    [0] .
-   *[other] , with { $votes } of { $members } in favour{ $conditional ->
-        [0] { "" }
-       *[other] { " " }({ $conditional } of them on conditions)
-    }{ $abstaining ->
-        [0] .
-       *[other] { " " }and { SPELL($abstaining) } abstaining.
-    }
-}
-scenario-unblocked = { $who } could { $aim }: at most { $against } lawmakers would vote against, short of the { $required } needed to block.
+}, with { $count }.
 scenario-blocked = { $who } { $was ->
     [same] still could not
     [none] could not
    *[other] could no longer
-} { $aim }{ $missing ->
-    [0] { " " }without somebody breaking a pledge.
-   *[other] , and would be { $missing } { $unit ->
-        [quorum] short of a quorum
-       *[other] { AGREE($missing, one: "vote", other: "votes") } short
-    }{ scenario-instead }.
-}
-scenario-quorum-met = { $who } would have the quorum to { $aim }.
-scenario-possible = { $who } { $was ->
-    [cannot] could { $aim } after all, but would need other votes than those of
-   *[other] could { $aim }, but would need other votes than those of
-} { $parties }.
-scenario-quorum = { $was ->
-    [cannot] a boycott would no longer deny the quorum: { $who } could { $aim } if { $required } members attended.
-   *[other] { $who } could { $aim } if { $required } members attended, and { $available } would be free to.
+} { $aim } unless somebody broke a pledge, with { $count }.
+scenario-possible = { $who } could { $aim }, but would need other votes than those of { $parties }, with { $count }.
+scenario-quorum = { $is_met ->
+    [yes] { $who } would have the quorum to { $aim }
+   *[no] { $was ->
+        [cannot] a boycott would no longer deny the quorum: { $who } could { $aim }
+       *[other] { $who } could { $aim } if enough members came
+    }
+}, with { $count }.
+scenario-unsure = { $who } could { $aim }, though not for certain, with { $count }.
+scenario-more = { $missing ->
+    [none] more support
+   *[other] { SPELL($missing) } more { AGREE($missing, one: "vote", other: "votes") }
 }
 scenario-open = { $who } { $was ->
-    [cannot] would no longer be blocked, but would need
-    [will] would no longer be sure of the votes, and would need
-   *[other] would need
-} { SPELL($shortfall) } more { $unit ->
-    [negative] { AGREE($shortfall, one: "member", other: "members") } not to vote against
-   *[other] { AGREE($shortfall, one: "vote", other: "votes") }
-} to { $aim }{ $before ->
-    [none] .
-   *[other] , rather than { $before }.
-}
+    [cannot] would no longer be blocked, but would need { scenario-more }
+    [will] would no longer be sure of the votes
+   *[other] would{ scenario-still } need { scenario-more }
+} to { $aim }, with { $count }.
 scenario-still = { $was ->
     [same] { " " }still
    *[other] { "" }

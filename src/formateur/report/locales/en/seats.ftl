@@ -40,7 +40,14 @@ seats-row = { $row ->
     }
     [independents] Others
     [opposition] Opposition
-    [coalition] Coalition
+    [in_talks] In talks
+    [in_deal] In the deal
+    [coalition] { $has_deal ->
+        [yes] In the deal
+       *[no] In talks
+    }
+    [no_party] Of no party
+    [no_parties] No parties
     [announced] Boycott announced
     [also_absent] Also absent
     [largest_bloc] Largest bloc
@@ -55,17 +62,21 @@ seats-result = { $row ->
     [abstains] Abstained
    *[against] Against
 }
-seats-threshold = { $kind ->
-    [quorum] quorum { $seats }
-    [absolute] { $seats } needed
-    [relative] { $seats } (fewer if some abstain)
-    [plurality] majority { $seats } (most votes win)
-    [negative] { $is_censure ->
-        [yes] { $seats } against would topple it
-       *[no] { $seats } against would block
+seats-threshold = { $rule ->
+    [quorum] quorum { $needed }
+    [absolute] { $needed } needed{ common-lowered }
+    [relative] { $lowered_by ->
+        [0] { $needed } (fewer if some abstain)
+       *[other] { $needed } needed{ common-lowered }
     }
-   *[majority] majority { $seats }
+    [plurality] majority { $needed } (most votes win)
+    [negative] { $is_censure ->
+        [yes] { $needed } against would topple it
+       *[no] { $needed } against would block
+    }{ common-lowered }
+   *[majority] majority { $needed }
 }
+seats-title-task = { $title }: what it takes to { $task }
 seats-smaller = { SPELL($number) } smaller groups
 seats-inferred = * Inferred, not stated.
 seats-inferred-side = * Inferred from not being in the cabinet.

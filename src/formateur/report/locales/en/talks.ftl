@@ -12,8 +12,11 @@ talks-election = { $opens ->
 }
 talks-won = { $party } won a majority in { talks-election }, with { $seats } of { $members } seats.
 talks-hung = No party won a majority in { talks-election }: { $party } { $is_tie ->
-    [yes] tied for first place with { $seats } seats each.
-   *[no] came first with { $seats } of { $members } seats.
+    [yes] tied for first place with { $seats } seats each{ common-independents }.
+   *[no] { $independents ->
+        [0] came first
+       *[other] led the parties
+    } with { $seats } of { $members } seats{ common-independents }.
 }
 talks-election-held = { $opens ->
     [yes] { $country } held a { common-parliamentary } election on { $date }.
@@ -102,14 +105,14 @@ talks-vetoes = { $parties ->
 talks-largest = { $is_majority ->
     [yes] { $party } { AGREE($party, one: "has", other: "have") } a majority, with { $seats } of { $members } seats.
    *[no] { $is_tie ->
-        [yes] { $party } are the largest parties, with { $seats } of { $members } seats each.
-       *[no] { $party } { AGREE($party, one: "is", other: "are") } the largest party, with { $seats } of { $members } seats.
+        [yes] { $party } are the largest parties, with { $seats } of { $members } seats each{ common-independents }.
+       *[no] { $party } { AGREE($party, one: "is", other: "are") } the largest party, with { $seats } of { $members } seats{ common-independents }.
     }
 }
-talks-largest-then = { $party } { common-won } the most seats{ common-in-month }, { $seats } of { $members }{ $is_tie ->
-    [yes] {" "}each.
-   *[no] .
-}
+talks-largest-then = { $party } { common-won } { common-most }{ common-in-month }, { $seats } of { $members }{ $is_tie ->
+    [yes] {" "}each
+   *[no] {""}
+}{ common-independents }.
 talks-led-by = { who-start } is leading { $is_successor ->
     [yes] talks on a new government.
    *[no] the talks.

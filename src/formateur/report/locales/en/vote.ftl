@@ -1,5 +1,5 @@
 ### Where a vote stands. $backing is the number in favour, $conditional those of them who have set
-### conditions, $needed the number that decides, and $rule how it counts (see vote_arithmetic.py).
+### conditions, $needed the number that decides, and $rule how it counts (see analysis/whip.py).
 
 vote-name = { $occasion ->
     [confidence] a confidence vote
@@ -77,6 +77,34 @@ vote-censure-open = { vote-subject } faces { vote-name }{ $against ->
 }
 vote-censure-blocked = { vote-subject } is set to fall in { vote-name }, with { $against } of { $members } lawmakers against it.
 
+## The threshold that binds; the shorter form follows a sentence that has given $needed.
+
+vote-third = { $is_third ->
+    [yes] , a blocking third,
+   *[no] {""}
+}
+vote-blockers = { $is_third ->
+    [yes] a blocking third of { $blocking }
+   *[no] { $blocking }
+}{ $vacant ->
+    [0] {""}
+   *[other] {" "}(with { SPELL($vacant) } { AGREE($vacant, one: "seat", other: "seats") } vacant)
+}
+vote-at-ballot = { $is_last_ballot ->
+    [yes] {""}
+   *[no] {" "}at this ballot
+}
+vote-hurdle = { $reason ->
+    [quorum] To { $task }, { $needed } of the { $members } lawmakers must attend, so { vote-blockers } can prevent it by staying away.
+    [special_majority] It takes { $needed } of the { $members } lawmakers to { $task }{ vote-at-ballot }, so { vote-blockers } can prevent it.
+   *[second_chamber] A government needs { $needed } votes in { $chamber }, where { $blocking } of the { $members } members can block it.
+}
+vote-hurdle-told = { $reason ->
+    [quorum] It takes { vote-blockers } to deny the quorum.
+    [special_majority] It takes { vote-blockers } to stop it{ vote-at-ballot }.
+   *[second_chamber] That vote is in { $chamber }, where { $blocking } can block it.
+}
+
 ## Quorums
 
 vote-on-date = { $date ->
@@ -87,7 +115,7 @@ vote-quorum-blocked = A boycott { $date ->
     [none] prevents
    *[other] is set to stop
 } { $parliament } from meeting to { $task }{ vote-on-date }: at most { $at_most } lawmakers would attend, and the quorum is { $needed }.
-vote-quorum-open = A boycott could stop { $parliament } from meeting to { $task }{ vote-on-date }: { $away } lawmakers plan to stay away, and { $denying } absences would deny a quorum.
+vote-quorum-open = A boycott could stop { $parliament } from meeting to { $task }{ vote-on-date }: { $away } lawmakers plan to stay away, and { $denying } absences{ vote-third } would deny the quorum of { $needed }.
 vote-quorum-secured = { $parliament } has the numbers to meet and { $task }{ vote-on-date }, with { $promised } lawmakers expected and a quorum of { $needed }.
 vote-quorum-winner = { $who } { $is_likely ->
     [yes] probably

@@ -112,7 +112,52 @@ why-failed-upset = { $vote } failed although enough votes had been pledged the e
 }
 why-failed-silent = { $vote } failed, and no known pledge or refusal explains why.
 why-vote-on = the vote on { $who }
+why-earlier = earlier that day, { $vote }
 why-later-success = A later vote that day succeeded.
+
+## The reason alone, after a sentence that has told the outcome
+
+why-boycott-reason = The boycott is by { $parties }, and leaves it { SPELL($missing) } { AGREE($missing, one: "member", other: "members") } short.
+why-boycott-short-reason = The boycott is by { $parties }, so the vote depends on whether { SPELL($missing) } more { AGREE($missing, one: "stays", other: "stay") } away.
+why-plurality-reason = { $who } { $is_likely ->
+    [yes] can probably
+   *[no] can
+} count on { $parties }, which is enough unless the other parties unite.
+why-vetoed-reason = { POSSESSIVE($who) } { AGREE($parties, one: "ally", other: "allies") } { $parties } { AGREE($parties, one: "refuses", other: "refuse") } to rely on { $others }.
+why-opposed-reason = { $parties }, with { SPELL($seats) } seats{ $chamber ->
+    [none] {""}
+   *[other] {" "}in { $chamber }
+}, { $is_inferred ->
+    [yes] { AGREE($parties, one: "is", other: "are") } not expected to support
+   *[no] will not support
+} { $who }{ $later ->
+    [none] .
+   *[other] , which leaves only { $later }.
+}
+why-secured-reason = { $who } { $is_likely ->
+    [yes] can probably
+   *[no] can
+} count on { $parties }{ $tolerating ->
+    [none] .
+   *[other] , with { $tolerating } not voting against.
+}
+why-secured-alone-reason = { $who } { AGREE($who, one: "needs", other: "need") } no other party.
+why-because = That was because { $why }.
+why-talks-date = { $stage ->
+    [agreed] The deal was agreed
+    [concluded] The draft deal was reached
+    [formal] This round of formal talks began
+   *[talking] This round of talks began
+} { ON($date) }.
+why-failed-boycott-reason = The boycott announced by { $parties } alone left it { SPELL($missing) } { AGREE($missing, one: "member", other: "members") } short of its quorum.
+why-failed-quorum-reason = No boycott large enough to deny the quorum was on record the evening before.
+why-failed-blocked-reason = The vote could not be won as long as { $parties } stood by what { AGREE($parties, one: "it", other: "they") } had said.
+why-failed-open-reason = Too few votes had been pledged: the evening before, { $parties } had yet to declare.
+why-failed-upset-reason = Enough votes had been pledged the evening before{ $is_secret ->
+    [yes] ; the ballot was secret, so the count does not show who defected.
+   *[no] .
+}
+why-failed-silent-reason = No known pledge or refusal explains why.
 
 ## A government in office
 

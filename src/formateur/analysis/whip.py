@@ -1,0 +1,427 @@
+"""The whip count: the one tally of a vote, and its legal threshold.
+
+Sentences, bars, tables, charts and JSON all take their figures from here. No verdict does: that
+rests on pledges alone. On 18 October 2006 Alfred Gusenbauer has his own party's 68 votes, and is
+in formal talks with a party of 66. He can win, but it is not yet said that he will:
+
+>>> import formateur as fm
+>>> analysis = fm.assess(fm.load("Austria").on("2006-10-18")).pending
+>>> whip = WhipCount.of(analysis)
+>>> whip.tally.pledged, whip.tally.with_partners, whip.threshold.seats, str(analysis.verdict)
+(68, 134, 92, 'can')
+"""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from datetime import date
+from functools import cached_property
+from typing import Literal, NamedTuple
+
+from formateur.analysis.counts.counting import Side, VoteCount
+from formateur.analysis.counts.positions import Basis, MemberPosition, Position, seats_in
+from formateur.analysis.goals.candidates import Candidate, named_person, party_of
+from formateur.analysis.goals.members import MemberRange
+from formateur.analysis.goals.pending_votes import Vote
+from formateur.analysis.goals.winning_conditions import Requirement
+from formateur.analysis.results import Analysis
+from formateur.analysis.vote_arithmetic import (
+    RuleKind,
+    candidate_at_vote,
+    rival_backers,
+    rule_kind,
+    threshold_group,
+)
+from formateur.record.derived.bargaining import Round, open_rounds
+from formateur.record.polity import Situation
+from formateur.voting.chamber import Composition
+from formateur.voting.tally import Action
+
+PRESENT = frozenset({Action.FOR, Action.ABSTAINS, Action.ATTENDS})
+
+
+class LegalThreshold(NamedTuple):
+    """What it takes to win one vote. All numbers are members.
+
+    Attributes
+    ----------
+    kind
+        How it is told. Where a tie saves a government, it is ``negative``.
+    needed
+        The votes in favour that win if all other ``voters`` vote against. Where most votes win,
+        it is a majority of the chamber.
+    blocking
+        The votes against that defeat it; if ``kind`` is ``quorum``, the absences.
+    quorum
+        How many must attend; 0 if the rule has no quorum.
+    voters
+        Those who have not said that they abstain or stay away.
+    lowered_by
+        How many lower `seats` by abstaining, or ``by_absence``; 0 if it is the full number.
+    is_fixed
+        True if the law gives a number of members, and no share of the votes.
+    """
+
+    kind: RuleKind
+    needed: int
+    blocking: int
+    quorum: int
+    voters: int
+    lowered_by: int = 0
+    by_absence: bool = False
+    is_fixed: bool = True
+
+    @property
+    def seats(self) -> int:
+        """The one number to print: of those present, against, or in favour, as `counts` says."""
+        return {"quorum": self.quorum, "negative": self.blocking}.get(self.kind, self.needed)
+
+    @property
+    def counts(self) -> Literal["present", "against", "in_favour"]:
+        """What `seats` is a number of: ``present``, ``against`` or ``in_favour``."""
+        if self.kind == "quorum":
+            return "present"
+        return "against" if self.kind == "negative" else "in_favour"
+
+
+def legal_threshold(
+    analysis: Analysis, count: VoteCount, neutral: Mapping[Action, int] | None = None
+) -> LegalThreshold:
+    """Return the threshold of ``count``, if ``neutral`` members abstain or stay away.
+
+    Examples
+    --------
+    Israel's investiture takes more votes for than against (Basic Law: The Knesset, s. 25):
+
+    >>> import formateur as fm
+    >>> analysis = fm.analyze(fm.load("Israel").on("2020-03-17"))
+    >>> legal_threshold(analysis, analysis.count, {Action.ABSTAINS: 19}).seats
+    51
+    """
+    kind = rule_kind(count)
+    members = seats_in(count.positions)
+    if analysis.situation.unknown_chambers(count.composition.chamber):
+        members = count.composition.whole.seated
+    full = _threshold_among(count, kind, members, {})
+
+    # The direction is chosen at full attendance, or it would flip with each abstention.
+    is_survival = analysis.question.votes[count.vote].must_fail
+    is_tie_enough = full.blocking > full.needed
+    is_in_office = analysis.question.is_on_sitting_government
+    if kind == "relative" and is_survival and (is_tie_enough or is_in_office):
+        full = full._replace(kind="negative")
+    if not neutral:
+        return full
+
+    threshold = _threshold_among(count, kind, members, neutral)._replace(kind=full.kind)
+    if threshold.seats >= full.seats:
+        return threshold
+    if _only_absence_helps(count) or not neutral.get(Action.ABSTAINS):
+        return threshold._replace(lowered_by=neutral.get(Action.STAYS_AWAY, 0), by_absence=True)
+    return threshold._replace(lowered_by=sum(neutral.values()))
+
+
+def _threshold_among(
+    count: VoteCount, kind: RuleKind, members: int, neutral: Mapping[Action, int]
+) -> LegalThreshold:
+    voters = members - sum(neutral.values())
+    needed = _votes_to_win(count, voters, neutral)
+    quorum = count.condition.quorum
+    blocking = max(voters - needed + 1, 0)
+    if count.decisive and kind == "quorum":
+        quorum = count.decisive.required
+        blocking = max(members - quorum + 1, 0)
+    elif count.decisive and kind == "negative":
+        blocking = count.decisive.required
+    is_fixed = kind not in ("relative", "plurality")
+    return LegalThreshold(kind, needed, blocking, quorum, voters, is_fixed=is_fixed)
+
+
+def _votes_to_win(count: VoteCount, voters: int, neutral: Mapping[Action, int]) -> int:
+    """Return the fewest votes that meet every majority of ``count`` against all other voters."""
+    rules = _majority_rules(count)
+    if not rules or rule_kind(count) == "plurality":
+        return count.composition.majority
+    if count.decisive and threshold_group(count.decisive, count.composition):
+        return count.composition.majority  # a group decides, and no number of the whole chamber
+    for votes in range(count.composition.whole.members + 1):
+        numbers = {Action.FOR: votes, Action.ATTENDS: max(voters - votes, 0), **neutral}
+        if all(rule.is_met_by(numbers) for rule in rules):
+            return votes
+    return voters + 1
+
+
+def _majority_rules(count: VoteCount) -> list[Requirement]:
+    """Return the majorities of the whole chamber; a chair with a casting vote may stand apart."""
+    rules = []
+    for threshold in count.thresholds:
+        if threshold.counts == "present" or threshold.requirement.rivals:
+            continue
+        if threshold_group(threshold, count.composition) is None:
+            rules.append(threshold.requirement)
+    return rules
+
+
+def _only_absence_helps(count: VoteCount) -> bool:
+    """Return whether an abstention counts against, as under a majority of those present."""
+    rules = _majority_rules(count)
+    return any(rule.weights[Action.STAYS_AWAY] > rule.weights[Action.ABSTAINS] for rule in rules)
+
+
+def neutral_actions(count: VoteCount, positions: Iterable[MemberPosition]) -> Counter[Action]:
+    """Return how many of ``positions`` abstain and stay away; who may do either helps the vote."""
+    prefers_absence = _only_absence_helps(count)
+    numbers = Counter[Action]()
+    for position in positions:
+        if position.kind is Position.BOYCOTTS:
+            numbers[Action.STAYS_AWAY] += position.seats
+        elif position.kind is Position.ABSTAINS:
+            is_absent = prefers_absence and Action.STAYS_AWAY in position.promised
+            numbers[Action.STAYS_AWAY if is_absent else Action.ABSTAINS] += position.seats
+    return numbers
+
+
+class WhipTally(NamedTuple):
+    """The members at one vote. On a motion of no confidence, to be for is to back the government.
+
+    Attributes
+    ----------
+    pledged, with_partners
+        Those who have promised their vote; and these with the partners in a deal or in talks.
+    abstaining, absent
+        Those who will not oppose, and those who boycott.
+    against, with_presumed
+        Those who have declared against; and these with the silent parties outside a coalition.
+        Neither includes the backers of another candidate on the ballot paper.
+    rivals
+        Each other candidate who has votes, with their number, the strongest first.
+    attending, available
+        Those who have promised to come, and all who are free to.
+    """
+
+    pledged: int
+    with_partners: int
+    abstaining: int
+    absent: int
+    against: int
+    with_presumed: int
+    rivals: tuple[tuple[Candidate, int], ...]
+    attending: int
+    available: int
+
+
+@dataclass(frozen=True, eq=False)
+class WhipCount:
+    """Who stands where at one vote of an ``analysis``, and what it takes to win."""
+
+    analysis: Analysis
+    count: VoteCount
+
+    @staticmethod
+    def of(analysis: Analysis) -> "WhipCount":
+        """Return the whip count of the hardest vote."""
+        return WhipCount(analysis, analysis.count)
+
+    @property
+    def vote(self) -> Vote:
+        """The step or motion that is voted on."""
+        return self.analysis.question.votes[self.count.vote]
+
+    @property
+    def candidate(self) -> Candidate | None:
+        """The candidate whom the vote is about, if any."""
+        return candidate_at_vote(self.analysis, self.count)
+
+    @cached_property
+    def threshold(self) -> LegalThreshold:
+        """What it takes to win, after the abstentions and absences that are declared."""
+        count = self.count
+        if self.analysis.question.path and not count.seats(Position.BOYCOTTS):
+            count = count.without_quorum()  # between elections that is a formality
+        return legal_threshold(self.analysis, count, neutral_actions(count, count.positions))
+
+    @cached_property
+    def tally(self) -> WhipTally:
+        """The figures of the vote."""
+        seats = Counter[str]()
+        for position in self.count.positions:
+            seats[self._voting_row(position)] += position.seats
+        pledged = seats["for"] + seats["for_if"]
+        against = seats["against"] + seats["against_if"]
+        partners = seats_in(self.negotiating) if self.talks and self.talks.is_coalition else 0
+        rivals = []
+        for rival, backers in self.rivals.items():
+            rivals.append((rival, sum(members.seats for members in backers)))
+        attending = available = 0
+        for position in self.count.positions:
+            if position.promised & PRESENT:
+                attending += position.seats
+            if position.allowed & PRESENT:
+                available += position.seats
+        return WhipTally(
+            pledged=pledged,
+            with_partners=pledged + partners,
+            abstaining=seats["abstains"],
+            absent=seats["boycotts"],
+            against=against,
+            with_presumed=against + seats["presumed"],
+            rivals=tuple(rivals),
+            attending=attending,
+            available=available,
+        )
+
+    @property
+    def votes_missing(self) -> int | None:
+        """The threshold less the pledged votes; None unless so many more would win the vote."""
+        missing = self.threshold.seats - self.tally.pledged
+        is_exact = self.threshold.counts == "in_favour" and missing == self.count.shortfall
+        return missing if is_exact else None
+
+    @cached_property
+    def rows(self) -> dict[str, list[MemberPosition]]:
+        """All positions by the key of their row in a bar; for a quorum, by attendance."""
+        row_of = self._attendance_row if self.threshold.kind == "quorum" else self._voting_row
+        rows: dict[str, list[MemberPosition]] = {}
+        for position in self.count.positions:
+            rows.setdefault(row_of(position), []).append(position)
+        return rows
+
+    def _attendance_row(self, position: MemberPosition) -> str:
+        assert self.count.decisive  # noqa: S101 - it is a quorum
+        rows = {Side.PROMISED: "attends", Side.REFUSED: "boycotts"}
+        return rows.get(self.count.decisive.side_of(position), "undeclared")
+
+    def _voting_row(self, position: MemberPosition) -> str:
+        if position.kind is not Position.FOR:
+            for place, backers in enumerate(self.rivals.values()):
+                if position.members in backers:
+                    return "other_candidates" if place else "rival"
+        if self.talks and position in self.partners:
+            return "in_deal" if self.talks.has_deal else "in_talks"
+        if position.basis is Basis.PRESUMED:
+            return "presumed"
+        if position.is_conditional and position.kind in (Position.FOR, Position.AGAINST):
+            return f"{position.kind}_if"
+        return str(position.kind)
+
+    @cached_property
+    def rivals(self) -> dict[Candidate, frozenset[MemberRange]]:
+        """The backers of each other candidate on the ballot paper, the strongest first."""
+        return {} if self.threshold.kind == "quorum" else rival_backers(self.analysis)
+
+    # --- partners ---------------------------------------------------------------------------------
+
+    @cached_property
+    def talks(self) -> Round | None:
+        """The furthest talks or deal on a government of the candidate's.
+
+        They are under the candidate or, if they name no leader, have the candidate's party as the
+        largest. For the holder of the mandate it is enough that their party takes part.
+        """
+        situation = self.analysis.situation
+        person = named_person(situation, self.candidate)
+        if person is None or not self.vote.leads or situation.state.government_since:
+            return None
+        party = party_of(situation, person)
+        own = []
+        for talks in open_rounds(situation):
+            if not talks.is_running or talks.leader not in (None, person):
+                continue
+            largest = max(talks.parties, key=self.count.composition.seats_of, default="")
+            if talks.leader or party == largest or (self.has_mandate and party in talks.parties):
+                own.append(talks)
+        return max(reversed(own), key=lambda talks: talks.progress, default=None)
+
+    @property
+    def has_mandate(self) -> bool:
+        """True if the candidate has been asked to form a government, or nominated."""
+        situation = self.analysis.situation
+        nominee = situation.track.nominee if situation.track else None
+        return self.candidate is not None and self.candidate in (situation.formateur, nominee)
+
+    @cached_property
+    def negotiating(self) -> list[MemberPosition]:
+        """The members in the `talks` who have neither pledged their vote nor broken away."""
+        if self.talks is None:
+            return []
+        situation, chamber = self.analysis.situation, self.count.composition
+        actors = self.talks.actors(situation) + self.talks.supporters(situation)
+        seats = seats_of_actors(situation, chamber, actors)
+        found = []
+        for position in self.count.positions_of(Position.UNDECLARED, Position.AGAINST):
+            if seats[position.party] < chamber.seats_of(position.party):
+                continue
+            if any(position.members in backers for backers in self.rivals.values()):
+                continue
+            if not has_broken_away(position, self.talks.entry.day):
+                found.append(position)
+        return found
+
+    @cached_property
+    def partners(self) -> list[MemberPosition]:
+        """The `negotiating` members, unless they only explore.
+
+        Nor are there any if the vote is blocked while some of them refuse: then that is the news.
+        """
+        if self.talks is None or not self.talks.is_coalition:
+            return []
+        is_refused = any(item.kind is Position.AGAINST for item in self.negotiating)
+        if is_refused and self.analysis.is_blocked:
+            return []
+        return self.negotiating
+
+
+def seats_of_actors(
+    situation: Situation, chamber: Composition, actors: Iterable[str]
+) -> Counter[str]:
+    """Return the seats by party of some parties and blocs, with no member counted twice."""
+    seats = Counter[str]()
+    for actor in actors:
+        for party, number in situation.members_of(actor).items():
+            seats[party] += number or chamber.seats_of(party)
+    return seats & Counter(chamber.parties)
+
+
+def has_broken_away(position: MemberPosition, since: date) -> bool:
+    """Return whether members rebel, or have refused their vote outright ``since`` talks began."""
+    if position.kind is Position.AGAINST and position.members.is_individual:
+        return True
+    if position.kind in (Position.FOR, Position.UNDECLARED) or position.is_conditional:
+        return False
+    for active in position.grounds:
+        # A scenario is assumed after all that the record has for its day.
+        if active.latest.day > since or (active.latest.day == since and active.latest.is_own):
+            return True
+    return False
+
+
+class VoteShift(NamedTuple):
+    """One vote ``before`` and ``after`` a change; ``before`` is None if there was no such vote."""
+
+    before: WhipCount | None
+    after: WhipCount
+
+    @property
+    def has_moved(self) -> bool:
+        """True if the tally, the threshold or the verdict differs."""
+        before, after = self
+        if before is None:
+            return False
+        if before.analysis.verdict is not after.analysis.verdict:
+            return True
+        return before.tally != after.tally or before.threshold.seats != after.threshold.seats
+
+
+def find_shift(was: Analysis | None, now: Analysis) -> VoteShift:
+    """Return the hardest vote of ``now`` beside the same vote of ``was``.
+
+    If that vote has not moved and another on the way has, it is the other.
+    """
+    if was is None:
+        return VoteShift(None, WhipCount.of(now))
+    earlier = {was.question.votes[count.vote].step: WhipCount(was, count) for count in was.counts}
+    shifts = []
+    for count in (now.count, *now.counts):
+        after = WhipCount(now, count)
+        shifts.append(VoteShift(earlier.get(after.vote.step), after))
+    return next((shift for shift in shifts if shift.has_moved), shifts[0])

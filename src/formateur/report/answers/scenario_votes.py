@@ -1,0 +1,175 @@
+"""How a vote would stand in a scenario: its verdict, every figure that moves, and its threshold.
+
+Because each figure that moves is given, scenarios with different tallies never read alike.
+"""
+
+from dataclasses import replace
+
+from formateur.analysis.counts.positions import Position
+from formateur.analysis.findings.key_vote import KeyVote
+from formateur.analysis.findings.obstacles import find_veto
+from formateur.analysis.later_ballots import is_at_later_ballot
+from formateur.analysis.results import Analysis
+from formateur.analysis.vote_arithmetic import has_groups
+from formateur.analysis.whip import VoteShift, WhipCount, WhipTally
+from formateur.constitution.step_text import step_label
+from formateur.record.model.commitments import Custom
+from formateur.record.polity import Situation
+from formateur.report.document.messages import Argument, join, phrase, sum_evidence
+from formateur.report.document.sections import Sentence, Tag
+from formateur.report.lead.lead_causes import describe_aim
+from formateur.report.wording.count_evidence import threshold_arguments
+from formateur.report.wording.naming import Names
+from formateur.report.wording.pledges import describe_subject
+
+POSITIONS = ("pledged", "abstaining", "absent", "against")  # fields of a tally
+
+
+def say_change(key: str, /, **arguments: Argument) -> Sentence:
+    """Return a change as the catalogue has it, in lower case, so that it can follow a condition."""
+    return Sentence(
+        phrase(key, **arguments), key, sum_evidence("evidence-scenario"), is_assumed=True
+    )
+
+
+def describe_shift(shift: VoteShift) -> list[Sentence]:
+    """Say how a vote would stand, compared with the record."""
+    whip, now = shift.after, shift.after.analysis
+    common = _arguments(shift) | {"count": _list_figures(shift)}
+    if _is_censure(whip):
+        verdict = describe_survival(shift, phrase("why-government", who=None))
+        if common["was"] == "same":  # then the figure is the news
+            return [say_change("scenario-motion", **common), verdict]
+        return [describe_survival(shift), describe_figures(shift)]
+    if now.is_blocked and (custom := _blocking_custom(now)):
+        holder = describe_subject(custom, Names(now.situation)) | {"says": custom.says}
+        barred = replace(say_change("scenario-custom", **common, **holder), sources=custom.sources)
+        return [barred, describe_figures(shift)]
+    if now.is_blocked:
+        return [say_change("scenario-blocked", **common)]
+    if whip.threshold.kind == "quorum" and now.question.is_sitting:
+        return [say_change("scenario-quorum", is_met=now.is_secured, **common)]
+    if now.is_secured:
+        is_later = is_at_later_ballot(now)
+        return [
+            say_change("scenario-secured", is_secret=now.is_secret, is_later=is_later, **common)
+        ]
+    if not now.shortfall and (veto := find_veto(KeyVote(now))):
+        parties = Names(now.situation).parties(veto.parties)
+        return [say_change("scenario-possible", parties=parties, **common)]
+    if not now.shortfall or whip.threshold.kind == "plurality":
+        return [say_change("scenario-unsure", **common)]
+    return [say_change("scenario-open", missing=whip.votes_missing, **common)]
+
+
+def describe_figures(shift: VoteShift) -> Sentence:
+    """Give the figures of a vote, after a sentence with its verdict."""
+    return say_change(
+        "scenario-tally", count=_list_figures(shift), is_motion=_is_censure(shift.after)
+    )
+
+
+def _is_censure(whip: WhipCount) -> bool:
+    """True for a motion against a government in office, on which the votes against it count."""
+    is_in_office = whip.analysis.question.is_on_sitting_government
+    return is_in_office and whip.vote.must_fail and whip.threshold.kind == "negative"
+
+
+def describe_survival(shift: VoteShift, who: str | None = None) -> Sentence:
+    """Give the verdict on a motion of no confidence; ``who`` replaces the government's name."""
+    now, arguments = shift.after.analysis, _arguments(shift)
+    needs_successor = is_constructive(now.situation)
+    arguments |= {"who": who or arguments["who"], "is_constructive": needs_successor}
+    survival = say_change("scenario-survival", verdict=str(now.verdict), **arguments)
+    return survival.tagged(Tag.SUCCESSOR if needs_successor else None)
+
+
+def is_constructive(situation: Situation) -> bool:
+    """True if a motion of no confidence must elect a successor."""
+    return any(motion.constructive for motion in situation.procedure.motions.values())
+
+
+def _arguments(shift: VoteShift) -> dict[str, Argument]:
+    """Return the arguments of every message on a vote: its aim, and the verdict on the record."""
+    now, earlier = shift.after.analysis, None
+    if shift.before and shift.before.analysis.verdict is now.verdict:
+        earlier = "same"
+    elif shift.before:
+        was = shift.before.analysis
+        earlier = "will" if was.is_secured else str(was.verdict)
+    return {**describe_aim(now), "was": earlier}
+
+
+def _list_figures(shift: VoteShift) -> str:
+    """List the figures of a vote, each with its value on the record, and then the threshold."""
+    whip, names = shift.after, Names(shift.after.analysis.situation)
+    before = shift.before or whip
+    old, new = before.tally, whip.tally
+    has_deal = any(item.talks and item.talks.has_deal for item in (before, whip))
+    conditional = whip.count.conditional_seats(Position.FOR)
+    key = "scenario-motion-figure" if _is_censure(whip) else "scenario-figure"
+    figures = []
+    for name in _figures_to_give(old, whip):
+        seats = _moved(getattr(old, name), getattr(new, name))
+        figures.append(
+            phrase(key, figure=name, has_deal=has_deal, conditional=conditional, **seats)
+        )
+
+    earlier, later = dict(old.rivals), dict(new.rivals)
+    for place, rival in enumerate(later | earlier):
+        if place == 0 or earlier.get(rival) != later.get(rival):
+            seats = _moved(earlier.get(rival, 0), later.get(rival, 0))
+            figures.append(phrase("scenario-rival", who=names.candidate(rival), **seats))
+
+    chamber, procedure = whip.count.composition.chamber, names.situation.procedure
+    is_first = chamber == names.situation.composition().chamber
+    is_on_way = whip.analysis.question.chooses_cabinet and not whip.vote.leads
+    needed = whip.threshold.seats
+    if before.threshold.kind == whip.threshold.kind and not whip.threshold.lowered_by:
+        needed = before.threshold.seats  # else the message says why it differs
+    return phrase(
+        "scenario-count",
+        figures=join(figures),
+        is_motion=_is_censure(whip),
+        chamber=None if is_first else names.chamber(chamber),
+        step=step_label(procedure, whip.vote.step) if is_on_way else None,
+        has_groups=has_groups(whip.count),
+        **_moved(needed, whip.threshold.seats),
+        **threshold_arguments(whip.threshold),
+    )
+
+
+def _moved(before: int, after: int) -> dict[str, Argument]:
+    if before == after:
+        return {"seats": after, "direction": None}
+    return {"seats": after, "before": before, "direction": "up" if after > before else "down"}
+
+
+def _figures_to_give(old: WhipTally, whip: WhipCount) -> list[str]:
+    """Return the fields of the tally that the rule of ``whip`` counts, and those that moved."""
+    new, kind = whip.tally, whip.threshold.kind
+    moved = [name for name in POSITIONS if getattr(old, name) != getattr(new, name)]
+    names = []
+    if kind == "quorum":
+        names.append("available")
+    elif not _is_censure(whip):
+        names.append("pledged")
+    has_lost_partners = old.with_partners > max(old.pledged, new.with_partners)
+    if new.with_partners > new.pledged or has_lost_partners:
+        names.append("with_partners")
+    has_presumed = new.with_presumed > new.against
+    if kind == "negative" and (new.against or not has_presumed):
+        names.append("against")
+    if old.attending != new.attending and (kind == "quorum" or not moved):
+        names.append("attending")
+    names += moved
+    if kind == "negative" and has_presumed:
+        names.append("with_presumed")  # last, since it ends in a condition
+    return list(dict.fromkeys(names))
+
+
+def _blocking_custom(analysis: Analysis) -> Custom | None:
+    """Return the custom that bars a candidate from an office, if nothing else is in the way."""
+    obstacles = map(analysis.question.commitment, analysis.obstacles)
+    customs = [item for item in obstacles if isinstance(item, Custom)]
+    return customs[0] if customs and len(customs) == len(analysis.obstacles) else None
