@@ -8,9 +8,10 @@ from datetime import timedelta
 import pytest
 
 import formateur as fm
+from formateur.report.answers.coalition_report import routes_report
 from formateur.report.document.sections import Routes, SeatCount
 from formateur.web.figures.seating import Seating
-from sweeps import FORMATIONS, POLITIES
+from sweeps import FORMATIONS, POLITIES, sweep
 
 # Read from the wording, so that a sentence which counts for itself is caught.
 THRESHOLD = re.compile(
@@ -39,6 +40,8 @@ def row_figures(table: Routes) -> Iterator[tuple[str, set[int]]]:
         values = {line.seats} | (numbers(THRESHOLD, status) or numbers(THRESHOLD, table.title))
         if short := re.search(r"(\d+) short", status):
             values.add(row.votes_for + int(short[1]))
+        if row.shortfall == 0 and line.counts == "in_favour" and line.is_sufficient:
+            values.add(min(row.votes_for, line.seats))  # a row that has the votes reaches its line
         yield "threshold of a row", values
 
 
@@ -122,3 +125,10 @@ def test_every_followed_day_has_one_count(name: str) -> None:
 @pytest.mark.parametrize("name", POLITIES)
 def test_every_latest_day_has_one_count(name: str) -> None:
     assert conflicts(fm.load(name).on()) == []
+
+
+@pytest.mark.parametrize("name", sweep(fm.library_polities(), quick=["ireland", "israel"]))
+def test_every_computed_row_has_one_threshold_and_reaches_it(name: str) -> None:
+    report = routes_report(fm.load(name).on(), limit=5, with_seats=True)
+    for table in report.find(Routes):
+        assert [values for _, values in row_figures(table) if len(values) > 1] == []

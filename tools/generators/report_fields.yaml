@@ -50,6 +50,11 @@ Answer:
   fate: The gravest thing that has befallen the cabinet, such as partner left, lost vote, resigned or coup; null if nothing is on record.
   complete_until: The last day on which the record is complete, if only the user's events are known after it; else null.
   set_after_gap: Which of head, cabinet, seats and stage those events have set. The others are as of complete_until.
+  pledged: Members who have promised their vote at step. This and the next four are null while a government has no candidate.
+  with_partners: The same with the partners in a deal or in coalition talks. No verdict rests on it.
+  threshold: The legal threshold of that vote after declared abstentions, as text and charts give it.
+  threshold_counts: Whether the threshold is a number in_favour, present or against.
+  blocking: How many votes against defeat it; for a quorum, how many absences.
 FindingItem:
   as_of: The day on which the weakest of its facts was last seen.
   is_current: Whether it can be told as true of the day asked for; if not, it holds only as of that earlier day.
@@ -123,6 +128,7 @@ RouteItem:
   lifts: The ids that a scenario must drop to take this route.
   assumes: The sentences that a scenario must then assume.
   number: Its number in the table of coalitions; null in any other report, beyond 50, or if only a search with a filter finds it.
+  votes_if_joined: Its votes if the tolerating parties voted in favour.
   later_ballot: Which ballot it wins, such as 3, if that follows a failure of the votes asked about; else null.
 Routes:
   goal: What they lead to, such as sitting or government.

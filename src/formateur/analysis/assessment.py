@@ -279,7 +279,7 @@ class Assessment:
         chamber = whip.count.composition
         side = seats_of_actors(self.situation, chamber, self.leading_side).total()
         if vote and vote.step == whip.vote.step and whip.threshold.kind != "quorum":
-            if vote.analysis.is_secured:
+            if vote.analysis.is_secured or vote.later_win:
                 return None
             whip, side = vote.whip, vote.whip.tally.with_partners
         elif vote and vote.analysis.is_secured and vote.analysis.vote.leads and whip.vote.leads:

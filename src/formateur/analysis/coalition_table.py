@@ -23,6 +23,8 @@ from formateur.record.derived.bargaining import RoundStatus
 from formateur.record.derived.party_sizes import largest_parties, merge_blocs
 from formateur.record.polity import Situation
 
+# Options on which nobody is working: they exist, or have only been suggested.
+DORMANT = ("outgoing", "alliance", RoundStatus.PROPOSED, RoundStatus.PAUSED)
 NUMBERED = 50  # rows; to look up a number takes all the solves before it
 MAX_PARTIES_FOR_FULL_LOOKUP = 30  # with more, solves are slow: a filter looks up fewer numbers
 
@@ -48,7 +50,7 @@ class CoalitionTable:
     def has_live_majority(self) -> bool:
         """True if an option for a government is alive, has the votes, and breaks no commitment."""
         for option in self.options:
-            if option.is_over or option.origin.status in ("outgoing", RoundStatus.PAUSED):
+            if option.is_over or option.origin.status in DORMANT:
                 continue
             if option.analysis.question.leading and option.is_enough and not option.broken:
                 return True

@@ -43,7 +43,9 @@ def threshold_group(threshold: ThresholdCount, composition: Composition) -> str 
 
 def has_groups(count: VoteCount) -> bool:
     """True if a vote must also be won within groups of members, such as the unionists."""
-    return any(threshold_group(item, count.composition) for item in count.thresholds)
+    chamber = count.composition
+    groups = [threshold_group(item, chamber) for item in count.thresholds]
+    return any(chamber.groups[group].members > 1 for group in groups if group)  # else it is a chair
 
 
 def candidate_at_vote(analysis: Analysis, count: VoteCount) -> Candidate | None:

@@ -125,9 +125,11 @@ def _threshold_among(
     count: VoteCount, kind: RuleKind, members: int, neutral: Mapping[Action, int]
 ) -> LegalThreshold:
     voters = members - sum(neutral.values())
-    needed = _votes_to_win(count, voters, neutral)
+    chair, casting_votes = _chair(count)
+    needed = _votes_to_win(count, voters - chair, neutral)
+    blocking = max(voters - chair - needed + 1, 0)
+    needed += casting_votes
     quorum = count.condition.quorum
-    blocking = max(voters - needed + 1, 0)
     if count.decisive and kind == "quorum":
         quorum = count.decisive.required
         blocking = max(members - quorum + 1, 0)
@@ -137,12 +139,24 @@ def _threshold_among(
     return LegalThreshold(kind, needed, blocking, quorum, voters, is_fixed=is_fixed)
 
 
+def _chair(count: VoteCount) -> tuple[int, int]:
+    """Return how many members vote only in a tie, and how many of their votes ``count`` needs."""
+    groups = {rule.group for rule in _majority_rules(count)}
+    if len(groups) != 1 or None in groups:
+        return 0, 0
+    (group,) = groups
+    outside = [item for item in count.positions if not item.members.is_counted(count.vote, group)]
+    is_needed = any(item.requirement.group not in (None, group) for item in count.thresholds)
+    return seats_in(outside), int(is_needed)
+
+
 def _votes_to_win(count: VoteCount, voters: int, neutral: Mapping[Action, int]) -> int:
     """Return the fewest votes that meet every majority of ``count`` against all other voters."""
     rules = _majority_rules(count)
     if not rules or rule_kind(count) == "plurality":
         return count.composition.majority
-    if count.decisive and threshold_group(count.decisive, count.composition):
+    group = threshold_group(count.decisive, count.composition) if count.decisive else None
+    if group and count.composition.groups[group].members > 1:
         return count.composition.majority  # a group decides, and no number of the whole chamber
     for votes in range(count.composition.whole.members + 1):
         numbers = {Action.FOR: votes, Action.ATTENDS: max(voters - votes, 0), **neutral}
@@ -402,20 +416,26 @@ class VoteShift(NamedTuple):
     after: WhipCount
 
     @property
-    def has_moved(self) -> bool:
-        """True if the tally, the threshold or the verdict differs."""
+    def has_other_figures(self) -> bool:
+        """True if the tally or the threshold differs."""
         before, after = self
         if before is None:
             return False
-        if before.analysis.verdict is not after.analysis.verdict:
-            return True
         return before.tally != after.tally or before.threshold.seats != after.threshold.seats
+
+    @property
+    def has_moved(self) -> bool:
+        """True if the figures or the verdict differ."""
+        if self.before and self.before.analysis.verdict is not self.after.analysis.verdict:
+            return True
+        return self.has_other_figures
 
 
 def find_shift(was: Analysis | None, now: Analysis) -> VoteShift:
     """Return the hardest vote of ``now`` beside the same vote of ``was``.
 
-    If that vote has not moved and another on the way has, it is the other.
+    If that vote has not moved and another on the way has, it is the other. Unless the goal is
+    blocked, a vote on the government comes before one on a speaker or a president.
     """
     if was is None:
         return VoteShift(None, WhipCount.of(now))
@@ -424,4 +444,7 @@ def find_shift(was: Analysis | None, now: Analysis) -> VoteShift:
     for count in (now.count, *now.counts):
         after = WhipCount(now, count)
         shifts.append(VoteShift(earlier.get(after.vote.step), after))
-    return next((shift for shift in shifts if shift.has_moved), shifts[0])
+    moved = [shift for shift in shifts if shift.has_other_figures] or shifts
+    if now.is_blocked:
+        return moved[0]
+    return next((shift for shift in moved if shift.after.vote.leads), moved[0])

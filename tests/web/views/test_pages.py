@@ -48,7 +48,7 @@ def seating_of(place: str, day: str, *assumptions: str) -> Seating:
         ("northern-ireland-2022", "2022-05-29", "for", None, 9),  # no one number decides
         ("iraq-2021", "2022-02-07", "quorum", 220, 58),
         ("iraq-2010", "2010-12-16", "for", 163, 271),  # 91 of them on conditions
-        ("nepal-2026", "2026-03-12", "for", None, 182),  # votes against decide, and there are none
+        ("nepal-2026", "2026-03-12", "for", 138, 182),  # votes against decide, and there are none
     ],
 )
 @pytest.mark.costly
@@ -134,7 +134,7 @@ def test_a_vote_that_abstentions_secure_is_not_drawn_as_short() -> None:
     answer = page_of("spain-2016", "2016-10-28").report.answer
     view = seating_of("spain-2016", "2016-10-28").view
     assert answer
-    assert (answer.verdict, view.total, view.line) == ("will", 170, None)
+    assert (answer.verdict, view.total, view.line) == ("will", 170, 143)
 
 
 @pytest.mark.slow

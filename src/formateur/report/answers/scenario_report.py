@@ -48,7 +48,6 @@ from formateur.report.answers.decision_brief import (
 )
 from formateur.report.answers.scenario_marks import list_assumptions
 from formateur.report.answers.scenario_votes import (
-    describe_figures,
     describe_shift,
     describe_survival,
     is_constructive,
@@ -134,7 +133,7 @@ def what_if(scenario: Scenario, goal: Goal | str | None = None) -> Report:
     difference = Difference(scenario.before, scenario.after, goal)
     now, routes = difference.analyses[1], _combinations(difference)
     first, *others = difference.changes[:MAX_CHANGES]
-    if routes and difference.is_same:
+    if difference.is_same and _line_ups(scenario.before) != _line_ups(scenario.after):
         first = say_change("scenario-other-routes")
     # Who could supply the missing seats matters only if the scenario changes the vote or cabinet.
     is_vote_changed = assessment.vote and any(
@@ -194,8 +193,8 @@ def _decision_what_if(scenario: Scenario, kind: DecisionKind) -> Report:
     tallies, bars = [], []
     for shift in shifts:
         if shift.has_moved:
-            tally = describe_figures(shift)
-            tallies.append(with_evidence(_capitalized(tally), headline.evidence))
+            for tally in describe_shift(shift, is_verdict_told=True):
+                tallies.append(with_evidence(_capitalized(tally), headline.evidence))
         bars.append(
             _compare(vote_count(shift.before) if shift.before else None, vote_count(shift.after))
         )
@@ -238,11 +237,12 @@ def _combinations(difference: "Difference") -> Routes | None:
         rows = smallest_majorities(analysis, MAX_MAJORITIES)
         return combination_table("majorities", rows) if rows else None
     before, after = options_section(assess(difference.old)), options_section(assess(difference.new))
-    return after if after and after.routes and _line_ups(after) != _line_ups(before) else None
+    return after if after and after.routes and after != before else None
 
 
-def _line_ups(table: Routes | None) -> list[object]:
-    """Return what the rows of ``table`` come to, whatever events they rest on."""
+def _line_ups(situation: Situation) -> list[object]:
+    """Return what the options of a day come to, whatever events they rest on."""
+    table = options_section(assess(situation))
     rows = table.routes if table else ()
     return [
         (row.leader, row.supporters, row.tolerating, row.status, len(row.sentences)) for row in rows
@@ -356,13 +356,10 @@ class Difference:
             changes += self._government_changes()
             changes += self._coalition_changes()
             changes += ProcedureDifference(self.old, self.new, self.names).changes(self.events)
-            changes += self._later_ballot_changes()
-            if self.shifts:
-                del changes[MAX_CHANGES - 1 :]  # the vote always has its place
-            for shift in self.shifts:
-                changes += describe_shift(shift)
-            if self.shifts and self.new.state.government_since and not self._is_majority_shaken:
-                changes += self._support_changes(phrase("why-government", who=None))
+            votes = self._vote_changes()
+            if votes:
+                del changes[MAX_CHANGES - min(len(votes), 2) :]  # the vote always has its place
+            changes += votes
             changes += self._survival_changes(is_first=not changes)
         if changes:
             return list(dict.fromkeys(changes))
@@ -572,6 +569,21 @@ class Difference:
 
     # --- the next vote ----------------------------------------------------------------------------
 
+    def _vote_changes(self) -> list[Sentence]:
+        """Say how each vote that is touched would stand."""
+        changes = self._later_ballot_changes()
+        for shift in self.shifts:
+            is_won_later = (
+                bool(changes)
+                and shift is self.shifts[0]
+                and shift.after.analysis is self.analyses[1]
+            )
+            changes += describe_shift(shift, is_verdict_told=is_won_later)
+        if self.shifts and self.new.state.government_since and not self._is_majority_shaken:
+            # What becomes of the government's majority comes before the lesser figures.
+            changes[2:2] = self._support_changes(phrase("why-government", who=None))
+        return changes
+
     def _later_ballot_changes(self) -> list[Sentence]:
         """Say that a later ballot would be won, if that is new or is the route that was taken."""
         was, now = (KeyVote(item).later_win if item else None for item in self.analyses)
@@ -612,16 +624,22 @@ class Difference:
         if followed and (now.candidate in targets or now.question.contest or not targets):
             return followed
         others = [
-            item for item in self._leader_shifts() if item.after.candidate != shift.after.candidate
+            item
+            for item in self._leader_shifts(targets)
+            if item.after.candidate != shift.after.candidate
         ]
         meant = [item for item in others if item.after.candidate in targets]
         return (meant + followed) or others
 
-    def _leader_shifts(self) -> Iterator[VoteShift]:
-        """Yield the vote on a government under each candidate, where it has moved."""
+    def _leader_shifts(self, targets: set[str]) -> Iterator[VoteShift]:
+        """Yield the vote on a government under each candidate or target, where it has moved."""
         if self.new.state.government_since:
             return
-        for leader, now in analyses_by_leader(self.new).items():
+        analyses = dict(analyses_by_leader(self.new))
+        for target in sorted(targets & self.new.period.people.keys()):
+            if analysis := analyze(self.new, "government", under=target):
+                analyses.setdefault(target, analysis)
+        for leader, now in analyses.items():
             shift = find_shift(analyze(self.old, "government", under=leader), now)
             if shift.has_moved:
                 yield shift

@@ -11,7 +11,7 @@ from formateur.analysis.findings.obstacles import find_veto
 from formateur.analysis.later_ballots import is_at_later_ballot
 from formateur.analysis.results import Analysis
 from formateur.analysis.vote_arithmetic import has_groups
-from formateur.analysis.whip import VoteShift, WhipCount, WhipTally
+from formateur.analysis.whip import VoteShift, WhipCount
 from formateur.constitution.step_text import step_label
 from formateur.record.model.commitments import Custom
 from formateur.record.polity import Situation
@@ -32,19 +32,34 @@ def say_change(key: str, /, **arguments: Argument) -> Sentence:
     )
 
 
-def describe_shift(shift: VoteShift) -> list[Sentence]:
-    """Say how a vote would stand, compared with the record."""
+def describe_shift(shift: VoteShift, *, is_verdict_told: bool = False) -> list[Sentence]:
+    """Say how a vote would stand: its verdict with the main figures, then others that move."""
+    sentences = [_describe_figures(shift)] if is_verdict_told else _describe_verdict(shift)
+    main = _main_figures(shift)
+    others = [name for name in _moved_figures(shift) if name not in main]
+    if (
+        "abstaining" in others
+        and shift.after.threshold.lowered_by == shift.after.tally.abstaining > 0
+    ):
+        others.remove("abstaining")  # the threshold has given their number
+    if others:
+        figures = join(_word_figure(name, shift, "scenario-figure") for name in others)
+        sentences.append(say_change("scenario-also", figures=figures))
+    return sentences
+
+
+def _describe_verdict(shift: VoteShift) -> list[Sentence]:
     whip, now = shift.after, shift.after.analysis
     common = _arguments(shift) | {"count": _list_figures(shift)}
     if _is_censure(whip):
         verdict = describe_survival(shift, phrase("why-government", who=None))
         if common["was"] == "same":  # then the figure is the news
             return [say_change("scenario-motion", **common), verdict]
-        return [describe_survival(shift), describe_figures(shift)]
+        return [describe_survival(shift), _describe_figures(shift)]
     if now.is_blocked and (custom := _blocking_custom(now)):
         holder = describe_subject(custom, Names(now.situation)) | {"says": custom.says}
         barred = replace(say_change("scenario-custom", **common, **holder), sources=custom.sources)
-        return [barred, describe_figures(shift)]
+        return [barred, _describe_figures(shift)]
     if now.is_blocked:
         return [say_change("scenario-blocked", **common)]
     if whip.threshold.kind == "quorum" and now.question.is_sitting:
@@ -57,15 +72,18 @@ def describe_shift(shift: VoteShift) -> list[Sentence]:
     if not now.shortfall and (veto := find_veto(KeyVote(now))):
         parties = Names(now.situation).parties(veto.parties)
         return [say_change("scenario-possible", parties=parties, **common)]
-    if not now.shortfall or whip.threshold.kind == "plurality":
+    if whip.tally.pledged >= whip.threshold.needed or whip.threshold.kind == "plurality":
         return [say_change("scenario-unsure", **common)]
     return [say_change("scenario-open", missing=whip.votes_missing, **common)]
 
 
-def describe_figures(shift: VoteShift) -> Sentence:
+def _describe_figures(shift: VoteShift) -> Sentence:
     """Give the figures of a vote, after a sentence with its verdict."""
     return say_change(
-        "scenario-tally", count=_list_figures(shift), is_motion=_is_censure(shift.after)
+        "scenario-tally",
+        is_first_ballot=KeyVote(shift.after.analysis).later_win is not None,
+        count=_list_figures(shift),
+        is_motion=_is_censure(shift.after),
     )
 
 
@@ -105,15 +123,8 @@ def _list_figures(shift: VoteShift) -> str:
     whip, names = shift.after, Names(shift.after.analysis.situation)
     before = shift.before or whip
     old, new = before.tally, whip.tally
-    has_deal = any(item.talks and item.talks.has_deal for item in (before, whip))
-    conditional = whip.count.conditional_seats(Position.FOR)
     key = "scenario-motion-figure" if _is_censure(whip) else "scenario-figure"
-    figures = []
-    for name in _figures_to_give(old, whip):
-        seats = _moved(getattr(old, name), getattr(new, name))
-        figures.append(
-            phrase(key, figure=name, has_deal=has_deal, conditional=conditional, **seats)
-        )
+    figures = [_word_figure(name, shift, key) for name in _main_figures(shift)]
 
     earlier, later = dict(old.rivals), dict(new.rivals)
     for place, rival in enumerate(later | earlier):
@@ -145,27 +156,48 @@ def _moved(before: int, after: int) -> dict[str, Argument]:
     return {"seats": after, "before": before, "direction": "up" if after > before else "down"}
 
 
-def _figures_to_give(old: WhipTally, whip: WhipCount) -> list[str]:
-    """Return the fields of the tally that the rule of ``whip`` counts, and those that moved."""
-    new, kind = whip.tally, whip.threshold.kind
+def _word_figure(name: str, shift: VoteShift, key: str) -> str:
+    """Word the field ``name`` of the tally by the message ``key``."""
+    before, after = shift.before or shift.after, shift.after
+    return phrase(
+        key,
+        figure=name,
+        has_deal=any(whip.talks and whip.talks.has_deal for whip in (before, after)),
+        has_partners=after.tally.with_partners > after.tally.pledged,
+        is_motion=_is_censure(after),
+        conditional=after.count.conditional_seats(Position.FOR),
+        **_moved(getattr(before.tally, name), getattr(after.tally, name)),
+    )
+
+
+def _moved_figures(shift: VoteShift) -> list[str]:
+    """Return the fields of the tally in which members have changed their position."""
+    old, new = (shift.before or shift.after).tally, shift.after.tally
     moved = [name for name in POSITIONS if getattr(old, name) != getattr(new, name)]
+    if old.attending != new.attending and (shift.after.threshold.kind == "quorum" or not moved):
+        moved.insert(0, "attending")
+    return moved
+
+
+def _main_figures(shift: VoteShift) -> list[str]:
+    """Return the fields of the tally that the rule counts; if none moves, also one that does."""
+    old, new = (shift.before or shift.after).tally, shift.after.tally
+    kind = shift.after.threshold.kind
     names = []
     if kind == "quorum":
         names.append("available")
-    elif not _is_censure(whip):
+    elif kind != "negative" or (old.pledged != new.pledged and not _is_censure(shift.after)):
         names.append("pledged")
     has_lost_partners = old.with_partners > max(old.pledged, new.with_partners)
-    if new.with_partners > new.pledged or has_lost_partners:
+    if "pledged" in names and (new.with_partners > new.pledged or has_lost_partners):
         names.append("with_partners")
     has_presumed = new.with_presumed > new.against
     if kind == "negative" and (new.against or not has_presumed):
         names.append("against")
-    if old.attending != new.attending and (kind == "quorum" or not moved):
-        names.append("attending")
-    names += moved
-    if kind == "negative" and has_presumed:
-        names.append("with_presumed")  # last, since it ends in a condition
-    return list(dict.fromkeys(names))
+    conditional = ["with_presumed"] if kind == "negative" and has_presumed else []
+    if all(getattr(old, name) == getattr(new, name) for name in names + conditional):
+        names += _moved_figures(shift)[:1]
+    return names + conditional
 
 
 def _blocking_custom(analysis: Analysis) -> Custom | None:

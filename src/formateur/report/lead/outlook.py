@@ -154,7 +154,7 @@ class Outlook:
         return compose(self.situation, [*self._drafts, *later])[len(self.lead) :]
 
     @property
-    def _opening_crisis(self) -> list[Draft]:
+    def opening_crisis(self) -> list[Draft]:
         """The news of a crisis, if the lead opens with that; an interim head is part of it."""
         crisis: list[Draft] = []
         for item in (*self._news, self._recent_news):
@@ -168,14 +168,19 @@ class Outlook:
     @property
     def shared_opening(self) -> list[Draft]:
         """The first sentence, if it is news or a `headline_count`; ``why`` then opens with it."""
-        if crisis := self._opening_crisis:
+        if crisis := self.opening_crisis:
             return crisis
         first = self._drafts[0]
         if first.is_standing:
             return [first] if first == self.headline_count else []
-        is_recent = self._recent_news is not None and first == self._recent_news.draft
-        is_today = first in self._news_drafts() or first in self._marked_news()[0]
-        return [first] if is_recent or is_today else []
+        for item in (*self._news, self._recent_news):
+            if item and item.draft == first:
+                # A meeting, the start of talks or a new speaker would only push the reason down.
+                is_turn = item.weight >= Weight.MANDATE or isinstance(
+                    item.event, PutForward | Ruling
+                )
+                return [first] if is_turn else []
+        return []
 
     @property
     def headline_count(self) -> Draft | None:
@@ -183,6 +188,9 @@ class Outlook:
         vote = self.assessment.vote
         if vote is None or self._awaits_undated_vote:
             return None
+        is_near = vote.day and (vote.day - self.situation.day).days <= RECENT_DAYS
+        if vote.day and vote.person and not (is_near or vote.has_allies or vote.is_settled):
+            return None  # so early, their own party's seats would read as a defeat
         is_bid = isinstance(self.assessment.standing, Bid | EarlierHurdle)
         return (
             self._summary if vote.day or vote.won_ballot or (is_bid and vote.has_allies) else None

@@ -21,10 +21,13 @@ from formateur.analysis.findings.deadlock import (
     EndedMandate,
     EndedTalks,
     FailedSittings,
+    LatestNews,
     RecordSilence,
 )
-from formateur.analysis.findings.defeats import Absentees, Defeat
+from formateur.analysis.findings.defeats import Defeat, FallenGovernment
 from formateur.analysis.findings.finding import Finding
+from formateur.analysis.findings.government import Crisis
+from formateur.analysis.findings.lasting import LastingFact
 from formateur.analysis.findings.negotiations import ChosenLeader, CoalitionTalks, LargestParty
 from formateur.analysis.findings.obstacles import UndeclaredParties
 from formateur.analysis.findings.reasons import repeats_ending
@@ -39,6 +42,19 @@ from formateur.report.lead.lead_words import word_finding
 from formateur.report.lead.outlook import Outlook
 from formateur.report.wording.assemble import date_conclusion, date_standing
 from formateur.report.wording.drafts import Draft, compose, compose_line, draft, following
+
+# Findings that only tell an event, and so add nothing to the news of it.
+EVENTS = (
+    AppointedHead,
+    CandidateChange,
+    Crisis,
+    EndedMandate,
+    EndedTalks,
+    FailedSittings,
+    FallenGovernment,
+    LastingFact,
+    LatestNews,
+)
 
 
 @dataclass(frozen=True)
@@ -155,9 +171,9 @@ class WhyLead:
             return bool(vote and vote.won_ballot)
         if isinstance(reason, AwaitedStep):
             return bool(vote and vote.day) and self._opening[0].is_standing
-        if isinstance(reason, Defeat | Absentees | ChosenLeader) or self._untold_cause(reason):
+        if not isinstance(reason, EVENTS) or self._untold_cause(reason):
             return False
-        return not reason.RESTS_ON and self._is_in_opening(reason)
+        return self._is_in_opening(reason)
 
     def _word(self, reason: Finding, *, opens: bool) -> Sentence:
         assessment, situation = self.assessment, self.assessment.situation
@@ -198,6 +214,4 @@ def _amounts_to(entry: Entry, reason: Finding) -> bool:
             | HeldBallot(candidate=who, outcome="passed"),
         ) if is_same_day and who == person:
             return True
-    if reason.RESTS_ON and not isinstance(reason, CoalitionTalks):
-        return False  # a count may rest on an event, and not tell it
     return entry.event.reference == reason.evidence[-1].event.reference

@@ -17,7 +17,7 @@ from formateur.analysis.goals.implied import is_implied
 from formateur.analysis.hurdles import BindingThreshold
 from formateur.analysis.routing.patrons import pressure_on
 from formateur.analysis.routing.routes import Route, swaps_of
-from formateur.analysis.vote_arithmetic import threshold_group
+from formateur.analysis.vote_arithmetic import has_groups
 from formateur.constitution.step_text import verb_phrase
 from formateur.formatting import capitalize, sentence
 from formateur.record import events
@@ -344,7 +344,6 @@ class CombinationRow:
         ordinal = None
         if step and any(ballot.needs != step.ballots[0].needs for ballot in step.ballots):
             ordinal = "first" if count.condition.ballot == step.ballots[0].id else "later"
-        groups = [threshold_group(item, chamber) for item in count.thresholds]
         # A quorum is worth a mention only if it exceeds both a majority and the votes needed.
         is_high = quorum > max(chamber.majority, self._threshold.seats)
         chambers = {
@@ -356,7 +355,7 @@ class CombinationRow:
             chamber=self.names.chamber(chamber.chamber) if len(chambers) > 1 else None,
             ordinal=row.later_ballot or ordinal,
             quorum=quorum if is_high else None,
-            has_groups=any(chamber.groups[group].members > 1 for group in groups if group),
+            has_groups=has_groups(count),
         )
 
     @cached_property

@@ -20,6 +20,7 @@ from formateur.analysis.vote_arithmetic import (
 )
 from formateur.analysis.whip import LegalThreshold, WhipCount, legal_threshold, seats_of_actors
 from formateur.constitution.step_text import verb_phrase
+from formateur.record.derived.bargaining import Round, RoundStatus, running_round
 from formateur.record.derived.party_sizes import (
     UNLISTED,
     is_chamber_pending,
@@ -115,7 +116,9 @@ def threshold_line(threshold: LegalThreshold, *, is_censure: bool = False) -> Th
 
 def _fixed_line(kind: str, seats: int) -> Threshold:
     """Return the line for a ballot that has been held, or for a plain ``majority``."""
-    label = phrase("seats-threshold", rule=kind, needed=seats, is_censure=False, lowered_by=0)
+    label = phrase(
+        "seats-threshold", rule=kind, needed=seats, is_censure=False, lowered_by=0, by_absence=False
+    )
     if kind in ("quorum", "negative"):
         return Threshold(seats, "present" if kind == "quorum" else "against", label)
     return Threshold(seats, "in_favour", label)
@@ -326,11 +329,14 @@ def formation_count(assessment: Assessment) -> SeatCount | None:
     if whip and assessment.hurdle:
         composition = whip.count.composition
 
-    inside = seats_of_actors(situation, composition, assessment.leading_side if talks else ())
-    everybody = Counter(composition.parties)
     groups = _groups_by_size(situation, composition)
-    if inside:
-        groups = [("for", "coalition", inside), ("undeclared", "other_parties", everybody - inside)]
+    exploring = running_round(situation)
+    if talks:
+        groups = _groups_in_talks(talks, situation, composition) or groups
+    elif exploring and exploring.status is RoundStatus.EXPLORATORY:
+        bloc = find_largest_bloc(situation)
+        if not (bloc and bloc.is_claimed):  # a claim to the mandate says more
+            groups = _groups_in_talks(exploring, situation, composition) or groups
     if not groups:
         return None
 
@@ -345,6 +351,18 @@ def formation_count(assessment: Assessment) -> SeatCount | None:
         task = verb_phrase(situation.procedure, whip.vote.step)
         count = replace(count, title=phrase("seats-title-task", title=count.title, task=task))
     return replace(count, threshold=line)
+
+
+def _groups_in_talks(talks: Round, situation: Situation, chamber: Composition) -> list[SeatGroup]:
+    """Set the parties of ``talks`` apart from the others; nothing if they have no seats."""
+    actors = talks.actors(situation) + talks.supporters(situation)
+    inside = seats_of_actors(situation, chamber, actors)
+    if not inside:
+        return []
+    others: SeatGroup = ("undeclared", "other_parties", Counter(chamber.parties) - inside)
+    if talks.is_coalition:
+        return [("for", "coalition", inside), others]
+    return [("conditional", "exploring", inside), others]
 
 
 def _groups_by_size(situation: Situation, composition: Composition) -> list[SeatGroup]:

@@ -649,7 +649,7 @@ class EventReader:
         elif ruling.stays:
             until = self._day(ruling.until)
             yield _news(Weight.PROCEDURE, "stay", court=court, what=ruling.stays, until=until)
-        elif ruling.annuls and annulled:
+        elif ruling.annuls and annulled and not ruling.says:
             yield _news(Weight.PROCEDURE, "annulment", court=court, day=names.day(annulled[0]))
         elif says := rules.get(ruling.applies or "") or ruling.says:
             yield _news(Weight.PROCEDURE, "ruling", court=court, says=says.rstrip("."))

@@ -98,10 +98,10 @@ candidate-whose = { $opens ->
     }
    *[no] {""}
 }
-candidate-chosen = { who-start } is forming a government{ $opens ->
+candidate-chosen = { who-start } is trying to form a government{ $opens ->
     [yes] {" "}in { $country }
    *[no] {""}
-}, having won { $votes ->
-    [none] the backing of parliament
-   *[other] the backing of { $votes } of { $members } lawmakers
-} { ON($date) }.
+}, after { $votes ->
+    [none] parliament
+   *[other] { $votes } of { $members } lawmakers
+} chose { him } for the task { ON($date) }.

@@ -131,15 +131,21 @@ scenario-from = { $direction ->
 scenario-figure = { $figure ->
     [available] at most { $seats } present{ scenario-from }
     [attending] { $seats } sure to attend{ scenario-from }
-    [with_partners] { $seats }{ scenario-from } counting the partners in { $has_deal ->
-        [yes] the deal
-       *[no] talks
+    [with_partners] { $has_partners ->
+        [no] no partner left to make it { $before }
+       *[yes] { $seats }{ scenario-from } counting the partners in { $has_deal ->
+            [yes] the deal
+           *[no] talks
+        }
     }
     [abstaining] { $seats } abstaining{ scenario-from }
     [absent] { $seats } boycotting{ scenario-from }
     [against] { $seats } declared against{ scenario-from }
     [with_presumed] { $seats } against{ scenario-from } if the rest of the opposition voted so
-   *[pledged] { $seats } { AGREE($seats, one: "vote", other: "votes") } pledged{ scenario-from }{ $conditional ->
+   *[pledged] { $seats } { AGREE($seats, one: "vote", other: "votes") } pledged{ $is_motion ->
+        [yes] { " " }to the government
+       *[no] { "" }
+    }{ scenario-from }{ $conditional ->
         [0] { "" }
        *[other] , { $conditional } of them on conditions
     }
@@ -167,8 +173,12 @@ scenario-count = { $figures }{ $chamber ->
 }
 scenario-tally = { $is_motion ->
     [yes] the motion would have
-   *[no] there would be
+   *[no] { $is_first_ballot ->
+        [yes] at the next ballot there would be
+       *[no] there would be
+    }
 } { $count }.
+scenario-also = there would also be { $figures }.
 scenario-motion = a motion of no confidence in { $who } would have { $count }.
 scenario-secured = { $who } would{ scenario-still } have the votes to { $aim }{ $is_later ->
     [yes] { " " }at a later ballot

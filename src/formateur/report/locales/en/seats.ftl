@@ -41,6 +41,7 @@ seats-row = { $row ->
     [independents] Others
     [opposition] Opposition
     [in_talks] In talks
+    [exploring] Exploratory talks
     [in_deal] In the deal
     [coalition] { $has_deal ->
         [yes] In the deal

@@ -92,7 +92,7 @@ vote-blockers = { $is_third ->
 }
 vote-at-ballot = { $is_last_ballot ->
     [yes] {""}
-   *[no] {" "}at this ballot
+   *[no] {" "}at the next ballot
 }
 vote-hurdle = { $reason ->
     [quorum] To { $task }, { $needed } of the { $members } lawmakers must attend, so { vote-blockers } can prevent it by staying away.

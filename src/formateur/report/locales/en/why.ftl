@@ -149,7 +149,7 @@ why-talks-date = { $stage ->
     [formal] This round of formal talks began
    *[talking] This round of talks began
 } { ON($date) }.
-why-failed-boycott-reason = The boycott announced by { $parties } alone left it { SPELL($missing) } { AGREE($missing, one: "member", other: "members") } short of its quorum.
+why-failed-boycott-reason = The boycott by { $parties } alone left it { SPELL($missing) } { AGREE($missing, one: "member", other: "members") } short.
 why-failed-quorum-reason = No boycott large enough to deny the quorum was on record the evening before.
 why-failed-blocked-reason = The vote could not be won as long as { $parties } stood by what { AGREE($parties, one: "it", other: "they") } had said.
 why-failed-open-reason = Too few votes had been pledged: the evening before, { $parties } had yet to declare.
