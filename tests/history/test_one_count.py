@@ -24,6 +24,7 @@ ON_ANOTHER_VOTE = ("vote-hurdle", "candidate-hurdle", "candidate-chosen")
 
 
 def numbers(pattern: re.Pattern, text: str) -> set[int]:
+    text = re.sub(r"(?<=\d),(?=\d{3})", "", text)  # 1,489
     return {int(match[match.lastindex]) for match in pattern.finditer(text)}
 
 

@@ -6,6 +6,7 @@ from datetime import timedelta
 import pytest
 
 import formateur as fm
+from formateur.analysis.vote_arithmetic import analysis_for
 from formateur.record.derived.party_sizes import sort_by_size
 from formateur.report.document.sections import Comparison, SeatCount
 from sweeps import FORMATIONS, POLITIES
@@ -34,10 +35,11 @@ def scenarios(day: fm.Situation) -> Iterator[tuple[str, str, fm.Scenario]]:
                 continue  # not every deed fits every vote
 
 
-def pledges(day: fm.Situation, goal: str) -> tuple:
+def pledges(day: fm.Situation, goal: str, candidate: str | None) -> tuple:
     """Return the seats by declared position, added up without the whip count."""
     seats = dict.fromkeys(("for", "abstains", "against", "boycotts"), 0)
-    for position in fm.assess(day, goal).analysis.positions:
+    analysis = fm.assess(day, goal).analysis  # by now perhaps for another candidate
+    for position in (analysis_for(analysis, candidate) or analysis).positions:
         if position.kind in seats and position.basis != "presumed":
             seats[position.kind] += position.seats
     return tuple(seats.values())
@@ -48,7 +50,7 @@ def alike(day: fm.Situation) -> list[str]:
     by_lead, found = {}, []
     for text, goal, scenario in scenarios(day):
         lead = " ".join(map(str, fm.what_if(scenario).lead))
-        tally = pledges(scenario.after, goal)
+        tally = pledges(scenario.after, goal, fm.assess(day).candidate)
         other, other_tally = by_lead.setdefault(lead, (text, tally))
         if tally != other_tally:
             found.append(f"{day.day}: {text} {tally}, {other} {other_tally}: {lead}")
