@@ -338,7 +338,8 @@ def compare_all(page: Page, situations: Iterable[Situation], number: int) -> Cou
 @pytest.mark.browser
 def test_script_and_model_agree_on_thousands_of_random_choices(page: Page) -> None:
     counts = compare_all(page, (fm.load(name).on(day) for name, day in DAYS), 120)
-    counts += compare_all(page, map(random_situation, range(125)), 25)
+    # In the last two, an attendance is needed for only one of two ways to win.
+    counts += compare_all(page, map(random_situation, (*range(125), 218, 279)), 25)
     expected = (
         *CHOICES,
         *("passes", "open", "fails", "broken", "undecided", "kept", "rebels"),

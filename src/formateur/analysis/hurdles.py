@@ -60,7 +60,9 @@ def special_vote(analysis: Analysis) -> WhipCount | None:
         count = count_condition(solver.effects, counted.vote, counted.condition, {})
         if threshold.needed > ordinary and threshold.needed != threshold.quorum:
             return WhipCount(analysis, count.without_quorum())
-        return WhipCount(analysis, _only_quorum(count))
+        attendance = WhipCount(analysis, _only_quorum(count))
+        if attendance.has_quorum:
+            return attendance
     return None
 
 

@@ -242,6 +242,12 @@ class WhipCount:
         return self.analysis.question.votes[self.count.vote]
 
     @property
+    def has_quorum(self) -> bool:
+        """True if the rule has a quorum. An attendance that only one way to win needs is none."""
+        rule = self.vote.rule(self.analysis.question.procedure, self.count.condition.ballot)
+        return rule is not None and rule.quorum is not None
+
+    @property
     def candidate(self) -> Candidate | None:
         """The candidate whom the vote is about, if any."""
         return candidate_at_vote(self.analysis, self.count)

@@ -265,8 +265,10 @@ def create_builder(outlook: Outlook) -> CoalitionBuilder | None:
     return majority_builder(situation, count)
 
 
-def _vote_builder(whip: WhipCount, count: SeatCount) -> CoalitionBuilder:
+def _vote_builder(whip: WhipCount, count: SeatCount) -> CoalitionBuilder | None:
     """Return the builder for the vote of ``whip``, starting from the rows of ``count``."""
+    if rule_kind(whip.count) == "quorum" and not whip.has_quorum:
+        return None  # the rows are of attendance, which does not decide by itself
     tally, question, situation = whip.count, whip.analysis.question, whip.analysis.situation
     vote, ballot = question.votes[tally.vote], DecidedAt(tally.vote, tally.condition.ballot)
     requirement = tally.decisive.requirement if tally.decisive else None
