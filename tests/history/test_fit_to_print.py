@@ -84,7 +84,8 @@ def faults(situation: fm.Situation) -> Iterator[str]:
 def miscounts(brief: fm.Report) -> Iterator[str]:
     """Yield where the lead, the table and the answer for programs have two numbers for one thing."""
     for count in brief.find(SeatCount)[:1]:
-        backing = count.seats("for", "conditional")
+        partners = sum(row.seats for row in count.rows if row.key in ("in_talks", "in_deal"))
+        backing = count.seats("for", "conditional") - partners  # these have pledged nothing
         if count.topic == "government":
             backing = sum(row.seats for row in count.rows if row.key in ("government", "support"))
         for sentence in brief.lead:

@@ -77,7 +77,7 @@ candidate-unknown = { $opens ->
 }
 candidate-partners = { who-start }{ $opens ->
     [yes] { $role ->
-        [mandated] , asked to form a government in { $country },
+        [mandated] , asked to form { POSSESSIVE($country) } government,
        *[other] {""}
     }
    *[no] {""}

@@ -260,7 +260,10 @@ news-cabinet = { $parties } { $do ->
 } government{ common-on-date }.
 news-agreement = { $parties } reached a coalition agreement{ news-in-country }{ common-on-date }{ $who ->
     [none] .
-   *[other] , with { $who } to lead the government{ news-support }.
+   *[other] , with { $who } { $support ->
+        [none] to lead the government
+       *[other] as leader{ news-support }
+    }.
 }
 news-talks = { $parties } { $do ->
     [begin] began

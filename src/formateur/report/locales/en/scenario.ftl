@@ -174,7 +174,7 @@ scenario-count = { $figures }{ $chamber ->
 scenario-tally = { $is_motion ->
     [yes] the motion would have
    *[no] { $is_first_ballot ->
-        [yes] at the next ballot there would be
+        [yes] at the earlier ballot there would be
        *[no] there would be
     }
 } { $count }.
