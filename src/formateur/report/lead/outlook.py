@@ -154,7 +154,7 @@ class Outlook:
         return compose(self.situation, [*self._drafts, *later])[len(self.lead) :]
 
     @property
-    def _opening_crisis(self) -> list[Draft]:
+    def opening_crisis(self) -> list[Draft]:
         """The news of a crisis, if the lead opens with that; an interim head is part of it."""
         crisis: list[Draft] = []
         for item in (*self._news, self._recent_news):
@@ -168,7 +168,7 @@ class Outlook:
     @property
     def shared_opening(self) -> list[Draft]:
         """The first sentence, if it is news or a `headline_count`; ``why`` then opens with it."""
-        if crisis := self._opening_crisis:
+        if crisis := self.opening_crisis:
             return crisis
         first = self._drafts[0]
         if first.is_standing:

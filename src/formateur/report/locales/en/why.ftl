@@ -117,7 +117,7 @@ why-later-success = A later vote that day succeeded.
 
 ## The reason alone, after a sentence that has told the outcome
 
-why-boycott-reason = The boycott is by { $parties }, and leaves the sitting { SPELL($missing) } { AGREE($missing, one: "member", other: "members") } short.
+why-boycott-reason = The boycott by { $parties } leaves the sitting { SPELL($missing) } { AGREE($missing, one: "member", other: "members") } short.
 why-boycott-short-reason = The boycott is by { $parties }, so the vote depends on whether { SPELL($missing) } more { AGREE($missing, one: "stays", other: "stay") } away.
 why-plurality-reason = { $who } { $is_likely ->
     [yes] can probably
