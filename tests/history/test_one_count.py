@@ -133,3 +133,8 @@ def test_every_computed_row_has_one_threshold_and_reaches_it(name: str) -> None:
     report = routes_report(fm.load(name).on(), limit=5, with_seats=True)
     for table in report.find(Routes):
         assert [values for _, values in row_figures(table) if len(values) > 1] == []
+
+
+def test_a_censure_without_votes_against_is_told_with_its_threshold() -> None:
+    lead = fm.why(fm.load("France").on("2024-12-05")).lead
+    assert "with 331 votes; 288 were needed" in " ".join(map(str, lead))

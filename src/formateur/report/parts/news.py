@@ -289,9 +289,10 @@ def _ballot_draft(ballot: RecordedBallot, situation: Situation) -> Draft:
     if getattr(procedure.elements.get(ballot.step), "constructive", False):
         subject = None  # the ballot names the successor, and not whose government is at stake
     who = names.known_person(subject or _government_at(ballot, situation))
+    occasion = occasion_of(procedure, ballot.step)
     arguments = {
         **vote_arguments(situation, ballot.step),
-        **_ballot_figures(ballot, subject, rival),
+        **_ballot_figures(ballot, occasion, subject, rival),
         "date": names.date_of(ballot.entry),
         "who": who,
         "deed": past_tense(verb_phrase(procedure, ballot.step, who)),
@@ -299,7 +300,7 @@ def _ballot_draft(ballot: RecordedBallot, situation: Situation) -> Draft:
         "is_retry": False,
     }
     is_contest = len(ballot.tally.votes) > 1 or who is None
-    key = _ballot_key(ballot, occasion_of(procedure, ballot.step), is_contest=is_contest)
+    key = _ballot_key(ballot, occasion, is_contest=is_contest)
     form = getattr(procedure.elements.get(ballot.step), "form", "sitting")
     if ballot.recorded in ("no_quorum", "void"):
         arguments["who"] = None
@@ -324,17 +325,22 @@ def _contenders(ballot: RecordedBallot) -> tuple[str | None, str | None]:
 
 
 def _ballot_figures(
-    ballot: RecordedBallot, subject: str | None, rival: str | None
+    ballot: RecordedBallot, occasion: Occasion, subject: str | None, rival: str | None
 ) -> dict[str, Argument]:
     """Return the message arguments for a ballot's votes and thresholds."""
     tally, quotas = ballot.tally, quotas_of(ballot.rule, ballot.composition)
     votes = _number(tally.votes.get(subject or "") or tally.in_favour)
     needed = None if quotas.at_full_attendance else quotas.in_favour
+    against = _number(tally.votes[rival] if rival else tally.against) or None
+    # A number that was reached does not explain a defeat: another threshold was missed.
+    # It does give the margin of a censure at which only the votes in favour are counted.
+    gives_margin = occasion == "censure" and ballot.recorded == "passed" and not against
+    if needed and (votes or 0) >= needed and not gives_margin:
+        needed = None
     return {
         "yes": votes,
-        "no": _number(tally.votes[rival] if rival else tally.against) or None,
-        # A number that was reached does not explain a defeat: another threshold was missed.
-        "needed": needed if needed and (votes or 0) < needed else None,
+        "no": against,
+        "needed": needed or None,
         "present": _number(ballot.present),
         "quorum": ballot.quorum,
         "blocking": None if quotas.against_at_most is None else quotas.against_at_most + 1,

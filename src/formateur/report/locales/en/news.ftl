@@ -99,7 +99,13 @@ news-confidence-lost = { news-government-of } lost a confidence vote in { $parli
 news-toppled = { $parliament } brought down { $who ->
     [none] the government
    *[other] { POSSESSIVE($who) } government
-}{ common-on-date }{ news-score-won }.
+}{ common-on-date }{ news-score-won }{ $needed ->
+    [none] .
+   *[other] { $yes ->
+        [none] .
+       *[other] ; { $needed } were needed.
+    }
+}
 news-survived = { news-government-of } survived a no-confidence vote in { $parliament }{ common-on-date }{ $yes ->
     [none] .
    *[other] { $needed ->
