@@ -243,7 +243,7 @@ class WhipCount:
 
     @property
     def has_quorum(self) -> bool:
-        """True if the rule has a quorum. An attendance that only one way to win needs is none."""
+        """True if the rule sets a quorum for the sitting, whichever way the vote is then won."""
         rule = self.vote.rule(self.analysis.question.procedure, self.count.condition.ballot)
         return rule is not None and rule.quorum is not None
 

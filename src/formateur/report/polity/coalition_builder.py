@@ -283,14 +283,24 @@ def _vote_builder(whip: WhipCount, count: SeatCount) -> CoalitionBuilder | None:
     model = ChoiceModel(
         ground(question), ballot, units, conditions, holders, counts_attendance=mode == "quorum"
     )
-    groups = _groups(situation, count, units, whip.rows if count.topic == "vote" else {})
-    if count.topic == "chamber":  # parties in talks start as present, or in favour
-        groups = tuple(_outside_cabinet(group, CHOICES[mode][0]) for group in groups)
-    if mode == "candidate" and (leader := holders.get(question.leading or "")):
-        groups = tuple(_with_cabinet(group, model, leader) for group in groups)
+    groups = _starting_groups(whip, count, model, mode)
     return CoalitionBuilder(
         situation, mode, model, groups, requirement if count.threshold else None
     )
+
+
+def _starting_groups(
+    whip: WhipCount, count: SeatCount, model: ChoiceModel, mode: Mode
+) -> tuple[Group, ...]:
+    """Return the groups of a vote's builder, each with the choice that the record gives it."""
+    rows = whip.rows if count.topic == "vote" else {}
+    groups = _groups(whip.analysis.situation, count, model.units, rows)
+    if count.topic == "chamber":  # parties in talks start as present, or in favour
+        groups = tuple(_outside_cabinet(group, CHOICES[mode][0]) for group in groups)
+    leader = model.holders.get(whip.analysis.question.leading or "")
+    if mode == "candidate" and leader:
+        groups = tuple(_with_cabinet(group, model, leader) for group in groups)
+    return groups
 
 
 def _outside_cabinet(group: Group, choice: Choice) -> Group:
