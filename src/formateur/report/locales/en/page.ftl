@@ -89,6 +89,18 @@ page-caveat = { $basis ->
 
 ## The coalition builder. The script puts numbers and names in the place of [words in brackets].
 
+page-vote = { $kind ->
+    [investiture] Investiture
+    [president] Electing the president
+    [censure] No confidence
+    [confidence] Confidence
+    [budget] Budget
+    [bill] A bill
+    [amendment] Amending the constitution
+    [veto] Overriding a veto
+    [impeachment] Impeachment
+   *[dissolution] Dissolving parliament
+}
 page-choice = { $choice ->
     [cabinet] In the cabinet
     [for] For
