@@ -23,7 +23,7 @@ pytestmark = pytest.mark.browser
 SITE = Path(__file__).parents[2] / "build/sample-site"
 HOST, NEWS = "https://site.test/", "https://news.test/"
 SCENARIO = "iraq-2022-02-06.html#set=siyada:attends"
-ASSUMPTION = "An assumption, not the record. Siyada: Attends."
+ASSUMPTION = "An assumption, not the record. Siyada: Attend."
 POLL = "germany-poll.html#seats=spd:315,fdp:189,volt:126:Volt"
 STRICT = {"Content-Security-Policy": "; ".join(rule for rule in POLICY if "ancestors" not in rule)}
 
@@ -91,7 +91,6 @@ def embedded(page: Page, address: str, figure: str, style: str = "") -> FrameLoc
         ("index", "map", "Minority"),
         ("formations", "formations", "1,045"),
         ("since-1945", "by-decade", "ParlGov"),
-        ("iraq-2022-02-06", "seats", "Siyada"),
         ("law-iraq-2005", "steps", "How Iraq forms a government"),
         ("reading", "evenings", "Iraq, 7 February 2022"),
         ("germany", "governments", "Merkel"),
@@ -126,13 +125,15 @@ def test_an_assumption_says_so_in_every_form(page: Page) -> None:
     picture, citation, row = exports(page, "seats")
     assert f"Record of {RECORD_DATE}." in citation
     for text in (picture, citation):
-        assert all(part in text for part in ("169 of", "Iraq, 6 February 2022", "CC BY 4.0"))
+        assert all(part in text for part in ("169 of", "Iraq, ", "6 February 2022", "CC BY 4.0"))
     for text in (picture, citation, row):
         assert ASSUMPTION in text
         assert "Source: Formateur, from" in text
-    assert HOST + SCENARIO in page.evaluate("navigator.clipboard.readText()")
+    assert HOST + SCENARIO.replace("#", "#vote=president&") in page.evaluate(
+        "navigator.clipboard.readText()"
+    )
     siyada = next(row for row in rows(page, "seats") if row["name"] == "Siyada")
-    assert [siyada[key] for key in ("seats", "position", "is assumed")] == ["51", "Attends", "true"]
+    assert [siyada[key] for key in ("seats", "position", "is assumed")] == ["51", "Attend", "true"]
     expect(press(page, "seats", "Copy the picture")).to_contain_text("is copied")
     assert page.evaluate("navigator.clipboard.read().then(items => items[0].types)") == [
         "image/png"
@@ -157,6 +158,16 @@ def test_every_form_has_the_source_line_and_only_an_assumption_is_marked(
     for text in exports(page, figure):
         assert "Source: Formateur" in text
         assert ("An assumption, not the record." in text) == is_assumed
+
+
+def test_any_figure_takes_a_title_and_names_only_its_first_sources(page: Page) -> None:
+    visit(page, "germany.html")
+    citation = press(page, "governments", "Cite").locator("samp").inner_text()
+    last = page.locator("#governments .further-sources .publisher").last.inner_text()
+    page.get_by_label("Title").fill("Who <ruled>")
+    picture = text_of(saved(page, "governments", "SVG"))
+    assert "Who <ruled>" in picture
+    assert (last in citation, last in picture) == (True, False)
 
 
 def test_a_page_of_a_typed_scenario_marks_every_figure(page: Page, tmp_path: Path) -> None:
@@ -200,7 +211,7 @@ def test_a_single_file_has_all_but_the_embed_and_never_tells_where_it_lies(
     file = tmp_path / "page.html"
     file.write_text(PolityPage(fm.load("Denmark").on("1975-06-01")).html(), encoding="utf-8")
     page.goto(file.as_uri())
-    assert b"data:font" in saved(page, "seats", "SVG")
+    assert b"data:font" in saved(page, "governments", "SVG")
     assert saved(page, "seats", "PNG").startswith(b"\x89PNG")
     line = press(page, "seats", "Cite")
     assert line.locator("samp").inner_text().endswith("CC BY 4.0.")

@@ -16,7 +16,14 @@ import pytest
 from playwright.sync_api import Browser, Page
 
 import formateur as fm
-from formateur.analysis.counts.choices import IN_FAVOR, Assignment, Choice, ChoiceModel, truth_under
+from formateur.analysis.counts.choices import (
+    IN_FAVOR,
+    Assignment,
+    Choice,
+    ChoiceModel,
+    Split,
+    truth_under,
+)
 from formateur.analysis.counts.effects import ActionEffect, Linkage
 from formateur.analysis.counts.formulas import DecidedAt, evaluate
 from formateur.analysis.counts.outcome import (
@@ -25,20 +32,24 @@ from formateur.analysis.counts.outcome import (
     VotingUnit,
     broken_commitments,
 )
+from formateur.analysis.divisions import REVERSED, Division
 from formateur.analysis.goals.candidates import party_of
 from formateur.analysis.goals.members import MemberRange
 from formateur.record.polity import Situation
 from formateur.report.lead.outlook import Outlook
+from formateur.report.parts.counts import chamber_count
+from formateur.report.polity.ballot_builder import BALLOT_CHOICES, BallotBuilder, create_votes
 from formateur.report.polity.coalition_builder import (
     CHOICES,
+    Builder,
     CoalitionBuilder,
-    Setting,
     create_builder,
 )
 from formateur.storage.files import load_period
-from formateur.voting.evaluation import Truth, evaluate_condition
+from formateur.storage.succession import polities
+from formateur.voting.evaluation import Truth, evaluate_ballot, evaluate_condition
 from formateur.voting.rules import MostVotes
-from formateur.voting.tally import Action, Cell
+from formateur.voting.tally import Action, Cell, Tally
 from formateur.web.addresses import published_days
 from formateur.web.figures.builder_data import builder_data
 from formateur.web.figures.seating import Seating
@@ -69,8 +80,8 @@ DAYS = (
     ("united-states", "2025-11-01"),
 )
 SCRIPT = """text => {
-  const [model, lists] = JSON.parse(text);
-  return JSON.stringify(lists.map(list => Formulas.outcome(model, new Map(list))));
+  const [count, model, lists] = JSON.parse(text);
+  return JSON.stringify(lists.map(list => Formulas[count](model, new Map(list))));
 }"""
 
 
@@ -115,7 +126,7 @@ def passes(model: ChoiceModel, assignment: Assignment) -> bool:
             units.append(VotingUnit(seats, cells, group, frozenset(refused)))
     checks = [(rule.quorum, Truth.TRUE)] if rule.quorum else []
     is_anybody_enough = isinstance(rule.needs, MostVotes) and question.accepts_any_winner(vote)
-    if not (checks and model.counts_attendance) and not is_anybody_enough:
+    if not is_anybody_enough:
         checks.append((rule.needs, Truth.FALSE if must_fail else Truth.TRUE))
     projected = ProjectedBallot(tuple(units), rivals or (None,))
     composition = question.compositions[ballot.vote]
@@ -153,10 +164,8 @@ def choices_by_range(model: ChoiceModel, assignment: Assignment) -> dict[MemberR
     }
 
 
-def action_of(choice: str, model: ChoiceModel) -> Action | None:
-    """Rule: a vote against is no help, nor is absence where only attendance is counted."""
-    if model.counts_attendance:
-        return Action.ATTENDS if choice == Choice.ATTENDS else None
+def action_of(choice: str) -> Action | None:
+    """Rule: a vote against is no help."""
     others = {"abstains": Action.ABSTAINS, "absent": Action.STAYS_AWAY, "attends": Action.ATTENDS}
     return Action.FOR if choice in IN_FAVOR else others.get(choice)
 
@@ -164,7 +173,7 @@ def action_of(choice: str, model: ChoiceModel) -> Action | None:
 def settle(model: ChoiceModel, choices: Mapping[MemberRange, Counter[str]], rng: Random) -> Outcome:
     """Return an outcome with these choices, in which chance decides all that they leave open."""
     question, ballot = model.effects.question, model.ballot
-    is_about_cabinet = question.votes[ballot.vote].leads and not model.counts_attendance
+    is_about_cabinet = question.votes[ballot.vote].leads
     may_join = {Choice.FOR, Choice.UNDECLARED} if model.holders else {Choice.FOR}
     cabinet, actions = set(), Counter[tuple[MemberRange, int, Action]]()
     for members, numbers in choices.items():
@@ -174,7 +183,7 @@ def settle(model: ChoiceModel, choices: Mapping[MemberRange, Counter[str]], rng:
         ):
             cabinet.add(members.party)
         for choice, seats in numbers.items():
-            if action := action_of(choice, model):
+            if action := action_of(choice):
                 actions[members, ballot.vote, action] += seats
     holders = {office: rng.choice(who) for office, who in question.candidates.items() if who}
     inside = [who for who in model.leaders if party_of(question.situation, who) in cabinet]
@@ -199,7 +208,7 @@ def is_relied_on(separation: Linkage, model: ChoiceModel, assignment: Assignment
     return Choice.CABINET in theirs or (helps and not passes(model, without))
 
 
-def is_honored(promise: ActionEffect, choice: str, model: ChoiceModel) -> bool:
+def is_honored(promise: ActionEffect, choice: str) -> bool:
     """Rule: a promise is broken by doing less than the most that it promised."""
     actions = promise.actions
     if choice in (*IN_FAVOR, Choice.ATTENDS, Choice.UNDECLARED) or actions == {Action.STAYS_AWAY}:
@@ -208,7 +217,7 @@ def is_honored(promise: ActionEffect, choice: str, model: ChoiceModel) -> bool:
         return False
     if choice == Choice.ABSENT:
         return Action.STAYS_AWAY in actions
-    return choice == Choice.ABSTAINS or Action.ABSTAINS not in actions or model.counts_attendance
+    return choice == Choice.ABSTAINS or Action.ABSTAINS not in actions
 
 
 def broken_besides(
@@ -226,7 +235,7 @@ def broken_besides(
         )
         for promise in promises:
             is_excused = any(promise.actions & refusal.actions for refusal in refusals)
-            if not is_excused and not all(is_honored(promise, c, model) for c in numbers):
+            if not is_excused and not all(is_honored(promise, c) for c in numbers):
                 yield promise.source
         for refusal in refusals:
             is_boycott = refusal.actions & {Action.ATTENDS, Action.STAYS_AWAY} == {Action.ATTENDS}
@@ -246,10 +255,9 @@ def at_stake_elsewhere(model: ChoiceModel, outcome: Outcome) -> set[str]:
 
 
 def compare_pledges(
-    builder: CoalitionBuilder, result: Any, assignment: Assignment, rng: Random
+    builder: Builder, model: ChoiceModel, result: Any, assignment: Assignment, rng: Random
 ) -> None:
     """What the script calls broken is so in any outcome, and what it calls kept in none."""
-    model = builder.model
     choices = choices_by_range(model, assignment)
     outcome = settle(model, choices, rng)
     relying = [s for s in model.effects.separations if is_relied_on(s, model, assignment)]
@@ -265,18 +273,23 @@ def compare_pledges(
 # --- the comparison -------------------------------------------------------------------------------
 
 
-def random_settings(builder: CoalitionBuilder, rng: Random) -> dict[str, Setting]:
-    """Move a few groups or nearly all, some with rebels; half the time towards a majority."""
-    share, offered = rng.choice((0.15, 0.5, 0.95)), CHOICES[builder.mode]
+def random_settings(builder: Builder, offered: tuple[Choice, ...], rng: Random) -> dict[str, Split]:
+    """Move a few groups or nearly all, and split some; half the time towards a majority."""
+    share = rng.choice((0.15, 0.5, 0.95))
     offered += offered[:1] * rng.choice((0, len(offered)))
-    return {
-        group.id: (
-            rng.choice((*offered, group.start)),
-            rng.randint(1, group.party.seats) if rng.random() < 0.15 else 0,
-        )
-        for group in builder.groups
-        if rng.random() < share
-    }
+    settings: dict[str, Split] = {}
+    for group in builder.groups:
+        if rng.random() < share:
+            seats, choices = group.party.seats, (*offered, *builder.start_of(group))
+            split = Counter({rng.choice(choices): rng.randint(0, seats) * (rng.random() < 0.15)})
+            split[rng.choice(choices)] += seats - split.total()
+            settings[group.id] = +split
+    return settings
+
+
+def run_script(page: Page, count: str, model: object, samples: list[dict[str, Split]]) -> Any:
+    lists = [[*settings.items()] for settings in samples]
+    return json.loads(page.evaluate(SCRIPT, json.dumps([count, model, lists])))
 
 
 def compare(page: Page, situation: Situation, number: int) -> Iterator[str]:
@@ -284,16 +297,10 @@ def compare(page: Page, situation: Situation, number: int) -> Iterator[str]:
     outlook, rng = Outlook(situation), Random(f"{situation.period.id} {situation.day}")
     if not (builder := create_builder(outlook)):
         return
-    model, data = (
-        builder.model,
-        builder_data(builder, Seating(outlook.counts[0], situation, builder)),
-    )
-    samples = [{}, *(random_settings(builder, rng) for _ in range(number - 1))]
-    lists = [
-        [(key, {"choice": choice, "rebels": rebels}) for key, (choice, rebels) in settings.items()]
-        for settings in samples
-    ]
-    results = json.loads(page.evaluate(SCRIPT, json.dumps([data, lists])))
+    model, offered = builder.model, CHOICES[builder.mode]
+    data = builder_data(Seating(outlook.counts[0], situation, builder), [])["coalition"]
+    samples = [{}, *(random_settings(builder, offered, rng) for _ in range(number - 1))]
+    results = run_script(page, "coalition", data, samples)
     for settings, result in zip(samples, results, strict=True):
         assignment = [+Counter(choices) for choices in result["assignment"]]
         try:
@@ -307,14 +314,14 @@ def compare(page: Page, situation: Situation, number: int) -> Iterator[str]:
                 assert builder.requirement is not None
                 assert truth_under(model.inequality(builder.requirement), assignment)
             assert result["broken"] == builder.broken(assignment)
-            compare_pledges(builder, result, assignment, rng)
+            compare_pledges(builder, model, result, assignment, rng)
         except AssertionError as error:
             error.add_note(f"{situation.period.id}, {situation.day}, {builder.mode}: {settings}")
             raise
         yield from ("settings", builder.mode, result["verdict"], *features(builder))
         yield from ["broken"] * len(result["broken"]) + ["undecided"] * len(result["undecided"])
         yield from ["kept"] * (len(builder.pledges) - len(result["broken"] + result["undecided"]))
-        yield from ["rebels"] * any(rebels for _, rebels in settings.values())
+        yield from ["split"] * any(len(split) > 1 for split in settings.values())
 
 
 def features(builder: CoalitionBuilder) -> Iterator[str]:
@@ -342,7 +349,7 @@ def test_script_and_model_agree_on_thousands_of_random_choices(page: Page) -> No
     counts += compare_all(page, map(random_situation, (*range(125), 218, 279)), 25)
     expected = (
         *CHOICES,
-        *("passes", "open", "fails", "broken", "undecided", "kept", "rebels"),
+        *("passes", "open", "fails", "broken", "undecided", "kept", "split"),
         *("negative", "contest", "group threshold", "bloc", "independents", "separation", "unity"),
     )
     assert counts["settings"] >= 5000
@@ -351,8 +358,150 @@ def test_script_and_model_agree_on_thousands_of_random_choices(page: Page) -> No
     assert counts["undecided"] < counts["broken"] + counts["kept"]
 
 
+# --- the ballots of the menu ----------------------------------------------------------------------
+
+DECIDED = (Choice.FOR, Choice.AGAINST, Choice.ABSTAINS, Choice.ABSENT)
+
+
+def engine_outcome(division: Division, assignment: Assignment, undeclared: Choice) -> str:
+    """Evaluate a division as a recorded ballot, in which all the ``undeclared`` do the same."""
+    seats: dict[str | None, Counter[str]] = {None: Counter()}
+    seats |= {group: Counter() for group in division.composition.groups}
+    neutral = "abstaining" if division.rule.may_abstain else "not_voting"
+    cells = {"for": "in_favour", "against": "against", "abstains": neutral, "absent": "absent"}
+    cells["undeclared"] = cells[undeclared]
+    cells["attends"] = cells[Choice.AGAINST if undeclared is Choice.ABSENT else undeclared]
+    for unit, choices in zip(division.units, assignment, strict=True):
+        for group in {None, unit.places[0][1]}:
+            for choice, number in choices.items():
+                seats[group][cells[choice]] += number
+    names = ("in_favour", "against", "abstaining", "invalid", "not_voting", "absent")
+    figures = {group: {name: seats[group][name] for name in names} for group in seats}
+    whole: dict[str, Any] = figures.pop(None)
+    if isinstance(division.rule.needs, MostVotes):
+        whole["votes"] = {"own": whole.pop("in_favour"), "rival": whole.pop("against")}
+    counted = {group: figures[group] for group in figures if division.groups or division.chair}
+    tally = Tally.model_validate({**whole, "groups": counted})
+    # The flag only forbids a report of abstentions, which the page counts as not voting.
+    rule = replace(division.rule, may_abstain=True)
+    result = evaluate_ballot(rule, tally, division.composition, held=False)
+    return "failed" if result.elected == "rival" else str(result.outcome)
+
+
+def engine_verdict(division: Division, assignment: Assignment) -> str:
+    is_open = any({"undeclared", "attends"} & {*choices} for choices in assignment)
+    outcomes = {engine_outcome(division, assignment, c) for c in DECIDED[: 4 if is_open else 1]}
+    if "passed" in outcomes:
+        return "passes" if outcomes == {"passed"} else "open"
+    return outcomes.pop().replace("failed", "fails") if len(outcomes) == 1 else "fails"
+
+
+def division_with(
+    ballot: BallotBuilder, numbers: Mapping[Choice, int], rng: Random
+) -> dict[str, Split]:
+    """Return settings in which random members make each choice; all others are absent."""
+    members = [*Counter(numbers).elements()]
+    members += [Choice.ABSENT] * (ballot.division.composition.whole.seated - len(members))
+    rng.shuffle(members)
+    return {g.id: Counter(members.pop() for _ in range(g.party.seats)) for g in ballot.groups}
+
+
+def random_divisions(ballot: BallotBuilder, number: int, rng: Random) -> list[dict[str, Split]]:
+    """Return the record, two ties, a walkout, and ``number`` random settings."""
+    seated = ballot.division.composition.whole.seated
+    half, some = seated // 2, rng.randint(0, seated // 2)
+    return [
+        {},
+        division_with(ballot, {Choice.FOR: half, Choice.AGAINST: half}, rng),
+        division_with(ballot, {Choice.FOR: some, Choice.AGAINST: some}, rng),
+        division_with(ballot, {Choice.FOR: some, Choice.UNDECLARED: rng.randint(0, half)}, rng),
+        *(random_settings(ballot, BALLOT_CHOICES, rng) for _ in range(number)),
+    ]
+
+
+def assert_line_decides(division: Division, result: Any) -> None:
+    """With as many as the line says, and all other voters opposed, it is decided; not with fewer."""
+    tally, line = result["tally"], result["line"]
+    voters = result["seated"] - tally["abstains"] - tally["absent"]
+    if line is None or division.chair or not 0 < line <= voters:
+        return
+    counted, others = ("against", "for") if division.is_negative else ("for", "against")
+    unbound = replace(division, model=None, whip=None)
+    vars(unbound)["rule"] = replace(division.rule, quorum=None)
+    vars(unbound)["units"] = (MemberRange("", 1, result["seated"], True, ((0, None),)),)
+    for number in (line, line - 1):
+        seats = {**tally, "undeclared": 0, "attends": 0, counted: number, others: voters - number}
+        has_passed = engine_outcome(unbound, [seats], Choice.FOR) == "passed"
+        assert has_passed == ((number == line) != division.is_negative)
+
+
+def compare_ballot(ballot: BallotBuilder, result: Any, settings: Any, rng: Random) -> None:
+    division = ballot.division
+    assignment = [Counter(choices) for choices in result["assignment"]]
+    assert assignment == ballot.assignment(settings)
+    assert [choices.total() for choices in assignment] == [unit.seats for unit in ballot.units]
+    assert result["verdict"] == engine_verdict(division, assignment)
+    assert_line_decides(division, result)
+    assert result["broken"] == ballot.broken(assignment)
+    if division.model and ballot.pledges:
+        turn = REVERSED if division.is_against_government else {}
+        listed = assignment[: len(division.model.units)]
+        on_goal = [{turn.get(Choice(c), c): n for c, n in unit.items()} for unit in listed]
+        compare_pledges(ballot, division.model, result, on_goal, rng)
+
+
+def compare_ballots(page: Page, situations: Iterable[Situation], number: int) -> Counter[str]:
+    """Compare every ballot of some days, and count the verdicts and the kinds of rule."""
+    counts = Counter[str]()
+    for situation in situations:
+        votes, chamber = create_votes(Outlook(situation)), chamber_count(situation)
+        if not votes or chamber is None:
+            continue
+        data = builder_data(Seating(chamber, situation), votes)
+        rng = Random(f"{situation.period.id} {situation.day}")
+        ballots = [ballot for vote in votes for ballot in vote.ballots]
+        models = [model for vote in data["votes"] for model in vote["ballots"]]
+        for ballot, model in zip(ballots, models, strict=True):
+            division = ballot.division
+            if not division.is_countable:
+                counts["uncountable"] += 1
+                continue
+            samples = random_divisions(ballot, number, rng)
+            results = run_script(page, "ballot", model | data["benches"][model["bench"]], samples)
+            for settings, result in zip(samples, results, strict=True):
+                try:
+                    compare_ballot(ballot, result, settings, rng)
+                except AssertionError as error:
+                    error.add_note(
+                        f"{situation.period.id}, {situation.day}, {ballot.id}: {settings}"
+                    )
+                    raise
+                counts.update(
+                    ["divisions", result["verdict"], *["broken"] * bool(result["broken"])]
+                )
+            kinds = {
+                "negative": division.is_negative,
+                "chair": division.chair,
+                "groups": division.groups,
+            }
+            counts.update(["ballots", *filter(kinds.get, kinds)])
+    return counts
+
+
+@pytest.mark.browser
+def test_script_and_engine_agree_on_random_divisions_of_every_vote(page: Page) -> None:
+    latest = (polity.on(polity.ends) for polity in polities())
+    counts = compare_ballots(page, latest, 4)
+    counts += compare_ballots(page, (fm.load(name).on(day) for name, day in DAYS), 4)
+    assert counts["ballots"] > 900
+    verdicts = ("passes", "open", "fails", "tie", "no_quorum", "broken")
+    assert [label for label in verdicts if counts[label] < 50] == []
+    assert [label for label in ("negative", "chair", "groups") if counts[label] < 3] == []
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("name", fm.library_formations())
 def test_they_agree_on_every_published_day(page: Page, name: str) -> None:
     record = load_period(name)
     compare_all(page, map(record.on, published_days(record)), 20)
+    compare_ballots(page, map(record.on, published_days(record)), 6)

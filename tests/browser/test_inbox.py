@@ -75,13 +75,11 @@ def test_news_goes_from_the_inbox_to_the_brief_and_a_scenario_needs_no_sentence(
     assert fm.load("Spain").on("2023-07-23").side_of("aurora") == "cabinet"
     expect(page.locator(".server-reports")).to_have_count(0)
 
-    page.goto("germany.html?assume=cabinet")
-    form = page.locator("#server-if")
-    form.get_by_label("Party", exact=False).first.select_option("spd")
-    form.get_by_label("What it does").select_option("leaves")
+    page.goto("germany.html")
+    page.get_by_label("What if", exact=True).fill("SPD leaves the cabinet")
     click(page, "button", "Assume it")
     expect(page.locator("h1")).to_contain_text("208 of 630")
-    expect(page.locator("#server-assumptions")).to_contain_text("The SPD leaves the cabinet.")
+    expect(page.locator("#server-assumptions")).to_contain_text("SPD leaves the cabinet.")
     page.goto("iraq-2022-02-06.html")
     page.locator("#routes > details.more > summary").first.click()
     click(page, "link", "What if they drop this?", within="#routes")

@@ -108,10 +108,9 @@ def test_scenarios_and_days_need_no_script(browser: Browser, site: str) -> None:
     with browser.new_page(java_script_enabled=False) as page:
         page.goto(f"{site}germany.html", timeout=TIMEOUT_MS)
         tools = page.locator("#server-tools")
-        tools.get_by_text("What if", exact=True).click()
-        tools.get_by_label("What to assume").fill("SDP leaves the cabinet")
-        tools.get_by_role("button", name="Assume it").click()
-        tools.get_by_role("link", name="The SPD leaves the cabinet").click()
+        page.get_by_label("What if", exact=True).fill("SDP leaves the cabinet")
+        page.get_by_role("button", name="Assume it").click()
+        page.get_by_role("link", name="The SPD leaves the cabinet").click()
         expect(page.locator("h1")).to_contain_text("208 of 630")
         tools.get_by_role("link", name="Take back").click()
         tools.get_by_text("Go to another day").click()

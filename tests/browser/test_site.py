@@ -157,19 +157,21 @@ def test_a_preset_passes_with_the_number_of_its_row(page: Page) -> None:
     assert len(routes) >= 2
     for route in routes:
         route.locator(".preset").click()
-        expect_count(page, int(route.locator(".n").inner_text()), "(enough|quorum is met)")
+        total = route.locator(".n").inner_text()
+        expect(page.locator("#seats .big")).to_have_text(total)
+        expect(page.locator("#verdict")).to_contain_text("the quorum would be met")
         expect(page.locator("#seats .big")).to_be_in_viewport()
         expect(page.locator("#notice")).to_be_empty()
 
 
 def test_rebels_cost_a_majority_at_exactly_one_too_many(page: Page) -> None:
     visit(page, "germany.html")
-    page.get_by_label("Rebels in").select_option(label="SPD")
-    number = page.get_by_role("spinbutton", name="Rebels")
+    page.get_by_role("button", name="Split SPD").click()
+    number = page.get_by_role("spinbutton", name="Outside", exact=True)
     number.fill("12")
     number.press("Enter")
     expect_count(page, 316, r": a majority\.")
-    tap(page, "One rebel more")
+    number.press("ArrowUp")
     expect_count(page, 315, "1 short")
     number.fill("9999")
     number.press("Enter")
@@ -193,7 +195,7 @@ def test_two_scenarios_stand_side_by_side_also_for_who_gets_the_link(page: Page)
 @pytest.mark.parametrize("context", [PHONE], ids=str, indirect=True)
 def test_on_a_phone_the_total_stays_in_view_whichever_party_is_tapped(page: Page) -> None:
     visit(page, ISRAEL)
-    for button in page.locator(".key li > button").all():
+    for button in page.locator(".key .toggle").all():
         button.click()
         expect(page.locator("#verdict")).to_be_in_viewport(ratio=1)
 
@@ -311,8 +313,9 @@ def test_a_reader_goes_from_5_to_7_february_and_lets_siyada_return(page: Page) -
     assert days
     assert max(days) <= "2022-02-06"
     assert "13 October 2022" not in str(page.locator("main").text_content())
-    tap(page, "Siyada")
-    expect_count(page, 226, "within reach, if 169 of the undeclared come")
+    page.get_by_role("link", name="Move the parties").click()
+    page.get_by_role("radiogroup", name="Siyada").get_by_label("Abstain").check()
+    expect(page.locator("#verdict")).to_contain_text(re.compile("226 .* 169 of the undeclared"))
     assert broken(page) == {"siyada-boycott"}
     page.get_by_role("link", name="What happened then").click()
     expect_headline(page, "iraq", "2022-02-07")
@@ -322,10 +325,10 @@ def test_a_link_that_no_longer_fits_says_what_changed(page: Page) -> None:
     for fragment, total, notice in (
         ("set=spd:against&on=2025-06-01&was=210", 208, "1 June 2025.*was 210, and is now 208"),
         ("set=spd:against&about=candidate.merz", 328, "about another vote"),
-        ("set=fdp:cabinet,spd:against", 208, "“fdp” is no longer a group"),
+        ("set=fdp:cabinet,spd:against", 208, "“fdp” is not a group"),
         ("set=spd:abstains", 328, "“abstains” is not a choice"),
         ("set=spd:cabinet", 328, "SPD is now so on the record"),
-        ("set=spd:against:121", 208, "SPD cannot have 121 rebels"),
+        ("set=spd:against:121", 328, "SPD does not fit its 120 seats"),
         ("set=spd:against&drop=gone", 208, "pledge that it gave up is no longer on record"),
     ):
         visit(page, f"germany.html#{fragment}")
@@ -358,7 +361,7 @@ def test_the_address_of_a_poll_shows_its_seats_to_whoever_gets_it(page: Page) ->
     tap(page, "SPD")
     expect_count(page, 315, "1 short of a majority")
     tap(page, "Volt")
-    expect(page.locator("#rebel-group :not([hidden])")).to_have_text(["SPD", "FDP", "Volt"])
+    expect(page.get_by_role("button", name="Split Volt: 126 seats")).to_be_visible()
     page.reload()
     expect_count(page, 441, ": a majority")
     expect(page.locator("#notice")).to_be_empty()
@@ -383,6 +386,8 @@ HOSTILE = (
     "germany.html#set=spd:against:1e400,afd:cabinet:-1,linke:cabinet:0.5&on=275760-09-14&was=NaN",
     "germany.html#set=%E0%A4%A:%,:::,spd&drop=%&%",
     f"germany.html#set={'x' * 5000}:for,{'spd:against,' * 2000}",
+    f"germany.html#vote={MARKUP}&in={MARKUP}",
+    "germany.html#vote=budget&in=__proto__&set=spd:1e9-for,afd:9-constructor&set2=:&beside=spd:-",
     "germany.html#9999-99-99",
     "germany.html#governments-0000",
     f"germany.html?if={MARKUP}%E0&if={'x' * 500}",
@@ -455,7 +460,7 @@ def test_no_page_scrolls_sideways_or_cuts_a_label_on_a_phone(page: Page) -> None
     [
         ("germany.html#set=spd:against,afd:cabinet&beside=spd:against&was=1", DESKTOP),
         (f"{VETOED}#set=greens:for,limes:for&drop=yellows-not-relying-on-greens", PHONE),
-        (IRAQ, DESKTOP),
+        (f"{IRAQ}#vote=president&set=kdp:for", DESKTOP),
         ("saudi-arabia.html", PHONE),
         (f"{POLL}&set=spd:cabinet", PHONE),
         ("reading.html", DESKTOP),

@@ -62,15 +62,23 @@ def follow_tutorial(page: Page, site: str, folder: Path) -> None:
     save_between(page, "#seats", "#seats", folder / "coalition-builder.png")
 
     page.goto(f"{site}spain-{DAY}.html")
-    page.get_by_text("What if", exact=True).click()
-    page.get_by_label("What to assume").fill("Junts backs Feijóo")
+    page.get_by_label("What if", exact=True).fill("Junts backs Feijóo")
     page.get_by_role("button", name="Assume it").click()
     wait_for_text(page, "h1", "179")
     save_between(page, ".dateline", "#seats", folder / "scenario.png")
 
-    page.get_by_text("Copy, save or cite").first.click()
+    page.get_by_text("Save, copy or cite").first.click()
     page.get_by_role("button", name="Cite").first.click()
     wait_for_text(page, ".export samp", "Formateur")
+
+    page.goto(f"{site}france-2026-11-14.html#vote=censure")
+    page.get_by_role("radiogroup", name="Socialists").get_by_label("Abstain").check()
+    wait_for_text(page, "#verdict", "263")
+    save_between(page, "#seats", "#seats", folder / "count-a-vote.png")
+    page.get_by_text("Save, copy or cite").first.click()
+    page.get_by_label("Title", exact=True).fill("Without the Socialists, censure is 25 votes short")
+    page.wait_for_function("() => document.querySelector('.saving img').complete")
+    save_between(page, ".saving", ".saving", folder / "save-a-chart.png")
 
     page.goto(f"{site}iraq-2022-02-06.html")
     page.set_viewport_size({"width": WIDTH, "height": 1000})  # so that the headline stays free

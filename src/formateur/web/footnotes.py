@@ -23,7 +23,7 @@ from formateur.report.document.layout import full_citation, short_citation
 from formateur.report.document.messages import format_day, name_fields, phrase
 from formateur.web.render import prose
 
-MAX_PUBLISHERS = 4
+MAX_PUBLISHERS, SAVED_PUBLISHERS = 4, 2
 READING_ORDER = {SUM: -1, MODEL: -1, "rule": 1, "election": 2, "count": 2, "seats": 2}
 MARK = Markup('<sup class="s"><button popovertarget="e{}" aria-label="{}">{}</button></sup>')
 
@@ -72,7 +72,10 @@ class Footnotes:
             more = phrase("layout-more-sources", number=len(links) - MAX_PUBLISHERS)
             links[MAX_PUBLISHERS:] = [Markup('<a href="#sources">{}</a>').format(more)]
         text = Markup.escape(phrase("page-source", publishers="{}" if links else None))
-        return text.format(Markup("; ").join(links))
+        # A saved picture has room for only the first few.
+        further = Markup().join(Markup("; ") + link for link in links[SAVED_PUBLISHERS:])
+        span = Markup('<span class="further-sources">{}</span>').format(further) if further else ""
+        return text.format(Markup("; ").join(links[:SAVED_PUBLISHERS]) + span)
 
     def number(self, source: Citation) -> int:
         """Return the place of a source in the page's list, where it is added if it is new."""

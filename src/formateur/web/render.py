@@ -19,7 +19,9 @@ STATIC = HERE / "static"
 FONT = "libre-franklin.woff2"
 STYLES = ("formateur.css", "site.css", "polity.css", "forecast.css", "export.css")
 # The scripts of a page with figures. Such a page says what they are ``about``, and ``as_of`` when.
-EXPORT_SCRIPTS = ("trace.js", "export.js")
+EXPORT_SCRIPTS = ("trace.js", "export.js", "saving.js")
+# In a site, export.js loads these when a reader first wants to save a figure.
+ON_DEMAND = ("trace.js", "chart.js", "saving.js")
 
 
 def typeset(text: object) -> str:
@@ -102,7 +104,8 @@ def script(*names: str, in_site: bool) -> "Markup":
     from markupsafe import Markup
 
     if in_site:
-        return Markup("".join(f'<script src="{name}"></script>' for name in names))  # noqa: S704 - our own names
+        tag = Markup('<script src="{}"></script>')
+        return Markup().join(tag.format(name) for name in names if name not in ON_DEMAND)
     return Markup("".join(f"<script>{_source(name)}</script>" for name in names))  # noqa: S704 - our own files
 
 

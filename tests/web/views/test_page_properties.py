@@ -2,6 +2,7 @@
 
 import re
 from collections import Counter
+from collections.abc import Mapping
 from datetime import date
 from functools import cache
 
@@ -9,7 +10,7 @@ import pytest
 from bs4 import BeautifulSoup
 
 import formateur as fm
-from formateur.analysis.counts.choices import IN_FAVOR, Choice, truth_under
+from formateur.analysis.counts.choices import IN_FAVOR, Choice, Split, truth_under
 from formateur.analysis.stability import assess_stability
 from formateur.record.catalog.library import RECORD_DATE
 from formateur.record.polity import Situation
@@ -47,7 +48,7 @@ def assert_builder_starts_from_the_brief(builder: CoalitionBuilder, outlook: Out
     in_groups, in_rows = Counter[str](), Counter[str]()
     for group in builder.groups:
         assert sum(units[unit].seats for unit in group.units) == group.party.seats
-        in_groups[group.row.key] += group.party.seats
+        in_groups[builder.rows[group.id].key] += group.party.seats
     for row in count.rows:
         in_rows[row.key] += row.seats
     if count.topic == "chamber":  # whose rows may cut through a bloc
@@ -69,9 +70,8 @@ def assert_one_number(outlook: Outlook, seating: Seating) -> None:
         assert [view.total, view.members] == numbers
 
 
-def in_favor(builder: CoalitionBuilder, settings: dict[str, tuple[Choice, int]]) -> int:
-    counted = (Choice.ATTENDS,) if builder.mode == "quorum" else IN_FAVOR
-    return sum(unit.get(choice, 0) for unit in builder.assignment(settings) for choice in counted)
+def in_favor(builder: CoalitionBuilder, settings: Mapping[str, Split]) -> int:
+    return sum(unit.get(choice, 0) for unit in builder.assignment(settings) for choice in IN_FAVOR)
 
 
 @pytest.mark.parametrize("place", POLITIES)
@@ -98,12 +98,35 @@ def test_headline_hemicycle_and_builder_agree_with_the_model(
     assert in_favor(builder, {}) == stability.supported
     whole = (g for g in builder.groups if g.party.parties == {g.id: situation.lower_seats_of(g.id)})
     outside = [
-        g for g in whole if g.start is Choice.AGAINST and not situation.parties[g.id].independents
+        g
+        for g in whole
+        if builder.choices[g.id] is Choice.AGAINST and not situation.parties[g.id].independents
     ]
     for group in outside[:1]:
         after = assess_stability(fm.assume(situation, f"{group.id} joins the cabinet").after)
         assert after
-        assert in_favor(builder, {group.id: (Choice.CABINET, 0)}) == after.supported
+        assert in_favor(builder, {group.id: {Choice.CABINET: group.party.seats}}) == after.supported
+
+
+def assert_ballots_start_from_the_whip_count(page: PolityPage) -> None:
+    """A vote has one count: the menu starts with the figures of the brief."""
+    for ballot in (ballot for vote in page.votes for ballot in vote.ballots):
+        division, whip = ballot.division, ballot.division.whip
+        assert sorted(u for group in ballot.groups for u in group.units) == [
+            *range(len(ballot.units))
+        ]
+        assert len({group.id for group in ballot.groups}) == len(ballot.groups)
+        if whip is None or not division.is_awaited:
+            continue
+        seats = sum(map(Counter, ballot.assignment({})), Counter[str]())
+        assert seats["absent"] == whip.tally.absent
+        if not division.turns_on_quorum:
+            assert (
+                seats["against" if division.is_against_government else "for"] == whip.tally.pledged
+            )
+            assert seats["abstains"] == whip.tally.abstaining
+    if page.votes and page.counts[0].topic == "vote" and not page.outlook.lost_ballot:
+        assert page.builder or page.awaited_vote or len(page.shown.composition().parties) < 2
 
 
 def assert_numbers(page: PolityPage) -> None:
@@ -116,6 +139,7 @@ def assert_numbers(page: PolityPage) -> None:
     assert all(count == page.counts[0] for count in brief.find(SeatCount)[:1])
     if page.seating:
         assert_one_number(page.outlook, page.seating)
+    assert_ballots_start_from_the_whip_count(page)
     if not builder:
         return
     assert_builder_starts_from_the_brief(builder, page.outlook)
@@ -127,8 +151,7 @@ def assert_numbers(page: PolityPage) -> None:
             assert truth_under(builder.model.passes, assignment)
             assert {*builder.broken(assignment)} <= {*route.breaks}
             assert route.bar
-            own = route.bar.seats("for", *["attends"] * (builder.mode == "quorum"))
-            assert in_favor(builder, settings) == own
+            assert in_favor(builder, settings) == route.bar.seats("for")
 
 
 # --- the text -------------------------------------------------------------------------------------

@@ -186,7 +186,7 @@ parties:
     assert "&lt;b&gt;حزب" in html
     assert "<b>حزب" not in html
     data = json.loads(BeautifulSoup(html, "html.parser").select("#builder")[0].text)
-    assert data["groups"][0]["name"] == name
+    assert data["coalition"]["groups"][0]["name"] == name
 
 
 def test_a_picture_without_a_vote_is_only_a_chamber() -> None:

@@ -6,6 +6,7 @@ inequalities in the numbers of members with each choice. See "The coalition buil
 ``docs/explanation/model.md``.
 """
 
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
@@ -42,7 +43,7 @@ class Choice(StrEnum):
     FOR = "for"  # vote in favour; whether they join is left open
     SUPPORTS = "supports"  # vote in favour from outside
     ABSTAINS = "abstains"
-    ATTENDS = "attends"  # where only attendance is counted
+    ATTENDS = "attends"  # come, and may vote either way
     UNDECLARED = "undeclared"
     AGAINST = "against"
     ABSENT = "absent"
@@ -53,8 +54,7 @@ TOLERATING = (Choice.ABSTAINS, Choice.ABSENT)
 COUNTS_AS: Mapping[Choice, Action] = {
     **dict.fromkeys(IN_FAVOR, Action.FOR),
     Choice.ABSTAINS: Action.ABSTAINS,
-    # Who attends meets any threshold of attendance, as a voter does.
-    Choice.ATTENDS: Action.FOR,
+    Choice.ATTENDS: Action.ATTENDS,
     # Who only comes is counted at their worst, which is as a vote against.
     Choice.AGAINST: Action.ATTENDS,
     Choice.UNDECLARED: Action.NO_SUPPORT,
@@ -62,6 +62,37 @@ COUNTS_AS: Mapping[Choice, Action] = {
 }
 Assignment = Sequence[Mapping[str, int]]
 """For each unit, how many of its members make each choice."""
+Split = Mapping[Choice, int]
+"""How many members of a party make each choice."""
+
+
+def distribute(split: Split, units: Sequence[tuple[Choice, int]]) -> list[Counter[str]]:
+    """Share a party's ``split`` among its ``units``, each with its choice on record and its seats.
+
+    As many as can keep their choice, so that a split moves no pledged member without need. The
+    others take what is left, in the order of the split.
+
+    Examples
+    --------
+    >>> units = [(Choice.FOR, 5), (Choice.AGAINST, 2)]
+    >>> first, second = distribute({Choice.ABSENT: 4, Choice.AGAINST: 3}, units)
+    >>> first["absent"], first["against"], second["against"]
+    (4, 1, 2)
+    """
+    left = Counter(split)
+    shares = [Counter[str]() for _ in units]
+
+    def take(index: int, choice: Choice) -> None:
+        number = min(left[choice], units[index][1] - shares[index].total())
+        shares[index][choice] += number
+        left[choice] -= number
+
+    for index, (start, _) in enumerate(units):
+        take(index, start)
+    for index in range(len(units)):
+        for choice in split:
+            take(index, choice)
+    return [+share for share in shares]
 
 
 def truth_under(formula: Formula, assignment: Assignment) -> bool | None:
@@ -101,8 +132,6 @@ class ChoiceModel:
     leaders
         Otherwise, candidates to lead the government: the first whose party is in the cabinet does.
         Without any, what hangs on the leader is not decided.
-    counts_attendance
-        True if members only attend or stay away. To stay away is then no help to anybody.
     """
 
     effects: Effects = field(repr=False)
@@ -111,7 +140,6 @@ class ChoiceModel:
     conditions: tuple[WinningCondition, ...]
     holders: Mapping[str, Candidate] = field(default_factory=dict)
     leaders: tuple[Candidate, ...] = ()
-    counts_attendance: bool = False
 
     # --- voting rules -----------------------------------------------------------------------------
 
@@ -121,18 +149,13 @@ class ChoiceModel:
         return self._wins_ballot()
 
     @cached_property
-    def can_pass(self) -> Formula:
-        """True if it is won when the undeclared vote in favour."""
-        return self._wins_ballot(undeclared=Action.FOR)
-
-    @cached_property
     def passes_later(self) -> Formula:
         """True if the same choices win a later ballot of the vote, where the rule may be easier."""
         question, index = self.effects.question, self.ballot.vote
         vote = question.votes[index]
         step = question.procedure.steps.get(vote.step)
         # Among several names, who stands at a later ballot is not known.
-        if step is None or self.counts_attendance or question.has_several_candidates(vote):
+        if step is None or question.has_several_candidates(vote):
             return False
         names = [ballot.id for ballot in step.ballots]
         later = replace(vote, ballots=tuple(names[names.index(self.ballot.ballot) + 1 :]))
@@ -141,29 +164,22 @@ class ChoiceModel:
         decisive = tuple(way for way in ways if not way.needs_only_presence)
         return replace(self, conditions=decisive).passes
 
-    def inequality(
-        self,
-        requirement: Requirement,
-        undeclared: Action = Action.NO_SUPPORT,
-        without: Iterable[int] = (),
-    ) -> AtLeast:
+    def inequality(self, requirement: Requirement, without: Iterable[int] = ()) -> AtLeast:
         """Return a requirement over the units; those ``without`` count at their worst."""
-        worst, actions = {*without}, {**COUNTS_AS, Choice.UNDECLARED: undeclared}
+        worst = {*without}
         by_weights: dict[tuple[tuple[str, int], ...], list[int]] = {}
         for unit, members in enumerate(self.units):
             if members.is_counted(self.ballot.vote, requirement.group):
                 weights = self.effects.weights(members, self.ballot, requirement)
                 pairs = (
                     (str(choice), weights[Action.NO_SUPPORT if unit in worst else action])
-                    for choice, action in actions.items()
+                    for choice, action in COUNTS_AS.items()
                 )
                 by_weights.setdefault(tuple(pair for pair in pairs if pair[1]), []).append(unit)
         terms = (Term(tuple(units), weights) for weights, units in by_weights.items() if weights)
         return AtLeast(requirement.lower_bound, tuple(terms))
 
-    def _wins_ballot(
-        self, undeclared: Action = Action.NO_SUPPORT, without: Sequence[int] = ()
-    ) -> Formula:
+    def _wins_ballot(self, without: Sequence[int] = ()) -> Formula:
         winner = self.holders.get(self.effects.question.votes[self.ballot.vote].fills or "")
         ways = []
         for condition in self.conditions:
@@ -171,7 +187,7 @@ class ChoiceModel:
             binding = (
                 rule for rule in condition.requirements if not winner or rule.rival != winner
             )
-            ways.append(all_of(self.inequality(rule, undeclared, without) for rule in binding))
+            ways.append(all_of(self.inequality(rule, without) for rule in binding))
         return any_of(ways)
 
     # --- commitments ------------------------------------------------------------------------------
@@ -198,12 +214,10 @@ class ChoiceModel:
 
     def _refused_choices(self, refusal: ActionEffect) -> list[Choice]:
         refused = refusal.actions
-        if self.counts_attendance:
-            return [Choice.ATTENDS] if Action.ATTENDS in refused else []
         # Who refuses every kind of support may still vote against; who boycotts may not.
         is_boycott = Action.ATTENDS in refused and Action.STAYS_AWAY not in refused
         helping = [choice for choice in (*IN_FAVOR, *TOLERATING) if COUNTS_AS[choice] in refused]
-        return helping + [Choice.AGAINST] * is_boycott
+        return helping + [Choice.AGAINST, Choice.ATTENDS] * is_boycott
 
     def _promises(self) -> Iterator[tuple[str, Formula]]:
         """Yield where members do less than they promised, unless a refusal of theirs excuses it."""
@@ -223,9 +237,6 @@ class ChoiceModel:
         actions = promise.actions
         if actions == {Action.STAYS_AWAY}:
             return []  # the refusal to come says the same
-        if self.counts_attendance:
-            may_stay_away = Action.STAYS_AWAY in actions and Action.FOR not in actions
-            return [] if may_stay_away else [Choice.ABSENT]
         if Action.FOR in actions:
             return [*TOLERATING, Choice.AGAINST]
         against = [Choice.AGAINST] if Action.ABSTAINS in actions else []
@@ -264,7 +275,7 @@ class ChoiceModel:
 
         Votes that it does not need are the others' own affair, as in equation (14).
         """
-        if self.counts_attendance or not self.effects.question.votes[self.ballot.vote].leads:
+        if not self.effects.question.votes[self.ballot.vote].leads:
             return OPEN
         others = separation.others
         tolerate = all_of((self._any_chooses(others, TOLERATING), self.passes))
@@ -314,7 +325,7 @@ class ChoiceModel:
 
     def _joins(self, parties: Sequence[str | None]) -> Formula:
         """Return that one of some parties is in the cabinet."""
-        if self.counts_attendance or not self.effects.question.votes[self.ballot.vote].leads:
+        if not self.effects.question.votes[self.ballot.vote].leads:
             return OPEN
         units = [unit for unit in self.units if unit.party in parties and not unit.is_individual]
         # Behind a named leader the undeclared may still come; else the reader has left them out.

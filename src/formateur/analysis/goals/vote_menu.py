@@ -1,6 +1,6 @@
 """Every vote that the rules of a day have, with its rounds and chambers."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from typing import Literal, NamedTuple, get_args
 
@@ -33,8 +33,11 @@ class MenuVote:
     decision: Decision | None = None
 
 
-def vote_menu(procedure: Procedure) -> list[MenuVote]:
+def vote_menu(procedure: Procedure, awaited: Collection[str] = ()) -> list[MenuVote]:
     """Return the votes of a procedure: those of a `VoteKind` in that order, then all others.
+
+    A motion that only repeats a vote of its kind is left out, unless it is among the steps that
+    are ``awaited``.
 
     Examples
     --------
@@ -53,14 +56,16 @@ def vote_menu(procedure: Procedure) -> list[MenuVote]:
     votes.extend(_decisions(procedure))
     for name in procedure.formation_motions:
         key = BallotKey(motion_key(name))
-        if not any(_has_motion(procedure, vote, name) for vote in votes):
+        if any(key in vote.ballots for vote in votes):
+            continue
+        if key.step in awaited or not any(_repeats(procedure, name, vote) for vote in votes):
             is_taken = any(vote.id == name for vote in votes) or name in VOTE_KINDS
             votes.append(MenuVote(key.step if is_taken else name, (key,)))
     return sorted(votes, key=_place_in_menu)
 
 
 def countable_votes(situation: Situation) -> list[VoteKind]:
-    """Return the kinds of vote that the page of a day lets a reader count.
+    """Return the kinds of vote that the page of a day lets a reader count; none without seats.
 
     Examples
     --------
@@ -68,6 +73,8 @@ def countable_votes(situation: Situation) -> list[VoteKind]:
     >>> countable_votes(fm.load("France").on("2025-11-01"))[:3]
     ['censure', 'confidence', 'budget']
     """
+    if not situation.composition().parties:
+        return []
     ids = {vote.id for vote in vote_menu(situation.procedure)}
     return [kind for kind in VOTE_KINDS if kind in ids]
 
@@ -89,10 +96,8 @@ def _decisions(procedure: Procedure) -> Iterator[MenuVote]:
             yield MenuVote(kind, ballots, decision)
 
 
-def _has_motion(procedure: Procedure, vote: MenuVote, name: str) -> bool:
-    """Return whether ``vote`` has the motion ``name``, or is of its kind and needs the same."""
-    if BallotKey(motion_key(name)) in vote.ballots:
-        return True
+def _repeats(procedure: Procedure, name: str, vote: MenuVote) -> bool:
+    """Return whether the motion ``name`` is of the kind of ``vote``, and needs the same."""
     motion = procedure.motions[name]
     needs = [procedure.rule(*key).needs for key in vote.ballots]
     return vote.id == motion.kind and motion.needs in needs

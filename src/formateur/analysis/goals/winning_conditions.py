@@ -121,9 +121,9 @@ def winning_conditions(
     """
     needs = _negate(rule.needs, rule.conditions) if rule.votes_on == "rejection" else rule.needs
     favour = Cell.AGAINST if rule.votes_on == "rejection" else Cell.IN_FAVOUR
-    quorums = _sufficient_threshold_sets(rule.quorum, rule.conditions) if rule.quorum else [()]
+    quorums = sufficient_threshold_sets(rule.quorum, rule.conditions) if rule.quorum else [()]
     conditions = []
-    for quorum, majority in product(quorums, _sufficient_threshold_sets(needs, rule.conditions)):
+    for quorum, majority in product(quorums, sufficient_threshold_sets(needs, rule.conditions)):
         requirements: list[Requirement] = []
         for threshold in (*quorum, *majority):
             if isinstance(threshold, VoteThreshold):
@@ -139,21 +139,21 @@ def winning_conditions(
     return tuple(conditions)
 
 
-def _sufficient_threshold_sets(
+def sufficient_threshold_sets(
     condition: Condition, named: Mapping[str, Condition]
 ) -> Iterator[tuple[VoteThreshold | MostVotes, ...]]:
-    """Yield the sets of thresholds each of which is enough."""
+    """Yield the sets of thresholds each of which meets ``condition``; ``named`` defines names."""
     match condition:
         case VoteThreshold() | MostVotes():
             yield (condition,)
         case NamedCondition():
-            yield from _sufficient_threshold_sets(named[condition.name], named)
+            yield from sufficient_threshold_sets(named[condition.name], named)
         case AnyOf():
             for part in condition.any_of:
-                yield from _sufficient_threshold_sets(part, named)
+                yield from sufficient_threshold_sets(part, named)
         case AllOf():
             for parts in product(
-                *(list(_sufficient_threshold_sets(part, named)) for part in condition.all_of)
+                *(list(sufficient_threshold_sets(part, named)) for part in condition.all_of)
             ):
                 yield tuple(threshold for part in parts for threshold in part)
 

@@ -1,7 +1,7 @@
 """The hemicycle: seats as dots in the colours of their parties, for page, print and preview.
 
-This is the only code that places a seat. The builder's script repaints the dots in their order,
-and turns the line to one of the angles that `boundary_angles` gives it.
+This is the only code that decides how a chamber is seated. Scripts draw the rows that `layout`
+gives them.
 """
 
 from collections.abc import Callable, Iterator
@@ -10,7 +10,7 @@ from functools import lru_cache
 from itertools import islice, pairwise
 from math import cos, degrees, floor, pi, radians, sin
 from operator import itemgetter
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from markupsafe import Markup
 
@@ -33,12 +33,16 @@ Paint = Callable[[ThemeColor], Markup]
 
 @dataclass(frozen=True, slots=True)
 class Slice:
-    """Members of one party; ``side`` is the index of their style in `STYLES`."""
+    """Members of one party; ``side`` is the index of their style in `STYLES`.
+
+    ``position`` is the label of their row in the count.
+    """
 
     name: str
     color: ThemeColor
     seats: int
     side: int
+    position: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,7 +130,7 @@ def draw(view: View, paint: Paint = paint_with_variables) -> Markup:
             _threshold(view),
             _text("big", Y - 40, str(view.total)),
             _text("mid", Y - 8, view.caption),
-            _text(f"margin {_tone(view)}", Y + 26, _describe_gap(view)),
+            _text(f"margin {_tone(view)}", Y + 26, describe_gap(view)),
         )
     )
 
@@ -162,7 +166,7 @@ def _seats(view: View, outline: float, paint: Paint) -> Iterator[Markup]:
 
 def _threshold(view: View) -> Markup:
     """Draw the line where the vote is decided, and along the rim how far the count is from it."""
-    angles = boundary_angles(view.members)
+    angles = _boundary_angles(view.members)
     line, total = (angles[min(seats, view.members)] for seats in (view.line or 0, view.total))
     low, high = sorted((line, total))
     rim = f"M{X - RIM} {Y}A{RIM} {RIM} 0 0 1 {X + RIM} {Y}"
@@ -202,7 +206,8 @@ def _tone(view: View) -> str:
     return "stop" if view.total and not view.wider_total else "calm"
 
 
-def _describe_gap(view: View) -> str:
+def describe_gap(view: View) -> str:
+    """Return what stands under the caption: how far the total of ``view`` is from its line."""
     if view.wider_total:
         return phrase("page-wider-total", kind=view.kind, seats=view.wider_total)
     if not (view.line and view.total and view.has_gap):
@@ -221,35 +226,54 @@ def _text(name: str, y: int, text: str) -> Markup:
 
 
 @lru_cache
-def boundary_angles(members: int) -> tuple[float, ...]:
+def _boundary_angles(members: int) -> tuple[float, ...]:
     """Return, for 0 to ``members`` seats, the angle in degrees that has them on its left."""
     angles = (angle for angle, _ in _seat_positions(members)[0])
     return 0, *(round(degrees(left + right) / 2, 1) for left, right in pairwise(angles)), 180
 
 
-@lru_cache
-def _seat_positions(members: int) -> tuple[tuple[tuple[float, float], ...], float]:
-    """Return the angle and radius of every seat, from the left, and the size of a dot.
+class Layout(NamedTuple):
+    """The radius and the seats of each row, from the inside, and the radius of a dot."""
 
-    There are as many rows as make the dots stand as near to each other along a row as from row to
-    row.
+    rows: tuple[tuple[float, int], ...]
+    dot: float
+
+
+@lru_cache
+def layout(members: int) -> Layout:
+    """Return the rows of a chamber of ``members``, in the units of `BOX`.
+
+    There are as many as make the dots stand as near to each other along a row as from row to row.
+
+    Examples
+    --------
+    >>> [seats for _, seats in layout(101).rows]
+    [13, 16, 20, 24, 28]
     """
     if 0 < members <= SINGLE_ROW_MEMBERS:
-        single_row = tuple(
-            (pi * (seat + 0.5) / members, SINGLE_ROW_RADIUS) for seat in range(members)
-        )
-        return single_row, min(0.4 * pi * SINGLE_ROW_RADIUS / members, SINGLE_ROW_DOT)
+        dot = min(0.4 * pi * SINGLE_ROW_RADIUS / members, SINGLE_ROW_DOT)
+        return Layout(((SINGLE_ROW_RADIUS, members),), dot)
     _, radii, dot = min((_row_layout(members, rows) for rows in range(2, 25)), key=itemgetter(0))
     share = [members * radius / sum(radii) for radius in radii]
     row = [floor(seats) for seats in share]
     order = sorted(range(len(row)), key=lambda index: row[index] - share[index])
     for index in order[: members - sum(row)]:
         row[index] += 1
-    spots = [
-        (pi * seat / (number - 1) if number > 1 else pi / 2, radius)
-        for number, radius in zip(row, radii, strict=True)
-        for seat in range(number)
-    ]
+    return Layout(tuple(zip(radii, row, strict=True)), dot)
+
+
+@lru_cache
+def _seat_positions(members: int) -> tuple[tuple[tuple[float, float], ...], float]:
+    """Return the angle and radius of every seat, from the left, and the size of a dot."""
+    rows, dot = layout(members)
+    spots = []
+    for radius, seats in rows:
+        for seat in range(seats):
+            # The large dots of a single row would hang below the floor at its ends.
+            is_inset = len(rows) == 1 or seats == 1
+            spots.append(
+                (pi * (seat + 0.5) / seats if is_inset else pi * seat / (seats - 1), radius)
+            )
     return tuple(sorted(spots, key=lambda spot: (round(spot[0], 9), -spot[1]))), dot
 
 

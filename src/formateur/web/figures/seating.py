@@ -65,7 +65,8 @@ class Seating:
         """The parties from left to right, or else by size."""
         listed: list[tuple[str | None, SeatRow, PartySeats]]
         if self.builder:
-            listed = [(group.id, group.row, group.party) for group in self.builder.groups]
+            rows = self.builder.rows
+            listed = [(group.id, rows[group.id], group.party) for group in self.builder.groups]
         else:
             listed = [(None, row, party) for row in self.count.rows for party in row.parties]
         colors = self._colors(party for *_, party in listed)
@@ -119,7 +120,7 @@ class Seating:
         # These sit next to those who have pledged.
         near = {row.label for row in count.rows if row.key in self._unpledged_rows}
         slices = tuple(
-            Slice(entry.party.name, entry.color, entry.party.seats, entry.side)
+            Slice(entry.party.name, entry.color, entry.party.seats, entry.side, entry.position)
             for entry in sorted(self.entries, key=lambda entry: entry.position not in near)
         )
         line, label = self._line

@@ -55,7 +55,6 @@ class PageQuery(ScenarioQuery):
     is_new: bool = Field(default=False, description="The event corrects no similar one.")
     item: Name = Field("", description="The item of the inbox that is being entered.")
     ends: list[Name] = Field([], max_length=MAX_ENDED, description="What is ticked as over.")
-    assume: Name = Field("", description="As `form`, but for an event that is only assumed.")
 
     @property
     def poll_rows(self) -> list[tuple[str, str]]:

@@ -111,11 +111,9 @@ class Tools:
     filled
         The values of the event's form, by field.
     wordings
-        How each of the assumptions that came from a form was understood.
+        How each of the assumptions that is a typed event was understood.
     pledges
         See `droppable_pledges`.
-    assumed_form, rejected_form
-        The form for an event that is only assumed, and why it was not accepted.
     confirmation
         When Wikidata last named the same head.
     reports, item
@@ -148,8 +146,6 @@ class Tools:
     form_kinds: Mapping[str, FormKind] = field(default_factory=dict)
     wordings: dict[str, str] = field(default_factory=dict)
     pledges: Mapping[str, tuple[str, str]] = field(default_factory=dict)
-    assumed_form: EventForm | None = None
-    rejected_form: Rejection | None = None
     reports: Quotations | None = None
     confirmation: Sentence | None = None
     item: InboxItem | None = None
@@ -160,8 +156,7 @@ class Tools:
     @property
     def has_rejection(self) -> bool:
         """True if something that was typed was not accepted."""
-        typed = (self.rejected_assumption, self.rejected_poll, self.rejected_event)
-        return any(typed) or self.rejected_form is not None
+        return any((self.rejected_assumption, self.rejected_poll, self.rejected_event))
 
     @property
     def status(self) -> HTTPStatus:
@@ -185,11 +180,6 @@ class Tools:
         query = self.query.model_dump(include=names, exclude_defaults=True) | changes
         query |= {PREFIX + name: values for name, values in self.filled.items()}
         return f"{self.page}.html?{urlencode(query, doseq=True)}"
-
-    def form_address(self, kind: str) -> str:
-        """Return the address of the form of a ``kind`` for one more assumption."""
-        query = urlencode({"if": self.assumptions, "assume": kind}, doseq=True)
-        return f"{self.page}.html?{query}#server-if"
 
     def dropping_address(self, pledge_ids: Sequence[str]) -> str | None:
         """Return the page's address without some pledges; None unless one of them is in force."""

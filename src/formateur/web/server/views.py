@@ -188,9 +188,7 @@ class PlaceView:
             tools.polled = polled_parties(situation)
         if poll is not None:
             return self._reply_to_poll(situation, poll, tools)
-        assumed = _try_assumptions(situation, query.assumptions, tools)
-        if query.assume in tools.form_kinds and (address := _try_form(assumed, tools)):
-            return redirect(address)
+        _try_assumptions(situation, query.assumptions, tools)
         return self._page_reply(situation, tools)
 
     @property
@@ -340,11 +338,8 @@ def _begin_correction(tools: Tools) -> Situation | None:
     return situation
 
 
-def _try_assumptions(situation: Situation, assumptions: Sequence[str], tools: Tools) -> Situation:
-    """Note in the tools what is assumed, and the first sentence that fails, if any does.
-
-    Returns the ``situation`` under those ``assumptions`` that come before that one.
-    """
+def _try_assumptions(situation: Situation, assumptions: Sequence[str], tools: Tools) -> None:
+    """Note in the tools what is assumed, and the first sentence that fails, if any does."""
     tools.assumptions, assumed = assumptions, situation
     failure: FormateurError | None = None
     # The longest beginning that holds is followed by the sentence at fault.
@@ -362,24 +357,6 @@ def _try_assumptions(situation: Situation, assumptions: Sequence[str], tools: To
         index = tools.rejected_index
         tools.rejected_assumption = Rejection.of(assumptions[index], failure)
         tools.assumptions = [*assumptions[:index], *assumptions[index + 1 :]]
-    return assumed
-
-
-def _try_form(assumed: Situation, tools: Tools) -> str | None:
-    """Return the address with the event of the form under "What if", once that can be assumed.
-
-    Until then, note the form in the ``tools``, with any reason why it is not accepted.
-    """
-    tools.assumed_form = EventForm(tools.query.assume, assumed, tools.filled)
-    if not tools.filled:
-        return None
-    try:
-        typed = tools.assumed_form.event().model_dump_json(exclude_none=True)
-        assume(assumed, typed)
-    except FormateurError as error:
-        tools.rejected_form = Rejection("", describe_error(error))
-        return None
-    return page_address(tools.page, [*tools.assumptions, typed])
 
 
 def _load(draft: FileDraft) -> Polity:

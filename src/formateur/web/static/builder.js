@@ -1,227 +1,185 @@
 "use strict";
-/* The coalition builder. Every control only writes the address, and the page shows what the address says: so Back
-   undoes, and a link holds everything. The model, its wording and the angles of the picture come from builder_data.py.
-
-   #set=shas:for,likud:against:3 & drop=a-pledge & beside=shas:for & seats=spd:120,volt:40:Volt
-   A link also says on which day it was made, about which vote, and what the count was: on=… & about=… & was=… */
-(() => {
+/* The builder: a coalition, or any vote in the menu. Every control only writes the address (scenario.js), and the page
+   shows what the address says. The rows of a coalition are those of the brief's key; a ballot's are made here. */
+const Builder = Counts && (() => {
   const $ = id => document.getElementById(id), all = (query, root) => [...root.querySelectorAll(query)];
-  if (!$("builder")) return;
-  const model = JSON.parse($("builder").textContent), { text } = model;
+  const { data, fill, joined, seatsOf } = Counts, { text } = data;
+  const MAX_UNFOLDED = 14;  // rows
   const figure = $("seats"), picture = figure.querySelector(".hemicycle");
   const record = { drawing: picture.innerHTML, label: picture.ariaLabel, title: figure.dataset.title };
-  const dots = all(".seats path", picture).flatMap(path => path.getAttribute("d").match(/M[^M]+/g));
-  const rows = new Map(all("[data-group]", figure).map(row => [row.dataset.group, row]));
+  const keyRows = new Map(all("[data-group]", figure).map(row => [row.dataset.group, row]));
   const pledges = new Map(all("[data-pledge]", figure).map(item => [item.dataset.pledge, item]));
-  const groups = new Map(model.groups.map(group => [group.id, group]));
-  let scenario, notices;
+  const ballotRows = new Map();
+  let state, settings, view;
 
-  const fill = (template, values) => template.replace(/\[(\w+)\]/g, (_, name) => values[name]);
-  // Anybody can write an address, so little of it is repeated: it must not pass for what the page says.
-  const clip = value => `${value}`.replace(/^(.{30}).+/su, "$1…");
-  const clipAll = values => Object.fromEntries(Object.entries(values).map(([key, value]) => [key, clip(value)]));
-  const notify = (kind, values = {}) => notices.push(fill(text.notices[kind], clipAll(values)));
-  const longDate = day => new Date(day).toLocaleDateString("en-GB", { dateStyle: "long", timeZone: "UTC" });
-  const create = (tag, fields) => Object.assign(document.createElement(tag), fields);
-  const seatsOf = group => group.units.reduce((seats, unit) => seats + model.units[unit].seats, 0);
-  const settingOf = group => scenario.settings.get(group.id) ?? { choice: group.start, rebels: 0 };
-
-  // One tap asks for the same outcome several times.
-  let latest = {};
-  function outcomeOf(settings) {
-    const key = JSON.stringify([[...settings], model.spare && model.units]);
-    if (latest.key !== key) latest = { key, outcome: Formulas.outcome(model, settings) };
-    return { ...latest.outcome };
+  function create(tag, fields, ...children) {
+    const element = Object.assign(document.createElement(tag), fields);
+    element.append(...children);
+    return element;
   }
 
-  // --- the address ---------------------------------------------------------------------------------------------------
+  // --- changes -------------------------------------------------------------------------------------------------------
 
-  const items = list => (list ?? "").split(",").filter(Boolean).map(item => item.split(":"));
-
-  function readSettings(list) {
-    const settings = new Map();
-    for (const [id, choice, number = 0] of items(list)) {
-      const group = groups.get(id), name = group?.name ?? id;
-      let rebels = Number(number);
-      if (!group || !seatsOf(group)) notify("party", { name });
-      else if (![...model.offered, group.start].includes(choice)) notify("choice", { name: choice });
-      else if (choice === group.start && !number) notify("same", { name });
-      else {
-        if (!Number.isInteger(rebels) || rebels < 0 || rebels > seatsOf(group)) {
-          notify("rebels", { name, rebels: number });
-          rebels = 0;
-        }
-        if (choice !== group.start || rebels) settings.set(id, { choice, rebels });
-      }
-    }
-    return settings;
-  }
-
-  const writeSettings = settings => [...settings]
-    .map(([id, { choice, rebels }]) => [id, choice, rebels].filter(Boolean).join(":")).join(",");
-
-  function rename(group, name) {
-    const row = rows.get(group.id);
-    row.querySelector(".party b").textContent = group.name = name;
-    for (const control of all(":scope > button, select", row)) control.ariaLabel = name;
-    [...$("rebel-group").options].find(option => option.value === group.id).text = name;
-  }
-
-  // A party's seats go to those who act as one, not to its dissenters.
-  function unitOf(id) {
-    const units = model.units.filter(({ party }) => party === id);
-    return units.find(unit => !unit.isIndividual) ?? units[0];
-  }
-
-  // On the page of a poll, the seats are the address's too. Return whether they fit the chamber.
-  function readSeats(list) {
-    const parties = items(list), spare = [...model.spare];
-    const total = parties.reduce((sum, [, seats]) => sum + (/^\d+$/.test(seats) ? +seats : NaN), 0);
-    for (const unit of model.units) unit.seats = 0;
-    for (const [id, seats, name] of total === dots.length ? parties : []) {
-      let unit = unitOf(id);
-      if (!unit && spare.length) {
-        const group = groups.get(spare.shift());
-        unit = model.units[group.units[0]];
-        rename(group, clip(name ?? id));
-      }
-      (unit ?? unitOf(model.rest)).seats += +seats;
-    }
-    if (parties.length && total !== dots.length) notify("seats", { then: total || "no number", now: dots.length });
-    return total === dots.length;
-  }
-
-  function readAddress() {
-    const address = new URLSearchParams(location.hash.slice(1));
-    const isOtherVote = address.has("about") && address.get("about") !== model.subject;
-    const day = address.get("on");
-    notices = [];
-    if (day && day !== model.day && Date.parse(day)) notify("older", { then: longDate(day), now: longDate(model.day) });
-    if (isOtherVote) notify("subject");
-    const seats = model.spare && (model.seats ?? address.get("seats"));  // the server has counted them itself
-    const hasSeats = !model.spare || readSeats(seats);
-    const read = key => readSettings(isOtherVote || !hasSeats ? "" : address.get(key));
-    const dropped = items(address.get("drop")).map(([id]) => id);
-    if (!isOtherVote && !dropped.every(id => pledges.has(id))) notify("pledge");
-    scenario = {
-      seats,
-      hasSeats,
-      settings: read("set"),
-      beside: read("beside"),
-      dropped: new Set(dropped.filter(id => pledges.has(id))),
-    };
-    const { total } = outcomeOf(scenario.settings), then = address.get("was");
-    if (/^\d+$/.test(then) && !isOtherVote && hasSeats && +then !== total) notify("count", { then, now: total });
-  }
-
-  function writeAddress({ seats, settings, beside, dropped }) {
-    const fields = { seats, set: writeSettings(settings), drop: [...dropped].join(), beside: writeSettings(beside) };
-    if (settings.size || beside.size) {
-      Object.assign(fields, { on: model.day, about: model.subject, was: outcomeOf(settings).total });
-    }
-    const address = new URLSearchParams(Object.entries(fields).filter(([, value]) => value));
-    return `${address}`.replaceAll("%3A", ":").replaceAll("%2C", ",").replace(/^./, "#$&");
-  }
-
-  function go(changes) {
-    history.pushState(null, "", location.href.split("#")[0] + writeAddress({ ...scenario, ...changes }));
+  function open(fragment) {
+    history.pushState(null, "", location.href.split("#")[0] + fragment);
     show();
   }
 
-  function set(group, change) {
-    const settings = new Map(scenario.settings), setting = { ...settingOf(group), ...change };
-    if (setting.choice === group.start && !setting.rebels) settings.delete(group.id);
-    else settings.set(group.id, setting);
-    const { broken, atRisk } = outcomeOf(settings);
-    go({ settings, dropped: new Set([...broken, ...atRisk].filter(id => scenario.dropped.has(id))) });
+  const go = changes => open(Scenario.write({ ...state, ...changes }));
+  const splitOf = group => settings.get(group.id) ?? Formulas.startOf(state.model, group);
+  const mainChoice = split => Object.keys(split).reduce((a, b) => split[b] > split[a] ? b : a);
+  const choose = (group, choice) => set(group, { [choice]: seatsOf(state.model, group) });
+
+  function set(group, split) {
+    const { model } = state, sheet = new Map(state.sheets.get(model.sheet));
+    if (Counts.isSame(split, Formulas.startOf(model, group))) sheet.delete(group.id);
+    else sheet.set(group.id, split);
+    const { broken, atRisk } = Counts.count(model, sheet);
+    const dropped = new Set([...broken, ...atRisk].filter(id => state.dropped.has(id)));
+    go({ sheets: new Map(state.sheets).set(model.sheet, sheet), dropped });
   }
 
-  // --- the picture ---------------------------------------------------------------------------------------------------
+  // One tap adds a party or takes it out; the next takes that back.
+  function toggle(group) {
+    const { model } = state, helps = choice => model.choices[choice].helps;
+    const start = model.units[group.units[0]].start, isIn = helps(mainChoice(splitOf(group)));
+    choose(group, isIn === helps(start) ? model.offered.at(isIn ? -1 : 0) : start);
+  }
 
-  function paintSeats(svg, { assignment }) {
-    const free = [...dots], paths = [];
-    const path = (className, style, seats, name) => {
-      const element = document.createElementNS(svg.namespaceURI, "path");
-      const fields = { class: className, style, d: free.splice(0, seats).join("") };
-      for (const [key, value] of Object.entries(fields)) element.setAttribute(key, value);
-      if (name) element.appendChild(document.createElementNS(svg.namespaceURI, "title")).append(`${name}: ${seats}`);
-      if (seats) paths.push(element);
+  // The other choices give or take the difference, the largest first, so that a split always has the party's seats.
+  function setShare(group, choice, wanted) {
+    const { model } = state, seats = seatsOf(model, group), { [choice]: _, ...others } = splitOf(group);
+    const number = Math.max(0, Math.min(Math.round(wanted) || 0, seats));
+    const order = Object.keys(others).sort((a, b) => others[b] - others[a]);
+    let excess = number + Formulas.seatsIn(others) - seats;
+    for (const other of order) {
+      const taken = Math.min(excess, others[other]);
+      others[other] -= taken;
+      excess -= taken;
+    }
+    const rest = model.vote && choice !== "undeclared" ? "undeclared" : model.choices[choice].opposite;
+    set(group, Formulas.merge([others, { [choice]: number }, { [rest]: -excess }]));
+  }
+
+  // --- the rows ------------------------------------------------------------------------------------------------------
+
+  /** Make the number in a row the button that shows the fields of a split. */
+  function addSplitter(row, model, group) {
+    const choices = new Set([...model.offered, ...Object.keys(Formulas.startOf(model, group))]);
+    const fields = create("p", { className: "split only-js", hidden: true });
+    const button = create("button", { className: "n", ariaExpanded: "false" });
+    const field = choice => create("label", {}, model.choices[choice].label, create("input", {
+      type: "number", min: 0, name: choice, onchange: ({ target }) => setShare(group, choice, +target.value),
+    }));
+    button.onclick = () => {
+      if (!fields.children.length) fields.append(...[...choices].map(field));
+      fields.hidden = !fields.hidden;
+      button.ariaExpanded = !fields.hidden;
+      showSplit(row, group);
     };
-    model.styles.forEach((style, side) => {
-      for (const group of model.groups) {
-        const here = group.units.flatMap(unit => Object.entries(assignment[unit]))
-          .filter(([choice]) => model.choices[choice].side === side);
-        path(`p ${style}`, group.style, here.reduce((sum, [, seats]) => sum + seats, 0), group.name);
-      }
-    });
-    path("remaining", "", free.length);
-    svg.querySelector(".seats").replaceChildren(...paths);
+    row.querySelector(".n").replaceWith(button);
+    row.append(fields);
   }
 
-  function paintLine(svg, outcome) {
-    const part = query => svg.querySelector(query), angle = seats => model.angles[Math.min(seats, dots.length)];
-    const [low, high] = [angle(outcome.line ?? 0), angle(outcome.total)].sort((a, b) => a - b);
-    const length = +part(".rim").getAttribute("stroke-dasharray").split(" ").pop();
-    const dashes = (from, to) => [0, from * length / 180, (to - from) * length / 180, length].join(" ");
-    const tone = { passes: "go", open: "calm", later: "calm" }[outcome.verdict] ?? "stop";
-    part(".threshold").setAttribute("display", outcome.line ? "inline" : "none");
-    part(".rim").setAttribute("stroke-dasharray", dashes(0, low));
-    part(".gap").setAttribute("stroke-dasharray", dashes(low, high));
-    part(".gap").setAttribute("class", `gap ${tone}`);
-    const turned = part(".line").getAttribute("transform").replace(/\(\S+/, `(${angle(outcome.line ?? 0) - 90}`);
-    part(".line").setAttribute("transform", turned);
-    part(".needed").textContent = model.line?.label ?? fill(model.lineLabel, outcome);
-    part(".big").textContent = outcome.total;
-    part(".mid").textContent = text.caption;
-    part(".margin").textContent = fill(text.labels[outcome.verdict], outcome);
-    part(".margin").setAttribute("class", `margin ${tone}`);
+  function showSplit(row, group) {
+    const seats = seatsOf(state.model, group), split = splitOf(group);
+    Object.assign(row.querySelector(".n"), { textContent: seats, ariaLabel: fill(text.split, { name: group.name, seats }) });
+    for (const input of all(".split input", row)) Object.assign(input, { max: seats, value: split[input.name] ?? 0 });
+    row.classList.toggle("assumed", settings.has(group.id));
   }
 
-  // --- the text ------------------------------------------------------------------------------------------------------
-
-  function evaluate(settings, dropped = new Set()) {
-    const outcome = outcomeOf(settings);
-    const violated = [...outcome.broken, ...outcome.atRisk].filter(id => !dropped.has(id));
-    const certain = violated.filter(id => outcome.broken.includes(id) && !model.inferred.includes(id));
-    const [ifFailing, ifPassing] = certain.length ? text.breaks[certain.length] : text.mayBreak[violated.length];
-    const breaks = outcome.verdict === "passes" ? ifPassing : ifFailing;
-    const sentence = `${outcome.total} ${text.counted}: ${text.verdicts[outcome.verdict]}${breaks}.`;
-    outcome.gap = Math.abs(outcome.line - outcome.total);
-    return { ...outcome, violations: violated.length, sentence: fill(sentence, outcome) };
+  function prepareKeyRow(model, group) {
+    const row = keyRows.get(group.id), position = row.querySelector(".state");
+    Object.assign(group, { position: position.textContent, dotClass: row.querySelector(".dot").className });
+    const select = create("select", { className: "only-js", onchange: () => choose(group, select.value) });
+    const choices = new Set([...model.offered, model.units[group.units[0]].start]);
+    select.append(...[...choices].map(choice => new Option(model.choices[choice].label, choice)));
+    position.ariaHidden = true;  // the list says it
+    position.after(select);
+    row.prepend(create("button", { className: "toggle only-js", onclick: () => toggle(group) }));
+    addSplitter(row, model, group);
   }
 
-  function describe(settings, dropped = []) {
-    const choices = [...settings].flatMap(([id, { choice, rebels }]) => {
-      const { name, start } = groups.get(id);
-      const move = choice !== start && `${name}: ${model.choices[choice].label}.`;
-      return [move, rebels && fill(text.rebels, { name, rebels })];
-    });
-    const wordingOf = id => pledges.get(id).querySelector("span").textContent.trim();
-    const givenUp = [...dropped].map(id => fill(text.dropped, { pledge: wordingOf(id) }));
-    return [...choices, ...givenUp].filter(Boolean).join(" ");
-  }
-
-  const describeOthers = ({ tally }) => Object.entries(model.choices)
-    .filter(([choice, { isCounted }]) => tally[choice] && !isCounted)
-    .map(([choice, { label }]) => `${label}\u00a0${tally[choice]}`).join(" · ");
-
-  function showRow(group) {
-    const row = rows.get(group.id), { choice, rebels } = settingOf(group);
-    const { label, helps, side } = model.choices[choice];
-    const isMoved = choice !== group.start, isChanged = scenario.settings.size > 0;
-    const position = isMoved || (isChanged && !group.position) ? label : group.position;
-    const state = [choice, rebels, seatsOf(group), isChanged, group.name].join();
-    if (group.shown === state) return;  // touching a row makes the browser lay it out again
-    group.shown = state;
-    row.hidden = !seatsOf(group);
-    row.classList.toggle("assumed", scenario.settings.has(group.id));
+  function showKeyRow(group) {
+    const { model } = state, row = keyRows.get(group.id), split = splitOf(group), isChanged = settings.size > 0;
+    const shown = JSON.stringify([split, isChanged, group.name]);
+    if (group.shown === shown) return;  // touching a row makes the browser lay it out again
+    group.shown = shown;
+    row.hidden = !seatsOf(model, group);
+    if (row.hidden) return;
+    const choice = mainChoice(split), { helps, side } = model.choices[choice];
+    const isOwn = settings.has(group.id) || (isChanged && !group.position);
+    row.querySelector(".party b").textContent = group.name;
     row.querySelector(".dot").className = isChanged ? `p dot ${model.styles[side]}` : group.dotClass;
-    row.querySelector(".n").textContent = seatsOf(group) + (rebels ? ` − ${rebels}` : "");
-    row.querySelector(".state").textContent = position;
-    row.querySelector("button").ariaPressed = helps;
-    row.querySelector("select").value = choice;
-    const assumed = isChanged ? { rebels, "is assumed": scenario.settings.has(group.id) } : {};
-    row.dataset.row = JSON.stringify({ name: group.name, seats: seatsOf(group), position, ...assumed });
+    row.querySelector(".state").textContent = isOwn ? Counts.describeSplit(model, split) : group.position;
+    Object.assign(row.querySelector(".toggle"), { ariaLabel: group.name, ariaPressed: helps });
+    Object.assign(row.querySelector("select"), { ariaLabel: group.name, value: choice });
+    showSplit(row, group);
+  }
+
+  function createBallotRow(model, group) {
+    const row = $("ballot-row").content.firstElementChild.cloneNode(true);
+    row.dataset.party = group.id;
+    row.querySelector(".party b").textContent = row.querySelector(".choices").ariaLabel = group.name;
+    row.querySelector(".dot").style.cssText = `--c:${group.color[0]};--d:${group.color[1]}`;
+    for (const input of all(".choices input", row)) {
+      Object.assign(input, { name: `choice-${group.id}`, onchange: () => choose(group, input.value) });
+    }
+    addSplitter(row, model, group);
+    return row;
+  }
+
+  // The rows stay in their place, and keep the focus, while the choices change.
+  function createBallotRows(model) {
+    const groups = [...model.groups].sort((a, b) => seatsOf(model, b) - seatsOf(model, a));
+    ballotRows.clear();
+    for (const group of groups) ballotRows.set(group.id, createBallotRow(model, group));
+    const rows = [...ballotRows.values()], cut = rows.length > MAX_UNFOLDED + 2 ? MAX_UNFOLDED : rows.length;
+    const [larger, smaller] = all(".key", $("ballot"));
+    larger.replaceChildren(...rows.slice(0, cut));
+    smaller.replaceChildren(...rows.slice(cut));
+    smaller.parentNode.hidden = cut === rows.length;
+  }
+
+  function showBallotRow(group) {
+    const { model } = state, row = ballotRows.get(group.id), split = splitOf(group), choices = Object.keys(split);
+    const basis = Counts.basisOf(model, group, settings), checked = choices.length === 1 && choices[0];
+    const detail = !model.offered.includes(checked) && Counts.describeSplit(model, split);
+    row.querySelector("small").textContent = detail || data.ballot.basis[basis];
+    row.querySelector(".chosen").textContent = detail ? "" : model.choices[checked].label;
+    row.classList.toggle("presumed", ["presumed", "government"].includes(basis));
+    for (const input of all(".choices input", row)) input.checked = input.value === checked;
+    showSplit(row, group);
+  }
+
+  // --- a vote --------------------------------------------------------------------------------------------------------
+
+  function createTab(ballot) {
+    const onclick = () => go({ model: ballot, beside: ballot.sheet === state.model.sheet ? state.beside : new Map() });
+    return create("button", { onclick }, create("b", {}, ballot.tab), create("small", {}));
+  }
+
+  function showBallot(previous) {
+    const { model } = state, { ballots } = model.vote, settingsOf = ballot => Scenario.settingsOf(state, ballot);
+    if (previous?.vote !== model.vote) $("ballots").replaceChildren(...ballots.length > 1 ? ballots.map(createTab) : []);
+    [...$("ballots").children].forEach((tab, index) => {
+      tab.ariaPressed = ballots[index] === model;
+      tab.lastChild.textContent = Counts.count(ballots[index], settingsOf(ballots[index])).tab;
+    });
+    $("paths").textContent = Counts.describePaths(model.vote, settingsOf);
+    $("meaning").textContent = model.meaning;
+    $("ballot-source").textContent = joined(" ", `${Counts.sourceLines(view)[0]}.`, view.doubts);
+    if (previous !== model) createBallotRows(model);
+    model.groups.forEach(showBallotRow);
+  }
+
+  // --- what it comes to ----------------------------------------------------------------------------------------------
+
+  function describe(chosen, dropped = []) {
+    const { model } = state, nameOf = id => model.groups.find(group => group.id === id).name;
+    const choices = [...chosen].map(([id, split]) => `${nameOf(id)}: ${Counts.describeSplit(model, split)}.`);
+    const wordingOf = id => pledges.get(id).querySelector("span").textContent.trim();
+    return joined(" ", ...choices, ...[...dropped].map(id => fill(text.dropped, { pledge: wordingOf(id) })));
   }
 
   function showPledges({ broken, undecided, atRisk }) {
@@ -230,131 +188,117 @@
       if (atRisk.includes(id)) list = $("at-risk").lastChild;
       if (broken.includes(id)) list = $("broken");
       if (item.parentNode !== list) list.append(item);  // moving it would take the focus off its switch
-      item.querySelector("input").checked = scenario.dropped.has(id);
+      item.querySelector("input").checked = state.dropped.has(id);
     }
     $("at-risk").hidden = !atRisk.length;
     $("undecided").hidden = undecided.length === atRisk.length;
     $("undecided").querySelector("span").textContent = undecided.length - atRisk.length;
   }
 
+  function showOutcome(result) {
+    const isGood = result.verdict === "passes" && !result.violations;
+    $("outcome").className = isGood ? "go" : "stop";
+    $("verdict").replaceChildren(result.sentence);
+    if (result.violations) $("verdict").append(" ", create("a", { href: "#pledges", textContent: text.which }));
+    $("tally").textContent = joined(" ", settings.size && `‡ ${text.assumption}`, result.others);
+    $("rule").textContent = result.rule;
+    $("again").hidden = !Scenario.hasChoices(state);
+    showPledges(result);
+  }
+
   function showBeside() {
-    $("scenarios").hidden = !scenario.beside.size;
-    if (!scenario.beside.size) return;
-    [[scenario.beside, new Set()], [scenario.settings, scenario.dropped]].forEach(([settings, dropped], index) => {
-      const card = $("scenarios").children[index], outcome = evaluate(settings, dropped), svg = picture.cloneNode(true);
-      const assuming = describe(settings, dropped) || text.unchanged;
-      paintSeats(svg, outcome);
-      paintLine(svg, outcome);
-      svg.ariaLabel = outcome.sentence;
+    $("scenarios").hidden = !state.beside.size;
+    if (!state.beside.size) return;
+    [[state.beside, new Set()], [settings, state.dropped]].forEach(([chosen, dropped], index) => {
+      const card = $("scenarios").children[index], result = Counts.count(state.model, chosen, dropped);
+      const svg = picture.cloneNode(true), assuming = describe(chosen, dropped) || text.unchanged;
+      Hemicycle.paint(svg, result.view, data.layouts[result.view.members]);
+      svg.ariaLabel = result.sentence;
       card.querySelector("svg")?.remove();
       card.append(svg);
       card.querySelector("p").textContent = assuming;
-      card.querySelector("h2").textContent = outcome.sentence;
-      const { sentence: answer, total: number, line: needed } = outcome;
-      card.dataset.row = JSON.stringify({ assuming, answer, number, needed });
+      card.querySelector("h2").textContent = result.sentence;
+      card.dataset.row = JSON.stringify({ assuming, answer: result.sentence, number: result.total, needed: result.line });
     });
-    $("scenarios").dataset.assumption = text.assumption;
+    $("scenarios").dataset.assumption = joined(" ", text.assumption, view.doubts);
   }
 
-  function showPoll(outcome) {
-    const sorted = model.groups.filter(seatsOf).sort((a, b) => seatsOf(b) - seatsOf(a));
-    const seats = sorted.map(group => `${group.name} ${seatsOf(group)}`).join(", ");
+  /** Order the rows of a poll by its seats, and return the view of its chamber. */
+  function showPoll() {
+    const { model } = state, size = group => seatsOf(model, group), seated = model.groups.filter(size);
+    const sorted = [...seated].sort((a, b) => size(b) - size(a)), list = figure.querySelector(".key");
     // Only the server has checked that the poll gives these seats; here it is shown if it is nothing but shares.
     const poll = new URLSearchParams(location.search).get("if");
     const isShares = poll?.split(/, ?/).every(share => /^[^.:!?]{1,30} [\d.]+ ?%$/.test(share));
-    figure.querySelector(".key").append(...sorted.map(group => rows.get(group.id)));
-    figure.classList.toggle("ready", scenario.hasSeats);
-    if (scenario.hasSeats && !model.seats) $("poll").textContent = isShares ? poll : seats;
-    if (scenario.settings.size) return;
-    const seated = model.units.map(({ seats }) => ({ [model.offered[0]]: seats }));
-    paintSeats(picture, { ...outcome, assignment: seated });
+    const seats = sorted.map(group => `${group.name} ${size(group)}`).join(", ");
+    if (list.dataset.seats !== seats) list.append(...sorted.map(group => keyRows.get(group.id)));
+    list.dataset.seats = seats;
+    figure.classList.toggle("ready", state.hasSeats);
+    if (state.hasSeats && !data.seats) $("poll").textContent = isShares ? poll : seats;
+    const slices = seated.map(group => ({ name: group.name, color: group.color, seats: size(group), position: "" }));
+    return { ...data.chart, sides: [{ label: "", style: "solid", slices }], tone: "calm" };
+  }
+
+  function showPicture(result) {
+    const polled = data.spare && showPoll();
+    view = result?.view ?? polled ?? data.chart;
+    picture.innerHTML = record.drawing;
+    picture.parentNode.hidden = Boolean(state.model?.isUncountable);
+    if (view !== data.chart && !picture.parentNode.hidden) Hemicycle.paint(picture, view, data.layouts[view.members]);
+    picture.ariaLabel = result?.sentence ?? record.label;
   }
 
   function show() {
-    readAddress();
-    const { settings, dropped } = scenario, outcome = evaluate(settings, dropped), isChanged = settings.size > 0;
-    if (isChanged) {
-      paintSeats(picture, outcome);
-      paintLine(picture, outcome);
-    } else {
-      picture.innerHTML = record.drawing;
-    }
-    picture.ariaLabel = isChanged ? outcome.sentence : record.label;
-    model.groups.forEach(showRow);
-    showPledges(outcome);
+    const previous = state?.model;
+    state = Scenario.read(location.hash);
+    const { model, dropped } = state, vote = model?.vote;
+    settings = model ? Scenario.settingsOf(state, model) : new Map();
+    const result = vote || settings.size ? Counts.count(model, settings, dropped) : null;
+    showPicture(result);
+    if (vote) showBallot(previous);
+    else model?.groups.forEach(showKeyRow);
+    if (result) showOutcome(result);
     showBeside();
-    showStepper();
-    if (model.spare) showPoll(outcome);
-    $("outcome").hidden = $("pledges").hidden = !isChanged;
-    $("outcome").className = outcome.verdict === "passes" && !outcome.violations ? "go" : "stop";
-    $("verdict").replaceChildren(outcome.sentence);
-    if (outcome.violations) $("verdict").append(" ", create("a", { href: "#pledges", textContent: text.which }));
-    $("tally").textContent = `‡ ${text.assumption} ${describeOthers(outcome)}`;
-    $("notice").textContent = [$("notice").dataset.kept, ...notices].filter(Boolean).join(" ");
-    figure.classList.toggle("changed", isChanged);
-    figure.dataset.title = isChanged ? outcome.sentence : record.title;
-    figure.dataset.assumption = isChanged ? `${text.assumption} ${describe(settings, dropped)}` : "";
-    if (isChanged && !model.spare) figure.dataset.key = "";
+    if ($("vote")) $("vote").value = vote?.id ?? "";
+    $("outcome").hidden = $("pledges").hidden = !result;
+    $("notice").textContent = joined(" ", $("notice").dataset.kept, ...state.notices);
+    figure.classList.toggle("changed", settings.size > 0);
+    figure.classList.toggle("counting", Boolean(vote));
+    figure.dataset.title = result?.sentence ?? record.title;
+    figure.dataset.assumption = settings.size ? `${text.assumption} ${describe(settings, dropped)}` : "";
+    if (result && !data.spare) figure.dataset.key = "";
     else delete figure.dataset.key;
-    document.body.dataset.hash = writeAddress(scenario);
+    document.body.dataset.hash = Scenario.write(state);
     document.dispatchEvent(new Event("shown"));
+    if (vote && vote !== previous?.vote) bringIntoView();
+  }
+
+  function bringIntoView() {
+    const box = picture.getBoundingClientRect(), isInView = box.top >= 0 && box.bottom < innerHeight * .6;
+    const isEmbedded = window !== top;  // it would scroll the page around it
+    if (!isInView && !isEmbedded) ($("notice").textContent ? $("notice") : figure).scrollIntoView();
   }
 
   // --- the controls --------------------------------------------------------------------------------------------------
 
-  const rebelGroup = () => groups.get($("rebel-group").value);
-
-  function showStepper() {
-    for (const option of model.spare ? $("rebel-group").options : []) {
-      option.hidden = option.disabled = !seatsOf(groups.get(option.value));
-    }
-    if (!seatsOf(rebelGroup())) $("rebel-group").value = (model.groups.find(seatsOf) ?? rebelGroup()).id;
-    const { rebels } = settingOf(rebelGroup());
-    Object.assign($("rebels"), { value: rebels, max: seatsOf(rebelGroup()) });
-  }
-
-  function setRebels(number) {
-    set(rebelGroup(), { rebels: Math.max(0, Math.min(Math.round(number) || 0, seatsOf(rebelGroup()))) });
-  }
-
-  // One tap adds a party or takes it out; the next takes that back.
-  function toggle(group) {
-    const helps = choice => model.choices[choice].helps, isIn = helps(settingOf(group).choice);
-    const choice = isIn === helps(group.start) ? model.offered.at(isIn ? -1 : 0) : group.start;
-    set(group, { choice, rebels: 0 });
-  }
-
-  for (const group of model.groups) {
-    const row = rows.get(group.id), state = row.querySelector(".state");
-    Object.assign(group, { position: state.textContent, dotClass: row.querySelector(".dot").className });
-    const select = create("select", { className: "only-js", ariaLabel: group.name });
-    const choices = new Set([...model.offered, group.start]);
-    select.append(...[...choices].map(choice => new Option(model.choices[choice].label, choice)));
-    select.onchange = () => set(group, { choice: select.value });
-    state.ariaHidden = true;  // the list says it
-    state.after(select);
-    row.prepend(create("button", { className: "only-js", ariaLabel: group.name, onclick: () => toggle(group) }));
-  }
-  const isAlly = group => model.choices[group.start].helps;
-  const largestFirst = [...model.groups].sort((a, b) => isAlly(b) - isAlly(a) || seatsOf(b) - seatsOf(a));
-  $("rebel-group").append(...largestFirst.map(group => new Option(group.name, group.id)));
-  $("rebel-group").onchange = showStepper;
-  $("rebels").onchange = () => setRebels(+$("rebels").value);
-  $("fewer").onclick = () => setRebels(settingOf(rebelGroup()).rebels - 1);
-  $("more").onclick = () => setRebels(settingOf(rebelGroup()).rebels + 1);
+  data.coalition?.groups.forEach(group => prepareKeyRow(data.coalition, group));
+  $("vote")?.addEventListener("change", ({ target }) => open(target.value && `#vote=${target.value}`));
   const isDropped = id => pledges.get(id).querySelector("input").checked;
   $("pledges").onchange = () => go({ dropped: new Set([...pledges.keys()].filter(isDropped)) });
-  $("reset").onclick = () => go({ settings: new Map(), beside: new Map(), dropped: new Set() });
-  $("keep").onclick = () => go({ settings: new Map(), beside: scenario.settings, dropped: new Set() });
+  $("reset").onclick = () => go({ sheets: new Map(), beside: new Map(), dropped: new Set() });
+  $("keep").onclick = () => go({ sheets: new Map(), beside: settings, dropped: new Set() });
   $("alone").onclick = () => go({ beside: new Map() });
   for (const preset of all("a.preset", document)) {
     preset.onclick = event => {
       event.preventDefault();
-      go({ settings: readSettings(new URLSearchParams(preset.hash.slice(1)).get("set")), dropped: new Set() });
-      if (!figure.contains(preset)) figure.firstElementChild.scrollIntoView();
+      const wanted = Scenario.read(preset.hash);
+      open(Scenario.write(wanted.model === state.model ? { ...wanted, beside: state.beside } : wanted));
+      if (figure.contains(preset)) $("vote").focus({ preventScroll: true });
+      else (state.model.vote ? figure : figure.firstElementChild).scrollIntoView();
     };
   }
   addEventListener("popstate", show);
   document.documentElement.classList.add("js");
   show();
+  return { view: () => view };
 })();

@@ -1,5 +1,5 @@
 "use strict";
-/* Export a figure: as a picture, a table, an embed or a citation.
+/* What goes with a figure that leaves its page, and the page as an embed. The formats and their form are in saving.js.
    A figure is a <figure id> whose rows carry JSON in data-row. The body says where and when: data-place, data-dated,
    and data-hash, the address of what is shown. A page that changes its figures fires "shown" on the document. */
 const Export = (() => {
@@ -50,113 +50,38 @@ const Export = (() => {
     };
   }
 
-  function sourceLine(figure) {
+  function sourceLine(figure, without = ".control") {
     const line = metadata(figure).source;
-    for (const control of line?.querySelectorAll(".control") ?? []) control.remove();
+    const hidden = figure.matches(".counting") ? ".of-brief" : "#ballot-source";
+    for (const part of line?.querySelectorAll(`${without}, ${hidden}`) ?? []) part.remove();
     return line?.textContent.replace(/\s+/g, " ").trim() ?? "Source: Formateur.";
   }
 
-  function framing(figure) {
-    const { title, key, dateline, assumption, source } = metadata(figure);
+  function framing(figure, title = metadata(figure).title) {
+    const { key, dateline, assumption, source } = metadata(figure);
     const line = (className, text) => text && create("p", { className }, text);
     const link = (href, text) => create("a", { href, target: "_blank" }, text);
     return [
       create("div", { className: "framing" },
-        line("dateline", dateline), create("h1", {}, title), line("assumption", assumption), line("lede", key)),
+        line("dateline", dateline), title && create("h1", {}, title), line("assumption", assumption), line("lede", key)),
       create("p", { className: "framing credit" },
         !source && `${sourceLine(figure)} `, link(address(figure), joined(" · ", "Formateur", home.replace(/^.*?\/\//, ""))),
         ...hasOwnLicence(figure) ? [] : [" · Data: ", link(LICENCE, "CC BY 4.0")]),
     ];
   }
 
-  // --- the formats ---------------------------------------------------------------------------------------------------
-
-  async function font() {
-    if (!isSite) return $("style").textContent.match(/data:font[^)]+/)[0];
-    const response = isServed && await fetch("libre-franklin.woff2").catch(() => null);
-    if (!response?.ok) return null;
-    return `data:font/woff2;base64,${btoa(String.fromCharCode(...new Uint8Array(await response.arrayBuffer())))}`;
-  }
-
-  // Only text can be traced, not the words that a style adds.
-  function spellOut(sheet) {
-    for (const node of all("details:not([open]) > :not(summary)", sheet)) node.remove();
-    for (const node of all("b", sheet)) {
-      const { content, display } = getComputedStyle(node, "::before");
-      if (content.startsWith('"')) node.prepend(create(display === "block" ? "div" : "span", {}, content.slice(1, -1)));
-    }
-    sheet.classList.add("spelled-out");
-  }
-
-  async function svg(figure) {
-    const [face] = await Promise.all([font(), document.fonts.ready]), [head, foot] = framing(figure);
-    const sheet = create("div", { className: "sheet exported" }, head, figure.cloneNode(true), foot);
-    figure.after(sheet);
-    try {
-      spellOut(sheet);
-      return new Blob([trace(sheet, metadata(figure).title, face)], { type: "image/svg+xml" });
-    } finally {
-      sheet.remove();
-    }
-  }
-
-  async function png(figure) {
-    const image = create("img", { src: URL.createObjectURL(await svg(figure)) });
-    await image.decode();
-    const canvas = create("canvas", { width: 2 * image.width, height: 2 * image.height });
-    canvas.getContext("2d").drawImage(image, 0, 0, canvas.width, canvas.height);
-    URL.revokeObjectURL(image.src);
-    return new Promise(done => canvas.toBlob(done));
-  }
+  // --- tables --------------------------------------------------------------------------------------------------------
 
   function cell(value) {
-    const text = typeof value === "string" ? value.replace(/^[=+\-@\t\r]/, "'$&") : String(value ?? "");  // no formula
+    const text = typeof value === "string" ? value.replace(/^(\s*[=+\-@]|[\t\r])/, "'$&") : String(value ?? "");  // no formula
     return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-  }
-
-  // The rows of a drawing carry their data; those of a table are read as they stand.
-  function rowsOf(figure) {
-    const drawn = all("[data-row]", figure.closest(figure.dataset.rowsIn ?? "figure"));
-    if (drawn.length) return drawn.filter(row => !row.closest("[hidden]")).map(row => JSON.parse(row.dataset.row));
-    const heads = all("thead th", figure).map(head => textOf(head));
-    const fields = row => [...row.cells].map((cell, index) => [heads[index], textOf(cell, ".s")]);
-    return all("tbody tr", figure).map(row => Object.fromEntries(fields(row)));
-  }
-
-  function csv(figure) {
-    const { assumption } = metadata(figure);
-    const rows = rowsOf(figure).map(row => ({ ...row, ...assumption && { assumption }, source: sourceLine(figure) }));
-    const columns = [...new Set(rows.flatMap(Object.keys))];
-    return csvOf([columns, ...rows.map(row => columns.map(column => row[column]))]);
   }
 
   function csvOf(lines) {
     return new Blob(["\ufeff", ...lines.map(line => `${line.map(cell).join(",")}\r\n`)], { type: "text/csv" });
   }
 
-  function citation(figure) {
-    const { title, dateline, assumption } = metadata(figure);
-    const what = `Formateur: “${title.replace(/(?<![.?])$/, ".")}”`;
-    const record = `Record of ${document.querySelector("[data-record-date]").dataset.recordDate}.`;
-    const retrieved = page.dated && `Retrieved ${today()}.`;
-    const licence = !hasOwnLicence(figure) && "Data: CC BY 4.0.";
-    return joined(" ", what, `${dateline}.`, assumption, sourceLine(figure), record, retrieved, licence, address(figure));
-  }
-
-  function embed(figure) {
-    const frame = create("iframe", { src: address(figure, { embed: figure.id }), title: metadata(figure).title, height: 600 });
-    frame.style = "width: 100%; min-width: 320px; max-width: 600px; border: 0";
-    return frame.outerHTML + create("script", { async: true, src: new URL("embed.js", home) }).outerHTML;
-  }
-
   // --- the line under a figure ---------------------------------------------------------------------------------------
-
-  async function save(figure, format) {
-    const name = joined(" ", page.place, page.dated, figure.id, metadata(figure).assumption && "assumed");
-    const file = `${name.toLowerCase().replace(/[^\p{L}\d]+/gu, "-")}.${format.name}`;
-    download(await format(figure), file);
-    return [`Saved as ${file}`];
-  }
 
   function download(blob, name) {
     const href = URL.createObjectURL(blob);
@@ -164,39 +89,24 @@ const Export = (() => {
     setTimeout(URL.revokeObjectURL, 60_000, href);
   }
 
-  async function copyPicture(figure) {
-    try {
-      await navigator.clipboard.write([new ClipboardItem({ "image/png": png(figure) })]);
-      return ["The picture is copied."];
-    } catch {
-      return ["This browser does not let the page copy a picture. Save it as PNG."];
-    }
+  function load(src) {
+    return new Promise((onload, onerror) => document.head.append(create("script", { src, async: false, onload, onerror })));
   }
 
-  async function copy(text) {
-    const isCopied = await navigator.clipboard?.writeText(text).then(() => true, () => false);
-    return [isCopied ? "Copied:" : "Copy this:", create("samp", {}, text)];
-  }
+  // A page of a site fetches what it takes to save a figure only when a reader wants to.
+  let loading = isSite ? null : Promise.resolve();
 
   function addExportMenu(figure) {
-    const status = create("p", { ariaLive: "polite" }), failed = () => ["This browser could not make it."];
-    const button = (text, act) => create("button", {
-      onclick: async () => status.replaceChildren(...await act().catch(failed)),
-    }, text);
-    const actions = create("div", {},
-      button("Copy the picture", () => copyPicture(figure)),
-      ...[png, svg, csv].map(format => button(format.name.toUpperCase(), () => save(figure, format))),
-      home && (!caveat || ($(".poll") && "portable" in figure.dataset)) && button("Embed", () => copy(embed(figure))),
-      "portable" in figure.dataset && button("Link", () => copy(address(figure) || location.href)),
-      button("Cite", () => copy(citation(figure))),
-      hasOwnLicence(figure)
-        ? create("span", {}, "Free to use with its source line.")
-        : create("span", {}, "Free to use with credit. Data: ", create("a", { href: LICENCE }, "CC BY 4.0")));
-    figure.after(create("details", { className: "export" }, create("summary", {}, "Copy, save or cite"), actions, status));
+    const menu = create("details", { className: "export" }, create("summary", {}, "Save, copy or cite"));
+    menu.ontoggle = async () => {
+      if (!menu.open) return;
+      await (loading ??= Promise.all(["trace.js", "chart.js", "saving.js"].map(load)));
+      Saving.open(figure, menu);
+    };
+    figure.after(menu);
   }
 
   function addExportMenus() {
-    for (const status of all(".export p")) status.replaceChildren();  // it was of another day or scenario
     all("figure[id]").filter(figure => !figure.nextElementSibling?.matches(".export")).forEach(addExportMenu);
   }
 
@@ -253,5 +163,8 @@ const Export = (() => {
   if (embeddedId) joinHost();
   document.addEventListener("shown", update);
   update();
-  return { csvOf, download };
+  return {
+    LICENCE, isSite, isServed, home, caveat, address, metadata, sourceLine, framing, hasOwnLicence,
+    csvOf, download, create, joined, textOf, today,
+  };
 })();

@@ -1,10 +1,11 @@
 "use strict";
 /* Trace what the browser has laid out as a plain SVG: boxes, lines of text, and the drawings within.
    It knows no kind of figure, and writes only what drawing programs read: no classes, no variables, no HTML. */
-const trace = (() => {
+const Trace = (() => {
   const FONT = "'Libre Franklin', Helvetica, Arial, sans-serif";
   const SHAPE = /^(id|d|[xy][12]?|c[xy]|r|width|height|pattern\w+)$/;
-  const escape = text => String(text).replace(/[&<>"]/g, letter => `&#${letter.charCodeAt(0)};`);
+  // XML has no way to write most control characters.
+  const escape = text => String(text).replace(/[\0-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]/g, " ").replace(/[&<>"]/g, letter => `&#${letter.charCodeAt(0)};`);
   const formatValue = value => typeof value === "number" ? +value.toFixed(2) : escape(value);
   const place = ({ x, y, width, height }) => ({ x, y, width, height });
   const context = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
@@ -126,11 +127,13 @@ const trace = (() => {
     return tag(name, { ...fields, ...fontFields(style), "text-anchor": style.textAnchor }, escape(node.textContent));
   }
 
-  return (root, title, font) => {
+  function page(root, title, font) {
     const { x, y, width, height } = root.getBoundingClientRect(), size = { width, height: Math.floor(height) };
     const face = `@font-face { font-family: "Libre Franklin"; font-weight: 100 900; src: url(${font}); }`;
     const head = tag("title", {}, escape(title)) + (font ? tag("style", {}, face) : "");
     const fields = { xmlns: "http://www.w3.org/2000/svg", ...size, viewBox: `${x} ${y} ${width} ${size.height}` };
     return tag("svg", { ...fields, "font-family": FONT }, head + element(root));
-  };
+  }
+
+  return { page, tag, escape };
 })();

@@ -34,7 +34,13 @@ from formateur.report.document.sections import (
 )
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.counts import chamber_count
-from formateur.report.polity.coalition_builder import CoalitionBuilder, create_builder
+from formateur.report.polity.ballot_builder import VoteBuilder, create_votes
+from formateur.report.polity.coalition_builder import (
+    Builder,
+    CoalitionBuilder,
+    counted_vote,
+    create_builder,
+)
 from formateur.report.polity.polity_report import polity_report
 from formateur.report.wording.assemble import provenance_of
 from formateur.report.wording.fact_evidence import law_evidence, seat_evidence
@@ -53,7 +59,8 @@ from formateur.web.figures.wait_strip import WaitStrip, wait_strip
 from formateur.web.footnotes import Footnotes
 from formateur.web.render import EXPORT_SCRIPTS, render
 
-SCRIPTS = ("formulas.js", "builder.js", "page.js", *EXPORT_SCRIPTS)
+BUILDER_SCRIPTS = ("formulas.js", "hemicycle.js", "counts.js", "scenario.js", "builder.js")
+SCRIPTS = (*BUILDER_SCRIPTS, "page.js", *EXPORT_SCRIPTS, "chart.js")
 
 
 @dataclass(frozen=True, eq=False)
@@ -219,10 +226,30 @@ class PolityPage:
 
     @cached_property
     def builder(self) -> CoalitionBuilder | None:
-        """The coalition builder, unless a scenario shows another count than its brief would."""
+        """The builder that starts from the hemicycle, if that shows a government or its making."""
+        return create_builder(self.outlook) if self._shows_count_of_brief else None
+
+    @property
+    def _shows_count_of_brief(self) -> bool:
+        """False if a scenario shows another count than its brief would."""
         counts = self.outlook.counts
-        is_shown = counts and self.counts and counts[0].rows == self.counts[0].rows
-        return create_builder(self.outlook) if is_shown else None
+        return bool(counts and self.counts) and counts[0].rows == self.counts[0].rows
+
+    @cached_property
+    def votes(self) -> list[VoteBuilder]:
+        """The votes that a reader can count."""
+        return create_votes(self.outlook)
+
+    @cached_property
+    def awaited_vote(self) -> VoteBuilder | None:
+        """The one of the `votes` that the hemicycle is about, unless that has a `builder`."""
+        whip = counted_vote(self.outlook) if self._shows_count_of_brief else None
+        if whip is None or self.builder:
+            return None
+        for vote in self.votes:
+            if any(key.step == whip.vote.step for key in vote.vote.ballots):
+                return vote
+        return None
 
     @cached_property
     def seating(self) -> Seating | None:
@@ -243,14 +270,18 @@ class PolityPage:
     @property
     def builder_data(self) -> dict[str, Any] | None:
         """What the builder's script reads."""
-        return builder_data(self.builder, self.seating) if self.builder and self.seating else None
+        return builder_data(self.seating, self.votes, self.awaited_vote) if self.seating else None
 
     @property
-    def pledge_labels(self) -> dict[str, str]:
-        """The firmness of each of the builder's pledges, such as "Red line", by its id."""
-        builder = self.builder
-        firmness = {key: builder.firmness(key) for key in builder.pledges} if builder else {}
-        return {key: phrase("page-firmness", firmness=value) for key, value in firmness.items()}
+    def pledges(self) -> dict[str, tuple[str, Sentence]]:
+        """The pledges that a reader could break, by id: the firmness ("Red line") and the words."""
+        builders: list[Builder] = [self.builder] if self.builder else []
+        builders += [ballot for vote in self.votes for ballot in vote.ballots]
+        pledges = {}
+        for builder in builders:
+            for key, sentence in builder.pledges.items():
+                pledges[key] = phrase("page-firmness", firmness=builder.firmness(key)), sentence
+        return pledges
 
     @property
     def other_counts(self) -> list[SeatBar]:
@@ -267,8 +298,12 @@ class PolityPage:
         return [(route_bar(route, self._colors), self._preset(route)) for route in section.routes]
 
     def _preset(self, route: RouteItem) -> str | None:
-        settings = self.builder.preset(route) if self.builder else None
-        return preset_address(settings) if settings else None
+        if self.builder and (settings := self.builder.preset(route)):
+            return preset_address(settings)
+        vote = self.awaited_vote
+        if vote and (settings := vote.first.preset(route)):
+            return preset_address(settings, vote=vote.vote.id, sheet=vote.first.sheet)
+        return None
 
     @property
     def obstacles(self) -> list[Obstacles]:

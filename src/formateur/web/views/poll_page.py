@@ -20,6 +20,7 @@ from formateur.report.document.messages import phrase, plain_note, say_note
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Lead, RecordNote, SeatCount
 from formateur.report.parts.counts import chamber_count
+from formateur.report.polity.ballot_builder import VoteBuilder
 from formateur.report.polity.coalition_builder import CoalitionBuilder, majority_builder
 from formateur.report.wording.naming import Names
 from formateur.web.addresses import POLL_SUFFIX, place_of
@@ -99,6 +100,15 @@ class PollPage(PolityPage):
     def builder(self) -> CoalitionBuilder | None:
         """The builder for a majority, under the pledges of the day."""
         return majority_builder(self.shown, self.counts[0], knows_leader=False)
+
+    @cached_property
+    def votes(self) -> list[VoteBuilder]:
+        """None, since the seats are not known until the script has read them."""
+        return []
+
+    @cached_property
+    def awaited_vote(self) -> None:
+        """None, since the present chamber's vote is not that of a poll's."""
 
     @property
     def builder_data(self) -> dict[str, Any] | None:

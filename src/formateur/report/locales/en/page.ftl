@@ -116,20 +116,17 @@ page-choice = { $choice ->
 }
 page-verdict-passes = { $kind ->
     [majority] a majority
-    [quorum] the quorum is met
     [against] too few to block it
    *[for] enough
 }
 page-verdict-open = { $kind ->
     [majority] [short] short of a majority
-    [quorum] the quorum is within reach, if [short] of the undeclared come
     [against] the undeclared could still block it
     [groups] not enough without some of the undeclared
    *[for] [short] short
 }
 page-verdict-fails = { $kind ->
     [majority] [short] short of a majority
-    [quorum] [gap] short of the quorum
     [against] enough to block it
     [groups] not enough in every group that must agree
    *[for] [short] short
@@ -137,18 +134,15 @@ page-verdict-fails = { $kind ->
 page-verdict-later = too few at this ballot, and enough at a later one
 page-verdict-unmet = not enough, because the rule asks for more than this number
 page-label-passes = { $kind ->
-    [quorum] quorum met
     [against] not blocked
    *[other] enough
 }
 page-label-open = { $kind ->
-    [quorum] within reach
     [against] undecided
     [groups] undecided
    *[other] [short] short
 }
 page-label-fails = { $kind ->
-    [quorum] [gap] short
     [against] blocked
     [groups] not enough
    *[other] [short] short
@@ -190,17 +184,149 @@ page-firmness = { $firmness ->
 }
 page-which = See which
 page-unchanged = As on record.
-page-rebels = Rebels in [name]: [rebels].
 page-dropped = Given up: [pledge]
 page-link-older = This link was made on the record of [then]; this page has the record of [now].
 page-link-count = The count was [then], and is now [now].
 page-link-subject = It was about another vote, so its choices are not applied.
-page-link-party = “[name]” is no longer a group of this chamber, and is left out.
+page-link-party = “[name]” is not a group of this chamber on this day, and is left out.
 page-link-choice = “[name]” is not a choice at this vote, and is left out.
-page-link-rebels = [name] cannot have [rebels] rebels, so they are left out.
+page-link-split = The split of [name] does not fit its [seats] seats, and is left out.
+page-link-vote = There is no vote “[name]” on this page, so it shows the record.
+page-link-ballot = This vote has no ballot “[name]”, so another is shown.
 page-link-same = [name] is now so on the record.
 page-link-pledge = A pledge that it gave up is no longer on record.
 page-link-seats = Its seats add up to [then], but this chamber has [now], so they are not shown.
+page-split = Split [name]: [seats] seats
+
+## Counting a ballot
+
+page-ballot-choice = { $choice ->
+    [for] For
+    [against] Against
+    [abstains] Abstain
+    [absent] Absent
+    [attends] Attend
+   *[undeclared] Undeclared
+}
+page-ballot-basis = { $basis ->
+    [stated] has said so
+    [government] government side
+    [presumed] presumed
+    [talks] in talks
+    [assumed] your choice
+    [chair] votes only in a tie
+   *[none] undeclared
+}
+page-ballot-if = { $basis ->
+    [assumed] If parties vote as set here
+    [opposition] If the opposition voted together
+    [presumed] If parties vote as presumed
+   *[stated] If parties do as they have said
+}
+page-ballot-caption = { $kind ->
+    [against] against
+    [motion] for the motion
+    [person] for { $who }
+    [attendance] can attend
+    [quorum] attend
+   *[other] in favour
+}
+page-ballot-figure = { $kind ->
+    [against] [total] would vote against, and it takes [line] to block it
+    [attendance] at most [total] would attend, with [line] needed
+    [quorum] [total] would attend, with [line] needed
+    [groups] [total] would vote [caption]
+   *[for] [total] would vote [caption], with [line] needed
+}
+page-ballot-verdict = { $verdict ->
+    [passes] the vote would pass
+    [casting] the vote would pass on the chair's casting vote
+    [open] the [undeclared] undeclared would decide
+    [tie] it would be a tie
+    [no_quorum] there would be no quorum
+    [within_reach] [short] of the undeclared would have to come
+    [quorate] the quorum would be met
+   *[fails] the vote would fail
+}
+page-ballot-blank = No party's vote is on record: set them to see the result
+page-ballot-uncounted = This vote cannot be counted
+page-ballot-line = { $kind ->
+    [against] [line] block it
+    [quorum] quorum [line]
+   *[for] [line] needed
+}
+page-ballot-tab = { $kind ->
+    [against] [total] against; [line] block it
+    [quorum] [total] attend; [line] must
+    [groups] [total] for
+   *[for] [total] for; [line] needed
+}
+page-ballot-margin = { $state ->
+    [short] [gap] short
+    [over] [gap] over
+   *[reached] just reached
+}
+page-ballot-moved = With everybody voting, the line would be at [full].
+page-ballot-round = { $name ->
+    [none] Round { $number }
+   *[other] { $name }, round { $number }
+}
+page-ballot-meaning = “For” means that the chamber should { $verb }.
+page-ballot-confidence = back the government
+page-ballot-rule = { $step } needs { $needs }{ common-cite }{ $quorum ->
+    [none] { "" }
+   *[other] , and a quorum of { $quorum }
+}{ $is_unchecked ->
+    [yes] { " " }(unverified).
+   *[no] .
+}
+page-ballot-uncountable = The size of the chamber, or of the groups that must agree, is not on record.
+page-ballot-groups = No single line can be drawn for this. The verdict applies the whole rule: { $rule }.
+page-ballot-chair = The chair votes only in a tie, and is not in the total.
+page-ballot-constructive = The motion must name a successor, so all who vote for it must agree on one.
+page-ballot-plurality = Only two candidates can be drawn: “Against” stands for the strongest rival.{ $tie ->
+    [none] { "" }
+    [again] { " " }After a tie the ballot is repeated.
+    [failed] { " " }After a tie nobody is elected.
+    [eldest] { " " }In a tie the elder wins.
+   *[other] { " " }A tie is settled { $settled }.
+}
+page-ballot-no-abstention = The rules allow no abstention, so those who abstain count only as present.
+page-ballot-vacant = Vacant: { common-seats }.
+page-ballot-unlisted = Party not on record
+page-ballot-no-positions = { $reason ->
+    [dissolved] Parliament has been dissolved, so these are the seats of the old one.
+    [no-government] A new government is awaited, so there is none to put to this test yet.
+   *[other] The record does not say which parties back the government.
+}
+page-path = { $name ->
+    [none] The ordinary way
+   *[other] { $name }
+}{ $only_for ->
+    [none] { "" }
+   *[other] , only for { $only_for }
+}
+page-path-verdict = { $verdict ->
+    [passes] would pass
+    [open] open
+   *[fails] would fail
+}
+page-paths = If these votes hold:
+
+## A chart that is saved
+
+page-chart-presumed = Some parties' votes are presumed, not declared.
+page-chart-unverified = Unverified: { $what }.
+page-chart-doubt = { $what ->
+    [seats] the seats
+    [government] who backs the government
+    [rule] the rule
+   *[positions] some parties' positions
+}
+page-chart-alt = Seat chart: [subtitle]. [count]. [sides].
+
+## A poll
+
 page-poll-seats = The seats are counted from a poll that a reader has typed in.
 page-poll-title = Who would have a majority in { $chamber } if this poll came true?
 

@@ -52,14 +52,16 @@ function addPartyRow({ target }) {
 const moreParties = document.getElementById("server-more-parties");
 moreParties?.removeAttribute("hidden");
 moreParties?.addEventListener("click", addPartyRow);
-tools.addEventListener("submit", event => {
+document.querySelector("main").addEventListener("submit", event => {
   isSubmitting = true;
   event.target.after(status);
   say("Working it out…");
 });
-tools.addEventListener("input", () => {
-  isEditing = true;
-});
+for (const part of document.querySelectorAll("#server-tools, #server-if, .export")) {
+  part.addEventListener("input", () => {
+    isEditing = true;
+  });
+}
 addEventListener("beforeunload", () => {
   leavingUntil = Date.now() + LINK_MILLISECONDS;
 });

@@ -1,0 +1,321 @@
+"""The votes in the menu of a page's builder: their ballots, the parties to move, and the words."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import NamedTuple
+
+from formateur.analysis.counts.choices import Choice, Split, truth_under
+from formateur.analysis.counts.formulas import Formula
+from formateur.analysis.decision_votes import why_not_counted
+from formateur.analysis.divisions import REVERSED, UNLISTED, Division, Start, divisions_of
+from formateur.analysis.goals.members import MemberRange
+from formateur.analysis.goals.question import Goal
+from formateur.analysis.goals.vote_menu import VOTE_KINDS, MenuVote, vote_menu
+from formateur.analysis.whip import WhipCount
+from formateur.constitution.step_text import group_label, replace_group_ids, step_label, verb_phrase
+from formateur.constitution.steps import Motion, motion_key
+from formateur.formatting import capitalize
+from formateur.record.polity import Situation
+from formateur.report.document.messages import phrase, say_note
+from formateur.report.document.sections import PartySeats, RouteItem, SeatCount
+from formateur.report.lead.outlook import Outlook
+from formateur.report.parts.counts import party_seats
+from formateur.report.parts.next_steps import describe_threshold
+from formateur.report.polity.coalition_builder import Builder, Group, seats_by_party
+from formateur.report.wording.fact_evidence import rule_evidence
+from formateur.voting.rules import MostVotes
+
+BALLOT_CHOICES = (Choice.FOR, Choice.AGAINST, Choice.ABSTAINS, Choice.ABSENT, Choice.UNDECLARED)
+CHOICE_OF_SIDE = {"for": Choice.FOR, "attends": Choice.ATTENDS, "abstains": Choice.ABSTAINS}
+
+
+@dataclass(frozen=True, eq=False)
+class BallotBuilder(Builder):
+    """One ballot whose outcome a reader can change party by party.
+
+    Ballots with the same ``sheet`` have the same ``groups``, and share a reader's choices: the
+    rounds of an election do, and two chambers do not.
+
+    Examples
+    --------
+    Without the Socialists, the motion of censure is 25 votes short:
+
+    >>> import formateur as fm
+    >>> (ballot,) = create_votes(Outlook(fm.load("France").on("2026-11-14")))[0].ballots
+    >>> choices = ballot.assignment({"soc": {Choice.ABSTAINS: 68}})
+    >>> sum(seats.get("for", 0) for seats in choices), truth_under(ballot.division.needs, choices)
+    (263, False)
+    """
+
+    division: Division = field(repr=False)
+    sheet: str
+
+    @property
+    def id(self) -> str:
+        """Its name in an address."""
+        step, ballot = self.division.key
+        return ".".join(filter(None, (step.removeprefix(motion_key("")), ballot)))
+
+    @property
+    def units(self) -> Sequence[MemberRange]:
+        """All seated members."""
+        return self.division.units
+
+    @property
+    def starts(self) -> Sequence[Choice]:
+        """The choice of each of the `units` on the record."""
+        return [start.choice for start in self.division.starts]
+
+    @property
+    def breaches(self) -> dict[str, Formula]:
+        """For each commitment, by its id: true if it is broken."""
+        return self.division.breaches
+
+    @property
+    def candidate(self) -> str | None:
+        """The surname of whoever is voted for, if that is one named person."""
+        division = self.division
+        if division.model is None or division.is_against_government or division.turns_on_quorum:
+            return None
+        if division.model.effects.question.is_on_sitting_government:
+            return None
+        return self._surname(division.model.holders.values())
+
+    @property
+    def rule(self) -> str:
+        """What it needs, with the article, and the quorum."""
+        division, procedure = self.division, self.division.procedure
+        evidence = rule_evidence(self.situation, division.key.step, division.rule.cite)
+        return say_note(
+            "page-ballot-rule",
+            step=step_label(procedure, division.key.step),
+            needs=describe_threshold(procedure, division.rule, division.composition),
+            cite=division.rule.cite,
+            quorum=division.attendance,
+            is_unchecked=any(item.is_unchecked for item in evidence),
+        ).text
+
+    @property
+    def remarks(self) -> Iterator[str]:
+        """Yield what else the rule asks, and what the picture cannot show."""
+        division, procedure = self.division, self.division.procedure
+        element = procedure.elements[division.key.step]
+        if not division.is_countable:
+            yield phrase("page-ballot-uncountable")
+            return
+        if division.groups:
+            text = replace_group_ids(division.rule.needs_text, procedure)
+            yield phrase("page-ballot-groups", rule=text.removeprefix("(").removesuffix(")"))
+        if division.chair:
+            yield phrase("page-ballot-chair")
+        if isinstance(element, Motion) and element.constructive:
+            yield phrase("page-ballot-constructive")
+        if isinstance(division.rule.needs, MostVotes):
+            tie = division.rule.tie
+            settled = tie if tie is None or tie.startswith("by ") else f"by the {tie}"
+            yield phrase("page-ballot-plurality", tie=tie, settled=settled)
+        if not division.rule.may_abstain:
+            yield phrase("page-ballot-no-abstention")
+        if vacant := division.composition.whole.members - division.composition.whole.seated:
+            yield phrase("page-ballot-vacant", seats=vacant)
+
+    def preset(self, route: RouteItem) -> dict[str, Split] | None:
+        """Return the settings that show a route; None if it is a route to something else."""
+        division = self.division
+        if route.bar is None or route.bar.chamber != division.composition.chamber:
+            return None
+        leaders = division.model.holders.values() if division.model else ()
+        if route.leader and leaders and route.leader not in leaders and self.candidate:
+            return None
+        settings = self._settings_for(route.bar)
+        assignment = self.assignment(settings)
+        is_reached = truth_under(division.quorum, assignment)
+        if not division.turns_on_quorum:
+            is_carried = truth_under(division.needs, assignment)
+            is_reached = not is_carried if division.is_against_government else is_carried
+        return settings if is_reached and {*self.broken(assignment)} <= {*route.breaks} else None
+
+    def _settings_for(self, bar: SeatCount) -> dict[str, Split]:
+        """Return the settings under which the members in the rows of ``bar`` do as it has them."""
+        wanted: dict[Choice, Counter[str]] = {}
+        for row in bar.rows:
+            if choice := CHOICE_OF_SIDE.get(row.side):
+                if self.division.is_against_government:
+                    choice = REVERSED.get(choice, choice)
+                wanted.setdefault(choice, Counter()).update(seats_by_party(row))
+        settings: dict[str, Split] = {}
+        for group in self.groups:
+            start, moved = Counter(self.start_of(group)), Counter[Choice]()
+            for choice, seats in wanted.items():
+                moved[choice] = (seats & Counter(group.party.parties)).total()
+            if moved <= start:
+                continue
+            others = [*(start - moved).elements()][: group.party.seats - moved.total()]
+            settings[group.id] = moved + Counter(others)
+        return settings
+
+
+class PathToVote(NamedTuple):
+    """A way to adopt a decision: the ids of the ballots that must pass, and must fail."""
+
+    name: str
+    passes: tuple[str, ...]
+    fails: tuple[str, ...]
+
+
+@dataclass(frozen=True, eq=False)
+class VoteBuilder:
+    """An entry of the menu, with a builder for each of its ``ballots``."""
+
+    situation: Situation = field(repr=False)
+    vote: MenuVote
+    ballots: tuple[BallotBuilder, ...] = field(repr=False)
+
+    @property
+    def label(self) -> str:
+        """Its name in the menu."""
+        if self.vote.id in VOTE_KINDS:
+            return phrase("page-vote", kind=self.vote.id)
+        return self._name_step(self.ballots[0])
+
+    @cached_property
+    def first(self) -> BallotBuilder:
+        """The ballot to open at: the one that is awaited, or else the first."""
+        awaited = (ballot for ballot in self.ballots if ballot.division.is_awaited)
+        return next(awaited, self.ballots[0])
+
+    @property
+    def subject(self) -> str:
+        """A key for what is voted on, by which a saved link notices that the vote has changed."""
+        division = self.first.division
+        holders = division.model.holders.values() if division.model else ()
+        names = [holder for holder in holders if isinstance(holder, str)]
+        mode = "motion" if division.is_against_government else "vote"
+        return ".".join((mode, division.key.step, *names))
+
+    def tab_of(self, ballot: BallotBuilder) -> str:
+        """Return the shortest name that tells ``ballot`` from the others."""
+        procedure, (step, ballot_id) = ballot.division.procedure, ballot.division.key
+        chamber = ballot.division.composition.chamber
+        steps = {other.division.key.step: other.division for other in self.ballots}
+        rivals = [other for other in steps.values() if other.composition.chamber == chamber]
+        name = capitalize(procedure.chambers[chamber].name)
+        if len(rivals) > 1:
+            name = self._name_step(ballot).removeprefix("Vote of the ")
+        rounds = [key.ballot for key in self.vote.ballots if key.step == step]
+        if len(rounds) == 1:
+            return name
+        number = rounds.index(ballot_id) + 1
+        return phrase("page-ballot-round", name=name if len(steps) > 1 else None, number=number)
+
+    def meaning_of(self, ballot: BallotBuilder) -> str:
+        """Return the sentence that says what a vote in favour at ``ballot`` is for."""
+        division, decision = ballot.division, self.vote.decision
+        verb = verb_phrase(division.procedure, division.key.step, ballot.candidate)
+        if self.vote.id == "confidence":
+            verb = phrase("page-ballot-confidence")
+        elif decision and not division.is_against_government:
+            verb = decision.verb
+        return phrase("page-ballot-meaning", verb=verb)
+
+    @property
+    def remark(self) -> str:
+        """Why the record has no positions on a vote between elections; else empty."""
+        kind = Goal.parse(self.vote.id).decision
+        reason = why_not_counted(self.situation, kind) if kind else None
+        if reason is None or self.first.division.model:
+            return ""
+        return phrase("page-ballot-no-positions", reason=reason)
+
+    @property
+    def paths(self) -> list[PathToVote]:
+        """The ways to adopt a decision; none if it takes a single ballot."""
+        decision = self.vote.decision
+        # The rules put a censure as the government's survival; any one of its motions is enough.
+        if decision is None or len(self.ballots) == 1 or self.vote.id == "censure":
+            return []
+        paths = []
+        for path in decision.paths:
+            name = phrase(
+                "page-path", name=path.name and capitalize(path.name), only_for=path.only_for
+            )
+            paths.append(PathToVote(name, path.passes, path.survives))
+        return paths
+
+    @staticmethod
+    def _name_step(ballot: BallotBuilder) -> str:
+        label = step_label(ballot.division.procedure, ballot.division.key.step)
+        return capitalize(label.removeprefix("the "))
+
+
+def create_votes(outlook: Outlook) -> list[VoteBuilder]:
+    """Return every vote that the rules of a day have; none if no seats are on record."""
+    situation, assessment = outlook.situation, outlook.assessment
+    if not situation.composition().parties:
+        return []
+    whips = [assessment.binding_vote] if assessment.binding_vote else []
+    if pending := assessment.pending:
+        whips = [*(WhipCount(pending, count) for count in pending.counts), *whips]
+    votes = []
+    for vote in vote_menu(situation.procedure, [whip.vote.step for whip in whips]):
+        ballots = _ballot_builders(situation, divisions_of(situation, vote, whips))
+        votes.append(VoteBuilder(situation, vote, ballots))
+    return votes
+
+
+def _ballot_builders(
+    situation: Situation, divisions: Sequence[Division]
+) -> tuple[BallotBuilder, ...]:
+    sheets: dict[object, list[Division]] = {}
+    for division in divisions:
+        key = division.composition.chamber, division.is_against_government, division.units
+        sheets.setdefault(key, []).append(division)
+    builders = {}
+    for place, rounds in enumerate(sheets.values()):
+        groups = tuple(_groups(situation, rounds))
+        sheet = f"set{place + 1}" if place else "set"
+        for division in rounds:
+            builders[division] = BallotBuilder(situation, groups, division, sheet)
+    return tuple(builders[division] for division in divisions)
+
+
+def _groups(situation: Situation, rounds: Sequence[Division]) -> Iterator[Group]:
+    """Yield the rows of some ballots of one sheet: a bloc has one only if its parties start alike.
+
+    Where the rule counts within groups, a party has a row in each.
+    """
+    first = rounds[0]
+    counted_groups = {group for division in rounds for group in (*division.groups, division.chair)}
+    by_party: dict[tuple[str, str | None], list[int]] = {}
+    for index, unit in enumerate(first.units):
+        place = unit.places[0][1]
+        by_party.setdefault((unit.party, place if place in counted_groups else None), []).append(
+            index
+        )
+
+    alike: dict[tuple[str | None, frozenset[tuple[Start, ...]]], Counter[str]] = {}
+    for (party, place), indices in by_party.items():
+        starts = frozenset(tuple(item.starts[index] for item in rounds) for index in indices)
+        seats = sum(first.units[index].seats for index in indices)
+        alike.setdefault((place, starts), Counter())[party] = seats
+
+    places = Counter(party for party, _ in by_party)
+    for (place, _), seats in alike.items():
+        for party in _list_parties(situation, first, seats):
+            units = tuple(index for name in party.parties for index in by_party[name, place])
+            if place and places[next(iter(party.parties))] > 1:
+                name = f"{party.name} ({group_label(first.procedure, place)})"
+                yield Group(f"{party.id}.{place}", party, units, name)
+            else:
+                yield Group(str(party.id), party, units, party.name)
+
+
+def _list_parties(
+    situation: Situation, division: Division, seats: Counter[str]
+) -> Iterator[PartySeats]:
+    listed = {party: number for party, number in seats.items() if party != UNLISTED}
+    yield from party_seats(situation, division.composition, listed, division.positions, None)
+    if rest := seats[UNLISTED]:
+        yield PartySeats("unlisted", phrase("page-ballot-unlisted"), rest, {UNLISTED: rest})

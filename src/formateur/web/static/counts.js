@@ -1,0 +1,168 @@
+"use strict";
+/* What a reader's choices come to, in words and as a view for hemicycle.js. The data are those of builder_data.py.
+   A model is a coalition or one ballot of a vote; `count` gives the same kind of result for both. */
+const Counts = (() => {
+  const data = JSON.parse(document.getElementById("builder")?.textContent ?? "null");
+  if (!data) return null;
+  const { text, ballot: words } = data;
+  // In the order of seating: those who are counted come first, and those who oppose them last.
+  const SEATING = {
+    for: { for: "solid", attends: "open", undeclared: "open", abstains: "hollow", absent: "absent", against: "opposed" },
+    against: { against: "solid", attends: "open", undeclared: "open", abstains: "hollow", absent: "absent", for: "opposed" },
+    quorum: { for: "solid", attends: "faded", abstains: "hollow", against: "opposed", undeclared: "open", absent: "absent" },
+  };
+  const REBELS = { for: "against", abstains: "against", attends: "absent" };  // of links made before parties could be split
+
+  const fill = (template, values) => template.replace(/\[(\w+)\]/g, (_, name) => values[name]);
+  const joined = (by, ...parts) => parts.filter(Boolean).join(by);
+  const seatsOf = (model, group) => group.units.reduce((seats, unit) => seats + model.units[unit].seats, 0);
+  const isSame = (a, b) => Object.keys({ ...a, ...b }).every(choice => (a[choice] ?? 0) === (b[choice] ?? 0));
+
+  const ballotChoices = Object.entries(words?.choice ?? {}).map(([choice, label]) => [choice, { label, opposite: REBELS[choice] ?? "for" }]);
+  for (const vote of data.votes) {
+    const shared = { vote, subject: vote.subject, offered: words.offered, choices: Object.fromEntries(ballotChoices) };
+    for (const ballot of vote.ballots) Object.assign(ballot, data.benches[ballot.bench], shared);
+  }
+
+  /** Return a split in words: "Against", or "25 For, 43 Abstain". */
+  function describeSplit(model, split) {
+    const shares = Object.entries(split), label = choice => model.choices[choice].label;
+    return shares.length === 1 ? label(shares[0][0]) : shares.map(([choice, seats]) => `${seats}\u00a0${label(choice)}`).join(", ");
+  }
+
+  /** Return what the choice of a group rests on. */
+  function basisOf(model, group, settings) {
+    if (settings.has(group.id)) return "assumed";
+    const units = group.units.map(unit => model.units[unit]);
+    return units.reduce((largest, unit) => unit.seats > largest.seats ? unit : largest).basis;
+  }
+
+  function slicesOf(model, { assignment }, settings, choices) {
+    return model.groups.flatMap(group => {
+      const split = Formulas.merge(group.units.map(unit => assignment[unit]));
+      const basis = words?.basis[basisOf(model, group, settings)] ?? "";
+      return choices.filter(choice => split[choice]).map(choice => (
+        { name: group.name, color: group.color, seats: split[choice], position: model.choices[choice].label, basis, isAssumed: settings.has(group.id) }
+      ));
+    });
+  }
+
+  // --- a coalition ---------------------------------------------------------------------------------------------------
+
+  function countCoalition(model, settings) {
+    const outcome = Formulas.coalition(model, settings), { total, line, verdict } = outcome;
+    const values = { ...outcome, gap: Math.abs(line - total) };
+    const sides = model.styles.map((style, side) => {
+      const choices = Object.keys(model.choices).filter(choice => model.choices[choice].side === side);
+      const slices = slicesOf(model, outcome, settings, choices);
+      return { style, slices, label: [...new Set(slices.map(slice => slice.position))].join(" / ") };
+    });
+    const view = {
+      ...data.chart, sides, total, line,
+      lineLabel: model.line?.label ?? fill(model.lineLabel, values),
+      caption: model.text.caption,
+      margin: fill(model.text.labels[verdict], values),
+      tone: { passes: "go", open: "calm", later: "calm" }[verdict] ?? "stop",
+    };
+    const others = Object.entries(outcome.tally).filter(([choice]) => !model.choices[choice].isCounted);
+    const sentence = fill(`${total} ${model.text.counted}: ${model.text.verdicts[verdict]}`, values);
+    return { ...outcome, view, sentence, others, rule: model.rule };
+  }
+
+  // --- a ballot ------------------------------------------------------------------------------------------------------
+
+  /** Return the one figure to show, and its line: the quorum while that is the question, and else the votes. */
+  function figureOf(model, { tally, seated, verdict, line, isQuorate }) {
+    const isAtStake = model.turnsOnQuorum && verdict === "open" && !(isQuorate && tally.for);
+    if (model.attendance && (verdict === "no_quorum" || isAtStake)) {
+      const atMost = seated - tally.absent, certain = atMost - tally.undeclared;
+      const quorum = { kind: "quorum", line: model.attendance, short: model.attendance - certain };
+      if (isQuorate) return { ...quorum, wording: "quorum", total: certain, caption: words.caption.quorum, ending: "quorate" };
+      const ending = isAtStake ? "within_reach" : verdict;
+      return { ...quorum, wording: "attendance", total: atMost, caption: words.caption.attendance, ending };
+    }
+    const kind = model.isNegative ? "against" : "for", total = tally[kind];
+    const isCast = verdict === "passes" && kind === "for" && total < line;
+    return { kind, wording: line === null ? "groups" : kind, total, line, caption: model.caption, ending: isCast ? "casting" : verdict };
+  }
+
+  /** Return on what the count rests; "none" if nobody's vote is on record or set. */
+  function conditionOf(model, settings, presumed) {
+    if (settings.size) return "assumed";
+    if (model.isAgainstGovernment && presumed.some(unit => unit.start === "for")) return "opposition";
+    if (presumed.length) return "presumed";
+    return model.units.every(unit => unit.start === "undeclared") ? "none" : "stated";
+  }
+
+  function marginOf({ total, line, wording }) {
+    if (!line || !total || (wording === "attendance" && total >= line)) return "";
+    const state = { "-1": "short", 0: "reached", 1: "over" }[Math.sign(total - line)];
+    return fill(words.margin[state], { gap: Math.abs(total - line) });
+  }
+
+  function countBallot(model, settings) {
+    const outcome = Formulas.ballot(model, settings), figure = figureOf(model, outcome), { tally } = outcome;
+    const { undeclared = 0, attends = 0 } = Formulas.merge(outcome.assignment);  // the chair too
+    const values = { ...figure, undeclared: undeclared + attends, full: outcome.fullLine };
+    const onRecord = model.groups.filter(group => !settings.has(group.id)).flatMap(group => group.units.map(unit => model.units[unit]));
+    const presumed = onRecord.filter(unit => ["presumed", "government"].includes(unit.basis));
+    const condition = conditionOf(model, settings, presumed);
+    let sentence = `${words.if[condition]}, ${fill(words.figure[figure.wording], values)}: ${fill(words.verdict[figure.ending], values)}`;
+    if (condition === "none") sentence = words.blank;
+    if (model.isUncountable) sentence = words.uncounted;
+    const view = {
+      ...figure, members: model.members, chamber: model.chamber, publishers: model.publishers,
+      doubts: joined(" ", presumed.length && text.presumed, model.doubts),
+      sides: Object.entries(SEATING[figure.kind]).map(([choice, style]) => (
+        { style, label: model.choices[choice].label, slices: slicesOf(model, outcome, settings, [choice]) }
+      )),
+      lineLabel: fill(words.line[figure.kind], figure),
+      margin: marginOf(figure),
+      tone: "calm",  // a motion that passes is good news only for some
+    };
+    const isMoved = figure.kind !== "quorum" && outcome.line !== outcome.fullLine;
+    return {
+      ...outcome, view, sentence,
+      total: figure.total,
+      line: figure.line,
+      others: Object.entries(tally).filter(([, seats]) => seats),
+      rule: joined(" ", model.rule, isMoved && fill(words.moved, values)),
+      tab: model.isUncountable ? "" : fill(words.tab[figure.wording === "groups" ? "groups" : figure.kind], figure),
+    };
+  }
+
+  /** Return how each path to a decision stands, given the settings for each ballot. */
+  function describePaths(vote, settingsOf) {
+    function standing(id, isToPass) {
+      const ballot = vote.ballots.find(other => other.id === id), { verdict } = Formulas.ballot(ballot, settingsOf(ballot));
+      if (verdict === "open" || ballot.isUncountable) return "open";
+      return (verdict === "passes") === isToPass ? "passes" : "fails";
+    }
+    const paths = vote.paths.map(({ name, passes, fails }) => {
+      const standings = [...passes.map(id => standing(id, true)), ...fails.map(id => standing(id, false))];
+      return `${name}: ${words.path[["fails", "open"].find(state => standings.includes(state)) ?? "passes"]}.`;
+    });
+    return paths.length ? `${words.paths} ${paths.join(" ")}` : "";
+  }
+
+  // --- either --------------------------------------------------------------------------------------------------------
+
+  /** Count a model, without the pledges that are `dropped`. */
+  function count(model, settings, dropped = new Set()) {
+    const result = (model.vote ? countBallot : countCoalition)(model, settings);
+    const violated = [...result.broken, ...result.atRisk].filter(id => !dropped.has(id));
+    const certain = violated.filter(id => result.broken.includes(id) && !model.inferred.includes(id));
+    const [ifFailing, ifPassing] = certain.length ? text.breaks[certain.length] : text.mayBreak[violated.length];
+    const breaks = result.verdict === "passes" ? ifPassing : ifFailing;
+    const others = result.others.map(([choice, seats]) => `${model.choices[choice].label}\u00a0${seats}`).join(" · ");
+    return { ...result, others, violations: violated.length, sentence: `${result.sentence}${breaks}.` };
+  }
+
+  /** Return the line of sources for a view, and ever shorter ones. */
+  function sourceLines({ publishers }) {
+    const named = publishers.map((_, left) => publishers.slice(0, publishers.length - left).join("; "));
+    return [...named.map(names => fill(text.sourceFrom, { names })), text.source];
+  }
+
+  return { data, count, sourceLines, describeSplit, describePaths, basisOf, seatsOf, isSame, fill, joined };
+})();
