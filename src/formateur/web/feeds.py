@@ -36,14 +36,9 @@ class NewsItem:
     evening: Evening
 
     @property
-    def sentence(self) -> Sentence:
-        """The most important news of the evening."""
-        return max(reversed(self.evening.lines), key=lambda line: line.weight).sentences[0]
-
-    @property
     def headline(self) -> str:
-        """That news after the name of its country, marked if the user's own events play a part."""
-        return _headline(self.country, self.sentence, self.evening.situation)
+        """Its main news after the country's name, marked if the user's own events play a part."""
+        return _headline(self.country, self.evening.main_news, self.evening.situation)
 
     @property
     def address(self) -> str:

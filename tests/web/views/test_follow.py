@@ -8,7 +8,6 @@ from typing import Any
 import feedparser
 import pytest
 import vobject
-from bs4 import BeautifulSoup
 from typer.testing import CliRunner
 
 from formateur.cli.commands import app
@@ -17,6 +16,8 @@ from formateur.storage.files import load_period
 from formateur.web.addresses import day_page, place_of, published_days
 from formateur.web.site.pages import pages
 from formateur.web.views.follow_page import feed_links, polity_feeds
+from formateur.web.views.my_countries import country_row
+from formateur.web.views.tiles import world_tiles
 
 TODAY = RECORD_DATE
 
@@ -66,8 +67,8 @@ def test_exactly_the_feeds_that_are_written_are_linked() -> None:
     written = {name for name in files() if name.startswith("follow-")}
     links = (link for polity_id in library_polities() for link in feed_links(polity_id, TODAY))
     assert {link.href for link in links} == written
-    page = BeautifulSoup(files()["follow.html"], "html.parser")
-    assert {link["href"] for link in page.select("#countries small a")} == written
+    rows = map(country_row, world_tiles(TODAY))
+    assert {href for row in rows for href in row["feeds"].values()} == written
 
 
 @pytest.mark.past_record

@@ -42,6 +42,11 @@ class Evening:
         """The events that mattered."""
         return event_lines(self.situation, self.entries)
 
+    @property
+    def main_news(self) -> Sentence:
+        """The sentence on the most important of these; the later one, if two are equal."""
+        return max(reversed(self.lines), key=lambda line: line.weight).sentences[0]
+
     @cached_property
     def outlook(self) -> Outlook:
         """The question and sentences of that day's brief."""

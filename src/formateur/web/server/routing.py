@@ -21,7 +21,7 @@ MAX_NAME = 100  # characters
 # The files of the site. The group that matches names the page that writes the file.
 SITE_FILE = re.compile(
     r"(.+)\.(?:html|json)|(names)(?:-latin|-other)?\.js|(llms)\.txt|(follow.*)\.(?:atom|ics)"
-    r"|(compare)-[a-z]+\.js"
+    r"|(compare)-[a-z]+\.js|(country-rows)\.js"
 )
 _page_table = lru_cache(maxsize=1)(pages)
 

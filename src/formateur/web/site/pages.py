@@ -40,6 +40,7 @@ from formateur.web.views.constitution_page import constitution_page, list_page
 from formateur.web.views.follow_page import FeedLink, feed_links, polity_feeds, world_files
 from formateur.web.views.home_page import home_data, home_page
 from formateur.web.views.missing_page import missing_page
+from formateur.web.views.my_countries import rows_script
 from formateur.web.views.polity_page import PolityPage
 from formateur.web.views.poll_page import poll_page, takes_polls
 from formateur.web.views.tiles import world_tiles
@@ -90,6 +91,7 @@ def pages(today: date, url: str | None = None, *, is_served: bool = False) -> di
     followed = {country(code).slug: code for code in countries_on_record(today)}
     table = (
         Page("index", ALL, _home, today),
+        Page("country-rows", ALL, _country_rows, today),
         Page("names", ALL, index_scripts),
         Page("method", LIBRARY_ALONE, _method),
         Page("coverage", LIBRARY_ALONE, _coverage, today),
@@ -160,6 +162,10 @@ def _home(today: date) -> Files:
     tiles = world_tiles(today)
     yield ".html", home_page(tiles, today)
     yield ".json", _json(home_data(tiles))
+
+
+def _country_rows(today: date) -> Files:
+    yield ".js", rows_script(world_tiles(today))
 
 
 def _method() -> Files:

@@ -1,4 +1,4 @@
-"""The feeds and calendars of the world and of each polity, and the page that lists them."""
+"""The feeds and calendars of the world and of each polity, and the page "Follow"."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -6,12 +6,12 @@ from datetime import date, timedelta
 from itertools import islice
 
 from formateur.report.document.messages import phrase
-from formateur.report.timeline.follow import FollowedCountry, describe_coverage, follow, follow_all
+from formateur.report.timeline.follow import FollowedCountry, follow, follow_all
 from formateur.storage.files import load_or_library
 from formateur.web.addresses import FEED_PREFIX
 from formateur.web.feeds import atom, ics, latest_news
 from formateur.web.render import render
-from formateur.web.views.home_page import next_dates
+from formateur.web.views.home_page import describe_ends, first_dates, next_dates, record_day
 from formateur.web.views.tiles import world_tiles
 
 WORLD = "follow"
@@ -40,14 +40,17 @@ def feed_links(polity_id: str, today: date) -> list[FeedLink]:
     >>> [link.href for link in feed_links("sweden", date(2019, 1, 14))]
     ['follow-sweden.atom', 'follow-sweden.ics']
     """
-    return _links(_follow(polity_id, today))
+    country = _follow(polity_id, today)
+    has_news = next(latest_news([country]), None) is not None
+    return links_to_feeds(polity_id, has_news=has_news, has_dates=bool(country.dates))
 
 
-def _links(country: FollowedCountry) -> list[FeedLink]:
-    name, links = FEED_PREFIX + country.id, []
-    if next(latest_news([country]), None):
+def links_to_feeds(polity_id: str, *, has_news: bool, has_dates: bool) -> list[FeedLink]:
+    """Return the `feed_links` of a polity whose record need not be loaded."""
+    name, links = FEED_PREFIX + polity_id, []
+    if has_news:
         links.append(FeedLink(f"{name}.atom", "application/atom+xml", "Feed"))
-    if country.dates:
+    if has_dates:
         links.append(FeedLink(f"{name}.ics", "text/calendar", "Calendar"))
     return links
 
@@ -69,16 +72,19 @@ def world_files(today: date, url: str | None = None) -> Iterator[tuple[str, str]
     """Yield the page, the feed and the calendar of the world."""
     followed = follow_all(today - ONE_DAY, today)
     news = list(islice(latest_news(followed), MAX_WORLD_ENTRIES))
+    tiles = world_tiles(today)
     page = render(
         "follow.html.j2",
+        "clock.js",
         in_site=True,
         title=f"What has changed in {len(followed)} countries and regions, and what is to come",
-        description=" ".join(map(str, describe_coverage(followed))),
+        description=describe_ends(tiles),
         here=f"{WORLD}.html",
         about="The world",
-        as_of=today,
-        countries=[(country, _links(country)) for country in followed],
-        dates=next_dates(world_tiles(today), today)[:MAX_ENTRIES],
+        as_of=record_day(today),
+        today=today,
+        dates=next_dates(tiles, today),
+        first_dates=first_dates(tiles),
         news=news[:MAX_ENTRIES],
         only=phrase("timeline-only"),
     )

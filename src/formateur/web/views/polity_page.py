@@ -60,7 +60,7 @@ from formateur.web.footnotes import Footnotes
 from formateur.web.render import EXPORT_SCRIPTS, render
 
 BUILDER_SCRIPTS = ("formulas.js", "hemicycle.js", "counts.js", "scenario.js", "builder.js")
-SCRIPTS = (*BUILDER_SCRIPTS, "page.js", *EXPORT_SCRIPTS, "chart.js")
+SCRIPTS = (*BUILDER_SCRIPTS, "page.js", "clock.js", *EXPORT_SCRIPTS, "chart.js")
 
 
 @dataclass(frozen=True, eq=False)

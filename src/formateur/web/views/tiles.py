@@ -5,12 +5,19 @@ from typing import Any
 
 from pydantic import BaseModel
 
+from formateur.analysis.goals.vote_menu import VoteKind, countable_votes
 from formateur.record.catalog.countries import country
 from formateur.record.polity import Polity, Situation
 from formateur.report.document.messages import format_day
+from formateur.report.document.sections import Sentence
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.upcoming import UpcomingDate, upcoming_dates
-from formateur.report.timeline.follow import countries_on_record, evenings_of
+from formateur.report.timeline.follow import (
+    Evening,
+    countries_on_record,
+    evenings_backwards,
+    evenings_of,
+)
 from formateur.report.world.cells import place_cells
 from formateur.report.world.country_row import country_cells
 from formateur.report.world.rows import plain_cells
@@ -62,6 +69,8 @@ class Tile(BaseModel, frozen=True):
     due: Item | None
     dates: list[Item]
     falls: list[Item]
+    last_event: Item | None
+    votes: list[VoteKind]
 
     @property
     def is_due_in_headline(self) -> bool:
@@ -112,6 +121,8 @@ def _tile(situation: Situation) -> Tile:
         due=next((dates[due] for due in dates if due.is_fixed or due.kind != "election"), None),
         dates=[*dates.values()],
         falls=_falls(polity, situation.day),
+        last_event=_last_event(polity, situation.day),
+        votes=countable_votes(situation),
     )
 
 
@@ -137,14 +148,23 @@ def _falls(polity: Polity, day: date) -> list[Item]:
             if evening.day == max(ending.entry.day, ending.entry.known) and evening.lines:
                 own = (line for line in evening.lines if line.entry.event == ending.entry.event)
                 sentence = next(own, evening.lines[-1]).sentences[0]
-                address = day_address(evening.period, evening.day)
-                falls.append(
-                    Item(
-                        day=evening.day,
-                        when=format_day(evening.day),
-                        text=sentence.text,
-                        is_assumed=sentence.is_assumed,
-                        address=address,
-                    )
-                )
+                falls.append(_news(evening, sentence))
     return falls
+
+
+def _last_event(polity: Polity, day: date) -> Item | None:
+    """Return the main news of the last evening that had any, however long before ``day``."""
+    for evening in evenings_backwards(polity, day):
+        if evening.lines:
+            return _news(evening, evening.main_news)
+    return None
+
+
+def _news(evening: Evening, sentence: Sentence) -> Item:
+    return Item(
+        day=evening.day,
+        when=format_day(evening.day),
+        text=sentence.text,
+        is_assumed=sentence.is_assumed,
+        address=day_address(evening.period, evening.day),
+    )

@@ -338,6 +338,15 @@ page-dateline = { $weekday } { $date }{ $days ->
    *[other] , { common-days } after the election
 }
 page-as-of = As of { $date }, the latest day on record
+# Under a leader's name in "My countries", of the last day on record.
+page-standing = { $state ->
+    [forming] A new government was awaited
+    [caretaker] Acting or caretaker
+    [election] An election was called
+    [minority] Minority: { $seats } of { $members } seats
+    [majority] Majority: { $seats } of { $members } seats
+   *[uncounted] { "" }
+}
 page-head-of-state = { $title ->
     [none] The head of state is { $who }.
    *[other] The head of state is { $title } { $who }.

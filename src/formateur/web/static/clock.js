@@ -1,0 +1,22 @@
+"use strict";
+/* A page may be read long after it was made, so whatever depends on today goes by the reader's clock.
+   An element is shown up to the day in its data-until, or after that in its data-after; one with data-age tells that day's age. */
+const Clock = (() => {
+  const DAY_MILLISECONDS = 86_400_000, now = new Date();
+  const today = Date.UTC(now.getFullYear(), now.getMonth(), now.getDate());
+  const daysSince = day => (today - Date.parse(day)) / DAY_MILLISECONDS;
+  const hasPassed = day => daysSince(day) > 0;
+
+  /** Return how long ago a day was, in brackets; nothing if the clock is behind it. */
+  function age(day) {
+    const days = daysSince(day);
+    if (days < 0) return "";
+    if (days < 2) return days ? "(yesterday)" : "(today)";
+    return days < 2 * 365 ? `(${days} days ago)` : `(${Math.floor(days / 365)} years ago)`;
+  }
+
+  for (const element of document.querySelectorAll("[data-until]")) element.hidden = hasPassed(element.dataset.until);
+  for (const element of document.querySelectorAll("[data-after]")) element.hidden = !hasPassed(element.dataset.after);
+  for (const element of document.querySelectorAll("[data-age]")) element.textContent = age(element.dataset.age);
+  return { hasPassed, age };
+})();
