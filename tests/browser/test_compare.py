@@ -91,6 +91,17 @@ def test_it_opens_on_the_waits_with_a_dot_for_each_at_its_time(page: Page) -> No
     assert earlier["y"] > later["y"]
 
 
+def test_a_dozen_named_columns_come_first_and_a_phone_shows_the_sorted_one(page: Page) -> None:
+    page.set_viewport_size({"width": 390, "height": 844})
+    visit(page, "compare.html#table=countries&sort=margin")
+    expect(page.locator("[name=sort] > option")).to_have_count(12)
+    expect(page.locator("[name=sort] [label=More] [value=eu]")).to_have_text("EU member")
+    head = page.locator("#rows [aria-sort]")
+    expect(head).to_have_text("Seats to spare")
+    page.evaluate("scrollBy(0, document.querySelector('#rows').getBoundingClientRect().top - 100)")
+    expect(head).to_be_in_viewport(ratio=0.99)
+
+
 def test_an_old_address_without_a_table_is_of_the_countries(page: Page) -> None:
     visit(page, "compare.html#region=EU&where=type=minority")
     expect(page.locator("#count")).to_contain_text("of 27 polities")

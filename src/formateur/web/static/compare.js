@@ -18,7 +18,7 @@ const Compare = (() => {
   };
   const LATER_KNOWLEDGE = ["ended", "failed_votes", "lost_quorums"];
   const $ = query => document.querySelector(query), all = query => [...document.querySelectorAll(query)];
-  const filter = $("#filter").elements, chart = $(".chart"), tables = {}, today = document.body.dataset.dated;
+  const filter = $("#filter").elements, chart = $(".chart"), tables = {}, recordDay = document.body.dataset.dated;
   let view, found, limit;
 
   function create(tag, fields, ...children) {
@@ -71,7 +71,6 @@ const Compare = (() => {
 
   // --- words ---------------------------------------------------------------------------------------------------------
 
-  const headOf = name => name === "eu" ? "EU" : name[0].toUpperCase() + name.slice(1).replaceAll("_", " ");
   const signsOf = column => isDate(column) ? DATE_SIGNS : SIGNS;
   const counted = (number, [one, many]) => `${number.toLocaleString("en")} ${number === 1 ? one : many}`;
 
@@ -103,8 +102,15 @@ const Compare = (() => {
     return view.since && `since ${formatDate(view.since, "long")}`;
   }
 
+  /** Return a condition in words; as it is written, if it names no column. */
+  function describeCondition(text) {
+    const [, name, sign, value] = text.match(Select.CONDITION) ?? [];
+    const column = tables[view.table].columns.find(other => other.name === name);
+    return column ? `${column.label} ${signsOf(column)[sign] ?? sign} ${value}` : text;
+  }
+
   function describeCount({ query, rows, total }) {
-    const tests = query.conditions.map(({ column, sign, value }) => `${column.name.replaceAll("_", " ")} ${signsOf(column)[sign]} ${value}`);
+    const tests = view.where.map(text => describeCondition(text).replace(/^.(?![A-Z])/, first => first.toLowerCase()));
     if (query.words.length) tests.push(`the row has “${view.q}”`);
     return [
       rows.length < total && `${rows.length ? rows.length.toLocaleString("en") : "None"} of`,
@@ -141,7 +147,7 @@ const Compare = (() => {
       !rows.length && (isCovered ? "The record covers this question, up to its last day." : "That does not show that there was none: not everything is on record."),
       table.definition,
       table.name === "cabinets" && table.counted[query.day ? 1 : 0],
-      ...columns.filter(({ name }) => name !== "name").map(({ name, meaning }) => `${headOf(name)}: ${meaning}.`),
+      ...columns.filter(({ name }) => name !== "name").map(({ label, meaning }) => `${label}: ${meaning}.`),
       lastDay < query.until && `Nothing after ${formatDate(lastDay, "long")} is on record.`,
       columns.find(column => column.credit)?.credit,
     ].filter(Boolean).join(" ");
@@ -170,8 +176,8 @@ const Compare = (() => {
   /** Return the chart's title, and its bars as pairs of label and number. */
   function barsOf({ query: { sort }, rows }) {
     const known = rows.filter(row => !isBlank(row.cells[sort.name])), cells = known.map(row => row.cells[sort.name]);
-    if (["integer", "number"].includes(sort.type)) return [headOf(sort.name), known.map((row, index) => [labelOf(row), cells[index]])];
-    const title = `${headOf(sort.name)}: number of ${NOUNS[view.table][1]}`;
+    if (["integer", "number"].includes(sort.type)) return [sort.label, known.map((row, index) => [labelOf(row), cells[index]])];
+    const title = `${sort.label}: number of ${NOUNS[view.table][1]}`;
     if (isDate(sort)) {
       const years = tally(cells.map(cell => cell.slice(0, 4)));
       return [title, years.length <= MAX_BARS ? years : tally(cells.map(cell => `${cell.slice(0, 3)}0s`))];
@@ -271,15 +277,23 @@ const Compare = (() => {
     const { query, rows } = found, columns = shownColumns(query), focused = document.activeElement.closest("th button")?.value;
     const head = column => create("th", {
       scope: "col", className: column.type, ...column === query.sort && { ariaSort: query.isDescending ? "descending" : "ascending" },
-    }, create("button", { value: column.name, title: column.meaning, onclick: () => sortBy(column.name) }, headOf(column.name)));
+    }, create("button", { value: column.name, title: column.meaning, onclick: () => sortBy(column.name) }, column.label));
+    const classOf = column => `${column.type} of-${column.name}${column === query.sort ? " sorted" : ""}`;
     const marks = cells => (cells.unchecked || cells.cause_unchecked ? "*" : "") + (cells.is_assumed ? "‡" : "");
     const line = row => create("tr", {},
       create("th", { scope: "row" }, create("a", { href: linkOf(row) }, row.cells.name), marks(row.cells)),
-      ...columns.slice(1).map(column => create("td", { className: `${column.type} of-${column.name}` }, formatCell(row.cells, column))));
+      ...columns.slice(1).map(column => create("td", { className: classOf(column) }, formatCell(row.cells, column))));
     $("#rows thead").replaceChildren(create("tr", {}, ...columns.map(head)));
     $("#rows tbody").replaceChildren(...rows.slice(0, limit).map(line));
     $(`#rows button[value="${focused}"]`)?.focus();
     Object.assign($("#more"), { hidden: rows.length <= limit, textContent: `Show all ${rows.length.toLocaleString("en")} rows` });
+  }
+
+  // A narrow screen has room for few columns beside the names, which stay in place.
+  function scrollToSorted() {
+    const frame = $("#rows").parentElement;
+    const [box, names, sorted] = [frame, $("#rows th"), $("#rows [aria-sort]")].map(element => element.getBoundingClientRect());
+    if (sorted.left < names.right || sorted.right > box.right) frame.scrollLeft += sorted.left - names.right;
   }
 
   function saveCsv() {
@@ -289,6 +303,13 @@ const Compare = (() => {
   }
 
   // --- the controls --------------------------------------------------------------------------------------------------
+
+  function offerColumns(menu, table) {
+    const option = column => new Option(column.label, column.name);
+    const main = table.main.map(name => Select.columnOf(table, name));
+    const others = table.columns.filter(column => !main.includes(column)).sort((a, b) => a.label.localeCompare(b.label, "en"));
+    menu.replaceChildren(...main.map(option), create("optgroup", { label: "More" }, ...others.map(option)));
+  }
 
   function offerValues() {
     const table = tables[view.table], column = Select.columnOf(table, filter.column.value);
@@ -301,8 +322,7 @@ const Compare = (() => {
 
   function drawControls(table) {
     if ($("#filter").dataset.table !== table.name) {
-      const names = table.columns.map(column => column.name).sort();
-      for (const list of [filter.column, $("[name=sort]")]) list.replaceChildren(...names.map(name => new Option(headOf(name), name)));
+      for (const menu of [filter.column, $("[name=sort]")]) offerColumns(menu, table);
       $("#filter").dataset.table = table.name;
       filter.column.value = "name";
       offerValues();
@@ -312,8 +332,8 @@ const Compare = (() => {
     $("[name=sort]").value = (view.sort || table.sort).replace(/^-/, "");
     $("#date-label").textContent = view.since ? "Until" : "On a day";
     $("#conditions").replaceChildren(...view.where.map(text => create("li", {}, create("button", {
-      ariaLabel: `Remove the filter ${text}`, onclick: () => removeCondition(text),
-    }, `${text} ×`))));
+      ariaLabel: `Remove the filter ${describeCondition(text)}`, onclick: () => removeCondition(text),
+    }, `${describeCondition(text)} ×`))));
   }
 
   function draw() {
@@ -335,7 +355,7 @@ const Compare = (() => {
     drawSummary();
     drawChart();
     drawTable();
-    document.body.dataset.dated = view.date ? formatDate(view.date, "long") : today;
+    document.body.dataset.dated = view.date ? formatDate(view.date, "long") : recordDay;
     return true;
   }
 
@@ -343,6 +363,7 @@ const Compare = (() => {
     $("#problem").textContent = "";
     try {
       $("#result").hidden = !draw();
+      if (!$("#result").hidden) scrollToSorted();
     } catch (error) {
       if (!(error instanceof Problem)) throw error;
       $("#problem").textContent = error.message;
@@ -367,9 +388,11 @@ const Compare = (() => {
     limit = Infinity;
     drawTable();
     all("#rows tbody a")[PAGE_ROWS].focus();
+    scrollToSorted();
   };
   $("#csv").onclick = saveCsv;
   addEventListener("hashchange", readAddress);
+  document.fonts.onloadingdone = () => found && scrollToSorted();  // the columns have other widths now
   document.documentElement.classList.add("js");
   readAddress();
 

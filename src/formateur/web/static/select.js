@@ -6,6 +6,7 @@ const Select = (() => {
   const COMPARISONS = {
     "=": (a, b) => a === b, ">": (a, b) => a > b, ">=": (a, b) => a >= b, "<": (a, b) => a < b, "<=": (a, b) => a <= b,
   };
+  const CONDITION = /^(\w+)(!=|>=|<=|=|>|<|~)(.+)$/;
   const TRUTHS = new Map([["yes", 1], ["true", 1], ["no", 0], ["false", 0]]);
   const isText = column => ["string", "list"].includes(column.type);
   const isDate = column => column.type.endsWith("date");
@@ -65,7 +66,7 @@ const Select = (() => {
   // --- conditions ----------------------------------------------------------------------------------------------------
 
   function parseCondition(table, text) {
-    const [, name, sign, value] = text.match(/^(\w+)(!=|>=|<=|=|>|<|~)(.+)$/) ?? [];
+    const [, name, sign, value] = text.match(CONDITION) ?? [];
     if (!value) throw new Problem(`“${text}” is no condition; write COLUMN=VALUE.`);
     const column = columnOf(table, name), condition = { column, sign, value };
     if (!column.signs.includes(sign)) throw new Problem(`${name} takes one of ${column.signs.join(" ")}, not ${sign}.`);
@@ -237,5 +238,5 @@ const Select = (() => {
     return { ...found, rows: sorted(found.rows, query) };
   }
 
-  return { Problem, unpack, select, unknownName, columnOf, valuesOf, isText, isDate, isBlank, isUnknown };
+  return { CONDITION, Problem, unpack, select, unknownName, columnOf, valuesOf, isText, isDate, isBlank, isUnknown };
 })();

@@ -7,7 +7,7 @@ from typing import Any
 from urllib.parse import urlencode
 
 from formateur.constitution.step_text import country_label
-from formateur.formatting import PLAIN_LETTERS, format_date
+from formateur.formatting import PLAIN_LETTERS, capitalize, format_date
 from formateur.record.catalog.countries import country, eu_memberships, normalize_name
 from formateur.record.catalog.library import polity_id_of
 from formateur.record.catalog.party_classes import Classification
@@ -52,7 +52,8 @@ from formateur.web.addresses import day_address
 from formateur.web.figures.hemicycle import BOX
 from formateur.web.figures.seat_bar import seat_bar
 from formateur.web.figures.seating import Seating
-from formateur.web.render import EXPORT_SCRIPTS, render
+from formateur.web.render import EXPORT_SCRIPTS, render, typeset
+from formateur.web.views.home_page import record_day
 from formateur.web.views.polity_page import PolityPage
 
 FORMATIONS = "formations"
@@ -77,6 +78,38 @@ FORMATION_COLUMNS = (
 )
 PAGE_COLUMNS = SHOWN | {
     "countries": ("name", "state", "leader", "parties", "seats", "next_election", "as_of")
+}
+# The menus offer these first, and all other columns under "More".
+MAIN_COLUMNS = {
+    "countries": (
+        *("name", "state", "leader", "leader_party", "days_in_office", "parties"),
+        *("type", "seat_share", "margin", "next_election", "risk", "fragmentation"),
+    ),
+    "leaders": (
+        *("name", "leader", "leader_party", "woman", "started", "ended"),
+        *("days_in_office", "in_office", "how", "cause", "lost_vote", "caretaker"),
+    ),
+    "cabinets": (
+        *("name", "leader", "started", "ended", "days_in_office", "parties"),
+        *("party_count", "type", "seat_share", "margin", "cause", "lost_vote"),
+    ),
+    "elections": (
+        *("name", "election", "early", "largest", "largest_share", "hung"),
+        *("fragmentation", "days_waited", "outcome", "leader", "parties", "largest_in"),
+    ),
+    "patrons": (
+        *("name", "day", "patron", "envoy", "kind", "target"),
+        *("aim", "according_to", "reported_outcome", "confidence"),
+    ),
+    "pledges": (
+        *("name", "day", "by", "pledge", "target", "party_seats"),
+        *("firmness", "basis", "ended", "end"),
+    ),
+    "ballots": (
+        *("name", "day", "vote", "candidate", "in_favour", "against"),
+        *("abstaining", "present", "needed", "quorum", "recorded"),
+    ),
+    FORMATIONS: tuple(column.name for column in FORMATION_COLUMNS[:-1]),
 }
 DEFAULT_SORTS = {
     "countries": "-fragmentation",
@@ -125,7 +158,8 @@ def compare_page(table: str, formations: Iterable[Period], lead: PolityPage, tod
         description="Who has governed where and for how long, what ended it, and the wait for it.",
         here="compare.html",
         about="The world",
-        as_of=today,
+        as_of=record_day(today),
+        today=today,
         table=table,
         tables=DEFAULT_SORTS,
         regions=region_names(),
@@ -154,7 +188,7 @@ def table_scripts(
     for formation in formations:
         polity = by_id[polity_id_of(formation.id)]
         rows.setdefault(polity, []).extend(_wait_rows(formation, polity.place["name"]))
-    shown = [column.name for column in FORMATION_COLUMNS[:-1]]
+    shown = MAIN_COLUMNS[FORMATIONS]
     yield f"-{FORMATIONS}.js", _script(FORMATIONS, FORMATION_COLUMNS, shown, rows)
 
 
@@ -171,6 +205,7 @@ def _script(
         "counted": [phrase("compare-counted", is_day=is_day) for is_day in (False, True)],
         "sort": DEFAULT_SORTS[table],
         "shown": shown,
+        "main": MAIN_COLUMNS[table],
         "postwar": POSTWAR,
         "maxVacancy": MAX_VACANCY_DAYS,
         "notEnded": NOT_ENDED,
@@ -178,15 +213,17 @@ def _script(
         "knownFrom": KNOWN_FROM if table in FORMATION_TABLES else {},
         "withoutGovernment": WITHOUT_GOVERNMENT,
         "letters": {chr(letter): chr(letter).translate(PLAIN_LETTERS) for letter in PLAIN_LETTERS},
-        "columns": [_column(column, classification) for column in columns],
+        "columns": [_column(table, column, classification) for column in columns],
         "places": [_place(polity, columns, own) for polity, own in rows.items()],
     }
     return f"Compare.add({json.dumps(data, ensure_ascii=False, separators=(',', ':'))});\n"
 
 
-def _column(column: Column, classification: Classification | None) -> dict[str, Any]:
+def _column(table: str, column: Column, classification: Classification | None) -> dict[str, Any]:
     is_class = is_class_column(column.name)
+    in_words = capitalize(column.name.replace("_", " "))
     return column._asdict() | {
+        "label": typeset(phrase("compare-label", table=table, column=column.name, name=in_words)),
         "decimals": decimals_of(column),
         "signs": signs_of(column),
         "values": VALUES.get(column.name, ()),

@@ -127,6 +127,126 @@ compare-limit = The table is cut off after { SPELL($number) } of { $total } rows
 compare-unknown = A question mark is what is not on record.
 compare-unchecked = A star marks a row that is not wholly checked against a source.
 
+## Columns on the page "Compare"
+
+# $name is the id in words, for the columns whose id is plain already.
+compare-label = { $column ->
+    [state] { $table ->
+        [leaders] Predecessor state
+       *[countries] State of the government
+    }
+    [name] Country
+    [polity] Country's id
+    [name_in_sentence] Name in a sentence
+    [country] ISO code
+    [sovereign] Sovereign state
+    [eu] EU member
+    [subregion] Part of the continent
+    [system] System of government
+    [begins] Record begins
+    [age_days] Age of the record in days
+    [is_day_by_day] Followed day by day
+    [is_assumed] Rests on your own events
+    [unchecked] Not wholly checked
+    [head] Head of government
+    [person] Leader's id
+    [title] Office
+    [woman] Leader is a woman
+    [leader_party] Leader's party
+    [leader_family] Family of the leader's party
+    [from] First day on record
+    [until] Last day on record
+    [observed] Began before the record
+    [in_office] Still in office
+    [how] Came to power by
+    [term] Number of the term
+    [other_office] Led from another office
+    [cause] What ended it
+    [cause_date] Date of what ended it
+    [cause_unchecked] Cause not checked
+    [lost_vote] Lost a confidence vote
+    [cabinet] Cabinet's name
+    [parties] Parties in government
+    [party_count] Number of parties in government
+    [support] Outside support
+    [families] Party families in government
+    [type] Type of government
+    [seats] Government's seats
+    [cabinet_seats] Seats without outside support
+    [members] Seats in the chamber
+    [seat_share] Government's share of seats
+    [margin] Seats to spare
+    [seats_as_of] Seats counted on
+    [largest_in] Largest party governs
+    [largest_leads] Largest party leads
+    [far_right] Far right in government
+    [far_right_parties] Far-right parties in government
+    [far_left] Far left in government
+    [far_left_parties] Far-left parties in government
+    [populist] Populists in government
+    [populist_parties] Populist parties in government
+    [partner_left] A party left
+    [left_parties] Parties that left
+    [first_after_election] First cabinet after the election
+    [emergency] Emergency cabinet
+    [fragmentation] Effective number of parties
+    [risk] Risk of change within a year
+    [next_kind] What is due next
+    [next_precision] Precision of the next date
+    [next_is_fixed] Next date is set
+    [election_is_set] Election date is set
+    [term_years] Years between elections
+    [threshold] Electoral threshold
+    [dissolvable] Early dissolution possible
+    [investiture] Investiture rule
+    [investiture_needs] Majority for investiture
+    [censure] Majority for no confidence
+    [constructive] Constructive no confidence
+    [deadline] Deadline for a government
+    [rules_unchecked] Rules not checked
+    [latest] Latest election
+    [days_since_previous] Days since the previous election
+    [early] Early election
+    [seated] Parties with seats
+    [seated_parties] Number of parties with seats
+    [result] Seats by party
+    [loser] Biggest loser
+    [seats_lost] Largest loss of seats
+    [gainer] Biggest gainer
+    [seats_gained] Largest gain of seats
+    [largest] Largest party
+    [largest_seats] Largest party's seats
+    [largest_share] Largest party's share of seats
+    [hung] Hung parliament
+    [days_to_form] Days until a government took office
+    [days_to_confidence] Days until the procedure's last step
+    [days_to_first_cabinet] Days until any cabinet
+    [days_to_last_step] Days until the procedure's last step
+    [formed] Government took office
+    [formation] Formation's id
+    [number] Number in the formation
+    [day] Date
+    [patron] Outside power
+    [target] Concerning
+    [reported_outcome] What followed
+    [outcome_date] Date of what followed
+    [url] Source's address
+    [sources] Ids of the sources
+    [confidence] Reliability
+    [by] Made by
+    [party_seats] Seats of those who made it
+    [basis] Stated or inferred
+    [end] How it ended
+    [needed] Votes needed
+    [in_favour] Votes for
+    [against] Votes against
+    [abstaining] Abstentions
+    [present] Members present
+    [recorded] Result
+    [lost_quorums] Sittings without a quorum
+   *[other] { $name }
+}
+
 ## Cells
 
 compare-caretaker = { $who } (interim)
