@@ -211,11 +211,11 @@ def test_a_single_file_has_all_but_the_embed_and_never_tells_where_it_lies(
     file = tmp_path / "page.html"
     file.write_text(PolityPage(fm.load("Denmark").on("1975-06-01")).html(), encoding="utf-8")
     page.goto(file.as_uri())
-    assert b"data:font" in saved(page, "governments", "SVG")
     assert saved(page, "seats", "PNG").startswith(b"\x89PNG")
     line = press(page, "seats", "Cite")
     assert line.locator("samp").inner_text().endswith("CC BY 4.0.")
     assert "Embed" not in line.inner_text()
+    assert b"data:font" in saved(page, "governments", "SVG")
 
 
 @pytest.mark.parametrize(

@@ -480,7 +480,7 @@ def test_axe_finds_no_violation_in_light_or_dark(address: str, page: Page) -> No
     assert [(item["id"], item["nodes"][0]["html"][:90]) for item in violations] == []
 
 
-@pytest.mark.parametrize("name", ["germany.html", ISRAEL, IRAQ])
+@pytest.mark.parametrize("name", ["germany.html", ISRAEL, IRAQ, "index.html"])
 def test_a_first_visit_fetches_under_100_kb(name: str, page: Page) -> None:
     addresses: set[str] = set()
     page.on("request", lambda request: addresses.add(request.url))

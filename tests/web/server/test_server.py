@@ -42,7 +42,7 @@ def client(mine: Path) -> Iterator[Client]:
 
 
 def tools_of(html: str) -> str:
-    return html.partition('id="server-tools"')[2].partition('id="server-status"')[0]
+    return html.partition('id="server-if"')[2].partition('id="server-status"')[0]
 
 
 def links_in(html: str) -> list[str]:

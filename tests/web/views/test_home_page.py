@@ -141,13 +141,13 @@ def test_only_a_server_adds_reports_and_updates_to_my_countries(
     assert page_of_file("country-rows.js") in site_pages(TODAY)
 
 
-def test_it_is_sent_in_less_than_110_kb(html: str) -> None:
+def test_it_is_sent_in_less_than_100_kb(html: str) -> None:
     linked = BeautifulSoup(html, "html.parser").select("link[rel=stylesheet], script[src]")
     files = [
         (STATIC / name).read_bytes()
         for name in (FONT, *(item.get("href") or item["src"] for item in linked))
     ]
-    assert sum(len(gzip.compress(item)) for item in (html.encode(), *files)) < 110_000
+    assert sum(len(gzip.compress(item)) for item in (html.encode(), *files)) < 100_000
 
 
 def test_countries_come_before_regions_and_each_has_its_bar(html: str) -> None:

@@ -120,9 +120,9 @@ const Builder = Counts && (() => {
   function createBallotRow(model, group) {
     const row = $("ballot-row").content.firstElementChild.cloneNode(true);
     row.dataset.party = group.id;
-    row.querySelector(".party b").textContent = row.querySelector(".choices").ariaLabel = group.name;
+    row.querySelector(".party b").textContent = row.querySelector(".stances").ariaLabel = group.name;
     row.querySelector(".dot").style.cssText = `--c:${group.color[0]};--d:${group.color[1]}`;
-    for (const input of all(".choices input", row)) {
+    for (const input of all(".stances input", row)) {
       Object.assign(input, { name: `choice-${group.id}`, onchange: () => choose(group, input.value) });
     }
     addSplitter(row, model, group);
@@ -148,7 +148,7 @@ const Builder = Counts && (() => {
     row.querySelector("small").textContent = detail || data.ballot.basis[basis];
     row.querySelector(".chosen").textContent = detail ? "" : model.choices[checked].label;
     row.classList.toggle("presumed", ["presumed", "government"].includes(basis));
-    for (const input of all(".choices input", row)) input.checked = input.value === checked;
+    for (const input of all(".stances input", row)) input.checked = input.value === checked;
     showSplit(row, group);
   }
 

@@ -73,12 +73,12 @@ const Counts = (() => {
 
   /** Return the one figure to show, and its line: the quorum while that is the question, and else the votes. */
   function figureOf(model, { tally, seated, verdict, line, isQuorate }) {
-    const isAtStake = model.turnsOnQuorum && verdict === "open" && !(isQuorate && tally.for);
+    const isAtStake = model.turnsOnQuorum && (!isQuorate || (verdict === "open" && !tally.for));
     if (model.attendance && (verdict === "no_quorum" || isAtStake)) {
       const atMost = seated - tally.absent, certain = atMost - tally.undeclared;
       const quorum = { kind: "quorum", line: model.attendance, short: model.attendance - certain };
       if (isQuorate) return { ...quorum, wording: "quorum", total: certain, caption: words.caption.quorum, ending: "quorate" };
-      const ending = isAtStake ? "within_reach" : verdict;
+      const ending = verdict === "no_quorum" ? verdict : "within_reach";
       return { ...quorum, wording: "attendance", total: atMost, caption: words.caption.attendance, ending };
     }
     const kind = model.isNegative ? "against" : "for", total = tally[kind];

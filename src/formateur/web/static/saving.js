@@ -6,7 +6,7 @@ const Saving = (() => {
   const { csvOf, download, create, joined, textOf, today } = Export;
   const $ = query => document.querySelector(query), all = (query, root) => [...root.querySelectorAll(query)];
   const page = document.body.dataset, DOTS_PER_METRE = 11811;  // 300 dpi
-  const isChart = figure => figure.id === "seats";
+  const isChart = figure => figure.matches("figure.count:has(~ #builder)");
 
   // --- pictures ------------------------------------------------------------------------------------------------------
 
@@ -153,7 +153,7 @@ const Saving = (() => {
     const button = (text, act) => create("button", {
       onclick: async () => status.replaceChildren(...await act().catch(failed)),
     }, text);
-    return create("div", { className: "actions" },
+    return create("div", { className: "formats" },
       ...[png, svg, csv].map(format => button(format.name.toUpperCase(), () => save(figure, format, options()))),
       button("Copy the picture", () => copyPicture(figure, options())),
       home && (!caveat || ($(".poll") && "portable" in figure.dataset)) && button("Embed", () => copy(embed(figure))),
@@ -179,7 +179,7 @@ const Saving = (() => {
 
   function createForm(figure, menu) {
     const status = create("p", { ariaLive: "polite" }), preview = isChart(figure) && create("img", { alt: "Preview of the chart" });
-    const form = create("div", { className: "fields" }, ...createFields(figure)), fields = all("[name]", form), typed = new Set();
+    const form = create("div", { className: "options" }, ...createFields(figure)), fields = all("[name]", form), typed = new Set();
     const options = () => Object.fromEntries(fields.map(field => [field.name, field.type === "checkbox" ? field.checked : field.value]));
     function refresh() {
       if (!menu.open) return;
