@@ -1,8 +1,10 @@
 """The header's search, old addresses and the general pages, in a real browser."""
 
+import json
 import os
 import re
 from collections.abc import Iterator
+from itertools import cycle
 from pathlib import Path
 from typing import Any
 
@@ -12,7 +14,7 @@ from playwright.sync_api import Browser, Page, Route, expect
 
 import formateur as fm
 from formateur.formatting import fold_text
-from formateur.record.catalog.countries import countries
+from formateur.record.catalog.countries import countries, demonyms
 from formateur.record.catalog.library import RECORD_DATE
 from formateur.web.redirects import Redirects
 
@@ -37,6 +39,41 @@ SEARCHES_IN_THE_PAST = {
     "Merkel": "germany.html#government-2005-11-22",
     "Thatcher": "britain.html#government-1979-05-04",
 }
+QUESTIONS = {
+    "France censure": "france.html#vote=censure",
+    "france cens": "france.html#vote=censure",
+    "budget vote Le Pen": "france.html#vote=budget",
+    "how many votes to elect the Iraqi president?": "iraq.html#vote=president",
+    "how does Sweden choose a prime minister": "sweden.html#procedure",
+    "former Austrian chancellors": "austria.html#history",
+    "Who governs Germany": "germany.html",
+    "Jordan Bardella": "france.html",
+    "Qaani": "iraq.html",
+    "Soleimani": "iraq-2019.html",
+    "Iran's influence in Iraq": "iraq.html#history",
+    "Northern Ireland assembly": "northern-ireland.html",
+    "Feijóo investiture 27 September 2023": "spain-2023-09-27.html#vote=investiture",
+    "February 6, 2022 Iraq": "iraq-2022-02-06.html",
+    "Germany on 24.02.2025": "germany-2025-02-24.html",
+    "Iraq 5 May 2013": "iraq.html#governments-2013",
+    "Dutch formation 2021": "netherlands-2021.html",
+    "who governed Germany in 2005": "germany.html#governments-2005",
+    "France 1930": "france.html#history",
+    "Spain vs Italy": "compare.html#table=countries&where=name=Italy,Spain",
+    "longest coalition talks": "compare.html#table=elections&sort=-days_waited",
+    "upcoming elections": "follow.html#due",
+    "how reliable is the forecast": "track-record.html",
+}
+NONSENSE = (
+    "asdfgh", "!!!", "12345", "cheap flights to Spain", "weather forecast Germany", "french fries",
+    "Taylor Swift", "green tea", "who won the world cup", "Narnia coalition government",
+    "longest river in the world", "<b>bold</b>",
+)  # fmt: skip
+TOPICS = (
+    "", "investiture", "president vote", "no confidence", "confidence vote", "budget", "pass a law",
+    "amendment", "veto", "impeachment", "dissolution", "polls", "rules", "history", "sources",
+    "1990", "censure 2021", "March 2020", "budget 11 February 2022",
+)  # fmt: skip
 
 
 def serve(route: Route) -> None:
@@ -64,6 +101,12 @@ def search(page: Page, text: str) -> list[str]:
     return list(links.evaluate_all("links => links.map(link => link.getAttribute('href'))"))
 
 
+def find(page: Page, text: str, *, is_served: bool = False) -> list[dict[str, Any]]:
+    """Ask the index as far as it is loaded, which is quicker than typing."""
+    script = "([text, isServed]) => Destinations.find(text, isServed)"
+    return list(page.evaluate(script, [text, is_served]))
+
+
 def loaded_indexes(page: Page) -> list[str]:
     scripts = page.locator("script[src^=names]").all()
     return [str(script.get_attribute("src")) for script in scripts]
@@ -78,6 +121,63 @@ def test_countries_chambers_parties_and_leaders_are_found_in_any_spelling(page: 
 @pytest.mark.parametrize(("text", "name"), LEADERS.items())
 def test_a_leader_leads_to_their_country_in_office_or_not(text: str, name: str, page: Page) -> None:
     assert search(page, text)[0].partition("#")[0] == f"{name}.html"
+
+
+def test_a_question_leads_to_its_place_view_and_day_and_nonsense_nowhere(page: Page) -> None:
+    search(page, "Sverige")  # with every rival loaded
+    assert {text: find(page, text)[0]["href"] for text in QUESTIONS} == QUESTIONS
+    assert [text for text in NONSENSE if find(page, text)] == []
+
+
+def test_a_result_says_what_was_understood_ignored_and_guessed(page: Page) -> None:
+    first = page.get_by_role("option").first
+    for text, shown in {
+        "Le Pen censure <i>zzz": "France: No confidence Marine Le Pen · Today · Ignored: zzz",
+        "Germny": "Did you mean Germany?",
+        "Iraq 11 February 2022": "No page for 11 February 2022",
+        "Saudi Arabia censure": "No count here for “No confidence”",
+    }.items():
+        search(page, text)
+        expect(first).to_contain_text(shown)
+    assert find(page, "Iraq 5 May 2013", is_served=True)[0]["href"] == "iraq-2013-05-05.html"
+
+
+def test_every_polity_is_found_with_a_topic_and_offers_only_what_it_has(page: Page) -> None:
+    search(page, "pol")
+    script = (SITE / "names.js").read_text("utf-8").splitlines()[-1]
+    contents = json.loads(script.removeprefix("Destinations.add(").removesuffix(");"))["places"]
+    names = [(place.name, place.slug) for place in countries().values()]
+    for word, place in demonyms().items():
+        if place.has_government and word[:-1] not in demonyms():  # plurals would double the time
+            names.append((word, place.slug))
+    # Each name gets one topic, in turn: all pairs would take a minute.
+    cases = {f"{name} {topic}": slug for (name, slug), topic in zip(names, cycle(TOPICS))}
+    found = page.evaluate("texts => texts.map(text => Destinations.find(text))", [*cases])
+    for (text, slug), results in zip(cases.items(), found, strict=True):
+        assert results, text
+        assert is_address_in(results[0]["href"], slug, contents[slug]), text
+
+
+def is_address_in(href: str, slug: str, contents: dict[str, Any]) -> bool:
+    """Return whether the ``contents`` of a polity have a page, and on it the view."""
+    name, _, view = href.replace(".html", "").partition("#")
+    if name == slug:
+        return view in ("", *contents["views"]) or view.startswith("governments-")
+    days = {formation: days[-1] for formation, days in contents["formations"].items()}
+    days |= {f"{slug}-{day}": day for days in contents["formations"].values() for day in days}
+    votes = [views for since, views in contents["votes"] if since <= days.get(name, "")]
+    return bool(votes) and view in ("", "history", *votes[-1])
+
+
+def test_a_view_of_the_open_page_is_shown_at_once(page: Page) -> None:
+    page.goto(f"{HOST}germany.html")
+    search(page, "German procedure")
+    page.keyboard.press("Enter")
+    expect(page.locator("#procedure")).to_be_in_viewport()
+    search(page, "Germany censure")
+    page.keyboard.press("Enter")
+    expect(page.locator("#vote")).to_have_value("censure")
+    expect(page.locator("#ballot")).to_be_visible()
 
 
 def test_those_in_office_lead_to_the_top_of_the_page(page: Page) -> None:
@@ -97,8 +197,9 @@ def test_three_letters_find_the_polities_that_begin_so_before_anything_else(page
 
 
 def test_the_index_is_loaded_only_as_far_as_it_is_needed(page: Page) -> None:
-    assert loaded_indexes(page) == []
+    assert page.locator("head script").count() == 0
     search(page, "pol")
+    search(page, "France censure")
     assert loaded_indexes(page) == ["names.js"]
     search(page, "SPD")
     assert loaded_indexes(page) == ["names.js", "names-latin.js"]

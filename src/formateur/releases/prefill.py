@@ -16,6 +16,7 @@ from formateur.report.world.polity_tables import formation_tables, polity_tables
 from formateur.storage.lookup import actor_names, formation_headers
 from formateur.storage.polities import library_polity
 from formateur.storage.waits import all_waits
+from formateur.web.search_places import past_contents
 from formateur.web.views.tiles import latest_tile
 
 MAX_WORKERS = 8
@@ -23,7 +24,7 @@ MAX_WORKERS = 8
 
 def fill_polity(polity_id: str) -> None:
     """Cache a polity's periods, and its part of every answer on the world."""
-    for fill in (polity_tables, formation_tables, news_index, latest_tile):
+    for fill in (polity_tables, formation_tables, news_index, latest_tile, past_contents):
         fill(polity_id, with_own=False)
     library_heads(polity_id)
 

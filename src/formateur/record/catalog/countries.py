@@ -206,11 +206,16 @@ def place_of_demonym(text: str) -> Country | None:
     >>> place_of_demonym("Dutch").code, place_of_demonym("Sri Lankans").code
     ('NLD', 'LKA')
     """
-    return _demonyms().get(normalize_name(text))
+    return demonyms().get(normalize_name(text))
 
 
 @cache
-def _demonyms() -> Mapping[str, Country]:
+def demonyms() -> Mapping[str, Country]:
+    """Return the place of each demonym and of its plural, both as `normalize_name` gives them.
+
+    >>> demonyms()["danes"].code
+    'DNK'
+    """
     by_word = {}
     for name, words in read_data(DEMONYMS).items():
         if place := place_named(name):

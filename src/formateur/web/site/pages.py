@@ -92,7 +92,7 @@ def pages(today: date, url: str | None = None, *, is_served: bool = False) -> di
     table = (
         Page("index", ALL, _home, today),
         Page("country-rows", ALL, _country_rows, today),
-        Page("names", ALL, index_scripts),
+        Page("names", ALL, index_scripts, today),
         Page("method", LIBRARY_ALONE, _method),
         Page("coverage", LIBRARY_ALONE, _coverage, today),
         archive_page(today, with_own=False),
