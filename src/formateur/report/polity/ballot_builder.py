@@ -295,9 +295,10 @@ def _groups(situation: Situation, rounds: Sequence[Division]) -> Iterator[Group]
             index
         )
 
+    by_round = [*zip(*(division.starts for division in rounds), strict=True)]
     alike: dict[tuple[str | None, frozenset[tuple[Start, ...]]], Counter[str]] = {}
     for (party, place), indices in by_party.items():
-        starts = frozenset(tuple(item.starts[index] for item in rounds) for index in indices)
+        starts = frozenset(by_round[index] for index in indices)
         seats = sum(first.units[index].seats for index in indices)
         alike.setdefault((place, starts), Counter())[party] = seats
 

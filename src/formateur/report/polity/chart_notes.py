@@ -63,7 +63,7 @@ def _notes(
 ) -> ChartNotes:
     seats = seat_evidence(situation, chamber)
     evidence = {"seats": seats, **more, "positions": evidence_in(*parties)}
-    doubted = [name for name, items in evidence.items() if any(i.is_unchecked for i in items)]
+    doubted = [name for name, items in evidence.items() if _is_in_doubt(items)]
     sentences = []
     counted = date_count(situation)
     is_first = chamber == situation.composition().chamber
@@ -75,3 +75,7 @@ def _notes(
     publishers = tuple(dict.fromkeys(map(short_citation, citations_in(seats).values())))
     name = capitalize(situation.procedure.chambers[chamber].name)
     return ChartNotes(name, " ".join(sentences), publishers[:MAX_PUBLISHERS])
+
+
+def _is_in_doubt(evidence: Evidence) -> bool:
+    return any(item.is_unchecked for item in evidence)
