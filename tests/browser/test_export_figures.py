@@ -125,7 +125,7 @@ def test_an_assumption_says_so_in_every_form(page: Page) -> None:
     picture, citation, row = exports(page, "seats")
     assert f"Record of {RECORD_DATE}." in citation
     for text in (picture, citation):
-        assert all(part in text for part in ("169 of", "Iraq, ", "6 February 2022", "CC BY 4.0"))
+        assert all(part in text for part in ("169 of", "Iraq, 6 February 2022", "CC BY 4.0"))
     for text in (picture, citation, row):
         assert ASSUMPTION in text
         assert "Source: Formateur, from" in text

@@ -80,7 +80,7 @@ DAYS = (
     ("united-states", "2025-11-01"),
 )
 SCRIPT = """text => {
-  const [count, model, lists] = JSON.parse(text);
+  const [count, given, lists] = JSON.parse(text), model = count === "ballot" ? Formulas.unpack(...given) : given;
   return JSON.stringify(lists.map(list => Formulas[count](model, new Map(list))));
 }"""
 
@@ -467,7 +467,7 @@ def compare_ballots(page: Page, situations: Iterable[Situation], number: int) ->
                 counts["uncountable"] += 1
                 continue
             samples = random_divisions(ballot, number, rng)
-            results = run_script(page, "ballot", model | data["benches"][model["bench"]], samples)
+            results = run_script(page, "ballot", [model, data["shared"]], samples)
             for settings, result in zip(samples, results, strict=True):
                 try:
                     compare_ballot(ballot, result, settings, rng)

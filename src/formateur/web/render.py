@@ -1,5 +1,6 @@
 """Rendering templates, with the styles, scripts and font that a page embeds or links to."""
 
+import re
 from base64 import b64encode
 from datetime import date
 from functools import cache
@@ -19,9 +20,13 @@ STATIC = HERE / "static"
 FONT = "libre-franklin.woff2"
 STYLES = ("formateur.css", "site.css", "polity.css", "forecast.css", "export.css")
 # The scripts of a page with figures. Such a page says what they are ``about``, and ``as_of`` when.
-EXPORT_SCRIPTS = ("trace.js", "export.js", "saving.js")
+EXPORT_SCRIPTS = ("trace.js", "export.js", "saving.js", "embedded.js")
 # In a site, export.js loads these when a reader first wants to save a figure.
 ON_DEMAND = ("trace.js", "chart.js", "saving.js")
+SITE_ONLY = ("embedded.js",)  # a single file cannot be embedded
+# Our comments begin a line, or follow two spaces; so this finds none in a string or a pattern.
+COMMENT_OR_INDENT = re.compile(r"(?:^ *|  )(?://[^\n]*|/\*.*?\*/)|^ +", re.MULTILINE | re.DOTALL)
+SPACE_IN_STYLE = re.compile(r"(?<=[{};])\s+| (?=[{}])|(?<=[a-z]:) ")
 
 
 def typeset(text: object) -> str:
@@ -93,7 +98,7 @@ def style(*, in_site: bool) -> "Markup":
             Markup('<link rel="stylesheet" href="{}">').format(name) for name in STYLES
         )
     font = b64encode((STATIC / FONT).read_bytes()).decode()
-    text = "".join((STATIC / name).read_text(encoding="utf-8") for name in STYLES)
+    text = SPACE_IN_STYLE.sub("", "".join(map(_source, STYLES)))
     text = text.replace(f'url("{FONT}")', f"url(data:font/woff2;base64,{font})")
     return Markup(f"<style>\n{text}</style>")  # noqa: S704 - our own file
 
@@ -106,7 +111,7 @@ def script(*names: str, in_site: bool) -> "Markup":
     if in_site:
         tag = Markup('<script src="{}"></script>')
         return Markup().join(tag.format(name) for name in names if name not in ON_DEMAND)
-    return Markup("".join(f"<script>{_source(name)}</script>" for name in names))  # noqa: S704 - our own files
+    return Markup("".join(f"<script>{source}</script>" for source in _inline_scripts(names)))  # noqa: S704 - our own files
 
 
 @cache
@@ -117,7 +122,8 @@ def security_policy(*scripts: str, in_site: bool) -> str:
     """
     if in_site:
         return "script-src 'self'; object-src 'none'"
-    digests = (b64encode(sha256(_source(name).encode()).digest()).decode() for name in scripts)
+    sources = _inline_scripts(scripts)
+    digests = (b64encode(sha256(source.encode()).digest()).decode() for source in sources)
     allowed = " ".join(f"'sha256-{digest}'" for digest in digests) or "'none'"
     return (
         f"default-src 'none'; script-src {allowed}; style-src 'unsafe-inline'; "
@@ -125,5 +131,10 @@ def security_policy(*scripts: str, in_site: bool) -> str:
     )
 
 
-def _source(script_name: str) -> str:
-    return (STATIC / script_name).read_text(encoding="utf-8")
+def _inline_scripts(names: tuple[str, ...]) -> list[str]:
+    return [_source(name) for name in names if name not in SITE_ONLY]
+
+
+def _source(name: str) -> str:
+    """Return a script or style sheet for a single file, which is sent by mail: without comments."""
+    return COMMENT_OR_INDENT.sub("", (STATIC / name).read_text(encoding="utf-8"))

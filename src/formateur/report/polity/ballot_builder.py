@@ -84,6 +84,13 @@ class BallotBuilder(Builder):
         return self._surname(division.model.holders.values())
 
     @property
+    def round(self) -> int | None:
+        """Its place among the ballots of its step, from 1; None if it is the only one."""
+        step = self.division.procedure.steps.get(self.division.key.step)
+        rounds = [ballot.id for ballot in step.ballots] if step else []
+        return rounds.index(str(self.division.key.ballot)) + 1 if len(rounds) > 1 else None
+
+    @property
     def rule(self) -> str:
         """What it needs, with the article, and the quorum."""
         division, procedure = self.division, self.division.procedure
@@ -197,18 +204,23 @@ class VoteBuilder:
 
     def tab_of(self, ballot: BallotBuilder) -> str:
         """Return the shortest name that tells ``ballot`` from the others."""
-        procedure, (step, ballot_id) = ballot.division.procedure, ballot.division.key
-        chamber = ballot.division.composition.chamber
+        procedure, chamber = ballot.division.procedure, ballot.division.composition.chamber
         steps = {other.division.key.step: other.division for other in self.ballots}
         rivals = [other for other in steps.values() if other.composition.chamber == chamber]
         name = capitalize(procedure.chambers[chamber].name)
         if len(rivals) > 1:
             name = self._name_step(ballot).removeprefix("Vote of the ")
-        rounds = [key.ballot for key in self.vote.ballots if key.step == step]
-        if len(rounds) == 1:
+        if ballot.round is None:
             return name
-        number = rounds.index(ballot_id) + 1
-        return phrase("page-ballot-round", name=name if len(steps) > 1 else None, number=number)
+        return phrase(
+            "page-ballot-round", name=name if len(steps) > 1 else None, number=ballot.round
+        )
+
+    def title_of(self, ballot: BallotBuilder) -> str:
+        """Return the matter, the chamber and the round of ``ballot``, for a chart that is saved."""
+        chamber = ballot.division.procedure.chambers[ballot.division.composition.chamber].name
+        tab = self.tab_of(ballot) if len(self.ballots) > 1 else capitalize(chamber)
+        return phrase("page-ballot-title", vote=self.label, ballot=tab)
 
     def meaning_of(self, ballot: BallotBuilder) -> str:
         """Return the sentence that says what a vote in favour at ``ballot`` is for."""

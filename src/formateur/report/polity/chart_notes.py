@@ -3,7 +3,6 @@
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from formateur.formatting import capitalize
 from formateur.record.derived.completeness import is_count_current
 from formateur.record.polity import Situation
 from formateur.report.document.evidence import Evidence, citations_in
@@ -22,9 +21,8 @@ MAX_PUBLISHERS = 2
 
 
 class ChartNotes(NamedTuple):
-    """The name of the ``chamber``, sentences on ``doubts``, and who published the seats."""
+    """The sentences on ``doubts``, and who published the seats."""
 
-    chamber: str
     doubts: str
     publishers: tuple[str, ...]
 
@@ -36,8 +34,8 @@ def notes_on_count(situation: Situation, count: SeatCount) -> ChartNotes:
     --------
     >>> import formateur as fm
     >>> day = fm.load("Germany").on("2025-11-01")
-    >>> notes_on_count(day, fm.brief(day).find(SeatCount)[0]).chamber
-    'Bundestag'
+    >>> notes_on_count(day, fm.brief(day).find(SeatCount)[0]).doubts
+    ''
     """
     parties = [party for row in count.rows for party in row.parties]
     evidence = {"government": government_evidence(situation)} if count.topic == "government" else {}
@@ -73,8 +71,7 @@ def _notes(
         what = join(phrase("page-chart-doubt", what=name) for name in doubted)
         sentences.append(phrase("page-chart-unverified", what=what))
     publishers = tuple(dict.fromkeys(map(short_citation, citations_in(seats).values())))
-    name = capitalize(situation.procedure.chambers[chamber].name)
-    return ChartNotes(name, " ".join(sentences), publishers[:MAX_PUBLISHERS])
+    return ChartNotes(" ".join(sentences), publishers[:MAX_PUBLISHERS])
 
 
 def _is_in_doubt(evidence: Evidence) -> bool:

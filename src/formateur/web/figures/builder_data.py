@@ -1,6 +1,6 @@
 """A page's chart and its builders as plain data for the scripts: formulas, groups and wording."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 from urllib.parse import urlencode
@@ -94,14 +94,14 @@ def builder_data(
     builders += [coalition] if coalition else []
     sizes = {seating.view.members}
     sizes.update(item.division.composition.whole.members for vote in votes for item in vote.ballots)
-    benches: list[Data] = []  # most ballots of a chamber start alike
+    shared: list[Data] = []
     return {
         "day": seating.situation.day.isoformat(),
         "layouts": {members: _layout_data(members) for members in sorted(sizes) if members},
         "chart": _chart_data(seating),
         "coalition": _coalition_data(coalition, seating) if coalition else None,
-        "votes": [_vote_data(vote, seating, benches) for vote in votes],
-        "benches": benches,
+        "votes": [_vote_data(vote, seating, shared) for vote in votes],
+        "shared": shared,
         "awaited": awaited.vote.id if awaited else None,
         "ballot": _ballot_wording() if votes else None,
         "text": _common_wording(max((len(item.pledges) for item in builders), default=0)),
@@ -118,12 +118,7 @@ def _color_data(color: ThemeColor) -> tuple[str, str]:
 
 
 def _notes_data(notes: ChartNotes) -> Data:
-    publishers = [*map(typeset, notes.publishers)]
-    return {
-        "chamber": typeset(notes.chamber),
-        "doubts": typeset(notes.doubts),
-        "publishers": publishers,
-    }
+    return {"doubts": typeset(notes.doubts), "publishers": [*map(typeset, notes.publishers)]}
 
 
 def _chart_data(seating: Seating) -> Data:
@@ -154,6 +149,7 @@ def _chart_data(seating: Seating) -> Data:
         "total": view.total,
         "caption": view.caption,
         "margin": describe_gap(view),
+        "subtitle": typeset(seating.count.title),
         **_notes_data(notes_on_count(seating.situation, seating.count)),
     }
 
@@ -178,6 +174,7 @@ def _common_wording(pledges: int) -> Data:
         "notices": {key: phrase(f"page-link-{key}") for key in NOTICES},
         "assumption": phrase("page-caveat", basis="scenario"),
         "presumed": typeset(phrase("page-chart-presumed")),
+        "rest": phrase("page-chart-rest"),
         "alt": phrase("page-chart-alt"),
         "source": phrase("page-source", publishers=None),
         "sourceFrom": phrase("page-source", publishers="[names]"),
@@ -280,14 +277,16 @@ def _coalition_wording(builder: CoalitionBuilder, kind: str, view: View) -> Data
 # --- the menu of votes ----------------------------------------------------------------------------
 
 
-def _vote_data(vote: VoteBuilder, seating: Seating, benches: list[Data]) -> Data:
-    """Return an entry of the menu; the members of its ballots are added to ``benches`` if new."""
+def _vote_data(vote: VoteBuilder, seating: Seating, shared: list[Data]) -> Data:
+    """Return an entry of the menu, in which each ballot is a list of indices into ``shared``.
+
+    Most ballots of a chamber have the same parties or the same rule, so each part is written once.
+    """
     ballots = []
     for ballot in vote.ballots:
-        bench = _bench_data(ballot, seating)
-        if bench not in benches:
-            benches.append(bench)
-        ballots.append({"bench": benches.index(bench), **_ballot_data(vote, ballot)})
+        parts = [*_ballot_parts(vote, ballot, seating)]
+        shared.extend(part for part in parts if part not in shared)
+        ballots.append([shared.index(part) for part in parts])
     return {
         "id": vote.vote.id,
         "subject": vote.subject,
@@ -297,26 +296,37 @@ def _vote_data(vote: VoteBuilder, seating: Seating, benches: list[Data]) -> Data
     }
 
 
-def _bench_data(ballot: BallotBuilder, seating: Seating) -> Data:
-    """Return who sits at a ballot, what the record has them do, and what they have pledged."""
-    division = ballot.division
-    units = []
-    for unit, start in zip(division.units, division.starts, strict=True):
-        is_chair = division.chair is not None and unit.is_counted(0, division.chair)
-        basis = "chair" if is_chair else start.basis
-        units.append({"seats": unit.seats, "start": start.choice, "basis": basis})
+def _ballot_parts(vote: VoteBuilder, ballot: BallotBuilder, seating: Seating) -> Iterator[Data]:
+    """Yield a ballot's parties, their starts and pledges, its sources, its rule and its words."""
+    division, notes = ballot.division, notes_on_ballot(ballot)
     groups = _in_order_of_seats(ballot.groups, seating)
-    return {
-        "members": division.composition.whole.members,
-        "units": units,
-        "groups": [_group_data(group, _color_of(group, seating)) for group in groups],
-        **_pledge_data(ballot),
+    yield {"groups": [_group_data(group, _color_of(group, seating)) for group in groups]}
+    yield {"units": _unit_data(division)}
+    yield _pledge_data(ballot)
+    yield _notes_data(notes)
+    yield _rule_data(division)
+    yield {
+        "id": ballot.id,
+        "sheet": ballot.sheet,
+        "tab": typeset(vote.tab_of(ballot)),
+        "subtitle": typeset(vote.title_of(ballot)),
+        "meaning": typeset(vote.meaning_of(ballot)),
+        "caption": typeset(_caption(division, ballot.candidate)),
+        "rule": typeset(" ".join(filter(None, (ballot.rule, *ballot.remarks, vote.remark)))),
     }
 
 
-def _ballot_data(vote: VoteBuilder, ballot: BallotBuilder) -> Data:
-    division, size = ballot.division, len(ballot.units)
-    remarks = filter(None, (ballot.rule, *ballot.remarks, vote.remark))
+def _unit_data(division: Division) -> list[tuple[int, str, str]]:
+    """Return the seats of each unit, its choice on record, and what that rests on."""
+    units = []
+    for unit, start in zip(division.units, division.starts, strict=True):
+        is_chair = division.chair is not None and unit.is_counted(0, division.chair)
+        units.append((unit.seats, str(start.choice), "chair" if is_chair else start.basis))
+    return units
+
+
+def _rule_data(division: Division) -> Data:
+    size = len(division.units)
     flags = {
         "isUncountable": not division.is_countable,
         "isNegative": division.is_negative,
@@ -325,18 +335,12 @@ def _ballot_data(vote: VoteBuilder, ballot: BallotBuilder) -> Data:
         "turnsOnQuorum": division.turns_on_quorum,
     }
     return {
-        "id": ballot.id,
-        "sheet": ballot.sheet,
-        "tab": typeset(vote.tab_of(ballot)),
-        "meaning": typeset(vote.meaning_of(ballot)),
-        "caption": typeset(_caption(division, ballot.candidate)),
-        "rule": typeset(" ".join(remarks)),
+        "members": division.composition.whole.members,
         "needs": formula_data(division.needs, size),
         "quorum": formula_data(division.quorum, size),
         "line": formula_data(division.line, size),
         "attendance": division.attendance,
         **{name: True for name, is_so in flags.items() if is_so},
-        **_notes_data(notes_on_ballot(ballot)),
     }
 
 

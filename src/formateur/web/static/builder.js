@@ -1,7 +1,7 @@
 "use strict";
 /* The builder: a coalition, or any vote in the menu. Every control only writes the address (scenario.js), and the page
    shows what the address says. The rows of a coalition are those of the brief's key; a ballot's are made here. */
-const Builder = Counts && (() => {
+const Builder = (() => {
   const $ = id => document.getElementById(id), all = (query, root) => [...root.querySelectorAll(query)];
   const { data, fill, joined, seatsOf } = Counts, { text } = data;
   const MAX_UNFOLDED = 14;  // rows

@@ -39,7 +39,7 @@ const Chart = (() => {
   /** Return the mark of one seat, without its paint. */
   function shape(style, x, y, radius) {
     if (style === "opposed") return tag("rect", { x: x - radius * .78, y: y - radius * .78, width: radius * 1.56, height: radius * 1.56 });
-    const scale = { absent: .36, hollow: .84, open: .92, dashed: .92, faded: .92, remaining: .3 }[style] ?? 1;
+    const scale = { absent: .36, hollow: .84, open: .92, dashed: .92, faded: .92, remaining: .45 }[style] ?? 1;
     return tag("circle", { cx: x, cy: y, r: radius * scale });
   }
 
@@ -68,7 +68,9 @@ const Chart = (() => {
       this.margin = this.size.mm ? 1 : 12;
       this.room = this.size.width - 2 * this.margin;
       this.y = this.margin;
-      this.sides = view.sides.filter(side => side.slices.length);
+      const rest = view.members - seatsIn(view.sides.flatMap(side => side.slices));
+      const others = { label: Counts.data.text.rest, style: "remaining", slices: rest > 0 ? [{ name: "", seats: rest }] : [] };
+      this.sides = [...view.sides, others].filter(side => side.slices.length);
     }
 
     group(name, fields, parts) {
@@ -101,7 +103,6 @@ const Chart = (() => {
         const party = slice => this.group(`${slice.name} ${side.label}`, paintOf(side.style, this.colorOf(side, slice), dot), marks(side.style, slice.seats));
         this.parts.push(this.group(side.label || "seats", {}, side.slices.map(party)));
       }
-      if (free.length) this.parts.push(this.group("other seats", paintOf("remaining", INK, dot), marks("remaining", free.length)));
       if (view.line) this.threshold(at(line, INNER - 12), at(line, OUTER + 22));
       const middle = [
         text(view.total, x, floor - size.text * 1.2, 80 * scale, { "font-weight": 700 }),
@@ -148,7 +149,7 @@ const Chart = (() => {
       };
       this.y += size * 1.55;
       if (side.label) add(`${side.label} ${seatsIn(side.slices)}`, "#000000", 700);
-      for (const { words, color } of side.style === "recorded" ? [] : this.entriesOf(side)) add(words, hasColors && color);
+      for (const { words, color } of ["recorded", "remaining"].includes(side.style) ? [] : this.entriesOf(side)) add(words, hasColors && color);
       return parts;
     }
 

@@ -2,8 +2,7 @@
 /* What a reader's choices come to, in words and as a view for hemicycle.js. The data are those of builder_data.py.
    A model is a coalition or one ballot of a vote; `count` gives the same kind of result for both. */
 const Counts = (() => {
-  const data = JSON.parse(document.getElementById("builder")?.textContent ?? "null");
-  if (!data) return null;
+  const data = JSON.parse(document.getElementById("builder").textContent);
   const { text, ballot: words } = data;
   // In the order of seating: those who are counted come first, and those who oppose them last.
   const SEATING = {
@@ -20,8 +19,8 @@ const Counts = (() => {
 
   const ballotChoices = Object.entries(words?.choice ?? {}).map(([choice, label]) => [choice, { label, opposite: REBELS[choice] ?? "for" }]);
   for (const vote of data.votes) {
-    const shared = { vote, subject: vote.subject, offered: words.offered, choices: Object.fromEntries(ballotChoices) };
-    for (const ballot of vote.ballots) Object.assign(ballot, data.benches[ballot.bench], shared);
+    const common = { vote, subject: vote.subject, offered: words.offered, choices: Object.fromEntries(ballotChoices) };
+    vote.ballots = vote.ballots.map(parts => ({ ...Formulas.unpack(parts, data.shared), ...common }));
   }
 
   /** Return a split in words: "Against", or "25 For, 43 Abstain". */
@@ -111,12 +110,12 @@ const Counts = (() => {
     if (condition === "none") sentence = words.blank;
     if (model.isUncountable) sentence = words.uncounted;
     const view = {
-      ...figure, members: model.members, chamber: model.chamber, publishers: model.publishers,
+      ...figure, members: model.members, subtitle: model.subtitle, publishers: model.publishers,
       doubts: joined(" ", presumed.length && text.presumed, model.doubts),
       sides: Object.entries(SEATING[figure.kind]).map(([choice, style]) => (
         { style, label: model.choices[choice].label, slices: slicesOf(model, outcome, settings, [choice]) }
       )),
-      lineLabel: fill(words.line[figure.kind], figure),
+      lineLabel: figure.line ? fill(words.line[figure.kind], figure) : "",
       margin: marginOf(figure),
       tone: "calm",  // a motion that passes is good news only for some
     };

@@ -1,5 +1,5 @@
 "use strict";
-/* What goes with a figure that leaves its page, and the page as an embed. The formats and their form are in saving.js.
+/* What goes with a figure that leaves its page. The formats and their form are in saving.js.
    A figure is a <figure id> whose rows carry JSON in data-row. The body says where and when: data-place, data-dated,
    and data-hash, the address of what is shown. A page that changes its figures fires "shown" on the document. */
 const Export = (() => {
@@ -100,7 +100,7 @@ const Export = (() => {
     const menu = create("details", { className: "export" }, create("summary", {}, "Save, copy or cite"));
     menu.ontoggle = async () => {
       if (!menu.open) return;
-      await (loading ??= Promise.all(["trace.js", "chart.js", "saving.js"].map(load)));
+      await (loading ??= Promise.all(["trace.js", ...$("#builder") ? ["chart.js"] : [], "saving.js"].map(load)));
       Saving.open(figure, menu);
     };
     figure.after(menu);
@@ -110,61 +110,13 @@ const Export = (() => {
     all("figure[id]").filter(figure => !figure.nextElementSibling?.matches(".export")).forEach(addExportMenu);
   }
 
-  // --- the page as an embed: one figure, and all else hidden; embed.js is the other side -----------------------------
-
-  function showAlone() {
-    for (const old of all(".framing")) old.remove();
-    $(".exported")?.classList.remove("exported");
-    document.body.classList.remove("embedded");
-    const figure = all("figure").find(candidate => candidate.id === embeddedId && !candidate.hidden);
-    document.body.classList.add("embedded");
-    if (!figure) {
-      const link = create("a", { href: address(figure), target: "_blank" }, "See the page at Formateur");
-      $("main").prepend(create("p", { className: "framing" }, "The record no longer has this figure. ", link));
-      return;
-    }
-    for (let details = figure.closest("details"); details; details = details.parentNode.closest("details")) details.open = true;
-    const [head, foot] = framing(figure), notice = $("#notice")?.textContent.trim();
-    if (notice) head.append(create("p", { className: "assumption" }, notice));
-    figure.classList.add("exported");
-    figure.before(head);
-    figure.after(foot);
-    for (const link of all("a", figure)) {
-      link.setAttribute("target", "_blank");
-      if (link.getAttribute("href")?.startsWith("#")) link.href = location.origin + location.pathname + link.hash;
-    }
+  const embeddedId = isSite && new URLSearchParams(location.search).get("embed");
+  if (!embeddedId) {
+    document.addEventListener("shown", addExportMenus);
+    addExportMenus();
   }
-
-  const darkRules = new Set();
-
-  // Light or dark is the choice of the page around, not of the reader's system.
-  function applyTheme({ family, ink, paper, isDark }) {
-    for (const rule of [...document.styleSheets].flatMap(sheet => [...sheet.cssRules])) {
-      if (rule.media?.mediaText.includes("dark")) darkRules.add(rule);
-    }
-    for (const rule of darkRules) rule.media.mediaText = isDark ? "all" : "not all";
-    const mix = share => `color-mix(in srgb, ${ink} ${share}%, ${paper})`;
-    const tokens = { text: family, ink, paper, soft: mix(78), faint: mix(50), line: mix(17), wash: mix(6) };
-    for (const [name, value] of Object.entries(tokens)) document.documentElement.style.setProperty(`--${name}`, value);
-  }
-
-  function joinHost() {
-    const postHeight = () => parent.postMessage({ formateur: "height", height: document.body.offsetHeight + 1 }, "*");
-    new ResizeObserver(postHeight).observe(document.body);
-    addEventListener("message", ({ source, data }) => {
-      if (source !== parent) return;
-      if (data?.formateur === "hello") postHeight();
-      if (data?.formateur === "look") applyTheme(data);
-      if (data?.formateur === "font") document.fonts.add(new FontFace(data.family, data.bytes, data.cut));
-    });
-  }
-
-  const embeddedId = isSite && new URLSearchParams(location.search).get("embed"), update = embeddedId ? showAlone : addExportMenus;
-  if (embeddedId) joinHost();
-  document.addEventListener("shown", update);
-  update();
   return {
-    LICENCE, isSite, isServed, home, caveat, address, metadata, sourceLine, framing, hasOwnLicence,
+    LICENCE, embeddedId, isSite, isServed, home, caveat, address, metadata, sourceLine, framing, hasOwnLicence,
     csvOf, download, create, joined, textOf, today,
   };
 })();

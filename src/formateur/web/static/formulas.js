@@ -92,6 +92,12 @@ const Formulas = (() => {
 
   const NOBODY = { for: 0, against: 0, abstains: 0, absent: 0, attends: 0, undeclared: 0 };
 
+  /** Return the model of a ballot from the indices of its parts. */
+  function unpack(parts, shared) {
+    const model = Object.assign({}, ...parts.map(index => shared[index]));
+    return { ...model, units: model.units.map(([seats, start, basis]) => ({ seats, start, basis })) };
+  }
+
   function fewest(most, isEnough) {
     for (let number = 0; number <= most; number++) {
       if (isEnough(number)) return number;
@@ -132,5 +138,5 @@ const Formulas = (() => {
     };
   }
 
-  return { coalition, ballot, startOf, merge, seatsIn };
+  return { coalition, ballot, unpack, startOf, merge, seatsIn };
 })();

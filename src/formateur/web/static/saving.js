@@ -46,7 +46,7 @@ const Saving = (() => {
     if (!isChart(figure)) return [sourceLine(figure, ".control, .further-sources")];
     const licence = hasOwnLicence(figure) ? "" : " CC BY 4.0.";
     const publishers = $(".poll") ? [] : Builder.view().publishers;  // the seats of a poll are the reader's
-    return Counts.sourceLines({ publishers }).map(line => `${line}.${licence}`);
+    return Counts.sourceLines({ publishers }).flatMap(line => [`${line}.${licence}`, `${line}.`]);
   }
 
   const drawn = (figure, options) => Chart.draw(Builder.view(), { ...options, note: noteOf(figure), sources: sourcesOf(figure) });
@@ -168,7 +168,7 @@ const Saving = (() => {
   function defaultsOf(figure) {
     const { title } = metadata(figure);
     if (!isChart(figure)) return { title };
-    const view = Builder.view(), subtitle = joined(", ", page.place, view.chamber, page.dated);
+    const view = Builder.view(), subtitle = `${page.place}, ${page.dated}. ${view.subtitle}`;
     return { title, subtitle, alt: joined(" ", Chart.describe(view, subtitle), noteOf(figure)) };
   }
 

@@ -5,7 +5,7 @@
    Each sheet of a vote has its own choices: `set` is the first chamber's. Without `vote` they are for a coalition.
    A link also says on which day it was made, about which vote, and what the count was: on=… & about=… & was=…
    On the page of a poll it has the seats: seats=spd:120,volt:40:Volt */
-const Scenario = Counts && (() => {
+const Scenario = (() => {
   const { data, fill, seatsOf, isSame } = Counts;
   let notices;
 

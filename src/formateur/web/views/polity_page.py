@@ -60,7 +60,7 @@ from formateur.web.footnotes import Footnotes
 from formateur.web.render import EXPORT_SCRIPTS, render
 
 BUILDER_SCRIPTS = ("formulas.js", "hemicycle.js", "counts.js", "scenario.js", "builder.js")
-SCRIPTS = (*BUILDER_SCRIPTS, "page.js", "clock.js", *EXPORT_SCRIPTS, "chart.js")
+SCRIPTS = ("page.js", "clock.js", *EXPORT_SCRIPTS)
 
 
 @dataclass(frozen=True, eq=False)
@@ -149,7 +149,7 @@ class PolityPage:
         """
         return render(
             self.TEMPLATE,
-            *SCRIPTS,
+            *((*BUILDER_SCRIPTS, *SCRIPTS, "chart.js") if self.seating else SCRIPTS),
             in_site=in_site,
             has_preview=has_preview,
             server=server,

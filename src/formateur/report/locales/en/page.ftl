@@ -271,6 +271,7 @@ page-ballot-round = { $name ->
     [none] Round { $number }
    *[other] { $name }, round { $number }
 }
+page-ballot-title = { $vote }: { $ballot }
 page-ballot-meaning = “For” means that the chamber should { $verb }.
 page-ballot-confidence = back the government
 page-ballot-rule = { $step } needs { $needs }{ common-cite }{ $quorum ->
@@ -323,6 +324,7 @@ page-chart-doubt = { $what ->
     [rule] the rule
    *[positions] some parties' positions
 }
+page-chart-rest = Other seats
 page-chart-alt = Seat chart: [subtitle]. [count]. [sides].
 
 ## A poll
