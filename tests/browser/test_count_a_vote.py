@@ -127,13 +127,16 @@ def test_chambers_have_their_own_choices_and_abstentions_move_the_line(visit: Vi
     move(page, "Socialists", "Abstain")
     expect_figures(page, 208, "254 needed", "would fail")
     expect(page.locator("#rule")).to_contain_text("the line would be at 288")
-    expect(page.locator("#paths")).to_contain_text("Article 49(3): would fail")
+    by_article = page.locator(
+        "#paths li", has_text="Article 49(3): the motion of censure must fail"
+    )
+    expect(by_article).to_contain_text("would not succeed")
     page.locator("#ballots").get_by_role("button", name="Motion of censure").click()
     expect_figures(page, 331, "288 needed", "would pass")
     for party in ("Socialists", "Ecologists"):
         move(page, party, "Against")
     page.reload()
-    expect(page.locator("#paths")).to_contain_text("Article 49(3): would pass")
+    expect(by_article).to_contain_text("would succeed")
     expect(page.locator("#ballots button").first).to_contain_text("208 for; 254 needed")
 
 

@@ -15,6 +15,7 @@ from formateur.web.views.polity_page import PolityPage
 pytestmark = pytest.mark.browser
 
 SITE = (Path(__file__).parents[2] / "build/sample-site").as_uri()
+OLD = "may be out of date"
 PASSED = "has passed; outcome not on record"
 COUNTRIES = "#mine tbody th > a"
 NO_STORAGE = "Object.defineProperty(window, 'localStorage', { get() { throw new Error(); } })"
@@ -74,7 +75,7 @@ def test_without_storage_the_address_holds_the_choice(page: Page) -> None:
 
 
 @pytest.mark.parametrize(
-    ("days", "age"), [(1, "yesterday"), (30, "30 days ago"), (365, "365 days ago")]
+    ("days", "age"), [(1, "yesterday"), (30, f"30 days ago; {OLD}"), (365, f"365 days ago; {OLD}")]
 )
 def test_what_has_passed_goes_by_the_readers_clock(page: Page, days: int, age: str) -> None:
     today = RECORD_DATE + timedelta(days=days)
@@ -98,5 +99,5 @@ def test_a_saved_page_tells_its_age_and_has_no_star(page: Page, tmp_path: Path) 
     saved.write_text(PolityPage(polity.on(polity.ends)).html(), encoding="utf-8")
     set_clock(page, polity.ends + timedelta(days=30))
     page.goto(saved.as_uri())
-    expect(page.locator(".dateline")).to_contain_text("on record (30 days ago)")
+    expect(page.locator(".dateline")).to_contain_text(f"on record (30 days ago; {OLD})")
     expect(page.locator("#star")).to_have_count(0)

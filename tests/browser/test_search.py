@@ -132,7 +132,7 @@ def test_a_question_leads_to_its_place_view_and_day_and_nonsense_nowhere(page: P
 def test_a_result_says_what_was_understood_ignored_and_guessed(page: Page) -> None:
     first = page.get_by_role("option").first
     for text, shown in {
-        "Le Pen censure <i>zzz": "France: No confidence Marine Le Pen · Today · Ignored: zzz",
+        "Le Pen censure <i>zzz": "France: No confidence Marine Le Pen · Latest on record · Ignored: zzz",
         "Germny": "Did you mean Germany?",
         "Iraq 11 February 2022": "No page for 11 February 2022",
         "Saudi Arabia censure": "No count here for “No confidence”",

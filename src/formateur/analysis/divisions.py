@@ -197,8 +197,9 @@ class Division:
 
     @property
     def _thresholds(self) -> Iterator[VoteThreshold]:
-        for condition in filter(None, (self.rule.quorum, self.rule.needs)):
-            yield from thresholds_of(condition, self.rule.conditions)
+        if self.rule.quorum:
+            yield from thresholds_of(self.rule.quorum, self.rule.conditions)
+        yield from thresholds_of(self.rule.needs, self.rule.conditions)
 
     # --- formulas ---------------------------------------------------------------------------------
 
@@ -312,7 +313,7 @@ def divisions_of(
     steps = dict.fromkeys(key.step for key in vote.ballots)
     awaited = [whip for whip in whips if whip.vote.step in steps]
     between_elections = _votes_between_elections(situation, vote)
-    divisions = []
+    divisions: list[Division] = []
     for step in steps:
         keys = [key for key in vote.ballots if key.step == step]
         whip = _whip_for(step, awaited)

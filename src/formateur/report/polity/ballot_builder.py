@@ -18,7 +18,7 @@ from formateur.constitution.step_text import group_label, replace_group_ids, ste
 from formateur.constitution.steps import Motion, motion_key
 from formateur.formatting import capitalize
 from formateur.record.polity import Situation
-from formateur.report.document.messages import phrase, say_note
+from formateur.report.document.messages import join, phrase, say_note
 from formateur.report.document.sections import PartySeats, RouteItem, SeatCount
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.counts import party_seats
@@ -165,9 +165,13 @@ class BallotBuilder(Builder):
 
 
 class PathToVote(NamedTuple):
-    """A way to adopt a decision: the ids of the ballots that must pass, and must fail."""
+    """A way to adopt a decision, with the ids of the ballots that must pass, and must fail.
 
-    name: str
+    ``text`` says so in a sentence, and ``note`` what else the path needs or risks.
+    """
+
+    text: str
+    note: str
     passes: tuple[str, ...]
     fails: tuple[str, ...]
 
@@ -233,15 +237,16 @@ class VoteBuilder:
         return phrase("page-ballot-meaning", verb=verb)
 
     @property
-    def remark(self) -> str:
-        """Why the record has no positions on a vote between elections; else empty."""
-        kind = Goal.parse(self.vote.id).decision
+    def remarks(self) -> Iterator[str]:
+        """Yield why the record has no positions, and the note of a decision by a single ballot."""
+        kind, decision = Goal.parse(self.vote.id).decision, self.vote.decision
         reason = why_not_counted(self.situation, kind) if kind else None
-        if reason is None or self.first.division.model:
-            return ""
-        return phrase("page-ballot-no-positions", reason=reason)
+        if reason and not self.first.division.model:
+            yield phrase("page-ballot-no-positions", reason=reason)
+        if decision and not self.paths:
+            yield from dict.fromkeys(path.note for path in decision.paths if path.note)
 
-    @property
+    @cached_property
     def paths(self) -> list[PathToVote]:
         """The ways to adopt a decision; none if it takes a single ballot."""
         decision = self.vote.decision
@@ -250,11 +255,21 @@ class VoteBuilder:
             return []
         paths = []
         for path in decision.paths:
-            name = phrase(
-                "page-path", name=path.name and capitalize(path.name), only_for=path.only_for
+            text = phrase(
+                "page-path",
+                name=path.name and capitalize(path.name),
+                only_for=path.only_for,
+                passes=self._name_motions(path.passes),
+                fails=self._name_motions(path.survives),
             )
-            paths.append(PathToVote(name, path.passes, path.survives))
+            paths.append(PathToVote(text, path.note or "", path.passes, path.survives))
         return paths
+
+    def _name_motions(self, motions: Sequence[str]) -> str | None:
+        procedure = self.situation.procedure
+        return (
+            join(step_label(procedure, motion_key(name)) for name in motions) if motions else None
+        )
 
     @staticmethod
     def _name_step(ballot: BallotBuilder) -> str:
@@ -298,31 +313,33 @@ def _groups(situation: Situation, rounds: Sequence[Division]) -> Iterator[Group]
 
     Where the rule counts within groups, a party has a row in each.
     """
-    first = rounds[0]
-    counted_groups = {group for division in rounds for group in (*division.groups, division.chair)}
-    by_party: dict[tuple[str, str | None], list[int]] = {}
-    for index, unit in enumerate(first.units):
-        place = unit.places[0][1]
-        by_party.setdefault((unit.party, place if place in counted_groups else None), []).append(
-            index
-        )
-
+    first, units_of = rounds[0], _units_by_party(rounds)
     by_round = [*zip(*(division.starts for division in rounds), strict=True)]
     alike: dict[tuple[str | None, frozenset[tuple[Start, ...]]], Counter[str]] = {}
-    for (party, place), indices in by_party.items():
+    for (party, place), indices in units_of.items():
         starts = frozenset(by_round[index] for index in indices)
-        seats = sum(first.units[index].seats for index in indices)
-        alike.setdefault((place, starts), Counter())[party] = seats
+        seats = alike.setdefault((place, starts), Counter())
+        seats[party] = sum(first.units[index].seats for index in indices)
 
-    places = Counter(party for party, _ in by_party)
+    places = Counter(party for party, _ in units_of)
     for (place, _), seats in alike.items():
-        for party in _list_parties(situation, first, seats):
-            units = tuple(index for name in party.parties for index in by_party[name, place])
-            if place and places[next(iter(party.parties))] > 1:
-                name = f"{party.name} ({group_label(first.procedure, place)})"
-                yield Group(f"{party.id}.{place}", party, units, name)
+        for listed in _list_parties(situation, first, seats):
+            units = tuple(index for party in listed.parties for index in units_of[party, place])
+            if place and any(places[party] > 1 for party in listed.parties):
+                name = f"{listed.name} ({group_label(first.procedure, place)})"
+                yield Group(f"{listed.id}.{place}", listed, units, name)
             else:
-                yield Group(str(party.id), party, units, party.name)
+                yield Group(str(listed.id), listed, units, listed.name)
+
+
+def _units_by_party(rounds: Sequence[Division]) -> dict[tuple[str, str | None], list[int]]:
+    """Return the indices of units by their party, and by their group if a rule counts within it."""
+    counted = {group for division in rounds for group in (*division.groups, division.chair)}
+    units: dict[tuple[str, str | None], list[int]] = {}
+    for index, unit in enumerate(rounds[0].units):
+        group = dict(unit.places)[0]
+        units.setdefault((unit.party, group if group in counted else None), []).append(index)
+    return units
 
 
 def _list_parties(

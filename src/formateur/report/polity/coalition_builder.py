@@ -116,7 +116,7 @@ class Builder(ABC):
 
     def assignment(self, settings: Mapping[str, Split]) -> Assignment:
         """Return the choices of all units if some groups, by id, depart from the record."""
-        shares = {}
+        shares: dict[int, Counter[str]] = {}
         for group in self.groups:
             units = [(self.starts[unit], self.units[unit].seats) for unit in group.units]
             split = settings.get(group.id) or self.start_of(group)

@@ -174,6 +174,7 @@ def _common_wording(pledges: int) -> Data:
         "notices": {key: phrase(f"page-link-{key}") for key in NOTICES},
         "assumption": phrase("page-caveat", basis="scenario"),
         "presumed": typeset(phrase("page-chart-presumed")),
+        "smaller": phrase("page-chart-smaller"),
         "rest": phrase("page-chart-rest"),
         "alt": phrase("page-chart-alt"),
         "source": phrase("page-source", publishers=None),
@@ -292,7 +293,10 @@ def _vote_data(vote: VoteBuilder, seating: Seating, shared: list[Data]) -> Data:
         "subject": vote.subject,
         "first": vote.first.id,
         "ballots": ballots,
-        "paths": [path._replace(name=typeset(path.name))._asdict() for path in vote.paths],
+        "paths": [
+            {**path._asdict(), "text": typeset(path.text), "note": typeset(path.note)}
+            for path in vote.paths
+        ],
     }
 
 
@@ -312,13 +316,13 @@ def _ballot_parts(vote: VoteBuilder, ballot: BallotBuilder, seating: Seating) ->
         "subtitle": typeset(vote.title_of(ballot)),
         "meaning": typeset(vote.meaning_of(ballot)),
         "caption": typeset(_caption(division, ballot.candidate)),
-        "rule": typeset(" ".join(filter(None, (ballot.rule, *ballot.remarks, vote.remark)))),
+        "rule": typeset(" ".join((ballot.rule, *ballot.remarks, *vote.remarks))),
     }
 
 
 def _unit_data(division: Division) -> list[tuple[int, str, str]]:
     """Return the seats of each unit, its choice on record, and what that rests on."""
-    units = []
+    units: list[tuple[int, str, str]] = []
     for unit, start in zip(division.units, division.starts, strict=True):
         is_chair = division.chair is not None and unit.is_counted(0, division.chair)
         units.append((unit.seats, str(start.choice), "chair" if is_chair else start.basis))
@@ -390,7 +394,6 @@ def _ballot_wording() -> Data:
         "offered": BALLOT_CHOICES,
         "caption": {kind: phrase("page-ballot-caption", kind=kind) for kind in captions},
         "path": {key: phrase("page-path-verdict", verdict=key) for key in VERDICTS[:3]},
-        "paths": phrase("page-paths"),
         **{key: typeset(phrase(f"page-ballot-{key}")) for key in ("blank", "uncounted", "moved")},
     }
 

@@ -146,6 +146,7 @@ const Builder = (() => {
     const basis = Counts.basisOf(model, group, settings), checked = choices.length === 1 && choices[0];
     const detail = !model.offered.includes(checked) && Counts.describeSplit(model, split);
     row.querySelector("small").textContent = detail || data.ballot.basis[basis];
+    row.querySelector(".dot").className = `p dot ${view.sides.find(side => side.choice === mainChoice(split)).style}`;
     row.querySelector(".chosen").textContent = detail ? "" : model.choices[checked].label;
     row.classList.toggle("presumed", ["presumed", "government"].includes(basis));
     for (const input of all(".stances input", row)) input.checked = input.value === checked;
@@ -166,7 +167,8 @@ const Builder = (() => {
       tab.ariaPressed = ballots[index] === model;
       tab.lastChild.textContent = Counts.count(ballots[index], settingsOf(ballots[index])).tab;
     });
-    $("paths").textContent = Counts.describePaths(model.vote, settingsOf);
+    const path = ({ text, verdict, note }) => create("li", {}, `${text} `, create("b", {}, verdict), ` ${note}`);
+    $("paths").replaceChildren(...Counts.describePaths(model.vote, settingsOf).map(path));
     $("meaning").textContent = model.meaning;
     $("ballot-source").textContent = joined(" ", `${Counts.sourceLines(view)[0]}.`, view.doubts);
     if (previous !== model) createBallotRows(model);
@@ -195,12 +197,19 @@ const Builder = (() => {
     $("undecided").querySelector("span").textContent = undecided.length - atRisk.length;
   }
 
+  /** Return the totals of a ballot, each with the kind of dot that stands for it. */
+  function keyOf({ view: { sides }, tally }) {
+    return sides.filter(({ choice }) => tally[choice]).map(({ choice, style, label }) => (
+      create("span", {}, create("i", { className: `dot ${style}` }), `${label}\u00a0${tally[choice]} `)
+    ));
+  }
+
   function showOutcome(result) {
     const isGood = result.verdict === "passes" && !result.violations;
     $("outcome").className = isGood ? "go" : "stop";
     $("verdict").replaceChildren(result.sentence);
     if (result.violations) $("verdict").append(" ", create("a", { href: "#pledges", textContent: text.which }));
-    $("tally").textContent = joined(" ", settings.size && `‡ ${text.assumption}`, result.others);
+    $("tally").replaceChildren(settings.size ? `‡ ${text.assumption} ` : "", ...state.model.vote ? keyOf(result) : [result.others]);
     $("rule").textContent = result.rule;
     $("again").hidden = !Scenario.hasChoices(state);
     showPledges(result);

@@ -51,7 +51,6 @@ const Chart = (() => {
       faded: ring(color, .16, tint(color)),
       open: undeclared,
       dashed: undeclared,
-      opposed: { fill: "#85888f" },
       remaining: { fill: "#c4c6ca" },
     };
     return paints[style] ?? { fill: color };
@@ -87,10 +86,12 @@ const Chart = (() => {
       this.y += size * .35;
     }
 
-    // In black and white a chamber without sides has its parties in two greys by turns.
+    // Without colours, neighbours differ by two greys in turn, and the legend has them in the same order.
     colorOf(side, slice) {
-      if (!this.options.isGrey) return slice.color?.[0] ?? INK;
-      return !side.label && side.slices.indexOf(slice) % 2 ? "#999999" : "#000000";
+      const turn = side.slices.indexOf(slice) % 2;
+      if (side.style === "opposed") return ["#6b6e75", "#aeb1b7"][turn];
+      if (this.options.isGrey) return ["#000000", "#686868"][turn];
+      return slice.color?.[0] ?? INK;
     }
 
     seats() {
@@ -128,14 +129,14 @@ const Chart = (() => {
     entriesOf(side) {
       const bySize = [...side.slices].sort((a, b) => b.seats - a.seats), most = side.label ? MAX_NAMED : 2 * MAX_NAMED;
       const rest = bySize.length > most + 1 ? bySize.slice(most) : [];
-      const named = (side.label ? bySize : side.slices).filter(slice => !rest.includes(slice));
+      const named = side.slices.filter(slice => !rest.includes(slice));
       const entries = named.map(slice => ({ words: `${slice.name} ${slice.seats}`, color: this.colorOf(side, slice) }));
-      return rest.length ? [...entries, { words: `${rest.length} others ${seatsIn(rest)}` }] : entries;
+      return rest.length ? [...entries, { words: Counts.fill(Counts.data.text.smaller, { number: rest.length, seats: seatsIn(rest) }) }] : entries;
     }
 
     legendOf(side) {
       const size = this.size.text, radius = size * .36, indent = this.margin + (side.label ? size : 0), parts = [];
-      const hasColors = !["opposed", "open", "dashed"].includes(side.style) && !(this.options.isGrey && side.label);
+      const hasColors = !["open", "dashed"].includes(side.style);
       let x = this.margin;
       const add = (words, color, weight) => {
         const offset = color ? size : 0, fits = offset + measure(words, size, weight) <= this.room - size;
@@ -148,7 +149,7 @@ const Chart = (() => {
         }
       };
       this.y += size * 1.55;
-      if (side.label) add(`${side.label} ${seatsIn(side.slices)}`, "#000000", 700);
+      if (side.label) add(`${side.label} ${seatsIn(side.slices)}`, side.style === "opposed" ? "#6b6e75" : "#000000", 700);
       for (const { words, color } of ["recorded", "remaining"].includes(side.style) ? [] : this.entriesOf(side)) add(words, hasColors && color);
       return parts;
     }

@@ -91,6 +91,7 @@ const Compare = (() => {
     if (name === "leader" && cells.other_office) return `${cell} (${cells.title})`;
     if (name === "leader" && cells.caretaker) return `${cell} (interim)`;
     if (name === "next_election" && !cells.election_is_set) return `by ${formatDate(cell)}`;
+    if (name.endsWith("_share")) return `${cell.toLocaleString("en", { maximumFractionDigits: column.decimals })}\u00a0%`;
     if (type === "boolean") return cell ? "yes" : "no";
     if (type === "list") return cell.join(name === "type" ? " " : ", ");
     return isDate(column) ? formatDate(cell) : cell.toLocaleString("en", { maximumFractionDigits: column.decimals });
@@ -265,7 +266,9 @@ const Compare = (() => {
     if (table.name === "cabinets" && !day && conditions.length) asked.push("as_of");
     if (table.name === "cabinets" && day) asked.push("seats_as_of");
     const usual = table.shown.filter(name => !(day && LATER_KNOWLEDGE.includes(name)));
-    return [...new Set([...usual, ...asked, sort.name])].map(name => Select.columnOf(table, name));
+    // A narrow screen has room for only one column beside the names.
+    const first = matchMedia("(max-width: 860px)").matches ? [usual[0], sort.name] : [];
+    return [...new Set([...first, ...usual, ...asked, sort.name])].map(name => Select.columnOf(table, name));
   }
 
   function linkOf({ place, cells, first }) {
@@ -283,17 +286,11 @@ const Compare = (() => {
     const line = row => create("tr", {},
       create("th", { scope: "row" }, create("a", { href: linkOf(row) }, row.cells.name), marks(row.cells)),
       ...columns.slice(1).map(column => create("td", { className: classOf(column) }, formatCell(row.cells, column))));
+    if (focused && columns[1] === query.sort) $("#rows").parentElement.scrollLeft = 0;  // on a phone, the sorted column has moved there
     $("#rows thead").replaceChildren(create("tr", {}, ...columns.map(head)));
     $("#rows tbody").replaceChildren(...rows.slice(0, limit).map(line));
     $(`#rows button[value="${focused}"]`)?.focus();
     Object.assign($("#more"), { hidden: rows.length <= limit, textContent: `Show all ${rows.length.toLocaleString("en")} rows` });
-  }
-
-  // A narrow screen has room for few columns beside the names, which stay in place.
-  function scrollToSorted() {
-    const frame = $("#rows").parentElement;
-    const [box, names, sorted] = [frame, $("#rows th"), $("#rows [aria-sort]")].map(element => element.getBoundingClientRect());
-    if (sorted.left < names.right || sorted.right > box.right) frame.scrollLeft += sorted.left - names.right;
   }
 
   function saveCsv() {
@@ -363,7 +360,6 @@ const Compare = (() => {
     $("#problem").textContent = "";
     try {
       $("#result").hidden = !draw();
-      if (!$("#result").hidden) scrollToSorted();
     } catch (error) {
       if (!(error instanceof Problem)) throw error;
       $("#problem").textContent = error.message;
@@ -388,11 +384,9 @@ const Compare = (() => {
     limit = Infinity;
     drawTable();
     all("#rows tbody a")[PAGE_ROWS].focus();
-    scrollToSorted();
   };
   $("#csv").onclick = saveCsv;
   addEventListener("hashchange", readAddress);
-  document.fonts.onloadingdone = () => found && scrollToSorted();  // the columns have other widths now
   document.documentElement.classList.add("js");
   readAddress();
 

@@ -63,7 +63,8 @@ const Counts = (() => {
       margin: fill(model.text.labels[verdict], values),
       tone: { passes: "go", open: "calm", later: "calm" }[verdict] ?? "stop",
     };
-    const others = Object.entries(outcome.tally).filter(([choice]) => !model.choices[choice].isCounted);
+    const others = Object.entries(outcome.tally).filter(([choice]) => !model.choices[choice].isCounted)
+      .map(([choice, seats]) => `${model.choices[choice].label}\u00a0${seats}`).join(" · ");
     const sentence = fill(`${total} ${model.text.counted}: ${model.text.verdicts[verdict]}`, values);
     return { ...outcome, view, sentence, others, rule: model.rule };
   }
@@ -113,7 +114,7 @@ const Counts = (() => {
       ...figure, members: model.members, subtitle: model.subtitle, publishers: model.publishers,
       doubts: joined(" ", presumed.length && text.presumed, model.doubts),
       sides: Object.entries(SEATING[figure.kind]).map(([choice, style]) => (
-        { style, label: model.choices[choice].label, slices: slicesOf(model, outcome, settings, [choice]) }
+        { choice, style, label: model.choices[choice].label, slices: slicesOf(model, outcome, settings, [choice]) }
       )),
       lineLabel: figure.line ? fill(words.line[figure.kind], figure) : "",
       margin: marginOf(figure),
@@ -124,7 +125,6 @@ const Counts = (() => {
       ...outcome, view, sentence,
       total: figure.total,
       line: figure.line,
-      others: Object.entries(tally).filter(([, seats]) => seats),
       rule: joined(" ", model.rule, isMoved && fill(words.moved, values)),
       tab: model.isUncountable ? "" : fill(words.tab[figure.wording === "groups" ? "groups" : figure.kind], figure),
     };
@@ -137,11 +137,10 @@ const Counts = (() => {
       if (verdict === "open" || ballot.isUncountable) return "open";
       return (verdict === "passes") === isToPass ? "passes" : "fails";
     }
-    const paths = vote.paths.map(({ name, passes, fails }) => {
+    return vote.paths.map(({ text, note, passes, fails }) => {
       const standings = [...passes.map(id => standing(id, true)), ...fails.map(id => standing(id, false))];
-      return `${name}: ${words.path[["fails", "open"].find(state => standings.includes(state)) ?? "passes"]}.`;
+      return { text, note, verdict: words.path[["fails", "open"].find(state => standings.includes(state)) ?? "passes"] };
     });
-    return paths.length ? `${words.paths} ${paths.join(" ")}` : "";
   }
 
   // --- either --------------------------------------------------------------------------------------------------------
@@ -153,8 +152,7 @@ const Counts = (() => {
     const certain = violated.filter(id => result.broken.includes(id) && !model.inferred.includes(id));
     const [ifFailing, ifPassing] = certain.length ? text.breaks[certain.length] : text.mayBreak[violated.length];
     const breaks = result.verdict === "passes" ? ifPassing : ifFailing;
-    const others = result.others.map(([choice, seats]) => `${model.choices[choice].label}\u00a0${seats}`).join(" · ");
-    return { ...result, others, violations: violated.length, sentence: `${result.sentence}${breaks}.` };
+    return { ...result, violations: violated.length, sentence: `${result.sentence}${breaks}.` };
   }
 
   /** Return the line of sources for a view, and ever shorter ones. */

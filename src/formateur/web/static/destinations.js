@@ -113,7 +113,7 @@ const Destinations = (() => {
     return { href: `${page}.html#${view}`, title: `${title}: ${viewTitles[view]}`, notes, lack };
   }
 
-  function todayResult(place, wanted, note = "Today") {
+  function todayResult(place, wanted, note = "Latest on record") {
     return openView({ page: place.id, title: place.name, has: place.views, notes: [note] }, wanted);
   }
 

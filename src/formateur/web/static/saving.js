@@ -88,8 +88,8 @@ const Saving = (() => {
   }
 
   function csv(figure, { title }) {
-    const assumption = noteOf(figure), [source] = sourcesOf(figure);
-    const rows = rowsOf(figure).map(row => ({ ...row, ...title && { "chart title": title }, ...assumption && { assumption }, source }));
+    const assumption = noteOf(figure), [source] = sourcesOf(figure), dated = isChart(figure) && { date: Counts.data.day };
+    const rows = rowsOf(figure).map(row => ({ ...row, ...dated, ...title && { "chart title": title }, ...assumption && { assumption }, source }));
     const columns = [...new Set(rows.flatMap(Object.keys))];
     return csvOf([columns, ...rows.map(row => columns.map(column => row[column]))]);
   }
@@ -206,7 +206,7 @@ const Saving = (() => {
   function open(figure, menu) {
     if (!refreshers.has(menu)) refreshers.set(menu, createForm(figure, menu));
     refreshers.get(menu)();
-    if (matchMedia("(hover: none)").matches) return;  // a phone's keyboard would hide the picture
+    if (matchMedia("(pointer: coarse)").matches) return;  // a phone's keyboard would hide the picture
     menu.querySelector("input").focus();
     menu.querySelector("input").select();
   }

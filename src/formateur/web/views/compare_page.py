@@ -77,7 +77,16 @@ FORMATION_COLUMNS = (
     Column("formation", "string", "its id"),
 )
 PAGE_COLUMNS = SHOWN | {
-    "countries": ("name", "state", "leader", "parties", "seats", "next_election", "as_of")
+    "countries": (
+        "name",
+        "state",
+        "leader",
+        "parties",
+        "seats",
+        "seat_share",
+        "next_election",
+        "as_of",
+    )
 }
 # The menus offer these first, and all other columns under "More".
 MAIN_COLUMNS = {

@@ -306,13 +306,18 @@ page-path = { $name ->
 }{ $only_for ->
     [none] { "" }
    *[other] , only for { $only_for }
+}: { $passes ->
+    [none] { $fails } must fail.
+   *[other] { $passes } must pass{ $fails ->
+        [none] .
+       *[other] , and { $fails } must fail.
+    }
 }
 page-path-verdict = { $verdict ->
-    [passes] would pass
-    [open] open
-   *[fails] would fail
+    [passes] If these votes hold, that would succeed.
+    [open] On these votes, that is open.
+   *[fails] If these votes hold, that would not succeed.
 }
-page-paths = If these votes hold:
 
 ## A chart that is saved
 
@@ -324,6 +329,7 @@ page-chart-doubt = { $what ->
     [rule] the rule
    *[positions] some parties' positions
 }
+page-chart-smaller = [seats] in [number] smaller groups
 page-chart-rest = Other seats
 page-chart-alt = Seat chart: [subtitle]. [count]. [sides].
 
