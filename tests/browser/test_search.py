@@ -130,7 +130,7 @@ def test_a_question_leads_to_its_place_view_and_day_and_nonsense_nowhere(page: P
 
 
 def test_a_result_says_what_was_understood_ignored_and_guessed(page: Page) -> None:
-    first = page.get_by_role("option").first
+    first = page.get_by_role("listbox").get_by_role("option").first
     for text, shown in {
         "Le Pen censure <i>zzz": "France: No confidence Marine Le Pen · Latest on record · Ignored: zzz",
         "Germny": "Did you mean Germany?",
@@ -214,7 +214,7 @@ def test_search_works_from_a_disk(browser: Browser) -> None:
 
 def test_search_needs_only_the_keyboard(page: Page) -> None:
     page.keyboard.type("/iraq")
-    second = page.get_by_role("option").nth(1).get_attribute("href")
+    second = page.get_by_role("listbox").get_by_role("option").nth(1).get_attribute("href")
     page.keyboard.press("ArrowDown")
     with page.expect_request(f"**/{second}"):
         page.keyboard.press("Enter")

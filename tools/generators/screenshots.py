@@ -47,7 +47,7 @@ def follow_tutorial(page: Page, site: str, folder: Path) -> None:
     """Take the steps of ``docs/tutorials/browser.md``, and save a picture after some."""
     page.goto(site)
     page.get_by_role("combobox").fill("Spain")
-    page.get_by_role("option").first.click()
+    page.get_by_role("listbox").get_by_role("option").first.click()
     wait_for_text(page, ".dateline", "Spain")
 
     page.get_by_text("Go to another day").click()
