@@ -251,9 +251,9 @@ def test_every_size_is_legible_and_keeps_the_line_on_what_is_assumed(visit: Visi
     ours = Image.open(BytesIO(saved(page, "PNG"))).convert("RGB")
     red, _, blue = ours.split()
     assert ImageStat.Stat(ImageChops.difference(red, blue)).extrema[0][1] < 16
-    fonts = [str(HERE / "fonts")]
+    fonts = {"font_dirs": [str(HERE / "fonts")], "sans_serif_family": "Libre Franklin"}
     theirs = Image.open(
-        BytesIO(svg_to_bytes(svg_string=saved(page, "SVG").decode(), dpi=300, font_dirs=fonts))
+        BytesIO(svg_to_bytes(svg_string=saved(page, "SVG").decode(), dpi=300, **fonts))
     )
     small = [image.convert("L").resize((30, 20), Image.Resampling.BOX) for image in (ours, theirs)]
     assert ImageStat.Stat(ImageChops.difference(*small)).mean[0] < 8

@@ -100,7 +100,7 @@ def test_a_phone_shows_why_a_sentence_cannot_be_assumed(browser: Browser, tmp_pa
         browser.new_page(viewport={"width": 390, "height": 800}) as page,
     ):
         page.goto(f"{site}germany.html?if=the+moon+resigns", timeout=60_000)
-        expect(page.get_by_label("What to assume")).to_be_focused()
+        expect(page.get_by_label("What if", exact=True)).to_be_focused()
         expect(page.locator("#if-error")).to_be_in_viewport(ratio=1)
 
 

@@ -461,7 +461,10 @@ def compare_ballots(page: Page, situations: Iterable[Situation], number: int) ->
         rng = Random(f"{situation.period.id} {situation.day}")
         ballots = [ballot for vote in votes for ballot in vote.ballots]
         models = [model for vote in data["votes"] for model in vote["ballots"]]
-        for ballot, model in zip(ballots, models, strict=True):
+        # The last part has only the words, so a bill is often the same ballot as the budget.
+        distinct = {(*m[:-1], b.division.key): (b, m) for b, m in zip(ballots, models, strict=True)}
+        counts["ballots"] += len(ballots)
+        for ballot, model in distinct.values():
             division = ballot.division
             if not division.is_countable:
                 counts["uncountable"] += 1
@@ -484,7 +487,7 @@ def compare_ballots(page: Page, situations: Iterable[Situation], number: int) ->
                 "chair": division.chair,
                 "groups": division.groups,
             }
-            counts.update(["ballots", *filter(kinds.get, kinds)])
+            counts.update(filter(kinds.get, kinds))
     return counts
 
 

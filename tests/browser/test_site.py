@@ -361,7 +361,7 @@ def test_the_address_of_a_poll_shows_its_seats_to_whoever_gets_it(page: Page) ->
     tap(page, "SPD")
     expect_count(page, 315, "1 short of a majority")
     tap(page, "Volt")
-    expect(page.get_by_role("button", name="Split Volt: 126 seats")).to_be_visible()
+    expect(page.get_by_role("button", name="Split Volt: 126")).to_be_visible()
     page.reload()
     expect_count(page, 441, ": a majority")
     expect(page.locator("#notice")).to_be_empty()

@@ -20,6 +20,7 @@ THRESHOLD = re.compile(
 PLEDGED = re.compile(r"backing of (?:at least )?(\d+)|(\d+) votes pledged|from (?:the )?(\d+) ")
 WITH_PARTNERS = re.compile(r"from \d+ to (\d+)|total to (\d+)")
 ON_THE_VOTE = ("vote-", "candidate-", "obstacle-talks", "obstacle-undeclared")
+PARTS = 6  # of a formation: one worker would be left alone with a year of Iraq
 ON_ANOTHER_VOTE = ("vote-hurdle", "candidate-hurdle", "candidate-chosen")
 
 
@@ -113,12 +114,14 @@ def conflicts(situation: fm.Situation) -> list[str]:
     ]
 
 
+@pytest.mark.parametrize("part", range(PARTS))
 @pytest.mark.parametrize("name", FORMATIONS)
 @pytest.mark.costly
-def test_every_followed_day_has_one_count(name: str) -> None:
+def test_every_followed_day_has_one_count(name: str, part: int) -> None:
     formation = fm.load(name).formation(name)
+    length = (formation.ends - formation.begins).days + 1
     found = []
-    for days in range((formation.ends - formation.begins).days + 1):
+    for days in range(length * part // PARTS, length * (part + 1) // PARTS):
         found += conflicts(formation.on(formation.begins + timedelta(days)))
     assert found == []
 

@@ -39,7 +39,7 @@ from formateur.analysis.counts.formulas import (
 from formateur.analysis.counts.grounding import ground
 from formateur.analysis.counts.positions import Basis, MemberPosition, Position, positions_at
 from formateur.analysis.decision_votes import why_not_counted
-from formateur.analysis.goals.candidates import Candidate
+from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate
 from formateur.analysis.goals.members import MemberRange, partition_members
 from formateur.analysis.goals.pending_votes import MOTION, Vote
 from formateur.analysis.goals.question import Goal, Question, decision_questions
@@ -53,7 +53,7 @@ from formateur.voting.inequality import inequality
 from formateur.voting.rules import Condition, MostVotes, Rule, VoteThreshold, thresholds_of
 from formateur.voting.tally import Action, Cell
 
-StartBasis = Literal["stated", "government", "presumed", "talks", "none"]
+StartBasis = Literal["stated", "conditional", "government", "presumed", "talks", "none"]
 UNLISTED = ""  # in the place of a party: members whose party is not on record
 CHOICE_OF_POSITION: Mapping[Position, Choice] = {
     Position.FOR: Choice.FOR,
@@ -114,8 +114,6 @@ class Division:
         """True for the ballot that the whip count of the day is about."""
         if self.whip is None or self.whip.vote.step != self.key.step:
             return False
-        if self.turns_on_quorum:  # which the first round needs as well
-            return self.whip.vote.ballots[0] == (self.key.ballot or MOTION)
         return self.whip.count.condition.ballot == (self.key.ballot or MOTION)
 
     @property
@@ -145,8 +143,11 @@ class Division:
     @cached_property
     def positions(self) -> tuple[MemberPosition, ...]:
         """The positions of the first `units`, for or against the government; maybe of none."""
-        model = self.model
-        return positions_at(model.effects, model.holders, model.ballot) if model else ()
+        if self.model is None:
+            return ()
+        # Support for a speaker may hang on who is to lead the government.
+        holders = self.whip.count.holders if self.whip else self.model.holders
+        return positions_at(self.model.effects, holders, self.model.ballot)
 
     @cached_property
     def starts(self) -> tuple[Start, ...]:
@@ -157,17 +158,28 @@ class Division:
     def _start(self, position: MemberPosition) -> Start:
         if self.whip and any(_overlap(position, other.members) for other in self.whip.partners):
             return Start(basis="talks")  # a partner has pledged nothing yet
-        choice = CHOICE_OF_POSITION[position.kind]
+        choice = self._choice(position)
         if choice is Choice.UNDECLARED:
-            if Action.ATTENDS not in position.promised:
-                return Start()
-            choice = Choice.ATTENDS
-        if self.is_against_government:
-            choice = REVERSED.get(choice, choice)
+            return Start()
         if position.basis is Basis.CABINET:
             return Start(choice, "government")
-        is_presumed = position.is_inferred or position.basis is Basis.OWN_CANDIDATE
-        return Start(choice, "presumed" if is_presumed else "stated")
+        if position.is_inferred or position.basis is Basis.OWN_CANDIDATE:
+            return Start(choice, "presumed")
+        return Start(choice, "conditional" if position.is_conditional else "stated")
+
+    def _choice(self, position: MemberPosition) -> Choice:
+        choice = CHOICE_OF_POSITION[position.kind]
+        if choice is Choice.UNDECLARED and Action.ATTENDS in position.promised:
+            return Choice.ATTENDS
+        # Who has only promised not to oppose does what helps, as in the whip count.
+        helps_by_absence = self.whip is not None and self.whip.threshold.by_absence
+        if (
+            choice is Choice.ABSTAINS
+            and helps_by_absence
+            and Action.STAYS_AWAY in position.promised
+        ):
+            return Choice.ABSENT
+        return REVERSED.get(choice, choice) if self.is_against_government else choice
 
     @cached_property
     def groups(self) -> tuple[str, ...]:
@@ -311,7 +323,7 @@ def divisions_of(
     `decision_questions`, unless `why_not_counted` objects.
     """
     steps = dict.fromkeys(key.step for key in vote.ballots)
-    awaited = [whip for whip in whips if whip.vote.step in steps]
+    awaited = [whip for whip in whips if whip.vote.step in steps and _has_positions(whip)]
     between_elections = _votes_between_elections(situation, vote)
     divisions: list[Division] = []
     for step in steps:
@@ -342,6 +354,13 @@ def _votes_between_elections(
         for motion in question.votes:
             found.setdefault(motion.step, (question, motion))
     return found
+
+
+def _has_positions(whip: WhipCount) -> bool:
+    """Return False if ``whip`` is on a candidate who is not named, unless attendance decides."""
+    if whip.threshold.kind == "quorum" or whip.analysis.question.is_on_sitting_government:
+        return True
+    return not isinstance(whip.candidate, UnnamedCandidate)
 
 
 def _whip_for(step: str, awaited: Sequence[WhipCount]) -> WhipCount | None:

@@ -42,11 +42,12 @@ def client(mine: Path) -> Iterator[Client]:
 
 
 def tools_of(html: str) -> str:
-    return html.partition('id="server-if"')[2].partition('id="server-status"')[0]
+    return html.partition('id="server-tools"')[2].partition('id="server-status"')[0]
 
 
-def links_in(html: str) -> list[str]:
-    return [*map(unescape, re.findall(r'<a [^>]*href="([^"]+)"', tools_of(html)))]
+def links_after(html: str, element: str) -> list[str]:
+    rest = html.partition(f'id="{element}"')[2]
+    return [*map(unescape, re.findall(r'<a [^>]*href="([^"]+)"', rest))]
 
 
 def undo_form(html: str) -> dict[str, str]:
@@ -83,7 +84,7 @@ def test_the_other_pages_and_the_static_files_are_those_of_the_site(client: Clie
 @pytest.mark.costly
 def test_each_assumption_can_be_taken_back(client: Client) -> None:
     page = client.get("/germany.html?if=SPD+leaves+the+cabinet&if=Merz+resigns&if=")
-    assert links_in(page.text)[:2] == [
+    assert links_after(page.text, "server-tools")[:2] == [
         "germany.html?if=Merz+resigns",
         "germany.html?if=SPD+leaves+the+cabinet",
     ]
@@ -96,7 +97,7 @@ def test_the_sentence_that_fails_is_named_kept_and_corrected(client: Client) -> 
     assert page.status_code == 422
     assert 'value="SDP leaves the cabinet"' in page.text
     assert 'id="server-assumptions"' not in page.text
-    corrected, _other_suggestion, without = links_in(page.text)[:3]
+    corrected, _other_suggestion, without = links_after(page.text, "if-error")[:3]
     assert "resigns&if=The+SPD+leaves+the+cabinet.&if=The+Greens" in corrected
     assert without == "germany.html?if=Merz+resigns&if=The+Greens+join+the+cabinet"
     assert client.get(corrected).status_code == 200

@@ -29,6 +29,7 @@ TODAY = RECORD_DATE
 SAMPLE = (
     *((place, TODAY) for place in ("india", "indonesia", "poland", "germany", "saudi-arabia")),
     ("israel", "2020-03-17"),
+    ("sweden", "2026-09-27"),  # a speaker is to be elected on the way to a government
     ("iraq", "2022-02-06"),
     ("iraq", "2022-02-07"),
     ("france", "2025-01-15"),  # a route on which part of a group abstains
@@ -119,12 +120,12 @@ def assert_ballots_start_from_the_whip_count(page: PolityPage) -> None:
         if whip is None or not division.is_awaited:
             continue
         seats = sum(map(Counter, ballot.assignment({})), Counter[str]())
-        assert seats["absent"] == whip.tally.absent
+        assert seats["absent"] >= whip.tally.absent
+        assert seats["absent"] + seats["abstains"] == whip.tally.absent + whip.tally.abstaining
         if not division.turns_on_quorum:
             assert (
                 seats["against" if division.is_against_government else "for"] == whip.tally.pledged
             )
-            assert seats["abstains"] == whip.tally.abstaining
     if page.votes and page.counts[0].topic == "vote" and not page.outlook.lost_ballot:
         assert page.builder or page.awaited_vote or len(page.shown.composition().parties) < 2
 

@@ -12,7 +12,7 @@ from formateur.analysis.decision_votes import why_not_counted
 from formateur.analysis.divisions import REVERSED, UNLISTED, Division, Start, divisions_of
 from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.question import Goal
-from formateur.analysis.goals.vote_menu import VOTE_KINDS, MenuVote, vote_menu
+from formateur.analysis.goals.vote_menu import VOTE_KINDS, BallotKey, MenuVote, vote_menu
 from formateur.analysis.whip import WhipCount
 from formateur.constitution.step_text import group_label, replace_group_ids, step_label, verb_phrase
 from formateur.constitution.steps import Motion, motion_key
@@ -193,9 +193,19 @@ class VoteBuilder:
 
     @cached_property
     def first(self) -> BallotBuilder:
-        """The ballot to open at: the one that is awaited, or else the first."""
-        awaited = (ballot for ballot in self.ballots if ballot.division.is_awaited)
-        return next(awaited, self.ballots[0])
+        """The ballot to open at: the one that the brief counts, or else the first."""
+        counted = next((ballot for ballot in self.ballots if ballot.division.is_awaited), None)
+        if counted is None:
+            return self.ballots[0]
+        division = counted.division
+        if division.whip is None or not division.turns_on_quorum:
+            return counted
+        # A boycott stops the next round already, unless it is only of a later one.
+        due = BallotKey(division.key.step, division.whip.vote.ballots[0])
+        for ballot in self.ballots:
+            if ballot.division.key == due and ballot.starts == counted.starts:
+                return ballot
+        return counted
 
     @property
     def subject(self) -> str:

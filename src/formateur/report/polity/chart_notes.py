@@ -35,7 +35,7 @@ def notes_on_count(situation: Situation, count: SeatCount) -> ChartNotes:
     >>> import formateur as fm
     >>> day = fm.load("Germany").on("2025-11-01")
     >>> notes_on_count(day, fm.brief(day).find(SeatCount)[0]).doubts
-    ''
+    'Seats as elected in February 2025.'
     """
     parties = [party for row in count.rows for party in row.parties]
     evidence = {"government": government_evidence(situation)} if count.topic == "government" else {}

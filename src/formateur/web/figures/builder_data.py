@@ -2,12 +2,12 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, get_args
 from urllib.parse import urlencode
 
 from formateur.analysis.counts.choices import IN_FAVOR, Choice, Split
 from formateur.analysis.counts.formulas import And, AtLeast, Formula, Not, Or
-from formateur.analysis.divisions import Division
+from formateur.analysis.divisions import Division, StartBasis
 from formateur.report.document.messages import phrase
 from formateur.report.polity.ballot_builder import BALLOT_CHOICES, BallotBuilder, VoteBuilder
 from formateur.report.polity.chart_notes import ChartNotes, notes_on_ballot, notes_on_count
@@ -29,7 +29,7 @@ NOTICES = (
 )
 BALLOT_PHRASES: Mapping[str, tuple[str, tuple[str, ...]]] = {  # by message: its selector and cases
     "choice": ("choice", (*BALLOT_CHOICES, Choice.ATTENDS)),
-    "basis": ("basis", ("stated", "government", "presumed", "talks", "none", "assumed", "chair")),
+    "basis": ("basis", (*get_args(StartBasis), "assumed", "chair")),
     "if": ("basis", ("assumed", "opposition", "presumed", "stated")),
     "figure": ("kind", ("for", "against", "groups", "attendance", "quorum")),
     "line": ("kind", ("for", "against", "quorum")),
@@ -392,7 +392,7 @@ def _ballot_wording() -> Data:
     captions = ("attendance", "quorum")
     return wording | {
         "offered": BALLOT_CHOICES,
-        "caption": {kind: phrase("page-ballot-caption", kind=kind) for kind in captions},
+        "caption": {kind: phrase("page-ballot-caption", kind=kind, who=None) for kind in captions},
         "path": {key: phrase("page-path-verdict", verdict=key) for key in VERDICTS[:3]},
         **{key: typeset(phrase(f"page-ballot-{key}")) for key in ("blank", "uncounted", "moved")},
     }

@@ -196,7 +196,7 @@ page-link-ballot = This vote has no ballot “[name]”, so another is shown.
 page-link-same = [name] is now so on the record.
 page-link-pledge = A pledge that it gave up is no longer on record.
 page-link-seats = Its seats add up to [then], but this chamber has [now], so they are not shown.
-page-split = Split [name]: [seats] seats
+page-split = Split [name]: [seats]
 
 ## Counting a ballot
 
@@ -210,6 +210,7 @@ page-ballot-choice = { $choice ->
 }
 page-ballot-basis = { $basis ->
     [stated] has said so
+    [conditional] on conditions
     [government] government side
     [presumed] presumed
     [talks] in talks
