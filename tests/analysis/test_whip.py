@@ -162,3 +162,9 @@ def test_no_party_is_first_without_a_word_on_more_independents(name: str) -> Non
             text = " ".join(fm.brief(day).render().split())
             if "argest party" in text or "came first" in text or "led the parties" in text:
                 assert "of no party" in text.lower(), day
+
+
+def test_a_casting_vote_is_needed_only_where_a_tie_is_possible() -> None:
+    # Of 158 members the chair does not vote; in May, 43 more abstain.
+    days = (fm.load("Ireland").on(day) for day in ("2016-04-13", "2016-05-05"))
+    assert [WhipCount.of(fm.assess(day).pending).threshold.seats for day in days] == [79, 58]

@@ -137,7 +137,8 @@ def _threshold_among(
     chair, casting_votes = _chair(count)
     needed = _votes_to_win(count, voters - chair, neutral)
     blocking = max(voters - chair - needed + 1, 0)
-    needed += casting_votes
+    if (voters - chair) % 2 == 0:  # an odd number of votes cannot be tied
+        needed += casting_votes
     quorum = count.condition.quorum
     if count.decisive and kind == "quorum":
         quorum = count.decisive.required
