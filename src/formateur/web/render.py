@@ -26,6 +26,7 @@ ON_DEMAND = ("trace.js", "chart.js", "saving.js")
 SITE_ONLY = ("embedded.js",)  # a single file cannot be embedded
 # Our comments begin a line, or follow two spaces; so this finds none in a string or a pattern.
 COMMENT_OR_INDENT = re.compile(r"(?:^ *|  )(?://[^\n]*|/\*.*?\*/)|^ +", re.MULTILINE | re.DOTALL)
+BREAK_IN_SCRIPT = re.compile(r"(?<=[;{])\n+")
 SPACE_IN_STYLE = re.compile(r"(?<=[{};])\s+| (?=[{}])|(?<=[a-z]:) ")
 
 
@@ -132,7 +133,7 @@ def security_policy(*scripts: str, in_site: bool) -> str:
 
 
 def _inline_scripts(names: tuple[str, ...]) -> list[str]:
-    return [_source(name) for name in names if name not in SITE_ONLY]
+    return [BREAK_IN_SCRIPT.sub("", _source(name)) for name in names if name not in SITE_ONLY]
 
 
 def _source(name: str) -> str:
