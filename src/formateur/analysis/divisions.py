@@ -53,7 +53,7 @@ from formateur.voting.inequality import inequality
 from formateur.voting.rules import Condition, MostVotes, Rule, VoteThreshold, thresholds_of
 from formateur.voting.tally import Action, Cell
 
-StartBasis = Literal["stated", "conditional", "government", "presumed", "talks", "none"]
+StartBasis = Literal["stated", "conditional", "own", "government", "presumed", "talks", "none"]
 UNLISTED = ""  # in the place of a party: members whose party is not on record
 CHOICE_OF_POSITION: Mapping[Position, Choice] = {
     Position.FOR: Choice.FOR,
@@ -161,6 +161,8 @@ class Division:
         choice = self._choice(position)
         if choice is Choice.UNDECLARED:
             return Start()
+        if any(active.latest.is_own for active in position.grounds):
+            return Start(choice, "own")  # from a scenario, or from the user's own file
         if position.basis is Basis.CABINET:
             return Start(choice, "government")
         if position.is_inferred or position.basis is Basis.OWN_CANDIDATE:

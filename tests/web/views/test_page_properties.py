@@ -130,6 +130,16 @@ def assert_ballots_start_from_the_whip_count(page: PolityPage) -> None:
         assert page.builder or page.awaited_vote or len(page.shown.composition().parties) < 2
 
 
+@pytest.mark.parametrize(
+    ("place", "party"), [("Germany", "afd"), ("Poland", "pis"), ("France", "rn")]
+)
+def test_an_assumed_vote_does_not_pass_for_a_statement(place: str, party: str) -> None:
+    page = PolityPage(fm.load(place).on("2025-11-01"), [f"{party} votes for censure"])
+    (ballot,) = next(vote for vote in page.votes if vote.vote.id == "censure").ballots
+    starts = zip(ballot.units, ballot.division.starts, strict=True)
+    assert {unit.party for unit, start in starts if start.basis == "own"} == {party}
+
+
 def assert_numbers(page: PolityPage) -> None:
     builder, answer, brief = (
         page.builder,

@@ -91,6 +91,7 @@ const Counts = (() => {
     if (settings.size) return "assumed";
     if (model.isAgainstGovernment && presumed.some(unit => unit.start === "for")) return "opposition";
     if (presumed.length) return "presumed";
+    if (model.units.some(unit => unit.basis === "own")) return "assumed";
     return model.units.every(unit => unit.start === "undeclared") ? "none" : "stated";
   }
 

@@ -211,6 +211,7 @@ page-ballot-choice = { $choice ->
 page-ballot-basis = { $basis ->
     [stated] has said so
     [conditional] on conditions
+    [own] not on record ‡
     [government] government side
     [presumed] presumed
     [talks] in talks
