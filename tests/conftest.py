@@ -64,10 +64,6 @@ def pytest_runtest_teardown(nextitem: pytest.Item | None) -> None:
         use_record(PACKAGED)  # the hook above does not reach the doctests, which lie elsewhere
 
 
-def pytest_collection_finish() -> None:
-    gc.freeze()  # modules and tests live until the end
-
-
 @pytest.fixture(scope="module")  # while Playwright runs, no other test can start an event loop
 def browser() -> Iterator["Browser"]:
     from playwright.sync_api import expect, sync_playwright

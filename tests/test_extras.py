@@ -109,7 +109,11 @@ def test_the_cache_is_filled_with_only_what_the_build_installs(
 def test_a_command_names_the_extra_that_it_lacks(extra: str, arguments: list[str]) -> None:
     process = run_without_extras(f"from formateur.cli import main; main({arguments})")
     assert process.returncode == 2
-    assert process.stderr.endswith(f'install ".[{extra}]"\n')
+    ending = f'install ".[{extra}]"\n'
+    if extra == "wikitext" and sys.version_info >= (3, 14):
+        ending += "Or take a Python that has one: "
+        ending += 'uv tool install --force --python 3.13 ".[wikitext]"\n'
+    assert process.stderr.endswith(ending)
 
 
 def test_a_table_names_the_extra_for_data_frames(monkeypatch: pytest.MonkeyPatch) -> None:
