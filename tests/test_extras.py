@@ -17,7 +17,7 @@ import formateur as fm
 from formateur.extras import EXTRAS, install_hint
 from formateur.releases.installation import fetch_archive
 from formateur.storage.archive import Archive
-from sweeps import sweep
+from samples import sampled
 
 ROOT = Path(__file__).parent.parent
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
@@ -77,7 +77,7 @@ def test_the_modules_of_the_core_commands_load_without_the_extras() -> None:
 FILLINGS = ("prefill.fill_polity('thuringia')", "prefill.fill_all()")
 
 
-@pytest.mark.parametrize("filling", sweep(FILLINGS, quick=FILLINGS[:1]))
+@pytest.mark.parametrize("filling", sampled(FILLINGS, quick=FILLINGS[:1]))
 @pytest.mark.costly
 def test_the_cache_is_filled_with_only_what_the_build_installs(
     filling: str, tmp_path: Path

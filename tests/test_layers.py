@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from sweeps import sweep
+from samples import sampled
 
 HEAVY = (
     "pydantic",
@@ -53,7 +53,7 @@ def test_a_cached_formation_loads_neither_yaml_nor_the_sentence_syntax() -> None
 
 @pytest.mark.parametrize(
     "command",
-    sweep(
+    sampled(
         [
             "brief Germany",
             "brief iraq-2021 --date 2022-02-06 --full",

@@ -5,7 +5,7 @@ import pytest
 import formateur as fm
 from formateur.analysis.findings.bloc_disputes import find_divided_bloc
 from formateur.report.document.sections import Routes, SeatCount
-from sweeps import sweep
+from samples import sampled
 
 IRAQ = [name for name in fm.library_formations() if name.startswith("iraq-")]
 
@@ -26,7 +26,7 @@ def figures(situation: fm.Situation) -> list[object]:
     return [bars, votes, analysis and (analysis.verdict, analysis.promised)]
 
 
-@pytest.mark.parametrize("name", sweep(IRAQ, quick=["iraq-2018"]))
+@pytest.mark.parametrize("name", sampled(IRAQ, quick=["iraq-2018"]))
 def test_no_claim_however_bold_moves_a_bar_a_sum_or_a_verdict(name: str) -> None:
     period = fm.load("Iraq").formation(name)
     for day in sorted({entry.known for entry in period.entries if entry.event.kind == "bloc"}):

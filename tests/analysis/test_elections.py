@@ -10,8 +10,8 @@ import formateur as fm
 from formateur.analysis.election import SURE, ElectionOutlook
 from formateur.analysis.queries import next_election
 from oracle import election as oracle
+from samples import sampled
 from small import constitution_from_data, formation_from_events
-from sweeps import sweep
 
 Data = dict[str, Any]
 BASES = ("members", "seated", "cast", "voting", "present")
@@ -168,7 +168,7 @@ def differences(seeds: range) -> list[object]:
     return mismatches
 
 
-@pytest.mark.parametrize("seeds", sweep([range(40), range(40, 200)], quick=[range(40)]), ids=str)
+@pytest.mark.parametrize("seeds", sampled([range(40), range(40, 200)], quick=[range(40)]), ids=str)
 def test_winners_agree_with_enumeration(seeds: range) -> None:
     assert differences(seeds) == []
 
@@ -179,7 +179,7 @@ def test_winners_agree_with_enumeration_in_thousands_of_chambers(first: int) -> 
     assert differences(range(first, first + 1_000)) == []
 
 
-@pytest.mark.parametrize("seeds", sweep([range(40), range(40, 150)], quick=[range(40)]), ids=str)
+@pytest.mark.parametrize("seeds", sampled([range(40), range(40, 150)], quick=[range(40)]), ids=str)
 @pytest.mark.costly
 def test_at_most_one_is_sure_to_win_and_no_vote_is_counted_twice(seeds: range) -> None:
     for seed in seeds:
@@ -191,7 +191,7 @@ def test_at_most_one_is_sure_to_win_and_no_vote_is_counted_twice(seeds: range) -
             ) <= sum(setup.seats.values()), seed
 
 
-@pytest.mark.parametrize("seeds", sweep([range(40), range(40, 150)], quick=[range(40)]), ids=str)
+@pytest.mark.parametrize("seeds", sampled([range(40), range(40, 150)], quick=[range(40)]), ids=str)
 @pytest.mark.costly
 def test_one_more_vote_never_hurts(seeds: range) -> None:
     for seed in seeds:
@@ -214,7 +214,7 @@ def test_one_more_vote_never_hurts(seeds: range) -> None:
             ) >= ORDER.index(verdicts(setup)[person]), seed
 
 
-@pytest.mark.parametrize("seeds", sweep([range(40), range(40, 150)], quick=[range(40)]), ids=str)
+@pytest.mark.parametrize("seeds", sampled([range(40), range(40, 150)], quick=[range(40)]), ids=str)
 def test_a_candidate_for_whom_nobody_votes_changes_nothing(seeds: range) -> None:
     for seed in seeds:
         setup = random_setup(seed)

@@ -12,7 +12,7 @@ from formateur.editing.typed_events import TalksInput
 from formateur.record.derived.bargaining import rounds_of_talks
 from formateur.report.answers.coalition_report import routes_report
 from formateur.report.document.sections import Chronology, RouteItem, Routes
-from sweeps import sweep
+from samples import sampled
 
 JAMAICA = ["union", "fdp", "gruene"]
 
@@ -152,7 +152,7 @@ def test_typed_seats_have_their_majorities() -> None:
     assert [row.votes_for for row in listed] == [330, 350, 410, 340, 350]
 
 
-@pytest.mark.parametrize("name", sweep(fm.library_formations(), quick=["israel-2020"]))
+@pytest.mark.parametrize("name", sampled(fm.library_formations(), quick=["israel-2020"]))
 @pytest.mark.costly
 def test_a_brief_fits_on_a_screen_and_latest_is_recent(name: str) -> None:
     formation = fm.load(name).formation(name)

@@ -20,7 +20,7 @@ from formations import build_situation, goals, random_formation
 from oracle import effects_table
 from oracle.enumeration import Question, ask
 from oracle.record import UNNAMED
-from sweeps import sweep
+from samples import sampled
 
 CHAMBERS = 300
 VERDICTS = ("cannot", "can", "will")
@@ -105,7 +105,7 @@ def disagreements(seeds: range) -> Iterator[tuple[object, ...]]:
                     break
 
 
-@pytest.mark.parametrize("first", sweep(range(0, CHAMBERS, 50), quick=[0]))
+@pytest.mark.parametrize("first", sampled(range(0, CHAMBERS, 50), quick=[0]))
 @pytest.mark.costly
 def test_verdicts_positions_shortfalls_and_corrections_are_those_of_enumeration(first: int) -> None:
     assert list(disagreements(range(first, first + 50))) == []

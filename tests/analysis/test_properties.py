@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 import formateur as fm
 from formateur.analysis.program.conflicts import hitting_sets
 from properties import PROPERTIES, Results, check, check_library, check_random
-from sweeps import sweep
+from samples import sampled
 
 FORMATIONS = sorted(Random(1).sample(fm.library_formations(), 8))
 
@@ -37,7 +37,7 @@ def test_random_formations_have_every_property() -> None:
     }
 
 
-@pytest.mark.parametrize("name", sweep(FORMATIONS, quick=FORMATIONS[:1]))
+@pytest.mark.parametrize("name", sampled(FORMATIONS, quick=FORMATIONS[:1]))
 @pytest.mark.costly
 def test_the_library_has_every_property(name: str) -> None:
     assert breaches(check_library([*PROPERTIES], 1, name)) == []

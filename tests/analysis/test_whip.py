@@ -9,7 +9,7 @@ from formateur.analysis.whip import WhipCount
 from formateur.report.answers.coalition_report import routes_report
 from formateur.report.document.sections import Routes, SeatCount
 from formateur.web.figures.seating import Seating
-from sweeps import FORMATIONS, POLITIES
+from samples import FORMATIONS, POLITIES
 
 
 def on(place: str, day: str, *assumptions: str) -> fm.Situation:

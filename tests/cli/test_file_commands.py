@@ -17,8 +17,8 @@ from formateur.record.catalog.library import user_record
 from formateur.record.model.event import Subject
 from formateur.storage.file_checks import check_file
 from formateur.storage.files import load, load_period
+from samples import sampled
 from small import as_own_file
-from sweeps import sweep
 
 URL = "https://www.shafaq.com/en/news/1"
 BOYCOTT = "2022-02-06: Siyada will stay away from the election of a president."
@@ -357,7 +357,7 @@ def test_a_writer_that_is_killed_loses_nothing_and_blocks_nobody() -> None:
     ]
 
 
-@pytest.mark.parametrize("output_format", sweep(["json", "csv", "md"], quick=["csv"]))
+@pytest.mark.parametrize("output_format", sampled(["json", "csv", "md"], quick=["csv"]))
 @pytest.mark.costly
 def test_data_is_printed_in_utf_8_whatever_the_locale(output_format: str) -> None:
     arguments = ["export", "czechia-2025", "--table", "people", "--format", output_format]
@@ -646,7 +646,7 @@ def test_a_shell_completes_countries_parties_and_commands(typed: str, completion
     assert completion in process.stdout.split()
 
 
-@pytest.mark.parametrize("closed", sweep([">&-", "2>&-", "<&-"], quick=[">&-"]))
+@pytest.mark.parametrize("closed", sampled([">&-", "2>&-", "<&-"], quick=[">&-"]))
 @pytest.mark.skipif(os.name == "nt", reason="needs a POSIX shell")
 @pytest.mark.costly
 def test_a_closed_output_is_no_error(closed: str) -> None:

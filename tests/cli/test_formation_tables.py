@@ -9,7 +9,7 @@ import pytest
 import formateur as fm
 from formateur.record.derived.patron_acts import patron_acts
 from formateur.record.events import Contact
-from sweeps import FORMATIONS
+from samples import FORMATIONS
 
 Command = Callable[..., str]
 

@@ -12,8 +12,8 @@ from formateur.editing.importers import wikipedia
 from formateur.editing.importers.wikitext import ElectionArticle
 from formateur.record.catalog.library import user_record
 from formateur.storage.party_aliases import alias_file, read_aliases, save_aliases
+from samples import sampled
 from services import Answer, Service, article, revision
-from sweeps import sweep
 
 pytestmark = pytest.mark.past_record
 
@@ -150,7 +150,7 @@ def test_the_seats_are_read_from_every_usual_layout(layout: str) -> None:
 
 
 @pytest.mark.usefixtures("_in_process")
-@pytest.mark.parametrize("layout", sweep(LAYOUTS, quick=[*LAYOUTS][::6]))
+@pytest.mark.parametrize("layout", sampled(LAYOUTS, quick=[*LAYOUTS][::6]))
 @pytest.mark.costly
 def test_every_usual_layout_gives_the_same_result(layout: str, service: Service) -> None:
     assert update(service, LAYOUTS[layout]) == 0

@@ -23,8 +23,8 @@ from formateur.storage.poll_files import (
     WIKIPEDIA_CREDIT,
     user_polls,
 )
+from samples import sampled
 from services import Answer, Service, article, revision
-from sweeps import sweep
 
 Captured = pytest.CaptureFixture[str]
 SWEDISH = """PublYearMonth,Company,M,L,C,KD,S,V,MP,SD,FI,Uncertain,n,PublDate,collectPeriodFrom,collectPeriodTo,approxPeriod,house
@@ -332,7 +332,7 @@ def test_a_pollsters_name_for_a_list(place: str, name: str, party: str | None) -
     assert ListNames(fm.load(place).on("2021-07-04")).find(name) == party
 
 
-@pytest.mark.parametrize("place", sweep(library_polities(), quick=["greece"]))
+@pytest.mark.parametrize("place", sampled(library_polities(), quick=["greece"]))
 def test_a_stray_greek_letter_or_a_suffix_hides_no_seated_party(place: str) -> None:
     situation = fm.load(place).on()
     names, greek = ListNames(situation), str.maketrans("AEPT", "\u0391\u0395\u03a1\u03a4")

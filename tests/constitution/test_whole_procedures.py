@@ -14,7 +14,7 @@ from formateur.record.catalog.library import LIBRARY
 from formateur.storage.file_checks import check_file
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.voting.scalars import Duration
-from sweeps import sweep
+from samples import sampled
 
 STATES = [
     "austria", "belgium", "britain", "bulgaria", "canada", "croatia", "czechia", "denmark",
@@ -26,7 +26,7 @@ STATES = [
 ]  # fmt: skip
 
 
-@pytest.mark.parametrize("place", sweep(STATES, quick=["estonia", "norway", "spain"]))
+@pytest.mark.parametrize("place", sampled(STATES, quick=["estonia", "norway", "spain"]))
 def test_a_run_ends_at_the_last_resort(place: str) -> None:
     """``check --library`` shows that each run goes as it says."""
     procedure = fm.load(place).on().procedure

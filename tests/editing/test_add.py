@@ -19,8 +19,8 @@ from formateur.storage.formats.yaml_edit import append_events
 from formateur.storage.formats.yaml_reader import parse_yaml
 from formateur.syntax.normalization import extract_date
 from formateur.syntax.parser import build_event, parse_sentence
+from samples import sampled
 from small import as_own_file
-from sweeps import sweep
 
 URL = {"url": "https://www.shafaq.com/en/news/1"}
 EVE = dt.date(2022, 2, 6)
@@ -227,7 +227,7 @@ def test_every_problem_is_reported_and_nothing_written(sweden: Path) -> None:
     assert sweden.read_bytes() == before
 
 
-@pytest.mark.parametrize("writers", sweep([2, 8], quick=[2]))
+@pytest.mark.parametrize("writers", sampled([2, 8], quick=[2]))
 @pytest.mark.costly
 def test_concurrent_writers_lose_no_event(writers: int, sweden: Path, tmp_path: Path) -> None:
     for target in (

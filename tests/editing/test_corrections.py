@@ -24,7 +24,7 @@ from formateur.editing.writing import FileDraft
 from formateur.forecasting.poll_average import last_election
 from formateur.record.catalog.library import user_record
 from formateur.record.polity import Situation
-from sweeps import sweep
+from samples import sampled
 
 pytestmark = pytest.mark.past_record
 Captured = pytest.CaptureFixture[str]
@@ -142,7 +142,7 @@ def facts(situation: Situation) -> tuple[object, ...]:
 
 
 @pytest.mark.parametrize(
-    "place", sweep(["sweden", "germany", "israel", "austria", "france"], quick=["sweden"])
+    "place", sampled(["sweden", "germany", "israel", "austria", "france"], quick=["sweden"])
 )
 @pytest.mark.costly
 def test_a_form_that_is_sent_as_it_was_filled_in_changes_no_fact(place: str) -> None:

@@ -3,7 +3,7 @@
 import pytest
 
 import formateur as fm
-from sweeps import sweep
+from samples import sampled
 
 EXCLUSIVE = {
     "parties": "leads",
@@ -21,13 +21,13 @@ def assert_adds_up(forecast: fm.Forecast) -> None:
             assert min(chances) >= 0
 
 
-@pytest.mark.parametrize("place", sweep(fm.library_polities(), quick=["germany"]))
+@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["germany"]))
 @pytest.mark.costly
 def test_todays_chances_add_up_to_one(place: str) -> None:
     assert_adds_up(fm.forecast(place, with_context=False))
 
 
-@pytest.mark.parametrize("name", sweep(fm.library_formations(), quick=["germany-2025"]))
+@pytest.mark.parametrize("name", sampled(fm.library_formations(), quick=["germany-2025"]))
 @pytest.mark.costly
 def test_the_chances_of_each_day_with_an_event_add_up_to_one(name: str) -> None:
     formation = fm.load(name).formation(name)

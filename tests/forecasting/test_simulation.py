@@ -12,13 +12,13 @@ from formateur.forecasting.simulation import forecast_election
 from formateur.polling.seat_allocation import apportion
 from formateur.record.model.electoral_systems import ElectoralSystem
 from formateur.record.model.polls import PollAverage
-from sweeps import sweep
+from samples import sampled
 
 PARTIES = list("abcdefg")
 DAY = date(2025, 2, 22)
 
 
-@pytest.mark.parametrize("members", sweep([51, 630], quick=[51]))
+@pytest.mark.parametrize("members", sampled([51, 630], quick=[51]))
 @pytest.mark.parametrize("hurdle", [0, 5])
 @pytest.mark.parametrize(
     "method", ["dhondt", "sainte-lague", "modified-1.2", "modified-1.4", "hare", "droop"]

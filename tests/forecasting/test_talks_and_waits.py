@@ -14,7 +14,7 @@ from formateur.forecasting.prediction import Prediction
 from formateur.forecasting.talk_stages import FLOOR, cabinet_stages
 from formateur.record.derived.bargaining import running_round
 from formateur.web.figures.forecast_figures import forecast_html
-from sweeps import sweep
+from samples import sampled
 
 ODDS = ("parties", "cabinets", "cabinets_given_formateur", "minority", "all_cabinets")
 CHANCES_OF_OFFICE = {
@@ -198,7 +198,7 @@ def test_an_empty_risk_says_why() -> None:
     assert f"({reasons['Iraq']})" in " ".join(str(report).split())
 
 
-@pytest.mark.parametrize("name", sweep(fm.library_formations(), quick=["spain-2015"]))
+@pytest.mark.parametrize("name", sampled(fm.library_formations(), quick=["spain-2015"]))
 @pytest.mark.costly
 def test_no_forecast_dates_a_government_after_a_dissolution_is_due(name: str) -> None:
     formation = fm.load(name).formation(name)

@@ -5,7 +5,7 @@ import pytest
 import formateur as fm
 from formateur.storage.files import load_period
 from properties import event_days
-from sweeps import sweep
+from samples import sampled
 
 
 def answers(formation: fm.Formation, *, use_cache: bool) -> list[object]:
@@ -22,7 +22,7 @@ def answers(formation: fm.Formation, *, use_cache: bool) -> list[object]:
 
 @pytest.mark.parametrize(
     "name",
-    sweep(
+    sampled(
         ["bulgaria-2021", "czechia-2017", "iraq-2014", "lebanon-2014", "sweden-2018"],
         quick=["czechia-2017", "sweden-2018"],
     ),

@@ -12,12 +12,12 @@ from formateur.record.model.fates import Gravity
 from formateur.report.document.sections import SeatCount
 from formateur.report.lead.outlook import Outlook
 from formateur.storage.succession import polities
-from sweeps import sweep
+from samples import sampled
 
 UNHARMED = re.compile(
     r"leads a m(aj|in)ority|(has|lacks) a majority|would (lose|keep) its|survives"
 )
-POLITIES = sweep(library_polities(), quick=("britain", "italy", "pakistan", "south-korea"))
+POLITIES = sampled(library_polities(), quick=("britain", "italy", "pakistan", "south-korea"))
 
 
 @pytest.mark.parametrize("name", POLITIES)

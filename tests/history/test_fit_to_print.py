@@ -13,7 +13,7 @@ from formateur.report.document.messages import LOCALES
 from formateur.report.document.sections import SeatCount, SeatRow, walk
 from formateur.storage.files import load_period
 from properties import event_days
-from sweeps import FORMATIONS, POLITIES
+from samples import FORMATIONS, POLITIES
 
 LONGEST = 36  # words of a headline
 SCREEN = 42  # lines of a brief

@@ -10,7 +10,7 @@ import pytest
 import formateur as fm
 from formateur.storage.files import load_period
 from formateur.web.views.polity_page import PolityPage
-from sweeps import sweep
+from samples import sampled
 
 WHOLE = ("iraq-2021", "spain-2016", "sweden-2018")  # formations whose every day is tried
 # Of which two days are tried.
@@ -70,7 +70,7 @@ def assert_no_hindsight_on_a_page(formation: fm.Formation, day: date) -> None:
     assert now.html() == then.html(), day
 
 
-@pytest.mark.parametrize("name", sweep(sorted(set(SAMPLE)), quick=["sweden-2018"]))
+@pytest.mark.parametrize("name", sampled(sorted(set(SAMPLE)), quick=["sweden-2018"]))
 @pytest.mark.costly
 def test_deleting_what_became_known_later_changes_no_byte_of_a_brief(name: str) -> None:
     formation = load_period(name)

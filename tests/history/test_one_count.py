@@ -11,7 +11,7 @@ import formateur as fm
 from formateur.report.answers.coalition_report import routes_report
 from formateur.report.document.sections import Routes, SeatCount
 from formateur.web.figures.seating import Seating
-from sweeps import FORMATIONS, POLITIES, sweep
+from samples import FORMATIONS, POLITIES, sampled
 
 # Read from the wording, so that a sentence which counts for itself is caught.
 THRESHOLD = re.compile(
@@ -133,7 +133,7 @@ def test_every_latest_day_has_one_count(name: str) -> None:
     assert conflicts(fm.load(name).on()) == []
 
 
-@pytest.mark.parametrize("name", sweep(fm.library_polities(), quick=["ireland", "israel"]))
+@pytest.mark.parametrize("name", sampled(fm.library_polities(), quick=["ireland", "israel"]))
 def test_every_computed_row_has_one_threshold_and_reaches_it(name: str) -> None:
     report = routes_report(fm.load(name).on(), limit=5, with_seats=True)
     for table in report.find(Routes):

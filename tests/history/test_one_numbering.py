@@ -13,7 +13,7 @@ from formateur.record.descriptions import describe_authors, describe_terms
 from formateur.report.answers.coalition_report import routes_report
 from formateur.report.document.sections import RouteItem, Routes
 from formateur.storage.files import load_period
-from sweeps import sweep
+from samples import sampled
 
 
 def routes_in(report: fm.Report) -> list[RouteItem]:
@@ -50,7 +50,7 @@ def assert_is_taken(route: RouteItem, scenario: fm.Scenario) -> None:
     assert after.commitments.keys().isdisjoint(route.lifts)
 
 
-@pytest.mark.parametrize("name", sweep(fm.library_formations(), quick=["portugal-2015"]))
+@pytest.mark.parametrize("name", sampled(fm.library_formations(), quick=["portugal-2015"]))
 @pytest.mark.costly
 def test_on_every_evening(name: str) -> None:
     formation = load_period(name)

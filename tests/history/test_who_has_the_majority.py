@@ -11,7 +11,7 @@ from formateur.record.derived.party_sizes import electoral_alliances, has_every_
 from formateur.record.events import CabinetChange, GovernmentChange
 from formateur.storage.succession import cabinets
 from formateur.storage.waits import library_waits, resulting_cabinets
-from sweeps import sweep
+from samples import sampled
 
 
 @pytest.mark.parametrize("place", ["britain", "canada", "norway", "sweden"])
@@ -30,7 +30,7 @@ def test_norway_has_a_wait_for_every_election() -> None:
     assert [days[year] for year in (2009, 2013, 2017, 2025)] == [0, 37, 0, 0]
 
 
-@pytest.mark.parametrize("place", sweep(fm.library_polities(), quick=["australia"]))
+@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["australia"]))
 def test_an_alliances_majority_is_told_throughout_the_wait(place: str) -> None:
     for wait in library_waits(place):
         if not (wait.is_hung and wait.days):
@@ -64,7 +64,7 @@ def test_power_sharing_ends_with_one_of_its_two_parties(party: str, falls: bool)
     assert (after.state.government_since is None) == falls
 
 
-@pytest.mark.parametrize("place", sweep(fm.library_polities(), quick=["malaysia"]))
+@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["malaysia"]))
 def test_a_bloc_that_is_partly_in_the_cabinet_can_leave(place: str) -> None:
     day = fm.load(place).on()
     inside = set(day.parties_of(day.cabinet.parties))
@@ -87,7 +87,7 @@ def test_talks_are_under_the_leader_whom_they_name() -> None:
     assert (talks.leader, talks.votes) == ("bennett", 62)
 
 
-@pytest.mark.parametrize("place", sweep(fm.library_polities(), quick=["italy"]))
+@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["italy"]))
 def test_a_brief_calls_a_cabinet_short_only_if_the_tables_call_it_a_minority(place: str) -> None:
     polity = fm.load(place)
     for entry in polity.log:

@@ -5,7 +5,7 @@ import pytest
 import formateur as fm
 from formateur.arabic import is_arabic, short_names
 from formateur.errors import FormateurError
-from sweeps import sweep
+from samples import sampled
 
 ARABIC_FORMATIONS = [
     name for name in fm.library_formations() if name.startswith(("iraq-", "lebanon-"))
@@ -40,7 +40,7 @@ def test_a_short_name_is_understood(name: str, actor: str) -> None:
     assert boycott_by(name) == boycott_by(actor)
 
 
-@pytest.mark.parametrize("name", sweep(ARABIC_FORMATIONS, quick=["iraq-2021"]))
+@pytest.mark.parametrize("name", sampled(ARABIC_FORMATIONS, quick=["iraq-2021"]))
 def test_each_short_form_of_a_seated_partys_name_finds_it(name: str) -> None:
     period = fm.load(name).formation(name)
     situation = period.on(period.begins)

@@ -10,7 +10,7 @@ import formateur as fm
 from formateur.cli import run
 from formateur.storage.polity_checks import polity_problems
 from formateur.storage.succession import elections_of, parties_by_id
-from sweeps import sweep
+from samples import sampled
 
 Write = Callable[..., Path]
 POLITY = """\
@@ -80,7 +80,7 @@ def test_a_result_is_unknown_then_provisional_then_final(write: Write, end: str)
     assert keys(fm.brief(polity.on("2018-04-02"))) == ["talks-hung"]
 
 
-@pytest.mark.parametrize("place", sweep(fm.library_polities(), quick=["india", "iraq"]))
+@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["india", "iraq"]))
 @pytest.mark.costly
 def test_no_answer_has_seats_before_they_were_reported(place: str) -> None:
     polity = fm.load(place)

@@ -11,7 +11,7 @@ from formateur.record.model.commitments import commitment
 from formateur.record.model.dispute_terms import DisputeTerms
 from formateur.record.replay.lapses import Coalition
 from formateur.report.lead.outlook import Outlook
-from sweeps import sweep
+from samples import sampled
 
 SAME = "unchanged"
 
@@ -66,7 +66,7 @@ def test_only_a_majority_without_one_side_ends_a_dispute(terms: dict, *, ends: b
 
 
 @pytest.mark.parametrize(
-    "name", sweep(fm.library_formations(), quick=["austria-2024", "germany-2017", "israel-2020"])
+    "name", sampled(fm.library_formations(), quick=["austria-2024", "germany-2017", "israel-2020"])
 )
 def test_the_verdict_on_a_deal_needs_no_lifts(name: str, request: pytest.FixtureRequest) -> None:
     if name == "bosnia-2014":
@@ -128,7 +128,7 @@ def test_a_lost_vote_leaves_the_powers_that_the_law_leaves() -> None:
     assert not fm.load("Germany").on("2024-12-16").government.acting
 
 
-@pytest.mark.parametrize("place", sweep(fm.library_polities(), quick=["portugal", "thailand"]))
+@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["portugal", "thailand"]))
 @pytest.mark.costly
 def test_why_opens_with_a_crisis_whenever_the_brief_does(place: str) -> None:
     polity, days = fm.load(place), set()

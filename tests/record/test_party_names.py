@@ -12,7 +12,7 @@ from formateur.editing.importers.poll_reader import read_polls
 from formateur.polling.typed_poll import parse_poll
 from formateur.record.state.party_names import PartyNames
 from formateur.report.wording.naming import Names
-from sweeps import POLITIES
+from samples import POLITIES
 
 
 @pytest.mark.parametrize("polity", POLITIES)

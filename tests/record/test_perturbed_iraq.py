@@ -13,7 +13,7 @@ from formateur.record.model.schema import FormationFile
 from formateur.storage.documents import build_formation
 from formateur.storage.files import load_period
 from formateur.storage.formats.yaml_reader import read_yaml
-from sweeps import sweep
+from samples import sampled
 
 FORMATION = load_period("iraq-2021").documents[""].data  # every sentence by its keys
 CONSTITUTION = read_yaml(LIBRARY / "iraq" / "constitution-2005.yaml").data
@@ -82,7 +82,7 @@ def count_by_hand(formation: dict[str, Any], quorum: int) -> tuple[int, int, str
     return quorum, can_come, "cannot" if can_come < quorum else "can"
 
 
-@pytest.mark.parametrize("seed", sweep(range(40), quick=range(8)))
+@pytest.mark.parametrize("seed", sampled(range(40), quick=range(8)))
 def test_the_numbers_and_the_verdict_agree_with_arithmetic_by_hand(seed: int) -> None:
     rng = random.Random(seed)
     formation, constitution, quorum = perturb(rng)

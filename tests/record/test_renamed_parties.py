@@ -8,7 +8,7 @@ import pytest
 import formateur as fm
 from formateur.record.catalog.library import LIBRARY, POLITY_FILE, polity_id_of, read_data
 from formateur.storage.formats.yaml_edit import to_flow_yaml
-from sweeps import sweep
+from samples import sampled
 
 FOLLOWED = sorted({*map(polity_id_of, fm.library_formations())})
 
@@ -26,7 +26,7 @@ def renamed(polity_id: str, parties: list[str], parent: Path) -> fm.Polity:
     return fm.load(folder)
 
 
-@pytest.mark.parametrize("polity_id", sweep(FOLLOWED, quick=["germany"]))
+@pytest.mark.parametrize("polity_id", sampled(FOLLOWED, quick=["germany"]))
 @pytest.mark.costly
 def test_with_every_party_renamed_the_events_and_verdicts_are_the_same(
     polity_id: str, tmp_path: Path

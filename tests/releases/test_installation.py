@@ -19,8 +19,8 @@ from formateur.record.catalog.release import Release
 from formateur.releases.installation import Candidate
 from formateur.storage.archive import Archive
 from formateur.storage.succession import polities
+from samples import sampled
 from services import served
-from sweeps import sweep
 
 DAY = RECORD_DATE + timedelta(1)
 GOVERNMENT = f"  - {{date: {DAY}, government: {{head: amber}}, unchecked: true}}\n"
@@ -128,7 +128,7 @@ def test_nothing_is_installed_unasked(tmp_path: Path, monkeypatch: pytest.Monkey
     assert [path.name for path in releases_folder().iterdir()] == ["lock"]
 
 
-@pytest.mark.parametrize("reason", sweep([*FAULTS], quick=[*FAULTS][:3]))
+@pytest.mark.parametrize("reason", sampled([*FAULTS], quick=[*FAULTS][:3]))
 @pytest.mark.costly
 def test_a_faulty_record_changes_nothing(
     tmp_path: Path, reason: str, capsys: pytest.CaptureFixture[str]

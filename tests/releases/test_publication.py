@@ -22,7 +22,7 @@ from formateur.storage.polity_checks import polity_problems
 from formateur.storage.publication import record_archive
 from invented_news import NEWS, SOURCE
 from past_record import TODAY, add_events, past_record, use_record
-from sweeps import sweep
+from samples import sampled
 
 pytestmark = pytest.mark.past_record
 
@@ -48,7 +48,7 @@ def publish_and_use(parent: Path) -> None:
     use_record(folder)
 
 
-@pytest.mark.parametrize("place", sweep([*NEWS], quick=["sweden", "slovakia"]))
+@pytest.mark.parametrize("place", sampled([*NEWS], quick=["sweden", "slovakia"]))
 @pytest.mark.costly
 def test_the_answers_are_the_desks_also_across_a_gap(
     place: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -9,7 +9,7 @@ import formateur as fm
 from formateur.analysis.vote_arithmetic import analysis_for
 from formateur.record.derived.party_sizes import sort_by_size
 from formateur.report.document.sections import Comparison, SeatCount
-from sweeps import FORMATIONS, POLITIES
+from samples import FORMATIONS, POLITIES
 
 
 def scenarios(day: fm.Situation) -> Iterator[tuple[str, str, fm.Scenario]]:

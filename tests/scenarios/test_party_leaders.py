@@ -5,14 +5,14 @@ import pytest
 import formateur as fm
 from formateur.errors import FormateurError
 from formateur.syntax.parser import parse_assumption
-from sweeps import sweep
+from samples import sampled
 
 QUITS = "{} quits the coalition"  # of a head of government, that may be a resignation
 PULLS_OUT = "{} pulls ministers out of the coalition"
 SUPPORTS = "{} supports the government from outside"
 
 
-@pytest.mark.parametrize("place", sweep(fm.library_polities(), quick=["germany", "italy"]))
+@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["germany", "italy"]))
 def test_a_leaders_name_means_what_the_partys_does(place: str) -> None:
     situation = fm.load(place).on()
     head = situation.state.holders.get(situation.procedure.leading_office or "")

@@ -18,7 +18,7 @@ from formateur.errors import SentenceError
 from formateur.report.parts.next_steps import next_steps_section
 from formateur.syntax.vocabulary import DRAFT_WORDS, INTERIM_WORDS
 from formateur.web.server.event_forms import EventForm
-from sweeps import sweep
+from samples import sampled
 
 Begin = Callable[..., Desk]
 FIRST, LATER = date(2026, 12, 1), date(2026, 12, 20)
@@ -354,13 +354,15 @@ def test_a_lost_first_vote_opens_the_next_attempt(begin: Begin) -> None:
     assert "the Sejm's own choice of a government is 19 December" in law_of(latest(desk))
 
 
-@pytest.mark.parametrize("place", sweep(["romania", "slovakia", "moldova"], quick=["slovakia"]))
+@pytest.mark.parametrize("place", sampled(["romania", "slovakia", "moldova"], quick=["slovakia"]))
 def test_a_deadline_whose_start_was_not_entered_is_not_denied(begin: Begin, place: str) -> None:
     desk = begin(place, RESIGNS, "Parliament rejects Ann Sample as prime minister")
     assert "the president may dissolve parliament" in law_of(latest(desk))
 
 
-@pytest.mark.parametrize("place", sweep(["fiji", "germany", "poland", "slovenia"], quick=["fiji"]))
+@pytest.mark.parametrize(
+    "place", sampled(["fiji", "germany", "poland", "slovenia"], quick=["fiji"])
+)
 def test_a_constructive_motion_does_not_bring_down_its_winner(begin: Begin, place: str) -> None:
     before = fm.load(place).on()
     after = latest(begin(place, "Parliament replaces the government with Ann Sample"))
@@ -374,26 +376,27 @@ DEFEAT = "The government loses a vote of confidence"
 
 
 @pytest.mark.parametrize(
-    "place", sweep(["belgium", "germany", "ireland", "japan", "kosovo"], quick=["germany"])
+    "place", sampled(["belgium", "germany", "ireland", "japan", "kosovo"], quick=["germany"])
 )
 def test_a_defeat_that_leaves_the_cabinet_in_office_is_told_once(begin: Begin, place: str) -> None:
     assert lead_of(fm.brief(latest(begin(place, DEFEAT)))).count("lost a confidence vote") == 1
 
 
 @pytest.mark.parametrize(
-    "place", sweep(["belgium", "kosovo", "lithuania", "luxembourg", "pakistan"], quick=["belgium"])
+    "place",
+    sampled(["belgium", "kosovo", "lithuania", "luxembourg", "pakistan"], quick=["belgium"]),
 )
 def test_a_censure_opens_the_power_to_dissolve(begin: Begin, place: str) -> None:
     assert "may dissolve parliament" in law_of(latest(begin(place, CENSURE)))
 
 
-@pytest.mark.parametrize("event", sweep([DEFEAT, CENSURE, RESIGNS], quick=[CENSURE]))
+@pytest.mark.parametrize("event", sampled([DEFEAT, CENSURE, RESIGNS], quick=[CENSURE]))
 def test_only_the_vote_that_the_law_names_opens_that_power(begin: Begin, event: str) -> None:
     after = latest(begin("croatia", event))
     assert ("may dissolve parliament" in law_of(after)) == (event == DEFEAT)
 
 
-@pytest.mark.parametrize("place", sweep(["iraq", "poland", "thailand"], quick=["poland"]))
+@pytest.mark.parametrize("place", sampled(["iraq", "poland", "thailand"], quick=["poland"]))
 def test_the_form_offers_the_first_sitting_as_step_or_milestone(place: str) -> None:
     situation = fm.load(place).on()
     (field,) = EventForm("milestone", situation).fields()

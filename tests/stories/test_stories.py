@@ -8,7 +8,7 @@ from hypothesis.stateful import run_state_machine_as_test
 from story import POSSIBLE, Story
 
 import formateur as fm
-from sweeps import sweep
+from samples import sampled
 
 # A first attempt that collapses, a deal that breaks a pledge, and a fall: each step with its pick.
 LONG_STORY = [
@@ -41,7 +41,7 @@ def require_parliamentary(place: str) -> None:
         pytest.skip("it has no chamber")
 
 
-@pytest.mark.parametrize("place", sweep(fm.library_polities(), quick=["estonia", "india"]))
+@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["estonia", "india"]))
 @pytest.mark.costly
 def test_the_long_story_is_told_rightly(place: str) -> None:
     require_parliamentary(place)
@@ -56,7 +56,7 @@ def test_the_long_story_is_told_rightly(place: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "place", sweep(fm.library_polities(), quick=["denmark", "japan", "slovakia", "spain"])
+    "place", sampled(fm.library_polities(), quick=["denmark", "japan", "slovakia", "spain"])
 )
 @pytest.mark.costly
 def test_a_story_in_any_order_is_told_rightly(place: str) -> None:
@@ -65,7 +65,7 @@ def test_a_story_in_any_order_is_told_rightly(place: str) -> None:
     run_state_machine_as_test(machine, settings=SHORT_RUN)
 
 
-@pytest.mark.parametrize("place", sweep(fm.library_polities(), quick=["pakistan", "thailand"]))
+@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["pakistan", "thailand"]))
 @pytest.mark.costly
 def test_a_story_that_ends_in_a_coup_is_told_rightly(place: str) -> None:
     require_parliamentary(place)

@@ -14,9 +14,9 @@ from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.storage.files import load_period
 from formateur.syntax.alliances import groups_of_independents
 from formateur.syntax.parser import parse_assumption
-from sweeps import sweep
+from samples import sampled
 
-FORMATIONS = sweep(fm.library_formations(), quick=["germany-2017"])
+FORMATIONS = sampled(fm.library_formations(), quick=["germany-2017"])
 
 
 def new_commitments(name: str) -> Iterator[tuple[fm.Situation, ActiveCommitment]]:

@@ -27,8 +27,8 @@ from formateur.syntax.commitment_patterns import commitment_pattern
 from formateur.syntax.grammar import SENTENCE_PATTERNS, SentencePattern, TokenizedSentence
 from formateur.syntax.normalization import extract_date
 from formateur.syntax.parser import complete_sentence, parse_free_text, parse_sentence
+from samples import FORMATIONS, sampled
 from small import load_text, with_keys
-from sweeps import FORMATIONS, sweep
 
 GERMANY, IRAQ, FORMING = (
     ("Germany", "2025-11-15"),
@@ -142,7 +142,7 @@ WORDINGS = [
 
 
 @pytest.mark.past_record
-@pytest.mark.parametrize(("where", "sentence", "canonical"), sweep(WORDINGS, quick=WORDINGS[::3]))
+@pytest.mark.parametrize(("where", "sentence", "canonical"), sampled(WORDINGS, quick=WORDINGS[::3]))
 @pytest.mark.costly
 def test_a_sentence_means_the_same_when_assumed_added_stored_and_printed(
     where: tuple[str, str], sentence: str, canonical: str, tmp_path: Path

@@ -14,7 +14,7 @@ from formateur.editing.template import new_formation
 from formateur.record.catalog.library import LIBRARY
 from formateur.record.model.commitments import KINDS as COMMITMENTS
 from formateur.storage.formats.yaml_reader import read_yaml
-from sweeps import sweep
+from samples import sampled
 
 
 def load_as_editor(text: str) -> Any:
@@ -93,7 +93,7 @@ def test_the_published_file_is_what_the_model_generates(kind: str) -> None:
     )
 
 
-@pytest.mark.parametrize("kind", sweep(KINDS, quick=["polity"]))
+@pytest.mark.parametrize("kind", sampled(KINDS, quick=["polity"]))
 def test_a_schema_is_valid_draft_2020_12_with_a_relative_id(kind: str) -> None:
     root = schema(kind)
     Draft202012Validator.check_schema(root)
@@ -113,7 +113,7 @@ PATTERNS = {
 }
 
 
-@pytest.mark.parametrize("step", sweep([40, 1], quick=[40]))
+@pytest.mark.parametrize("step", sampled([40, 1], quick=[40]))
 @pytest.mark.parametrize("kind", PATTERNS)
 @pytest.mark.costly
 def test_every_shipped_file_fits_its_schema(kind: str, step: int) -> None:

@@ -10,7 +10,7 @@ import formateur as fm
 from formateur.report.document.sections import Sentence, walk
 from formateur.report.parts.constitution_report import procedure_section
 from formateur.report.world.cells import rule_cells
-from sweeps import sweep
+from samples import sampled
 
 DEADLINE_KEYS = ("next-deadline", "next-overdue", "next-mandate", "next-undated", "next-late")
 DAY_OR_SANCTION = re.compile(r"\d+ [A-Z][a-z]+|new election|may dissolve|no penalty|next step")
@@ -39,7 +39,7 @@ def days_of_waits(polity: fm.Polity) -> Iterator[date]:
     )
 
 
-@pytest.mark.parametrize("place", sweep(fm.library_polities(), quick=["tunisia"]))
+@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["tunisia"]))
 def test_brief_and_why_tell_the_same_deadlines_and_deny_none_unread(place: str) -> None:
     polity = fm.load(place)
     for day in days_of_waits(polity):
@@ -51,7 +51,7 @@ def test_brief_and_why_tell_the_same_deadlines_and_deny_none_unread(place: str) 
             assert deadlines_in(why) == [] or situation.late_events, day
 
 
-@pytest.mark.parametrize("place", sweep(fm.library_polities(), quick=["jamaica", "albania"]))
+@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["jamaica", "albania"]))
 def test_rules_that_were_not_read_deny_nothing(place: str) -> None:
     situation = fm.load(place).on()
     procedure, cells = situation.procedure, rule_cells(situation)
@@ -102,7 +102,8 @@ def test_a_step_after_its_deadline_is_told_as_late() -> None:
 
 
 @pytest.mark.parametrize(
-    "place", sweep(["germany", "spain", "poland", "slovenia", "hungary", "israel"], quick=["spain"])
+    "place",
+    sampled(["germany", "spain", "poland", "slovenia", "hungary", "israel"], quick=["spain"]),
 )
 def test_every_count_of_a_constructive_motion_names_the_successor_once(place: str) -> None:
     situation = fm.load(place).on("2025-11-01")

@@ -12,8 +12,8 @@ from formateur.report.document.sections import Passage, Sentence
 from formateur.report.lead.outlook import Outlook
 from formateur.report.polity.polity_report import polity_report
 from formateur.web.views.polity_page import PolityPage
+from samples import POLITIES, sampled
 from small import ALLIES_VETO, load_text
-from sweeps import POLITIES, sweep
 
 MARK = "(unverified)"
 
@@ -46,7 +46,7 @@ def test_every_statement_on_the_latest_day_has_evidence(polity: str) -> None:
         assert_evidence(report)
 
 
-@pytest.mark.parametrize("name", sweep(fm.library_formations(), quick=["greece-2014"]))
+@pytest.mark.parametrize("name", sampled(fm.library_formations(), quick=["greece-2014"]))
 @pytest.mark.costly
 def test_every_statement_on_every_followed_day_has_evidence(name: str) -> None:
     formation = fm.load(name).formation(name)

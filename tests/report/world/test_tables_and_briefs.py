@@ -9,7 +9,7 @@ from formateur.report.document.sections import Row, SeatCount
 from formateur.report.world.polity_tables import polity_tables
 from formateur.report.world.query import Query, select
 from formateur.storage.polities import library_polity
-from sweeps import POLITIES
+from samples import POLITIES
 
 LATER = date(2999, 1, 1)
 

@@ -19,8 +19,8 @@ from formateur.storage.file_checks import check_file
 from formateur.storage.files import load_period, load_unchecked
 from formateur.storage.formats.yaml_reader import MAX_BYTES, parse_yaml, read_yaml
 from formateur.voting.references import Reference, ReferenceKind
+from samples import sampled
 from small import as_own_file, load_text
-from sweeps import sweep
 
 FOLDER = Path(__file__).parents[2] / "malformed"
 VALID_CONSTITUTIONS = ("groups", "houses", "once", "tiny")
@@ -253,7 +253,7 @@ def test_deleting_any_line_gives_a_valid_file_or_a_located_error(
 
 @pytest.mark.parametrize(
     "word",
-    sweep(
+    sampled(
         ["xyzzy", "9999", "null", "2030-01-01", "[]", "{a: b}", "motions.no_confidence"],
         quick=["9999", "[]"],
     ),

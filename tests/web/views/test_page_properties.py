@@ -23,7 +23,7 @@ from formateur.web.figures.seating import Seating
 from formateur.web.site.pages import pages
 from formateur.web.views.polity_page import PolityPage
 from formateur.web.views.poll_page import takes_polls
-from sweeps import POLITIES, sweep
+from samples import POLITIES, sampled
 
 TODAY = RECORD_DATE
 SAMPLE = (
@@ -232,7 +232,7 @@ def assert_page(situation: Situation) -> None:
         raise
 
 
-@pytest.mark.parametrize(("place", "day"), sweep(SAMPLE, quick=(*SAMPLE[::2], SAMPLE[-1])))
+@pytest.mark.parametrize(("place", "day"), sampled(SAMPLE, quick=(*SAMPLE[::2], SAMPLE[-1])))
 @pytest.mark.costly
 def test_a_page_is_consistent(place: str, day: str | date) -> None:
     assert_page(fm.load(place).on(day))

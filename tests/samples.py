@@ -1,4 +1,4 @@
-"""Sweeps over many cases: ``make test`` runs a sample, and ``make slow`` the rest."""
+"""Tests of many cases: ``make test`` runs a sample, and ``make slow`` the rest."""
 
 from collections.abc import Collection, Iterable
 
@@ -7,7 +7,7 @@ import pytest
 import formateur as fm
 
 
-def sweep(cases: Iterable[object], *, quick: Collection[object]) -> list[object]:
+def sampled(cases: Iterable[object], *, quick: Collection[object]) -> list[object]:
     """Return the cases as parameters of a test, marked ``slow`` unless they are among ``quick``.
 
     A tuple stands for several arguments.
@@ -42,5 +42,5 @@ SAMPLE_FORMATIONS = (
     "spain-2023",  # two ballots with different majorities
     "sweden-2018",  # a majority must be against
 )
-POLITIES = sweep(fm.library_polities(), quick=SAMPLE_POLITIES)
-FORMATIONS = sweep(fm.library_formations(), quick=SAMPLE_FORMATIONS)
+POLITIES = sampled(fm.library_polities(), quick=SAMPLE_POLITIES)
+FORMATIONS = sampled(fm.library_formations(), quick=SAMPLE_FORMATIONS)
