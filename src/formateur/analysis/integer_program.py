@@ -1,11 +1,15 @@
 """A thin wrapper around HiGHS for integer linear programs. It knows no politics.
 
 All coefficients are integers, and every variable ranges from 0 to an upper bound. HiGHS is imported
-at the first solve.
+at the first solve. Neighbouring days, and the answers of one day, often lead to the same program,
+number for number; it is then solved only once.
 """
 
+from array import array
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
+from hashlib import sha256
 from math import inf
 from typing import Any, NamedTuple, TypeVar, Union
 
@@ -27,6 +31,8 @@ HIGHS_OPTIONS: dict[str, bool | float | str] = {
     "mip_pool_soft_limit": 1,  # of cutting planes
     "mip_pscost_minreliable": 0,  # no strong branching
 }
+MAX_SOLUTIONS = 1_000  # in the cache, a few kilobytes each; when it is full, it is emptied
+_solutions: dict[bytes, Sequence[float] | None] = {}  # by the digest of their program
 
 
 class LinearExpression:
@@ -212,7 +218,7 @@ class IntegerProgram:
 
     def _optimum(
         self, objective: Expression, given: Iterable[Constraint | bool], *, is_relaxed: bool
-    ) -> list[float] | None:
+    ) -> Sequence[float] | None:
         """Return the variables' values at a minimum; they may be fractions if it ``is_relaxed``."""
         lower, upper = [0] * len(self._upper_bounds), list(self._upper_bounds)
         rows = self._rows.copy()
@@ -233,7 +239,7 @@ class IntegerProgram:
         costs = [0] * len(upper)
         for index, weight in _as_linear(objective).coefficients.items():
             costs[index] = weight
-        return _solve(costs, lower, upper, rows, is_relaxed=is_relaxed) if upper else []
+        return _solve_once(costs, lower, upper, rows, is_relaxed=is_relaxed) if upper else []
 
 
 def _is_false(constant: Constraint | bool) -> bool:
@@ -257,6 +263,21 @@ class _Rows:
 
     def copy(self) -> "_Rows":
         return _Rows([*self.starts], [*self.indices], [*self.weights], [*self.lower_bounds])
+
+
+def _solve_once(
+    costs: list[int], lower: list[int], upper: list[int], rows: _Rows, *, is_relaxed: bool
+) -> Sequence[float] | None:
+    """Return the result of `_solve`, from the cache if it has had the same numbers and options."""
+    program = (costs, lower, upper, rows, is_relaxed, HIGHS_OPTIONS, TIME_LIMIT_SECONDS)
+    key = sha256(repr(program).encode()).digest()
+    with suppress(KeyError):
+        return _solutions[key]
+    values = _solve(costs, lower, upper, rows, is_relaxed=is_relaxed)
+    if len(_solutions) >= MAX_SOLUTIONS:
+        _solutions.clear()
+    solution = _solutions[key] = None if values is None else array("d", values)
+    return solution
 
 
 def _solve(

@@ -543,7 +543,14 @@ class Procedure(FrozenModel):
         """
         if start not in self.steps:
             return ()
-        return _shortest_path_to_government(self, self._success_targets, start)
+        return self._paths_to_government[start]
+
+    @cached_property
+    def _paths_to_government(self) -> dict[str, tuple[str, ...]]:
+        return {
+            start: _shortest_path_to_government(self, self._success_targets, start)
+            for start in self.steps
+        }
 
     def _success_targets(self, name: str) -> Iterable[str]:
         return self.steps[name].success_targets() if name in self.steps else ()

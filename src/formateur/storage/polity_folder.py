@@ -4,10 +4,11 @@ A range's header is derived from the period before it (``record/derived/opening.
 library the result is cached, so a command reads one polity and builds one range.
 """
 
+import json
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
-from functools import cache, cached_property, partial
+from functools import cache, cached_property, lru_cache, partial
 from pathlib import Path
 from typing import Any
 
@@ -227,7 +228,7 @@ class PolityFolder:
                 chambers=polity.file.chambers,
                 office=polity.file.head_of_government.title_on(days.begins),
             )
-            constitution = Constitution(raw, Procedure.model_validate(raw))
+            constitution = _outlined_constitution(json.dumps(raw))
         if days.is_day_by_day and header["constitution"] != polity.id:
             return constitution
         seats = [split_of(party.get("seats", 0)) for party in header["parties"].values()]
@@ -313,6 +314,13 @@ class PolityFolder:
         constitution = self._constitution(polity, replace(days, begins=polity.begins), header)
         file = FormationFile.model_validate(header)
         return Period(file, constitution, (), {}, {}, {}, polity=polity, replay=replay_period)
+
+
+@lru_cache(maxsize=16)
+def _outlined_constitution(expanded: str) -> Constitution:
+    """Validate the JSON of an ``expanded`` outline, once for all periods that have those rules."""
+    raw = json.loads(expanded)
+    return Constitution(raw, Procedure.model_validate(raw))
 
 
 @cache

@@ -153,6 +153,7 @@ def polities() -> Iterator[Polity]:
     return map(library_polity, library_polities())
 
 
+@lru_cache(maxsize=1)  # each cell of a polity's tables asks
 def parties_by_id(polity: Polity) -> Mapping[str, Party]:
     """Return the parties of a polity, with those that its overlays define, found or rename."""
     parties = dict(polity.period_on(date.max).known_parties)

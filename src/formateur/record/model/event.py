@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from enum import Enum, IntEnum, StrEnum
-from functools import cache
+from functools import cache, cached_property
 from hashlib import sha256
 from typing import Annotated, Any, ClassVar, Literal, NamedTuple, Union
 
@@ -31,9 +31,11 @@ from formateur.errors import nearest
 from formateur.formatting import join_list
 from formateur.record.model.fates import Fate
 from formateur.voting.references import (
+    Reference,
     SomebodyId,
     SourceId,
     Sources,
+    find_references,
 )
 from formateur.voting.scalars import (
     Bool,
@@ -508,7 +510,7 @@ class LogPosition(NamedTuple):
     number: int
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Entry:
     """An event with its origin and its position in the record.
 
@@ -619,6 +621,14 @@ class Entry:
     def id(self) -> str:
         """Its id, or that of the commitment it makes; empty if it has none."""
         return self.event.id or self.what.ref
+
+    @cached_property
+    def references(self) -> tuple[Reference, ...]:
+        """The ids that its event names; every replay asks for them.
+
+        :meta private:
+        """
+        return tuple(find_references(self.event))
 
 
 def entries_of(

@@ -59,7 +59,7 @@ from formateur.record.state.situation_parts import (
     steps_deciding_on,
 )
 from formateur.voting.chamber import Composition
-from formateur.voting.references import ReferenceKind, find_references
+from formateur.voting.references import ReferenceKind
 from formateur.voting.tally import Figure
 
 # What ``annul`` does not replace: the record itself, and the position in it.
@@ -690,7 +690,7 @@ def _parties_named(entry: Entry, known: Mapping[str, Party]) -> list[str]:
     """Return the known parties that an event names, and then those that they follow."""
     named = [
         reference.name
-        for reference in find_references(entry.event)
+        for reference in entry.references
         if reference.kind in PARTIES and reference.name in known
     ]
     followed = [party for name in named for party in known[name].follows]

@@ -1,7 +1,8 @@
 """Edit YAML text in place, so that its comments, order and layout stay as they are."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
 from typing import Any
 
 import yaml
@@ -158,7 +159,7 @@ def to_yaml_line(key: Any, value: Any) -> str:
 
 def _append_to_section(text: str, name: str, section: str, lines: list[str], newline: str) -> str:
     """Insert lines at the end of a top-level section of YAML text, creating it if missing."""
-    root = yaml.compose(text, Loader=yaml.SafeLoader)
+    root = _parse(yaml.compose, text)
     node = next((value for key, value in root.value if key.value == section), None)
     if root.flow_style or (node is not None and node.value and node.flow_style):
         raise FormateurError(f"{name}: {section}: {IN_BRACKETS}")
@@ -243,7 +244,7 @@ def delete_entry(text: str, name: str, section: str, key: str | int) -> str:
 def mask_scalars(text: str) -> str:
     """Return YAML text with its scalars overwritten, so that a ``#`` always begins a comment."""
     characters = list(text)
-    for token in yaml.scan(text, Loader=yaml.SafeLoader):
+    for token in _parse(_tokens, text):
         if isinstance(token, yaml.ScalarToken):
             start, end = token.start_mark.index, token.end_mark.index
             if token.style in ("|", ">"):  # the line that opens a block may have a comment
@@ -252,9 +253,22 @@ def mask_scalars(text: str) -> str:
     return "".join(characters)
 
 
+def _tokens(text: str, loader: type) -> list[Any]:
+    return list(yaml.scan(text, loader))
+
+
+def _parse(read: Callable[[str, type], Any], text: str) -> Any:
+    """Return what ``read`` makes of ``text``, with libyaml if possible: it is ten times as fast."""
+    # After a byte order mark, libyaml's positions are one less than the text's.
+    if yaml.__with_libyaml__ and not text.startswith("\ufeff"):
+        with suppress(yaml.YAMLError):  # the reader, too, then tries the other parser
+            return read(text, yaml.CSafeLoader)
+    return read(text, yaml.SafeLoader)
+
+
 def find_entry(text: str, path: KeyPath) -> tuple[Any, Any]:
     """Return the nodes of the key (None in a list) and of the value at a path."""
-    key, node = None, yaml.compose(text, Loader=yaml.SafeLoader)
+    key, node = None, _parse(yaml.compose, text)
     for part in path:
         if isinstance(part, int):
             key, node = None, node.value[part]

@@ -32,9 +32,11 @@ A twin may also be in a colleague's file. If it then proves a misfit, neither ev
 `_merge` starts again, and this time pairs nothing with that twin.
 """
 
+from bisect import bisect_left
 from collections.abc import Collection, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
+from functools import lru_cache
 from pathlib import Path
 
 from formateur.errors import Problem, RecordError
@@ -78,13 +80,15 @@ WINDOW = timedelta(days=WINDOW_DAYS)
 ALWAYS_COMPLETE = ("election", "government", "head_of_state")
 COMPLETE_IF_FOLLOWED = ("act", "ballot", "lost_sitting", "office", "resigns", "dissolves")
 SEAT_MOVES = ("seats", "split")
+# An entry needs the file before it, with it, and with its author. Each merge holds its answers.
+MAX_MERGES = 4
 
 
 def merge(base: Polity, documents: Sequence[Document]) -> Polity:
     """Return ``base`` with the events of the overlays in ``documents`` that count.
 
     `Polity.merged` says what became of each event. Overlays that were published with the record are
-    merged too, and come first.
+    merged too, and come first. The last few results are cached, so equal texts are merged once.
 
     Raises
     ------
@@ -92,7 +96,23 @@ def merge(base: Polity, documents: Sequence[Document]) -> Polity:
         If a file is malformed or is for another polity. Also if an event does not fit, and no newer
         library can be the cause: ``base`` is a self-contained file, or see `is_handwritten`.
     """
-    return _merge(without_overlays(base), documents)[0]
+    contents = tuple(_Content(item.name, item.text, repr(item.data), item) for item in documents)
+    return _merge_once(without_overlays(base), contents)
+
+
+@dataclass(frozen=True)
+class _Content:
+    """A document as the key of a cache; ``data`` too, since converting keeps the ``text``."""
+
+    name: str
+    text: str
+    data: str
+    document: Document = field(compare=False)
+
+
+@lru_cache(maxsize=MAX_MERGES)
+def _merge_once(base: Polity, contents: tuple[_Content, ...]) -> Polity:
+    return _merge(base, [content.document for content in contents])[0]
 
 
 def published_problems(base: Polity) -> list[Problem]:
@@ -328,8 +348,13 @@ class OverlayMerge:
         one of the same day; then the library's earliest. Returns None if there is none.
         """
         own = pending.entry
-        others = [entry for entry in self.recorded if _may_duplicate(entry, pending)]
-        others += [item.entry for item in self._counted() if item.overlay is not pending.overlay]
+        earliest = min(pending.seen, own.day - WINDOW)  # see `_may_duplicate`
+        first = bisect_left(self.recorded, earliest, key=lambda entry: entry.day)
+        others = [entry for entry in self.recorded[first:] if _may_duplicate(entry, pending)]
+        if len(self.overlays) > 1:
+            others += [
+                item.entry for item in self._counted() if item.overlay is not pending.overlay
+            ]
         twins = []
         for entry in others:
             if is_same_event(own, entry, self.censures) and self._is_free(entry, pending, others):
