@@ -12,6 +12,7 @@ from packaged_record import GENERATED, require_packaged
 from schemas import FOLDER, KINDS, file_name, report_schema_text, schema_text
 
 from formateur.storage.formats.atomic_write import save
+from formateur.storage.waits import WAITS_FILE, waits_file_text
 from report.test_golden import COMMANDS, current_text
 from report.test_golden import FOLDER as GOLDEN
 from storage.checks.test_malformed import FOLDER as MALFORMED
@@ -23,6 +24,7 @@ Producer = Callable[[], str]
 def generated_files() -> Iterator[tuple[Path, Producer]]:
     """Yield each generated file with the function that produces its text."""
     yield from GENERATED.items()
+    yield WAITS_FILE, waits_file_text
     for kind in KINDS:
         yield FOLDER / file_name(kind), partial(schema_text, kind)
     yield FOLDER / file_name("report"), report_schema_text

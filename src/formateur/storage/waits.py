@@ -4,17 +4,25 @@ Belgium voted on 26 May 2019. An emergency cabinet had full powers after 298 day
 ends the wait (`days_to_first_cabinet`). The government that came of the talks was sworn in after
 494 days, where the press ends it, and so does Formateur (`Wait`). Where a vote of confidence
 follows the oath, the procedure ends still later (`days_to_confidence`): in 2025, by four days.
+
+A forecast compares a wait with those of all polities, and to replay them all takes half a minute.
+So ``make accept`` writes them into `WAITS_FILE`, each polity with a checksum of its files. Only a
+polity that has changed since, in a checkout or in an installed record, is replayed.
 """
 
+import json
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import asdict, dataclass
 from datetime import date, timedelta
 from functools import cache
+from hashlib import sha256
 from itertools import chain, pairwise
 from typing import Any
 
-from formateur.record.catalog.cache import cached, files_in
+from formateur.record.catalog.cache import cached_by_digest, shipped_digest
 from formateur.record.catalog.library import LIBRARY, library_polities
+from formateur.record.catalog.release import PACKAGED, UNREADABLE
 from formateur.record.events import Election
 from formateur.record.polity import Period, Polity, Situation
 from formateur.storage.polities import library_polity
@@ -26,6 +34,7 @@ from formateur.storage.succession import (
     person_of,
 )
 
+WAITS_FILE = PACKAGED / "waits.json"
 FIRST_VOTE = timedelta(days=30)  # a cabinet that loses a vote so soon never had a majority
 
 # Governments were provisional until the constitution stood.
@@ -91,22 +100,50 @@ def all_waits() -> tuple[Wait, ...]:
     >>> next(wait.days for wait in all_waits() if wait.formation == "belgium-2010")
     541
     """
-    rows = cached(
-        "waits",
-        files_in(LIBRARY),
-        lambda: [asdict(wait) for name in library_polities() for wait in library_waits(name)],
-    )
-    return tuple(map(_load, rows))
+    return tuple(wait for polity_id in library_polities() for wait in library_waits(polity_id))
 
 
 def library_waits(polity_id: str) -> list[Wait]:
-    """Return the waits of one polity of the library, from the cache."""
-    rows = cached(
-        f"{polity_id}.waits",
-        files_in(LIBRARY / polity_id),
-        lambda: [*map(asdict, polity_waits(library_polity(polity_id)))],
-    )
+    """Return the waits of one polity of the library: as shipped, or else from the cache."""
+    files = shipped_digest(LIBRARY / polity_id)
+    rows = _shipped_rows(polity_id, files)
+    if rows is None:
+        rows = cached_by_digest(f"{polity_id}.waits", files, lambda: _replayed_rows(polity_id))
     return [*map(_load, rows)]
+
+
+def _shipped_rows(polity_id: str, files: str) -> list[Any] | None:
+    """Return a polity's rows of `WAITS_FILE`; None if damaged, or not of these ``files``."""
+    with suppress(*UNREADABLE):
+        checksum, *rows = _read_shipped()[polity_id]
+        if checksum == _checksum(files, rows):
+            return list(rows)
+    return None
+
+
+@cache
+def _read_shipped() -> Any:
+    return json.loads(WAITS_FILE.read_bytes())
+
+
+def waits_file_text() -> str:
+    """Replay every polity, and return the text of `WAITS_FILE`: a line for each wait."""
+    blocks = []
+    for polity_id in library_polities():
+        rows = _replayed_rows(polity_id)
+        checksum = _checksum(shipped_digest(LIBRARY / polity_id), rows)
+        lines = ",\n  ".join(json.dumps(item, ensure_ascii=False) for item in (checksum, *rows))
+        blocks.append(f'"{polity_id}": [{lines}]')
+    return "{\n" + ",\n".join(blocks) + "\n}\n"
+
+
+def _replayed_rows(polity_id: str) -> list[dict[str, Any]]:
+    waits = polity_waits(library_polity(polity_id))
+    return [asdict(wait) | {"election": str(wait.election)} for wait in waits]
+
+
+def _checksum(files: str, rows: list[Any]) -> str:
+    return sha256(json.dumps([files, rows]).encode()).hexdigest()[:16]
 
 
 def _load(row: dict[str, Any]) -> Wait:

@@ -61,15 +61,15 @@ def cached_row(
     So after a change to the record, a table of all polities needs only the rows that differ. What
     rests on a user's ``own_file`` is kept in their own folder.
     """
-    sources = [*files_in(LIBRARY / polity_id), *also]
+    sources = " ".join(map(shipped_digest, (LIBRARY / polity_id, *also)))
     folders = []
     if own_file:
-        sources.append(own_file)
+        sources += f" {digest([own_file])}"
         folders.append(cache_folder() / "merged")
         if is_shared():  # its wording differs
             table += "-shared"
     language = os.environ.get("FORMATEUR_LANGUAGE", "")
-    heading = f"{_program_digest()} {_shared_digest(LIBRARY)} {digest(sources)} {language}\n"
+    heading = f"{_program_digest()} {_shared_digest(LIBRARY)} {sources} {language}\n"
     return _cached(f"{polity_id}.{table}", heading, compute, folders)
 
 
@@ -158,6 +158,12 @@ def digest(paths: Iterable[Path]) -> str:
     return state.hexdigest()
 
 
+@cache
+def shipped_digest(path: Path) -> str:
+    """Return the `digest` of a file or folder of the library, which a process reads only once."""
+    return digest(files_in(path) if path.is_dir() else [path])
+
+
 def files_in(folder: Path, skipped: Iterable[str] = ()) -> Iterator[Path]:
     """Yield the files that were shipped in a folder, in the same order on every machine."""
     for parent, folders, names in os.walk(folder):
@@ -186,7 +192,8 @@ class CacheKey(NamedTuple):
 def cache_key() -> CacheKey:
     """Return the key of this installation, with the user's own records and polls as they are."""
     own_files = [*user_folder().glob("records/*.yaml"), *user_folder().glob("polls/*.csv")]
-    return CacheKey(__version__, _program_digest(), _library_digest(), digest(sorted(own_files)))
+    own = digest(sorted(own_files))
+    return CacheKey(__version__, _program_digest(), shipped_digest(LIBRARY), own)
 
 
 @cache
@@ -197,8 +204,3 @@ def _program_digest() -> str:
 @cache
 def _shared_digest(library: Path) -> str:
     return digest(library / name for name in SHARED_FILES if (library / name).exists())
-
-
-@cache
-def _library_digest() -> str:
-    return digest(files_in(LIBRARY))
