@@ -205,6 +205,17 @@ def test_the_index_is_loaded_only_as_far_as_it_is_needed(page: Page) -> None:
     assert loaded_indexes(page) == ["names.js", "names-latin.js"]
 
 
+def test_a_country_is_found_and_opened_while_the_other_names_still_load(page: Page) -> None:
+    waiting: list[Route] = []
+    page.route("**/names.js", lambda route: waiting.append(route))
+    page.locator("#search-field").fill("Germany")
+    expect(page.get_by_role("listbox").get_by_role("option").first).to_contain_text("Germany")
+    page.keyboard.press("Enter")
+    expect(page).to_have_url(f"{HOST}germany.html")
+    (request,) = waiting
+    request.abort()
+
+
 def test_search_works_from_a_disk(browser: Browser) -> None:
     with browser.new_context() as context:
         page = context.new_page()

@@ -48,7 +48,7 @@ def poll(pollster: str, age_days: int = 0, size: int | None = None, **shares: fl
 
 def germany_on(text: str) -> PollAverage | None:
     germany, day = fm.load("Germany"), date.fromisoformat(text)
-    return average_on(germany, day, last_election(germany, day))
+    return average_on(germany.id, day, last_election(germany, day))
 
 
 @pytest.mark.parametrize(

@@ -1,14 +1,21 @@
 """The search's index has everybody on record, and lists only what the pages have."""
 
+from datetime import timedelta
+from pathlib import Path
+
 import pytest
 
+import formateur as fm
 from formateur.analysis.goals.vote_menu import countable_votes
+from formateur.forecasting.prediction import Prediction
 from formateur.record.catalog.library import RECORD_DATE
 from formateur.storage.files import load_or_library
 from formateur.storage.succession import polities
 from formateur.web.search import main_entries, other_entries
+from formateur.web.search_names import polity_names
 from formateur.web.search_places import place_contents
 from formateur.web.views.polity_page import PolityPage
+from samples import POLITIES
 
 
 def test_everybody_whom_the_record_defines_is_in_the_index() -> None:
@@ -35,3 +42,29 @@ def test_a_vote_is_listed_only_for_days_on_which_the_rules_had_it() -> None:
         period = slovakia.on(since).period
         for day in (period.begins, period.ends):
             assert {*views} <= {f"vote={kind}" for kind in countable_votes(slovakia.on(day))}
+
+
+@pytest.mark.parametrize("polity_id", POLITIES)
+def test_the_cached_contents_are_those_of_any_later_day(polity_id: str) -> None:
+    polity = load_or_library(polity_id)
+    for days in (0, 1, 7, 30, 100, 400, 2000):
+        today = polity.ends + timedelta(days)
+        situation, views = polity.on(today), place_contents(polity_id, today)["views"]
+        has_forecast = Prediction(situation).average or fm.forecast(
+            situation, with_context=False
+        ).find(fm.Table)
+        assert ("forecast" in views) == bool(has_forecast), today
+        votes = [f"vote={kind}" for kind in countable_votes(situation)]
+        assert [view for view in views if view.startswith("vote=")] == votes, today
+
+
+def test_a_politys_names_are_read_once_and_again_if_damaged(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("formateur.record.catalog.cache.CACHE_FOLDER", tmp_path)
+    names, path = polity_names("canada"), tmp_path / "canada.names.json"
+    with monkeypatch.context() as patch:
+        patch.setattr("formateur.web.search_names._read", None)
+        assert polity_names("canada") == names
+    path.write_bytes(path.read_bytes().replace(b"Trudeau", b"Nobody"))
+    assert polity_names("canada") == names

@@ -24,7 +24,8 @@ from small import INVENTED, allies_veto
 
 # The slowest come first, so that the workers finish together.
 SAMPLE = (
-    *("index", "country-rows", "names", "compare", "formations", "coverage", "follow"),
+    *("index", "country-rows", "country-names", "names", "compare", "formations", "coverage"),
+    *("feeds", "follow"),
     "denmark",
     *("laws", "law-iraq-2005"),
     *("since-1945", "track-record", "method", "corrections", "record", "404"),

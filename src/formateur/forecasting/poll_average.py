@@ -122,7 +122,7 @@ def share_of(list_id: str, poll: Poll) -> float | None:
     return fsum(poll.shares[key] for key in parts) if {*list_members(*parts)} == members else None
 
 
-def average_on(polity: Polity, day: date, since: date | None) -> PollAverage | None:
+def average_on(polity_id: str, day: date, since: date | None) -> PollAverage | None:
     """Return a polity's poll average on a day, from the files on this computer.
 
     The user's polls are averaged together with the shipped newest figure of each pollster. If that
@@ -131,8 +131,8 @@ def average_on(polity: Polity, day: date, since: date | None) -> PollAverage | N
 
     Parameters
     ----------
-    polity
-        Its id names the files.
+    polity_id
+        It names the files.
     day, since
         As for `average_polls`.
 
@@ -148,13 +148,12 @@ def average_on(polity: Polity, day: date, since: date | None) -> PollAverage | N
 
     Examples
     --------
-    >>> import formateur as fm
-    >>> average = average_on(fm.load("Germany"), date(2025, 2, 22), date(2021, 9, 26))
+    >>> average = average_on("germany", date(2025, 2, 22), date(2021, 9, 26))
     >>> list(average.shares)[:3]
     ['cdu_csu', 'afd', 'spd']
     """
-    imported = user_polls(polity.id, first_counted_day(day, since), day)
-    return average_with(polity.id, imported, day, since)
+    imported = user_polls(polity_id, first_counted_day(day, since), day)
+    return average_with(polity_id, imported, day, since)
 
 
 def average_with(

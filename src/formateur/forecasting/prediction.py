@@ -19,7 +19,7 @@ from formateur.forecasting.cabinets import (
     forecast_cabinets,
     opportunity_after,
 )
-from formateur.forecasting.next_vote import NextVote, given_next_vote
+from formateur.forecasting.next_vote import HORIZON, NextVote, given_next_vote
 from formateur.forecasting.opportunity import Opportunity
 from formateur.forecasting.poll_average import average_on, average_polls
 from formateur.forecasting.precedents import HALF, years_between
@@ -54,7 +54,7 @@ from formateur.record.derived.completeness import is_count_current
 from formateur.record.derived.party_sizes import electoral_alliances, second_chambers
 from formateur.record.events import Scheduled
 from formateur.record.model.event import Entry
-from formateur.record.model.polls import MIN_TOTAL, Poll, PollAverage, list_members
+from formateur.record.model.polls import Poll, PollAverage, list_members
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import Sitting, steps_deciding_on
 from formateur.storage.waits import SMALL_PARTY, Wait, all_waits
@@ -163,6 +163,20 @@ class Prediction:
     def today(self) -> date:
         """The day that was asked about, which may lie after the record's last."""
         return self.situation.requested_day or self.situation.day
+
+    @property
+    def expiry_days(self) -> list[date]:
+        """The days on which a forecast begins or ends merely because `today` moves on; unordered.
+
+        A called vote has one in the week before it, and an overdue election ends all others.
+        Polls grow old too, but their days are not among these.
+        """
+        days = []
+        if called := called_vote(self.situation):
+            days += [called.day - HORIZON, called.day + timedelta(days=1)]
+        if self.next_election:
+            days.append(self.next_election + timedelta(days=1))
+        return days
 
     @property
     def is_forming(self) -> bool:
@@ -414,8 +428,8 @@ class Prediction:
         if self.poll:
             average = average_polls([self.poll], self.poll.published + TYPED_POLL_AGE)
         else:
-            average = average_on(polity, self.today, situation.state.election_day)
-        if average is None or sum(average.shares.values()) < MIN_TOTAL:
+            average = average_on(polity.id, self.today, situation.state.election_day)
+        if average is None or not average.is_full:
             return None
         if unknown := {*list_members(*average.shares)} - {*known_parties(situation)}:
             raise FormateurError(

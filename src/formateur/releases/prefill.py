@@ -16,7 +16,9 @@ from formateur.report.world.polity_tables import formation_tables, polity_tables
 from formateur.storage.lookup import actor_names, formation_headers
 from formateur.storage.polities import library_polity
 from formateur.storage.waits import all_waits
-from formateur.web.search_places import past_contents
+from formateur.web.search_names import polity_names
+from formateur.web.search_places import fill_contents
+from formateur.web.views.formation_list import formations_of_polity
 from formateur.web.views.tiles import latest_tile
 
 MAX_WORKERS = 8
@@ -30,10 +32,12 @@ def fill_polity(polity_id: str) -> None:
         news_index,
         cached_calendar,
         latest_tile,
-        past_contents,
+        formations_of_polity,
     ):
         fill(polity_id, with_own=False)
     library_heads(polity_id)
+    polity_names(polity_id)
+    fill_contents(polity_id)
 
 
 def fill_shared() -> None:

@@ -4,7 +4,6 @@ import re
 from collections.abc import Iterator, Mapping
 from datetime import date
 from functools import cache
-from itertools import chain
 from pathlib import Path
 from typing import Any
 
@@ -195,12 +194,18 @@ def formation_headers() -> Mapping[str, Mapping[str, Any]]:
         polity's entries for its ``parties``, its heads of government among the ``people``, the
         ``blocs`` that form later too, and the names of its country and chambers as ``places``.
     """
-    folders = sorted({LIBRARY / polity_id_of(name) for name in library_formations()})
+    headers: dict[str, dict[str, Any]] = {}
+    for polity_id in sorted(set(map(polity_id_of, library_formations()))):
+        headers |= headers_of_polity(polity_id)
+    return headers
 
-    def read() -> dict[str, Any]:
-        return {name: header for folder in folders for name, header in _read_headers(folder)}
 
-    headers: dict[str, Any] = cached("headers", chain(*map(files_in, folders)), read)
+def headers_of_polity(polity_id: str) -> dict[str, dict[str, Any]]:
+    """Return the `formation_headers` of one polity of the library, without reading any other."""
+    folder = LIBRARY / polity_id
+    headers: dict[str, dict[str, Any]] = cached(
+        f"{polity_id}.headers", files_in(folder), lambda: dict(_read_headers(folder))
+    )
     return headers
 
 

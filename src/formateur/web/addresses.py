@@ -11,6 +11,7 @@ from formateur.record.polity import Period
 DAY_PAGE = re.compile(r"(.+)-(\d{4}-\d\d-\d\d)")
 POLL_SUFFIX = "-poll"
 FEED_PREFIX = "follow-"
+WORLD_FEEDS = "feeds"  # the page that writes follow.atom and follow.ics
 RANGE_NAME = re.compile(r"(\D+)-(\d{4})(?:-(?:0[1-9]|1[0-2]))?", re.ASCII)
 # Days that had a page in a release, and keep it: the record ended there, or an event has moved.
 RELEASED_DAYS = {

@@ -2,20 +2,20 @@
 
 import json
 import unicodedata
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
-from datetime import date, timedelta
+from collections.abc import Callable, Iterable, Iterator
+from datetime import date
 from difflib import get_close_matches
 from functools import cache
 from itertools import groupby
 from operator import attrgetter, itemgetter
-from typing import Any
+from typing import NamedTuple
 
 from formateur.analysis.goals.vote_menu import VOTE_KINDS
 from formateur.formatting import PLAIN_LETTERS, capitalize
 from formateur.record.catalog.countries import (
     countries,
     country,
+    country_of,
     demonyms,
     normalize_name,
     places,
@@ -28,18 +28,11 @@ from formateur.record.catalog.library import (
     polity_id_of,
     user_record,
 )
-from formateur.record.derived.patron_acts import patron_acts
-from formateur.record.model.schema import Party
-from formateur.record.polity import Polity, Situation
 from formateur.report.document.messages import phrase
-from formateur.report.wording.naming import Names
 from formateur.report.world.query import region_names
 from formateur.storage.files import load_or_library
-from formateur.storage.lookup import formation_headers
-from formateur.storage.polities import library_polity
-from formateur.storage.succession import cabinets, person_of, polities
-from formateur.voting.references import find_references
 from formateur.web.addresses import year_address
+from formateur.web.search_names import PastActor, PolityNames, SearchedParty, polity_names
 from formateur.web.search_places import place_contents
 
 PAGES = {
@@ -57,12 +50,11 @@ LATIN = ("LATIN", "MODIFIER")  # how Unicode's names of its letters begin
 POLITY = "Today"  # the kind of a polity's own entry; matching.js knows the kinds too
 # Who took part in a formation, or was named in an event, so shortly before the record ends is
 # looked for on today's page. A former head of government is so only in the first year.
-ACTIVE, ACTIVE_HEAD = timedelta(days=4 * 365), timedelta(days=365)
+ACTIVE_DAYS, ACTIVE_HEAD_DAYS = 4 * 365, 365
 REGIONAL_SEAT = 0.2  # in national seats, for ranking parties: Reform UK is first that of Britain
 
 
-@dataclass(frozen=True, slots=True)
-class SearchEntry:
+class SearchEntry(NamedTuple):
     """Something that can be searched for.
 
     Attributes
@@ -112,17 +104,20 @@ def main_entries() -> tuple[SearchEntry, ...]:
 def other_entries() -> tuple[SearchEntry, ...]:
     """Return places in other languages, parties, and everybody else whom the record names."""
     leaders = {(entry.polity, entry.names[0]): entry for entry in _leaders()}
-    in_formations = [*_formation_actors()]
-    actors = [*in_formations, *_people()]
+    in_formations, people = [], []
+    for polity_id, names in _names_by_polity().items():
+        in_formations += [(polity_id, actor) for actor in names.in_formations]
+        people += [(polity_id, actor) for actor in names.people]
+    actors = [*in_formations, *people]
     entries = merge_entries(
         [
             *_places(),
             *_parties(),
             *_party_leaders(),
-            *_active(in_formations, ACTIVE_HEAD),
+            *_active(in_formations, ACTIVE_HEAD_DAYS),
             *_past_leaders(),
-            *_active(actors, ACTIVE),
-            *(entry for entry, _ in actors),
+            *_active(actors, ACTIVE_DAYS),
+            *_in_their_time(actors),
         ]
     )
     kept = []
@@ -131,7 +126,7 @@ def other_entries() -> tuple[SearchEntry, ...]:
         if leader is None:
             kept.append(entry)
         elif len(entry.names) > 1:  # other spellings of somebody who leads today
-            kept.append(replace(leader, names=entry.names))
+            kept.append(leader._replace(names=entry.names))
     return tuple(kept)
 
 
@@ -142,17 +137,23 @@ def merge_entries(entries: Iterable[SearchEntry]) -> tuple[SearchEntry, ...]:
         key = entry.polity, entry.names[0]
         first = merged.get(key, entry)
         names = dict.fromkeys(filter(None, (*first.names, *entry.names)))
-        merged[key] = replace(first, names=tuple(names))
+        merged[key] = first._replace(names=tuple(names))
     return tuple(merged.values())
 
 
+def country_script() -> Iterator[tuple[str, str]]:
+    """Yield the first part of the index: the English names of the polities, which need no cache."""
+    yield ".js", _script(_polities())
+
+
 def index_scripts(today: date) -> Iterator[tuple[str, str]]:
-    """Yield the three parts of the index, each by the ending of its file's name.
+    """Yield the three other parts of the index, each by the ending of its file's name.
 
     The main entries come first, with what the site of ``today`` has on each polity. The others are
     split by alphabet, since nobody types in two.
     """
-    entries = (*main_entries(), *_demonyms(), *_world_regions())
+    entries = [entry for entry in main_entries() if entry.kind != POLITY]
+    entries += [*_demonyms(), *_world_regions()]
     site = {
         "places": {polity_id: place_contents(polity_id, today) for polity_id in library_polities()},
         "votes": {f"vote={kind}": phrase("page-vote", kind=kind) for kind in VOTE_KINDS},
@@ -164,7 +165,7 @@ def index_scripts(today: date) -> Iterator[tuple[str, str]]:
 
 
 def _is_latin(name: str) -> bool:
-    return all(
+    return name.isascii() or all(
         unicodedata.name(letter, "").startswith(LATIN) for letter in name if letter.isalpha()
     )
 
@@ -175,7 +176,7 @@ def _with_spellings(
     """Yield the entries that have a wanted spelling, with only those and the English name."""
     for entry in entries:
         if spellings := [*filter(is_wanted, entry.names)]:
-            yield replace(entry, names=tuple(dict.fromkeys([entry.names[0], *spellings])))
+            yield entry._replace(names=tuple(dict.fromkeys([entry.names[0], *spellings])))
 
 
 def _script(entries: Iterable[SearchEntry]) -> str:
@@ -202,21 +203,16 @@ def _title(name: str) -> str:
 
 def _dated_title(name: str) -> str:
     """Name a formation or a constitution by its polity and year."""
-    polity = library_polity(polity_id_of(name))
-    year = name.removeprefix(f"{polity.id}-")
-    return f"{_title(polity.name)} {year}"
-
-
-def _names(actor: Mapping[str, Any]) -> tuple[str, ...]:
-    others = (actor.get(key) or "" for key in ("short", "surname", "native"))
-    return actor["name"], *others, *actor.get("aliases", ())
+    place = country(country_of(name))
+    year = name.removeprefix(f"{place.slug}-")
+    return f"{_title(place.name)} {year}"
 
 
 @cache
-def _latest_situations() -> dict[str, Situation]:
-    """Return how each polity stands, the larger parliament first: Macron of France, not Andorra."""
-    situations = [(polity.id, polity.on(polity.ends)) for polity in polities()]
-    return dict(sorted(situations, key=lambda pair: -pair[1].composition().whole.members))
+def _names_by_polity() -> dict[str, PolityNames]:
+    """Return each polity's names, the larger parliament first: Macron of France, not Andorra."""
+    names = [(polity_id, polity_names(polity_id)) for polity_id in library_polities()]
+    return dict(sorted(names, key=lambda pair: -pair[1].members))
 
 
 def _polities() -> Iterator[SearchEntry]:
@@ -246,19 +242,14 @@ def _world_regions() -> Iterator[SearchEntry]:
 
 
 def _leaders() -> Iterator[SearchEntry]:
-    for polity_id, situation in _latest_situations().items():
-        names = Names(situation)
-        if names.head:
-            office = library_polity(polity_id).file.head_of_government.title
-            yield SearchEntry(polity_id, capitalize(office), (names.head,))
-        if head_of_state := names.known_person(situation.head_of_state):
-            yield SearchEntry(polity_id, "Head of state", (head_of_state,))
+    for polity_id, names in _names_by_polity().items():
+        for office, name in names.leaders:
+            yield SearchEntry(polity_id, office, (name,))
 
 
 def _chambers() -> Iterator[SearchEntry]:
-    for polity_id, situation in _latest_situations().items():
-        in_law = (chamber.name for chamber in situation.procedure.chambers.values())
-        for name in (*library_polity(polity_id).file.chambers.values(), *in_law):
+    for polity_id, names in _names_by_polity().items():
+        for name in names.chambers:
             yield SearchEntry(polity_id, "Chamber", (_title(name),))
 
 
@@ -276,24 +267,20 @@ def _dated_pages() -> Iterator[SearchEntry]:
         yield SearchEntry(polity_id_of(name), "The rules", (title,), f"law-{name}")
 
 
-@cache
-def _todays_parties() -> list[tuple[str, Party]]:
+def _todays_parties() -> list[tuple[str, SearchedParty]]:
     """Return the parties with seats or a leader today, each with its polity; the largest first."""
     found = []
-    for polity_id, situation in _latest_situations().items():
-        code = situation.polity.file.code
+    for polity_id, names in _names_by_polity().items():
+        code = country_of(polity_id)
         weight = 1 if sovereign_of(code) == code else REGIONAL_SEAT
-        for party_id, party in situation.parties.items():
-            seats = situation.lower_seats_of(party_id)
-            if (seats or party.leader) and not party.independents:
-                found.append((seats * weight, polity_id, party))
+        found += [(party.seats * weight, polity_id, party) for party in names.parties]
     found.sort(key=itemgetter(0), reverse=True)
     return [(polity_id, party) for _, polity_id, party in found]
 
 
 def _parties() -> Iterator[SearchEntry]:
     for polity_id, party in _todays_parties():
-        yield SearchEntry(polity_id, "Party", _names(party.model_dump()))
+        yield SearchEntry(polity_id, "Party", party.names)
 
 
 def _party_leaders() -> Iterator[SearchEntry]:
@@ -303,69 +290,21 @@ def _party_leaders() -> Iterator[SearchEntry]:
 
 
 def _past_leaders() -> Iterator[SearchEntry]:
-    for polity in map(library_polity, _latest_situations()):
-        for cabinet in cabinets(polity):
-            if person := person_of(polity, cabinet):
-                yield SearchEntry(
-                    polity.id, "Past leader", (person.name,), since=str(cabinet.began)
-                )
+    for polity_id, names in _names_by_polity().items():
+        for name, since in names.past_leaders:
+            yield SearchEntry(polity_id, "Past leader", (name,), since=since)
 
 
-def _formation_actors() -> Iterator[tuple[SearchEntry, timedelta]]:
-    """Yield the actors of the day-by-day formations, the latest first, each with its age."""
-    for polity in map(library_polity, _latest_situations()):
-        for formation in reversed([*polity.formations()]):
-            age = polity.ends - formation.ends
-            envoys = [envoy for act in patron_acts(formation) for envoy in act.envoys]
-            for kind, names in _actors_in(formation_headers()[formation.id], envoys):
-                yield SearchEntry(polity.id, kind, names, formation.id), age
+def _active(actors: Iterable[tuple[str, PastActor]], within_days: int) -> Iterator[SearchEntry]:
+    """Yield those ``actors`` whose age is within a limit, with today's page as theirs."""
+    for polity_id, actor in actors:
+        if actor.age_days is not None and actor.age_days <= within_days:
+            yield SearchEntry(polity_id, actor.kind, actor.names)
 
 
-def _actors_in(
-    header: Mapping[str, Any], envoys: Iterable[str]
-) -> Iterator[tuple[str, tuple[str, ...]]]:
-    """Yield the kind and the names of each of a formation's ``envoys``, and of its own actors."""
-    for envoy in envoys:
-        if envoy[0].isupper():  # not "leaders of Qatar (not named)"
-            yield "Envoy", (envoy,)
-    for person in (header.get("people") or {}).values():
-        yield "Politician", _names(person)
-    for bloc in header["blocs"].values():
-        yield "Bloc", _names(bloc)
-    for party in header["parties"].values():
-        if not party.get("independents"):
-            yield "Party", _names(party)
-            if party.get("leader"):
-                yield "Politician", (party["leader"],)
-
-
-def _people() -> Iterator[tuple[SearchEntry, timedelta]]:
-    """Yield the people of every polity's file, each with the time since its history named them."""
-    for polity in map(library_polity, _latest_situations()):
-        last_days = _last_mentions(polity)
-        for key, person in polity.file.people.items():
-            day = last_days.get(key)
-            year = str(day.year) if day else ""
-            entry = SearchEntry(polity.id, "Politician", _names(person.model_dump()), year=year)
-            yield entry, polity.ends - day if day else timedelta.max
-
-
-def _last_mentions(polity: Polity) -> dict[str, date]:
-    """Return the last day on which the history of a ``polity`` refers to each id."""
-    days = {}
-    for entry in polity.history:
-        for reference in find_references(entry.what):
-            days[reference.name] = entry.day
-    return days
-
-
-def _active(
-    actors: Iterable[tuple[SearchEntry, timedelta]], within: timedelta
-) -> Iterator[SearchEntry]:
-    """Yield those ``actors`` whose age is ``within`` a limit, with today's page as theirs."""
-    for entry, age in actors:
-        if age <= within:
-            yield replace(entry, page="", year="")
+def _in_their_time(actors: Iterable[tuple[str, PastActor]]) -> Iterator[SearchEntry]:
+    for polity_id, actor in actors:
+        yield SearchEntry(polity_id, actor.kind, actor.names, actor.page, year=actor.year)
 
 
 def added_entries() -> Iterator[SearchEntry]:

@@ -121,3 +121,8 @@ class PollAverage:
     mean_age_days: float
     credits: tuple[str, ...] = ()
     is_own: bool = False
+
+    @property
+    def is_full(self) -> bool:
+        """True if its shares add up to enough to stand for a whole poll."""
+        return sum(self.shares.values()) >= MIN_TOTAL

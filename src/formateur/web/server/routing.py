@@ -12,7 +12,7 @@ from formateur.questions.arguments import today
 from formateur.record.catalog.countries import country, find_place
 from formateur.record.catalog.library import library_formations, library_polities, polity_id_of
 from formateur.storage.lookup import YEAR
-from formateur.web.addresses import POLL_SUFFIX, day_page, parse_day_page
+from formateur.web.addresses import POLL_SUFFIX, WORLD_FEEDS, day_page, parse_day_page
 from formateur.web.server.user_files import UserFile, UserFiles
 from formateur.web.site.pages import Page, pages
 
@@ -20,8 +20,8 @@ FIRST_DAY, LAST_DAY = date(1000, 1, 1), date(2999, 12, 31)
 MAX_NAME = 100  # characters
 # The files of the site. The group that matches names the page that writes the file.
 SITE_FILE = re.compile(
-    r"(.+)\.(?:html|json)|(names)(?:-latin|-other)?\.js|(llms)\.txt|(follow.*)\.(?:atom|ics)"
-    r"|(compare)-[a-z]+\.js|(country-rows)\.js"
+    r"(.+)\.(?:html|json)|(names)(?:-latin|-other)?\.js|(llms)\.txt|(follow-.*)\.(?:atom|ics)"
+    r"|(compare)-[a-z]+\.js|(country-rows|country-names)\.js"
 )
 _page_table = lru_cache(maxsize=1)(pages)
 
@@ -66,6 +66,8 @@ def page_of_file(file: str) -> str | None:
     >>> page_of_file("follow-iraq.ics"), page_of_file("names-latin.js"), page_of_file("index.js")
     ('follow-iraq', 'names', None)
     """
+    if file in ("follow.atom", "follow.ics"):
+        return WORLD_FEEDS
     match = SITE_FILE.fullmatch(file)
     return "".join(match.groups("")) if match else None
 

@@ -238,7 +238,7 @@ def polled_parties(situation: Situation) -> list[str]:
     """
     parties, polity = known_parties(situation), reference_polity(situation)
     day = situation.requested_day or situation.day
-    average = average_on(polity, day, situation.state.election_day)
+    average = average_on(polity.id, day, situation.state.election_day)
     seated = {party: situation.lower_seats_of(party) for party in situation.seats}
     system = electoral_system_of(situation)
     seats = system.merge_polled_together(seated) if system else seated

@@ -30,9 +30,10 @@ from formateur.report.answers.assumptions import assume, is_typed
 from formateur.report.listings.newer_reports import confirmation, report_counts, reports_section
 from formateur.report.wording.assemble import authors_of
 from formateur.storage.checks.validation import record_problems
-from formateur.storage.files import load_polity, load_tolerantly
+from formateur.storage.files import load_polity
 from formateur.storage.formats.versions import SentencesInFileError
 from formateur.storage.polities import library_polity
+from formateur.storage.polity_cache import own_fault
 from formateur.web.addresses import day_page
 from formateur.web.render import templates
 from formateur.web.server.event_forms import (
@@ -71,7 +72,7 @@ CORRECTABLE_DAYS = 15  # with events, in the list to choose from
 def site_files(page: Page, url: str | None) -> dict[str, bytes]:
     """Return the files of a page of the site by their names."""
     own = (name for name in library_polities() if user_record(name).is_file())
-    faults = [fault for _, fault in map(load_tolerantly, own) if fault]
+    faults = list(filter(None, map(own_fault, own)))
     templates().globals.update(is_served=True, own_faults=faults, report_counts=report_counts())
     try:
         return dict(page.files(url))

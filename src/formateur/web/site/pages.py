@@ -11,7 +11,6 @@ from typing import Any
 
 from formateur.record.catalog.countries import country
 from formateur.record.catalog.library import (
-    LIBRARY,
     RECORD_DATE,
     library_constitutions,
     library_formations,
@@ -26,18 +25,24 @@ from formateur.report.timeline.follow import countries_on_record
 from formateur.report.world.wait_statistics import wait_statistics_report
 from formateur.storage.archive import ARCHIVE_NAME
 from formateur.storage.files import load_constitution, load_formation, load_or_library
-from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.lookup import formation_headers
 from formateur.storage.publication import record_archive
-from formateur.web.addresses import FEED_PREFIX, POLL_SUFFIX, day_page, published_days
+from formateur.web.addresses import FEED_PREFIX, POLL_SUFFIX, WORLD_FEEDS, day_page, published_days
 from formateur.web.figures.pictures import preview_png
 from formateur.web.fingerprint import ALL, LIBRARY_ALONE, fingerprint
 from formateur.web.render import templates
-from formateur.web.search import index_scripts
+from formateur.web.search import country_script, index_scripts
 from formateur.web.views.about import corrections_page, coverage_page, llms_text, method_page
-from formateur.web.views.compare_page import compare_page, formation_row, table_scripts
+from formateur.web.views.compare_page import compare_page, table_scripts
 from formateur.web.views.constitution_page import constitution_page, list_page
-from formateur.web.views.follow_page import FeedLink, feed_links, polity_feeds, world_files
+from formateur.web.views.follow_page import (
+    FeedLink,
+    feed_links,
+    follow_page,
+    polity_feeds,
+    world_feeds,
+)
+from formateur.web.views.formation_list import listed_formations
 from formateur.web.views.home_page import home_data, home_page
 from formateur.web.views.missing_page import missing_page
 from formateur.web.views.my_countries import rows_script
@@ -92,6 +97,7 @@ def pages(today: date, url: str | None = None, *, is_served: bool = False) -> di
     table = (
         Page("index", ALL, _home, today),
         Page("country-rows", ALL, _country_rows, today),
+        Page("country-names", LIBRARY_ALONE, country_script),
         Page("names", ALL, index_scripts, today),
         Page("method", LIBRARY_ALONE, _method),
         Page("coverage", LIBRARY_ALONE, _coverage, today),
@@ -100,7 +106,8 @@ def pages(today: date, url: str | None = None, *, is_served: bool = False) -> di
         Page("404", ALL, _missing),
         Page("compare", ALL, _compare, today, is_served),
         Page("formations", ALL, _formations, today),
-        Page("follow", ALL, world_files, today, url),
+        Page("follow", ALL, follow_page, today),
+        Page(WORLD_FEEDS, ALL, world_feeds, today, url),
         Page("llms", LIBRARY_ALONE, _llms_file),
         Page("laws", LIBRARY_ALONE, _constitutions),
         Page("since-1945", LIBRARY_ALONE, _waits_since_1945),
@@ -198,21 +205,16 @@ def _missing() -> Files:
 
 
 def _compare(today: date, is_served: bool) -> Files:
-    formations = [*map(load_formation, library_formations())]
-    yield ".html", compare_page("elections", formations, _example_day(), today)
+    formations = listed_formations()
+    yield ".html", compare_page("elections", formations, today)
     yield from table_scripts(formations, today, read_classification() if is_served else None)
 
 
 def _formations(today: date) -> Files:
     """Yield "Compare" under the address of the list that it took over, whose links still hold."""
-    formations = [*map(load_formation, library_formations())]
-    yield ".html", compare_page("formations", formations, _example_day(), today)
-    yield ".json", _json([*filter(None, map(formation_row, formations))])
-
-
-def _example_day() -> PolityPage:
-    lead = read_yaml(LIBRARY / "front.yaml").data["lead"]
-    return PolityPage(load_formation(lead["formation"]).on(str(lead["date"])))
+    formations = listed_formations()
+    yield ".html", compare_page("formations", formations, today)
+    yield ".json", _json([item.json_row for item in formations if item.json_row])
 
 
 def _llms_file() -> Files:

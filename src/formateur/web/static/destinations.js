@@ -337,5 +337,18 @@ const Destinations = (() => {
     return [...distinct.values()].slice(0, MAX_RESULTS);
   }
 
-  return { add, find, formatDate };
+  /** Return the polities that a text names, if it says nothing else. This needs no `places`. */
+  function findCountries(text) {
+    const { date, readings } = Question.read(text);
+    const isNameAlone = ({ polity, concepts, ignored, isDoubtful }) =>
+      polity && !date && !concepts.size && !ignored.length && !isDoubtful;
+    return readings.filter(isNameAlone).slice(0, MAX_RESULTS).map(({ polity, names }) => ({
+      href: `${polity}.html`,
+      title: Matching.polityNames.get(polity),
+      notes: ["Latest on record"],
+      isExact: names.every(name => name.isWhole),
+    }));
+  }
+
+  return { add, find, findCountries, formatDate };
 })();

@@ -1,7 +1,8 @@
 "use strict";
 /* The search field in the header. Every page loads this file, so all else waits for the field's
-   first use: the code that reads a question, and names.js. The rest of the index, for the reader's
-   alphabet, comes once the text has more than a country and a topic. */
+   first use: the code that reads a question, the names of the countries, and then names.js, which a
+   server may still have to work out. The rest of the index, for the reader's alphabet, comes once
+   the text has more than a country and a topic. */
 const Search = (() => {
   const CODE = ["matching.js", "vocabulary.js", "question.js", "destinations.js"];
 
@@ -12,6 +13,7 @@ const Search = (() => {
   const loading = new Map();
   let isReady = false;
   let selected = 0;
+  let isCountryShown = false; // the text spells the first result, and the index is still loading
 
   function element(tag, properties, ...children) {
     const node = Object.assign(document.createElement(tag), properties);
@@ -32,9 +34,11 @@ const Search = (() => {
     return loading.get(src);
   }
 
-  /** Return the best results; `preview` gets those of the small index while the rest loads. */
+  /** Return the best results; `preview` gets those of the smaller parts while the rest loads. */
   async function find(text, preview) {
     await Promise.all(CODE.map(load));
+    await load("country-names.js");
+    if (!isReady) preview?.(Destinations.findCountries(text));
     await load("names.js");
     isReady = true;
     const results = Destinations.find(text, isServed);
@@ -59,6 +63,7 @@ const Search = (() => {
       return option;
     }));
     list.hidden = !results.length;
+    isCountryShown = !isReady && results[0]?.isExact;
     field.setAttribute("aria-expanded", !list.hidden);
     status.textContent = results.length ? "" : message;
     select(0);
@@ -96,7 +101,8 @@ const Search = (() => {
       if (list.hidden) update();
       else select(selected + step);
     } else if (event.key === "Enter") {
-      if (list.hidden || list.hasAttribute("aria-busy") && !selected) await update();
+      const mayChange = list.hasAttribute("aria-busy") && !selected && !isCountryShown;
+      if (list.hidden || mayChange) await update();
       list.children[selected]?.click();
     } else if (event.key === "Escape") {
       show([]);

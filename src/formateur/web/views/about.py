@@ -1,13 +1,14 @@
 """The pages about the site itself: method, coverage, corrections, and ``llms.txt``."""
 
 from formateur.formatting import capitalize
+from formateur.record.catalog.countries import country
+from formateur.record.catalog.library import library_polities
 from formateur.report.document.layout import Typesetter
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Passage, Table
-from formateur.report.lead.outlook import Outlook
 from formateur.storage.lookup import formation_headers
-from formateur.storage.succession import polities
 from formateur.web.render import render, templates
+from formateur.web.views.tiles import latest_tile
 
 
 def method_page() -> str:
@@ -56,9 +57,9 @@ def corrections_page() -> str:
 
 def llms_text() -> str:
     """Render ``llms.txt``, the site's index for language models (llmstxt.org)."""
-    rows = [
-        (polity.id, capitalize(polity.name), Outlook(polity.on(polity.ends)).summary, polity.ends)
-        for polity in polities()
-    ]
+    rows = []
+    for polity_id in library_polities():
+        tile = latest_tile(polity_id, with_own=False)
+        rows.append((polity_id, capitalize(country(tile.country).name), tile.summary, tile.as_of))
     template = templates().get_template("llms.txt.j2")
     return template.render(rows=rows, formations=formation_headers())

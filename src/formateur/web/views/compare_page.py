@@ -1,21 +1,21 @@
 """The page "Compare": the tables of ``list``, and the formations that are followed daily."""
 
 import json
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any
 from urllib.parse import urlencode
 
+from markupsafe import Markup
+
 from formateur.constitution.step_text import country_label
 from formateur.formatting import PLAIN_LETTERS, capitalize, format_date
 from formateur.record.catalog.countries import country, eu_memberships, normalize_name
-from formateur.record.catalog.library import polity_id_of
+from formateur.record.catalog.library import LIBRARY, polity_id_of
 from formateur.record.catalog.party_classes import Classification
-from formateur.record.polity import Period
+from formateur.record.polity import Polity
 from formateur.report.document.columns import Column
 from formateur.report.document.messages import phrase
-from formateur.report.listings.formations import GOVERNMENT, formation_waits, longest_wait_row
-from formateur.report.parts.counts import chamber_count
 from formateur.report.world.class_columns import (
     describe_classification,
     is_class_column,
@@ -40,19 +40,16 @@ from formateur.report.world.query import (
 from formateur.report.world.rows import (
     FORMATION_TABLES,
     KNOWN_FROM,
-    NOT_APPLICABLE,
     NOT_ENDED,
-    OPEN_END,
     WITHOUT_GOVERNMENT,
     WorldRow,
-    days_between,
 )
-from formateur.storage.waits import awaited_cabinet
+from formateur.storage.formats.yaml_reader import read_yaml
+from formateur.storage.polity_cache import cached_for_polity
 from formateur.web.addresses import day_address
 from formateur.web.figures.hemicycle import BOX
-from formateur.web.figures.seat_bar import seat_bar
-from formateur.web.figures.seating import Seating
 from formateur.web.render import EXPORT_SCRIPTS, render, typeset
+from formateur.web.views.formation_list import ListedFormation
 from formateur.web.views.home_page import record_day
 from formateur.web.views.polity_page import PolityPage
 
@@ -155,8 +152,9 @@ QUESTIONS: Mapping[str, Mapping[str, str]] = {
 }
 
 
-def compare_page(table: str, formations: Iterable[Period], lead: PolityPage, today: date) -> str:
-    """Render the page, which opens with a ``table``; ``lead`` is a day that is drawn in full."""
+def compare_page(table: str, formations: Sequence[ListedFormation], today: date) -> str:
+    """Render the page, which opens with a ``table``."""
+    lead = _example_day()
     return render(
         "compare.html.j2",
         "select.js",
@@ -175,14 +173,31 @@ def compare_page(table: str, formations: Iterable[Period], lead: PolityPage, tod
         questions={text: urlencode(view) for text, view in QUESTIONS.items()},
         formations=formations,
         lead=lead,
-        lead_address=day_address(lead.situation.period, lead.situation.day),
-        where=f"{country_label(lead.situation.procedure)}, {format_date(lead.situation.day)}",
+        hemicycle=Markup(lead["hemicycle"]),  # noqa: S704 - as it was drawn
         box=BOX,
     )
 
 
+def _example_day() -> Any:
+    """Return what the page shows of the one day that it draws in full, from the cache."""
+    lead = read_yaml(LIBRARY / "front.yaml").data["lead"]
+
+    def work_out(polity: Polity) -> dict[str, str]:
+        situation = polity.formation(lead["formation"]).on(lead["date"])
+        page = PolityPage(situation)
+        return {
+            "address": day_address(situation.period, situation.day),
+            "where": f"{country_label(situation.procedure)}, {format_date(situation.day)}",
+            "headline": page.report.headline,
+            "hemicycle": page.hemicycle,
+        }
+
+    polity_id = polity_id_of(lead["formation"])
+    return cached_for_polity(f"example-{lead['date']}", polity_id, work_out)
+
+
 def table_scripts(
-    formations: Sequence[Period], today: date, classification: Classification | None = None
+    formations: Sequence[ListedFormation], today: date, classification: Classification | None = None
 ) -> Iterator[tuple[str, str]]:
     """Yield each table as a script, by the ending of its name: a page on a disk reads no JSON.
 
@@ -195,8 +210,9 @@ def table_scripts(
         yield f"-{table}.js", _script(table, columns, PAGE_COLUMNS[table], rows, classification)
     by_id, rows = {polity.latest["polity"]: polity for polity in polities}, {}
     for formation in formations:
-        polity = by_id[polity_id_of(formation.id)]
-        rows.setdefault(polity, []).extend(_wait_rows(formation, polity.place["name"]))
+        of_polity = rows.setdefault(by_id[polity_id_of(formation.id)], [])
+        if formation.table_row:
+            of_polity.append(formation.table_row)
     shown = MAIN_COLUMNS[FORMATIONS]
     yield f"-{FORMATIONS}.js", _script(FORMATIONS, FORMATION_COLUMNS, shown, rows)
 
@@ -268,66 +284,3 @@ def _row(row: WorldRow, names: Sequence[str]) -> list[Any]:
     for day, cells in row.changes:
         changes.append([day, {name: cell for name, cell in cells.items() if name in names}])
     return [[*map(row.cells.get, names)], row.first_day, row.next_day, changes]
-
-
-def _wait_rows(formation: Period, name: str) -> Iterator[WorldRow]:
-    """Yield a formation's longest wait, if it had one."""
-    wait = longest_wait_row(formation_waits(formation))
-    if wait is None:
-        return
-    office = formation.constitution.base.offices.get(wait["waited_for"])
-    outcome, last_day = "formed", wait["to"]
-    if last_day is None:
-        outcome, last_day = (
-            ("open", OPEN_END) if formation.file.as_of else ("none", str(formation.ends))
-        )
-    days = wait["days"]
-    cabinet = awaited_cabinet(formation, date.fromisoformat(wait["from"]))
-    if cabinet and wait["to"] and not office:
-        last_day = str(cabinet.began)
-        days = days_between(wait["from"], last_day)
-    cells = {
-        "name": name,
-        "waited_for": office.plain if office else GOVERNMENT,
-        "started": wait["from"],
-        "ended": NOT_APPLICABLE if outcome == "open" else last_day,
-        "days_waited": days,
-        "days_to_last_step": wait["days"],
-        "outcome": outcome,
-        "failed_votes": wait["failed"],
-        "lost_quorums": wait["lost"],
-        "formation": formation.id,
-    }
-    yield WorldRow(cells, wait["from"], last_day)
-
-
-def formation_row(formation: Period) -> dict[str, Any] | None:
-    """Return a row of ``formations.json``: the longest wait, the failed votes, the parties."""
-    wait = longest_wait_row(formation_waits(formation))
-    if wait is None:
-        return None
-    office = ""
-    if wait["waited_for"] != GOVERNMENT:
-        office = f", for a {formation.constitution.base.offices[wait['waited_for']].plain}"
-    failures = []
-    if wait["lost"]:
-        failures.append(f"{wait['lost']} without quorum")
-    if wait["failed"]:
-        failures.append(f"{wait['failed']} lost")
-    began = date.fromisoformat(wait["from"])
-    name = country_label(formation.constitution.base)
-    first_day = formation.on(formation.begins, known=min(formation.result_days, default=None))
-    count = chamber_count(first_day)
-    return {
-        "id": formation.id,
-        "country": name,
-        "when": f"{began:%b %Y}{office}",
-        "name": f"{name} {began.year}{office}".lower(),
-        "from": wait["from"],
-        "to": wait["to"] or formation.ends.isoformat(),
-        "days": wait["days"],
-        "ended": wait["to"] is not None,
-        "open": wait["to"] is None and formation.file.as_of is not None,
-        "votes": ", ".join(failures),
-        "seats": seat_bar(Seating(count, first_day)) if count else [],
-    }

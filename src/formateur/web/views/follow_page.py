@@ -1,15 +1,16 @@
 """The feeds and calendars of the world and of each polity, and the page "Follow"."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
+from heapq import nlargest
 from itertools import islice
 
 from formateur.report.document.messages import phrase
 from formateur.report.timeline.follow import FollowedCountry, follow, follow_all
 from formateur.storage.files import load_or_library
 from formateur.web.addresses import FEED_PREFIX
-from formateur.web.feeds import atom, ics, latest_news
+from formateur.web.feeds import NewsItem, atom, ics, latest_news
 from formateur.web.render import render
 from formateur.web.views.home_page import describe_ends, first_dates, next_dates, record_day
 from formateur.web.views.tiles import world_tiles
@@ -68,10 +69,9 @@ def polity_feeds(polity_id: str, today: date, url: str | None = None) -> Iterato
         yield ".ics", ics([country])
 
 
-def world_files(today: date, url: str | None = None) -> Iterator[tuple[str, str]]:
-    """Yield the page, the feed and the calendar of the world."""
+def follow_page(today: date) -> Iterator[tuple[str, str]]:
+    """Yield the page. It loads only the polities with the latest news, unlike `world_feeds`."""
     followed = follow_all(today - ONE_DAY, today)
-    news = list(islice(latest_news(followed), MAX_WORLD_ENTRIES))
     tiles = world_tiles(today)
     page = render(
         "follow.html.j2",
@@ -85,9 +85,26 @@ def world_files(today: date, url: str | None = None) -> Iterator[tuple[str, str]
         today=today,
         dates=next_dates(tiles, today),
         first_dates=first_dates(tiles),
-        news=news[:MAX_ENTRIES],
+        news=_newest(followed, MAX_ENTRIES),
         only=phrase("timeline-only"),
     )
     yield ".html", page
-    yield ".atom", atom(followed, news, name=WORLD, url=url or "")
-    yield ".ics", ics(followed)
+
+
+def world_feeds(today: date, url: str | None = None) -> Iterator[tuple[str, str]]:
+    """Yield the feed and the calendar of the world, by their whole names."""
+    followed = follow_all(today - ONE_DAY, today)
+    news = _newest(followed, MAX_WORLD_ENTRIES)
+    yield f"{WORLD}.atom", atom(followed, news, name=WORLD, url=url or "")
+    yield f"{WORLD}.ics", ics(followed)
+
+
+def _newest(followed: Sequence[FollowedCountry], number: int) -> list[NewsItem]:
+    """Return the first ``number`` of `latest_news`; a country whose news is older is not loaded."""
+    last_days = {}
+    for country in followed:
+        if country.index and country.index.last_news <= country.until:
+            last_days[country] = country.index.last_news
+    oldest = min(nlargest(number, last_days.values()), default=date.min)
+    recent = [country for country in followed if last_days.get(country, date.max) >= oldest]
+    return list(islice(latest_news(recent), number))

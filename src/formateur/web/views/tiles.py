@@ -62,6 +62,7 @@ class Tile(BaseModel, frozen=True):
     is_assumed: bool
     is_junta: bool
     headline: str
+    summary: str
     line_label: str
     line_x: float
     bar: list[dict[str, Any]]
@@ -114,6 +115,7 @@ def _tile(situation: Situation) -> Tile:
         **cells,
         is_junta=situation.cabinet.status == "junta",
         headline=outlook.lead[0].text,
+        summary=str(outlook.summary),
         line_label=line_label,
         line_x=line_x,
         bar=bar,

@@ -1,0 +1,156 @@
+"""The names that the search finds in one polity. They are cached, so that it loads no record."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
+from typing import Any, NamedTuple
+
+from pydantic import BaseModel
+
+from formateur.formatting import capitalize
+from formateur.record.derived.patron_acts import patron_acts
+from formateur.record.polity import Polity, Situation
+from formateur.report.wording.naming import Names
+from formateur.storage.lookup import headers_of_polity
+from formateur.storage.polity_cache import cached_for_polity
+from formateur.storage.succession import cabinets, person_of
+from formateur.voting.references import find_references
+
+Spellings = tuple[str, ...]  # the English name, then others; some may be empty
+
+
+class SearchedParty(NamedTuple):
+    """A party that has ``seats`` in the first chamber today, or ``leaders``."""
+
+    names: Spellings
+    seats: int
+    leaders: tuple[str, ...]
+
+
+class PastActor(NamedTuple):
+    """Somebody whom the record names, ``age_days`` before it ends; None if no event does.
+
+    They lead to the ``page`` of a formation, or else to the governments of a ``year``.
+    """
+
+    kind: str
+    names: Spellings
+    age_days: int | None
+    page: str = ""
+    year: str = ""
+
+
+class PolityNames(BaseModel, frozen=True):
+    """Everybody and everything that has a name in a polity, without the user's events.
+
+    Attributes
+    ----------
+    members
+        The size of its parliament today.
+    leaders, past_leaders
+        Pairs: the office and the name of who holds it; a name and the first day of their cabinet.
+    in_formations, people
+        The actors of its formations, the latest first; and the people of its own file.
+    """
+
+    members: int
+    leaders: list[tuple[str, str]]
+    chambers: list[str]
+    parties: list[SearchedParty]
+    past_leaders: list[tuple[str, str]]
+    in_formations: list[PastActor]
+    people: list[PastActor]
+
+
+def polity_names(polity_id: str) -> PolityNames:
+    """Return the names of a polity of the library, from the cache.
+
+    Examples
+    --------
+    >>> "Bundestag" in " ".join(polity_names("germany").chambers)
+    True
+    """
+    return PolityNames.model_validate(cached_for_polity("names", polity_id, _read, with_own=False))
+
+
+def _read(polity: Polity) -> dict[str, Any]:
+    today = polity.on(polity.ends)
+    in_law = (chamber.name for chamber in today.procedure.chambers.values())
+    return {
+        "members": today.composition().whole.members,
+        "leaders": list(_leaders(today)),
+        "chambers": [*polity.file.chambers.values(), *in_law],
+        "parties": list(_parties(today)),
+        "past_leaders": list(_past_leaders(polity)),
+        "in_formations": list(_formation_actors(polity)),
+        "people": list(_people(polity)),
+    }
+
+
+def _spellings(actor: Mapping[str, Any]) -> Spellings:
+    others = (actor.get(key) or "" for key in ("short", "surname", "native"))
+    return actor["name"], *others, *actor.get("aliases", ())
+
+
+def _leaders(today: Situation) -> Iterator[tuple[str, str]]:
+    names = Names(today)
+    if names.head:
+        yield capitalize(today.polity.file.head_of_government.title), names.head
+    if head_of_state := names.known_person(today.head_of_state):
+        yield "Head of state", head_of_state
+
+
+def _parties(today: Situation) -> Iterator[SearchedParty]:
+    for party_id, party in today.parties.items():
+        seats = today.lower_seats_of(party_id)
+        if (seats or party.leader) and not party.independents:
+            yield SearchedParty(_spellings(party.model_dump()), seats, tuple(party.leaders))
+
+
+def _past_leaders(polity: Polity) -> Iterator[tuple[str, str]]:
+    for cabinet in cabinets(polity):
+        if person := person_of(polity, cabinet):
+            yield person.name, str(cabinet.began)
+
+
+def _formation_actors(polity: Polity) -> Iterator[PastActor]:
+    headers = headers_of_polity(polity.id)
+    for formation in reversed([*polity.formations()]):
+        age_days = (polity.ends - formation.ends).days
+        envoys = [envoy for act in patron_acts(formation) for envoy in act.envoys]
+        for kind, names in _actors_in(headers[formation.id], envoys):
+            yield PastActor(kind, names, age_days, page=formation.id)
+
+
+def _actors_in(header: Mapping[str, Any], envoys: Iterable[str]) -> Iterator[tuple[str, Spellings]]:
+    """Yield the kind and the names of each of a formation's ``envoys``, and of its own actors."""
+    for envoy in envoys:
+        if envoy[0].isupper():  # not "leaders of Qatar (not named)"
+            yield "Envoy", (envoy,)
+    for person in (header.get("people") or {}).values():
+        yield "Politician", _spellings(person)
+    for bloc in header["blocs"].values():
+        yield "Bloc", _spellings(bloc)
+    for party in header["parties"].values():
+        if not party.get("independents"):
+            yield "Party", _spellings(party)
+            if party.get("leader"):
+                yield "Politician", (party["leader"],)
+
+
+def _people(polity: Polity) -> Iterator[PastActor]:
+    last_days = _last_mentions(polity)
+    for key, person in polity.file.people.items():
+        names = _spellings(person.model_dump())
+        if day := last_days.get(key):
+            yield PastActor("Politician", names, (polity.ends - day).days, year=str(day.year))
+        else:
+            yield PastActor("Politician", names, None)
+
+
+def _last_mentions(polity: Polity) -> dict[str, date]:
+    """Return the last day on which the history of a ``polity`` refers to each id."""
+    days = {}
+    for entry in polity.history:
+        for reference in find_references(entry.what):
+            days[reference.name] = entry.day
+    return days
