@@ -451,8 +451,8 @@ def compare_ballot(ballot: BallotBuilder, result: Any, settings: Any, rng: Rando
 
 
 def compare_ballots(page: Page, situations: Iterable[Situation], number: int) -> Counter[str]:
-    """Compare every ballot of some days, and count the verdicts and the kinds of rule."""
-    counts = Counter[str]()
+    """Compare each distinct ballot of some days, and count the verdicts and the kinds of rule."""
+    counts, compared = Counter[str](), set()
     for situation in situations:
         votes, chamber = create_votes(Outlook(situation)), chamber_count(situation)
         if not votes or chamber is None:
@@ -461,11 +461,15 @@ def compare_ballots(page: Page, situations: Iterable[Situation], number: int) ->
         rng = Random(f"{situation.period.id} {situation.day}")
         ballots = [ballot for vote in votes for ballot in vote.ballots]
         models = [model for vote in data["votes"] for model in vote["ballots"]]
-        # The last part has only the words, so a bill is often the same ballot as the budget.
-        distinct = {(*m[:-1], b.division.key): (b, m) for b, m in zip(ballots, models, strict=True)}
         counts["ballots"] += len(ballots)
-        for ballot, model in distinct.values():
+        for ballot, model in zip(ballots, models, strict=True):
             division = ballot.division
+            # Apart from its words, a ballot is often that of the day before, and a bill the budget.
+            groups, units, pledges, _sources, rule, _words = (data["shared"][i] for i in model)
+            key = repr((groups, units, pledges, rule, division.key, division.rule))
+            if key in compared:
+                continue
+            compared.add(key)
             if not division.is_countable:
                 counts["uncountable"] += 1
                 continue
@@ -502,9 +506,18 @@ def test_script_and_engine_agree_on_random_divisions_of_every_vote(page: Page) -
     assert [label for label in ("negative", "chair", "groups") if counts[label] < 3] == []
 
 
+@pytest.mark.browser
+def test_a_ballot_that_two_days_share_is_compared_once(page: Page) -> None:
+    days = [fm.load("Germany").on(day) for day in ("2025-08-01", "2025-08-02")]
+    one, both = compare_ballots(page, days[:1], 1), compare_ballots(page, days, 1)
+    assert both["ballots"] == 2 * one["ballots"]
+    assert both["divisions"] == one["divisions"] > 0
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("name", fm.library_formations())
 def test_they_agree_on_every_published_day(page: Page, name: str) -> None:
     record = load_period(name)
-    compare_all(page, map(record.on, published_days(record)), 20)
-    compare_ballots(page, map(record.on, published_days(record)), 6)
+    days = [record.on(day) for day in published_days(record)]
+    compare_all(page, days, 20)
+    compare_ballots(page, days, 6)
