@@ -1,7 +1,7 @@
 # `make help` lists the targets. Scripts for maintainers are listed in docs/contributing/index.md.
 PYTHON ?= python3
 BIN := .venv/bin
-INSTALLER := pip
+INSTALLER := $(if $(shell command -v uv),uv,pip)
 PLACE ?= iraq-2021
 DATE ?= 2022-02-07
 PACKAGE ?= voting
@@ -14,23 +14,44 @@ ELSEWHERE := slow or browser or manual or mediawiki
 
 # Work on this checkout's library, whatever record the developer has installed.
 export FORMATEUR_RECORD := packaged
+# uv leaves each module to be compiled at its first import, which must then be kept.
+unexport PYTHONDONTWRITEBYTECODE
+
+ifeq ($(INSTALLER),pip)
+CREATE_VENV = $(PYTHON) -m venv .venv
+INSTALL = $(BIN)/python -m pip install --quiet --disable-pip-version-check
+else
+# With pip in it (--seed), which builds the wheels and installs extras.
+CREATE_VENV = $(INSTALLER) venv --quiet --seed --allow-existing --no-python-downloads --python $(PYTHON) .venv
+INSTALL = $(INSTALLER) pip install --quiet --python $(BIN)/python
+OR_WITH_PIP = To try without uv, add INSTALLER=pip.
+endif
+STOP = { echo "The installation failed; the reason is above. $(OR_WITH_PIP)" >&2; exit 1; }
 
 .DEFAULT_GOAL := help
 
 help:
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 12
 
-.venv/ready: pyproject.toml constraints.txt
-	@test -x $(BIN)/python || $(PYTHON) -m venv .venv
-	@$(BIN)/python -m pip install --quiet --disable-pip-version-check -c constraints.txt -e . 2>&1 | grep -v '^WARNING: Location' || true
+# An attempt that failed may have left a Python there, but not pip.
+$(BIN)/pip:
+	@echo "Creating a Python environment in .venv ..." >&2
+	@$(CREATE_VENV) || $(STOP)
+
+.venv/ready: pyproject.toml constraints.txt | $(BIN)/pip
+	@echo "Installing Formateur and its libraries with $(INSTALLER); this can take a minute ..." >&2
+	@$(INSTALL) -c constraints.txt -e . || $(STOP)
 	@$(BIN)/python -m compileall -q src packages/votegames/src
-	@$(BIN)/formateur --version >/dev/null
 	@touch $@
 
 .venv/ready-dev: .venv/ready
-	@$(BIN)/python -m $(INSTALLER) install --quiet --disable-pip-version-check -c constraints.txt -e '.[dev,docs]' 2>&1 | grep -v '^WARNING: Location' || true
-	@$(BIN)/python -c 'import pytest, sphinx, mypy'
+	@echo "Installing the tools for tests and the manual with $(INSTALLER); this can take a few minutes ..." >&2
+	@$(INSTALL) -c constraints.txt -e '.[dev,docs]' || $(STOP)
 	@touch $@
+
+cache: .venv/ready-dev
+	@echo "Filling the cache; after a change to the code this takes a minute or two ..." >&2
+	@$(BIN)/python -m formateur.releases.prefill
 
 brief: .venv/ready  ## answer for Iraq on 7 February 2022, and draw its page (or PLACE=… DATE=…)
 	@$(BIN)/formateur brief $(PLACE) --date $(DATE)
@@ -41,12 +62,10 @@ site: .venv/ready  ## write the site of the whole library into site/
 
 setup: .venv/ready-dev  ## install everything that development needs into .venv
 
-test: .venv/ready-dev  ## run the doctests and tests, with a sample of each sweep
-	@$(BIN)/python -m formateur.releases.prefill
+test: cache  ## run the doctests and tests, with a sample of the long ones
 	@$(BIN)/python -m pytest -m "not (costly or $(ELSEWHERE))"
 
-costly: .venv/ready-dev  ## run the few tests that make test leaves to CI
-	@$(BIN)/python -m formateur.releases.prefill
+costly: cache  ## run the few tests that make test leaves to CI
 	@$(BIN)/python -m pytest -m "costly and not ($(ELSEWHERE))"
 
 mediawiki: .venv/ready-dev  ## test the importers against Debian's MediaWiki, behind a rate limit
@@ -70,7 +89,7 @@ diff: .venv/ready  ## list the answers that differ from BASE=HEAD, on a sample (
 	@PYTHONPATH=benchmarks/speed $(BIN)/python tools/checks/diff_answers.py --base $(BASE) --workers $(WORKERS) $(if $(ALL),--all) $(PLACES)
 
 mutants: .venv/ready-dev  ## count the planted faults that the tests catch (or PACKAGE=analysis)
-	@$(BIN)/python -m pip install --quiet --disable-pip-version-check 'mutmut>=3.10,<3.11'
+	@$(INSTALL) 'mutmut>=3.10,<3.11' || $(STOP)
 	@$(BIN)/python tools/checks/mutation_test.py $(PACKAGE)
 
 check: .venv/ready-dev  ## check style, types, the import contract and the library's files
@@ -124,4 +143,4 @@ wheel: dist  ## try the wheel on every supported Python on the PATH (or PYTHONS=
 ci:  ## run what CI runs
 	@.ci/run
 
-.PHONY: help brief site setup test costly mediawiki platforms wine browser slow diff mutants check fix docs screenshots accept bench accuracy forecast dist wheel ci
+.PHONY: help cache brief site setup test costly mediawiki platforms wine browser slow diff mutants check fix docs screenshots accept bench accuracy forecast dist wheel ci
