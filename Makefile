@@ -7,6 +7,7 @@ DATE ?= 2022-02-07
 PACKAGE ?= voting
 WORKERS ?= 2
 BASE ?= HEAD
+SEED ?= 0
 SAMPLE_SITE := build/sample-site
 SITE ?= $(SAMPLE_SITE)
 # The markers of the tests that have a target of their own.
@@ -27,6 +28,7 @@ INSTALL = $(INSTALLER) pip install --quiet --python $(BIN)/python
 OR_WITH_PIP = To try without uv, add INSTALLER=pip.
 endif
 STOP = { echo "The installation failed; the reason is above. $(OR_WITH_PIP)" >&2; exit 1; }
+SWEEP = PYTHONPATH=tests:benchmarks/speed $(BIN)/python -m sweep --workers $(WORKERS) --seed $(SEED)
 
 .DEFAULT_GOAL := help
 
@@ -81,12 +83,12 @@ browser: .venv/ready-dev  ## test a page of each kind in Chromium (after make si
 	@PYTHONPATH=tests $(BIN)/python tools/checks/sample_site.py $(SAMPLE_SITE)
 	@FORMATEUR_SITE=$(SITE) $(BIN)/python -m pytest -m browser tests/browser
 
-slow: .venv/ready-dev  ## run the rest of each sweep: every polity, every day of every formation
-	@$(BIN)/python -m formateur.releases.prefill
-	@HYPOTHESIS_PROFILE=$${HYPOTHESIS_PROFILE:-ci} $(BIN)/python -m pytest -m "slow or hypothesis"
+slow: cache  ## run the whole sweep and the slow tests; it resumes where it was interrupted
+	@$(SWEEP) --all
+	@HYPOTHESIS_PROFILE=$${HYPOTHESIS_PROFILE:-ci} PYTHONPATH=tests $(BIN)/python -m pytest -p resume -m "slow or hypothesis"
 
-diff: .venv/ready  ## list the answers that differ from BASE=HEAD, on a sample (or ALL=1, PLACES="…")
-	@PYTHONPATH=benchmarks/speed $(BIN)/python tools/checks/diff_answers.py --base $(BASE) --workers $(WORKERS) $(if $(ALL),--all) $(PLACES)
+diff: .venv/ready  ## check a sample of days, and list the answers that differ from BASE=HEAD (or ALL=1, PLACES="…")
+	@$(SWEEP) --base $(BASE) $(if $(ALL),--all) $(PLACES)
 
 mutants: .venv/ready-dev  ## count the planted faults that the tests catch (or PACKAGE=analysis)
 	@$(INSTALL) 'mutmut>=3.10,<3.11' || $(STOP)
@@ -121,6 +123,7 @@ bench: .venv/ready-dev  ## measure speed (with OLD=a checkout of an older commit
 	@$(BIN)/python packages/votegames/benchmarks/speed.py
 ifdef OLD
 	@$(BIN)/python benchmarks/speed/compare_commits.py $(OLD)
+	@$(BIN)/python benchmarks/speed/everyday_tasks.py $(OLD)
 endif
 
 accuracy: .venv/ready  ## score the answers against what happened; rewrite the figures in README and manual

@@ -1,4 +1,4 @@
-# The exhaustive tests: every day of every formation, every command on every polity, and the fuzzers.
+# The exhaustive tests: the whole sweep, every command on every polity, and the fuzzers.
 name: slow
 on:
   schedule:

@@ -30,7 +30,8 @@ jobs:
         with: {python-version: "3.12"}
       - run: make diff BASE=HEAD^ >> "$GITHUB_STEP_SUMMARY"
       - uses: actions/upload-artifact@v4
-        with: {name: changed-answers, path: build/diff/changes.md}
+        if: always()  # also if an invariant is broken
+        with: {name: changed-answers, path: build/sweep/report.md}
   linux:
     runs-on: ubuntu-latest
     steps:

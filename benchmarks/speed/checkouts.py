@@ -27,15 +27,19 @@ class Usage(NamedTuple):
 
 @dataclass(frozen=True)
 class Checkout:
-    """A folder with Formateur's code, and the interpreter that runs it."""
+    """A folder with Formateur's code, and the interpreter that runs it.
+
+    It can ``also`` import from some other folders.
+    """
 
     folder: Path
     python: Path = Path(sys.executable)
+    also: tuple[Path, ...] = ()
 
     def environment(self, home: str) -> dict[str, str]:
         """Return the variables under which this code runs, with ``home`` as the user's folder."""
         here = Path(__file__).resolve().parent  # for a script elsewhere that imports this module
-        folders = (self.folder / "src", self.folder / "packages/votegames/src", here)
+        folders = (self.folder / "src", self.folder / "packages/votegames/src", here, *self.also)
         return os.environ | {
             "PYTHONPATH": os.pathsep.join(map(str, folders)),
             "PYTHONDONTWRITEBYTECODE": "",  # an installation has its modules compiled
@@ -98,12 +102,15 @@ def measure(
 
 def compare(base: Callable[[], Usage], other: Callable[[], Usage], pairs: int) -> float:
     """Return the median ratio of ``other`` to ``base``, after a pair that fills the caches."""
-    ratios = []
+    compare_once(base, other)
+    return median(compare_once(base, other) for _ in range(pairs))
+
+
+def compare_once(base: Callable[[], Usage], other: Callable[[], Usage]) -> float:
+    """Return the ratio of ``other`` to ``base``, which run at once on one core."""
     with ThreadPoolExecutor(initializer=use_one_core) as pool:
-        for _ in range(1 + pairs):
-            first, second = pool.submit(base), pool.submit(other)
-            ratios.append(second.result().seconds / first.result().seconds)
-    return median(ratios[1:])
+        first, second = pool.submit(base), pool.submit(other)
+        return second.result().seconds / first.result().seconds
 
 
 def use_one_core() -> None:

@@ -7,12 +7,10 @@ import pytest
 import formateur as fm
 from formateur.analysis.coalition_table import coalition_table
 from formateur.analysis.program.model import FormationModel
-from formateur.analysis.timeline import timeline_days
 from formateur.editing.typed_events import TalksInput
 from formateur.record.derived.bargaining import rounds_of_talks
 from formateur.report.answers.coalition_report import routes_report
-from formateur.report.document.sections import Chronology, RouteItem, Routes
-from samples import sampled
+from formateur.report.document.sections import RouteItem, Routes
 
 JAMAICA = ["union", "fdp", "gruene"]
 
@@ -150,18 +148,6 @@ def test_typed_seats_have_their_majorities() -> None:
     seats = "Reform 270, Labour 140, Liberal Democrats 80, Conservatives 60, SNP 45, Greens 25, others 30"
     listed = rows(fm.what_if(fm.assume(on("UK", "2025-11-01"), seats)))
     assert [row.votes_for for row in listed] == [330, 350, 410, 340, 350]
-
-
-@pytest.mark.parametrize("name", sampled(fm.library_formations(), quick=["israel-2020"]))
-@pytest.mark.costly
-def test_a_brief_fits_on_a_screen_and_latest_is_recent(name: str) -> None:
-    formation = fm.load(name).formation(name)
-    for day in timeline_days(formation):
-        report = fm.brief(formation.on(day))
-        assert len(report.render().splitlines()) <= 40, day
-        for latest in report.find(Chronology):
-            assert len(latest.lines) <= 3
-            assert all(0 <= (day - line.date).days <= 14 for line in latest.lines)
 
 
 def test_a_majority_government_is_not_its_own_successor_under_an_opponent() -> None:

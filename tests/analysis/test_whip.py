@@ -9,7 +9,6 @@ from formateur.analysis.whip import WhipCount
 from formateur.report.answers.coalition_report import routes_report
 from formateur.report.document.sections import Routes, SeatCount
 from formateur.web.figures.seating import Seating
-from samples import FORMATIONS, POLITIES
 
 
 def on(place: str, day: str, *assumptions: str) -> fm.Situation:
@@ -23,19 +22,6 @@ def lead(report: fm.Report) -> str:
 
 def bar(situation: fm.Situation) -> SeatCount:
     return fm.brief(situation).find(SeatCount)[0]
-
-
-@pytest.mark.parametrize("name", FORMATIONS)
-def test_pledges_reach_the_threshold_exactly_if_the_model_lacks_no_vote(name: str) -> None:
-    formation = fm.load(name).formation(name)
-    for day in {entry.day for entry in formation.entries if entry.day >= formation.begins}:
-        analysis = fm.assess(formation.on(day)).pending
-        for counted in analysis.counts if analysis else ():
-            count = counted.without_quorum()
-            whip = WhipCount(analysis, count)
-            rules = [item.requirement for item in count.thresholds]
-            if rules and not any(rule.group or rule.rivals for rule in rules):
-                assert (whip.tally.pledged >= whip.threshold.needed) == (count.shortfall == 0), day
 
 
 def test_partners_are_shown_and_are_no_verdict() -> None:
@@ -147,21 +133,6 @@ def test_rows_without_refusals_are_arithmetic_and_abstainers_could_join() -> Non
     (new_zealand,) = routes_report(on("New Zealand", "2017-10-10"), limit=1).find(Routes)
     assert ["Arithmetic only" in table.title for table in (iraq, new_zealand)] == [True, False]
     assert (new_zealand.routes[0].votes_for, new_zealand.routes[0].votes_if_joined) == (56, 65)
-
-
-@pytest.mark.parametrize("name", [*POLITIES, "lebanon-2022"])
-def test_no_party_is_first_without_a_word_on_more_independents(name: str) -> None:
-    polity = fm.load(name)
-    days = [polity.on().day]
-    for period in polity.periods():
-        days += [entry.day for entry in period.entries if entry.event.kind == "election"]
-    for day in map(polity.on, days):
-        seats = day.composition().parties
-        parties = [seats[key] for key in seats if not day.parties[key].independents]
-        if seats.get("independents", 0) > max(parties, default=0):
-            text = " ".join(fm.brief(day).render().split())
-            if "argest party" in text or "came first" in text or "led the parties" in text:
-                assert "of no party" in text.lower(), day
 
 
 def test_a_casting_vote_is_needed_only_where_a_tie_is_possible() -> None:

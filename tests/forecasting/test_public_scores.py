@@ -3,36 +3,7 @@
 import pytest
 
 import formateur as fm
-from samples import sampled
-
-EXCLUSIVE = {
-    "parties": "leads",
-    "cabinets": "chance",
-    "cabinets_given_formateur": "chance",
-    "all_cabinets": "chance",
-}
-
-
-def assert_adds_up(forecast: fm.Forecast) -> None:
-    for table in forecast.with_distribution().find(fm.Table):
-        if column := EXCLUSIVE.get(table.topic):
-            chances = [row[column] for row in table.rows]
-            assert sum(chances) == pytest.approx(1, abs=1e-9), (forecast.title, table.topic)
-            assert min(chances) >= 0
-
-
-@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["germany"]))
-@pytest.mark.costly
-def test_todays_chances_add_up_to_one(place: str) -> None:
-    assert_adds_up(fm.forecast(place, with_context=False))
-
-
-@pytest.mark.parametrize("name", sampled(fm.library_formations(), quick=["germany-2025"]))
-@pytest.mark.costly
-def test_the_chances_of_each_day_with_an_event_add_up_to_one(name: str) -> None:
-    formation = fm.load(name).formation(name)
-    for day in sorted({max(entry.day, formation.begins) for entry in formation.entries}):
-        assert_adds_up(fm.forecast(formation.on(day), with_context=False))
+from sweep.invariants.forecasts import assert_adds_up
 
 
 @pytest.mark.parametrize("rank", range(10))

@@ -1,20 +1,17 @@
 """A forecast follows the talks, tells how a deadlock may end, and prints no odds that it disowns."""
 
 import re
-from datetime import date, timedelta
+from datetime import date
 
 import numpy as np
 import pytest
 
 import formateur as fm
-from formateur.analysis.findings.time_limits import next_limits
-from formateur.constitution.consequences import Sanction
 from formateur.forecasting.cabinets import pledged_odds
 from formateur.forecasting.prediction import Prediction
 from formateur.forecasting.talk_stages import FLOOR, cabinet_stages
 from formateur.record.derived.bargaining import running_round
 from formateur.web.figures.forecast_figures import forecast_html
-from samples import sampled
 
 ODDS = ("parties", "cabinets", "cabinets_given_formateur", "minority", "all_cabinets")
 CHANCES_OF_OFFICE = {
@@ -196,16 +193,3 @@ def test_an_empty_risk_says_why() -> None:
     reasons = {row["name"]: row["why_no_risk"] for row in report.table("polities").rows}
     assert reasons["Germany"] is None
     assert f"({reasons['Iraq']})" in " ".join(str(report).split())
-
-
-@pytest.mark.parametrize("name", sampled(fm.library_formations(), quick=["spain-2015"]))
-@pytest.mark.costly
-def test_no_forecast_dates_a_government_after_a_dissolution_is_due(name: str) -> None:
-    formation = fm.load(name).formation(name)
-    for age in range(0, (formation.ends - formation.begins).days, 14):
-        situation = formation.on(formation.begins + timedelta(age))
-        tables = fm.forecast(situation, with_context=False).find(fm.Table)
-        dates = [row.get("government_by", "") for table in tables for row in table.rows]
-        for limit in next_limits(situation):
-            if limit.started and limit.sanction is Sanction.DISSOLUTION:
-                assert max(dates, default="") <= str(limit.started.due), situation.day

@@ -1,57 +1,11 @@
-"""Over the library: no cabinet reads as unharmed after its end, and the latest days keep a count."""
-
-import re
-from datetime import timedelta
+"""Real governments: the seats behind them, and how they ended."""
 
 import pytest
 
 import formateur as fm
-from formateur.record.catalog.library import library_polities
-from formateur.record.events import ConfidenceVote, GovernmentChange, TenureChange
-from formateur.record.model.fates import Gravity
+from formateur.record.events import ConfidenceVote
 from formateur.report.document.sections import SeatCount
-from formateur.report.lead.outlook import Outlook
 from formateur.storage.succession import polities
-from samples import sampled
-
-UNHARMED = re.compile(
-    r"leads a m(aj|in)ority|(has|lacks) a majority|would (lose|keep) its|survives"
-)
-POLITIES = sampled(library_polities(), quick=("britain", "italy", "pakistan", "south-korea"))
-
-
-@pytest.mark.parametrize("name", POLITIES)
-@pytest.mark.costly
-def test_no_cabinet_reads_as_unharmed_after_its_recorded_end(name: str) -> None:
-    polity, head = fm.load(name), None
-    for index, entry in enumerate(polity.history):
-        event = entry.what
-        head = event.head if isinstance(event, GovernmentChange) else head
-        if not event.fate or event.fate.gravity < Gravity.FALLEN or event.who != head:
-            continue
-        assert entry.event in [told.event for told in Outlook(polity.on(entry.day)).told_events]
-        later = polity.history[index + 1 :]
-        turns = (
-            item.day for item in later if isinstance(item.what, GovernmentChange | TenureChange)
-        )
-        last = next(turns, polity.ends + timedelta(days=1)) - timedelta(days=1)
-        for day in {entry.day, min(entry.day + timedelta(days=8), last), last}:
-            situation = polity.on(day)
-            if last < entry.day or situation.period.is_day_by_day:
-                continue
-            report = fm.brief(situation, routes=False)
-            assert (report.answer.is_acting, report.answer.cabinet_type) == (True, None), day
-            assert "government-tenure" not in [sentence.key for sentence in report.lead], day
-            if report.answer.phase == "government":
-                assert not UNHARMED.search(" ".join(map(str, report.lead))), day
-
-
-@pytest.mark.parametrize("name", POLITIES)
-def test_the_latest_day_keeps_its_count(name: str) -> None:
-    polity = fm.load(name)
-    situation = polity.on(polity.ends)
-    if situation.composition().parties:
-        assert fm.brief(situation, routes=False).answer.is_count_current
 
 
 def test_a_vote_from_general_knowledge_has_no_tally() -> None:
@@ -117,3 +71,8 @@ def test_a_vote_that_cannot_be_counted_is_not_said_to_rest_on_old_seats() -> Non
 def test_an_undated_succession_says_whose_term_is_in_doubt() -> None:
     text = fm.brief(fm.load("Algeria").on("2014-04-28")).render("md")
     assert "does not say how long Youcef Yousfi stayed in office" in text
+
+
+def test_a_censure_without_votes_against_is_told_with_its_threshold() -> None:
+    lead = fm.why(fm.load("France").on("2024-12-05")).lead
+    assert "with 331 votes; 288 were needed" in " ".join(map(str, lead))

@@ -7,55 +7,13 @@ import pytest
 import formateur as fm
 from command_line import printed
 from formateur.analysis.counts.positions import Position
-from formateur.analysis.timeline import timeline_days
-from formateur.formatting import sentence
-from formateur.record.descriptions import describe_authors, describe_terms
 from formateur.report.answers.coalition_report import routes_report
-from formateur.report.document.sections import RouteItem, Routes
-from formateur.storage.files import load_period
-from samples import sampled
-
-
-def routes_in(report: fm.Report) -> list[RouteItem]:
-    return [route for section in report.find(Routes) for route in section.routes]
+from formateur.report.document.sections import RouteItem
+from sweep.invariants.routes import routes_in
 
 
 def outcome(route: RouteItem) -> tuple[object, ...]:
     return route.leader, route.supporters, route.tolerating, route.breaks, route.later_ballot
-
-
-def assert_one_numbering(situation: fm.Situation) -> None:
-    for row in routes_in(fm.brief(situation)) + routes_in(fm.why(situation)):
-        assert row.number is None, situation.day
-        assert row.status != "computed", situation.day
-    if not situation.composition().parties:
-        return
-    rows = routes_in(routes_report(situation, limit=5))
-    assert [row.number for row in rows] == list(range(1, len(rows) + 1))
-    assert rows == sorted(rows, key=lambda row: row.status == "computed")
-    line_ups = [outcome(row)[:3] for row in rows]
-    assert all(line_ups.count(line_up) == 1 for line_up in line_ups), situation.day
-    for row in rows[:3]:
-        assert_is_taken(row, fm.assume(situation, f"route {row.number}"))
-
-
-def assert_is_taken(route: RouteItem, scenario: fm.Scenario) -> None:
-    before, after = scenario.before, scenario.after
-    added = [item.commitment for key, item in after.commitments.items() if key.startswith("route-")]
-    told = {
-        sentence(f"{describe_authors(item, before)} will {describe_terms(item, before)}")
-        for item in added
-    }
-    assert told == {*route.assumes}, (before.day, route.number)
-    assert after.commitments.keys().isdisjoint(route.lifts)
-
-
-@pytest.mark.parametrize("name", sampled(fm.library_formations(), quick=["portugal-2015"]))
-@pytest.mark.costly
-def test_on_every_evening(name: str) -> None:
-    formation = load_period(name)
-    for day in timeline_days(formation):
-        assert_one_numbering(formation.on(day))
 
 
 @pytest.mark.parametrize(

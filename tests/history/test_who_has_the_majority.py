@@ -1,14 +1,8 @@
 """After an election or an exit, the largest party and its seats are not the whole answer."""
 
-from datetime import timedelta
-
 import pytest
 
 import formateur as fm
-from formateur.analysis.findings.government import find_last_count
-from formateur.analysis.stability import assess_stability
-from formateur.record.derived.party_sizes import electoral_alliances, has_every_majority
-from formateur.record.events import CabinetChange, GovernmentChange
 from formateur.storage.succession import cabinets
 from formateur.storage.waits import library_waits, resulting_cabinets
 from samples import sampled
@@ -28,19 +22,6 @@ def test_a_cabinet_that_stays_on_takes_no_day_to_form(place: str) -> None:
 def test_norway_has_a_wait_for_every_election() -> None:
     days = {wait.election.year: wait.days for wait in library_waits("norway")}
     assert [days[year] for year in (2009, 2013, 2017, 2025)] == [0, 37, 0, 0]
-
-
-@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["australia"]))
-def test_an_alliances_majority_is_told_throughout_the_wait(place: str) -> None:
-    for wait in library_waits(place):
-        if not (wait.is_hung and wait.days):
-            continue
-        day = fm.load(place).on(wait.end_day - timedelta(1))
-        if day.formation or day.state.government_since or day.state.dissolution:
-            continue
-        for alliance in electoral_alliances(day):
-            if has_every_majority(day, alliance):
-                assert "talks-alliance-won" in [item.key for item in fm.brief(day).sentences], day
 
 
 def test_an_alliance_ahead_of_the_largest_party_is_named() -> None:
@@ -85,19 +66,6 @@ def test_a_majority_under_a_president_has_no_candidate() -> None:
 def test_talks_are_under_the_leader_whom_they_name() -> None:
     talks = fm.assess(fm.load("Israel").on("2021-05-07")).options[0]
     assert (talks.leader, talks.votes) == ("bennett", 62)
-
-
-@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["italy"]))
-def test_a_brief_calls_a_cabinet_short_only_if_the_tables_call_it_a_minority(place: str) -> None:
-    polity = fm.load(place)
-    for entry in polity.log:
-        if not isinstance(entry.what, CabinetChange | GovernmentChange):
-            continue
-        day = polity.on(min(entry.day + timedelta(1), polity.ends))
-        stability = assess_stability(day)
-        count = find_last_count(stability) if stability else None
-        if count and count.was_short and day.cabinet.parties:
-            assert "minority" in (stability.traits or ()), day.day
 
 
 @pytest.mark.parametrize("place", ["Slovakia", "Czechia", "Romania"])

@@ -1,7 +1,6 @@
 """Slow counts, coups, splits, and what ``check`` says of a history that would mislead."""
 
 from collections.abc import Callable
-from datetime import timedelta
 from pathlib import Path
 
 import pytest
@@ -9,8 +8,7 @@ import pytest
 import formateur as fm
 from formateur.cli import run
 from formateur.storage.polity_checks import polity_problems
-from formateur.storage.succession import elections_of, parties_by_id
-from samples import sampled
+from formateur.storage.succession import parties_by_id
 
 Write = Callable[..., Path]
 POLITY = """\
@@ -78,22 +76,6 @@ def test_a_result_is_unknown_then_provisional_then_final(write: Write, end: str)
     for day in ("2018-03-25", "2018-04-01"):
         assert keys(fm.brief(polity.on(day))) == ["talks-hung", "talks-provisional"]
     assert keys(fm.brief(polity.on("2018-04-02"))) == ["talks-hung"]
-
-
-@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["india", "iraq"]))
-@pytest.mark.costly
-def test_no_answer_has_seats_before_they_were_reported(place: str) -> None:
-    polity = fm.load(place)
-    for entry, election in elections_of(polity):
-        if entry.fully_known == entry.day or not election.seats:
-            continue
-        eve = polity.on(entry.fully_known - timedelta(days=1))
-        assert eve.composition().parties == {}
-        assert polity.on(entry.fully_known).composition().parties
-        for ask in (fm.brief, fm.why):
-            assert any(key.endswith("-counting") for key in keys(ask(eve))), entry.day
-        with pytest.raises(fm.FormateurError, match="counting is not finished"):
-            fm.coalitions(eve)
 
 
 def test_sadr_has_his_provisional_seats_two_days_after_the_election() -> None:

@@ -1,7 +1,6 @@
 """What a deal ends, and what it leaves: by rule, and on the library without its own endings."""
 
 from dataclasses import replace
-from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -10,7 +9,6 @@ import formateur as fm
 from formateur.record.model.commitments import commitment
 from formateur.record.model.dispute_terms import DisputeTerms
 from formateur.record.replay.lapses import Coalition
-from formateur.report.lead.outlook import Outlook
 from samples import sampled
 
 SAME = "unchanged"
@@ -126,19 +124,3 @@ def test_a_lost_ballot_is_a_lost_vote(place: str, day: str) -> None:
 
 def test_a_lost_vote_leaves_the_powers_that_the_law_leaves() -> None:
     assert not fm.load("Germany").on("2024-12-16").government.acting
-
-
-@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["portugal", "thailand"]))
-@pytest.mark.costly
-def test_why_opens_with_a_crisis_whenever_the_brief_does(place: str) -> None:
-    polity, days = fm.load(place), set()
-    for period in polity.periods():
-        days.update(
-            entry.day for entry in period.entries if entry.what.fate_under(period.constitution.base)
-        )
-    for day in days:
-        situation = polity.on(day + timedelta(days=1))
-        if crisis := Outlook(situation).opening_crisis:
-            told = {(entry.day, entry.event.kind) for item in crisis for entry in item.entries}
-            opening = fm.why(situation).lead[0]
-            assert told & {(item.date, item.kind) for item in opening.evidence}, day

@@ -10,7 +10,6 @@ import pytest
 import formateur as fm
 from command_line import printed
 from formateur.cli import run
-from formateur.forecasting.track_record import track_record
 from formateur.report.document.sections import Routes, Table
 from small import write_own_file
 
@@ -281,16 +280,6 @@ def test_the_brief_gains_at_most_one_sentence(place: str, day: str, sentences: i
 def test_bars_fit_the_terminal(width: int) -> None:
     lines = forecast("Israel", "2020-03-17").render(width=width).splitlines()
     assert max(map(len, lines)) <= width
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("polity_id", track_record()["polities"])
-def test_every_range_of_a_tested_polity_gets_an_answer(polity_id: str) -> None:
-    polity = fm.load(polity_id)
-    for days in polity.ranges:
-        last = days.until or polity.ends
-        for day in (days.begins, days.begins + (last - days.begins) / 9, last):
-            assert fm.forecast(polity.on(day)).render("json")
 
 
 def test_a_refusal_is_not_dated_by_the_day_on_which_it_was_only_seen_to_stand() -> None:

@@ -1,54 +1,14 @@
 """Deadlines in answers: one choice for `brief` and `why`, and no denial of what was not read."""
 
 import re
-from collections.abc import Iterator
-from datetime import date, timedelta
 
 import pytest
 
 import formateur as fm
-from formateur.report.document.sections import Sentence, walk
 from formateur.report.parts.constitution_report import procedure_section
 from formateur.report.world.cells import rule_cells
 from samples import sampled
-
-DEADLINE_KEYS = ("next-deadline", "next-overdue", "next-mandate", "next-undated", "next-late")
-DAY_OR_SANCTION = re.compile(r"\d+ [A-Z][a-z]+|new election|may dissolve|no penalty|next step")
-
-
-def sentences(report: fm.Report) -> list[Sentence]:
-    return [part for part in walk(report.sections) if isinstance(part, Sentence)]
-
-
-def deadlines_in(report: fm.Report) -> list[list[str]]:
-    """Return the day and the consequence of each deadline that a report tells."""
-    told = [item.text for item in sentences(report) if item.key in DEADLINE_KEYS]
-    without_articles = [re.sub(r" \(.*\)", "", text.replace(" (unverified)", "")) for text in told]
-    return [DAY_OR_SANCTION.findall(text) for text in without_articles]
-
-
-def days_of_waits(polity: fm.Polity) -> Iterator[date]:
-    """Yield the day after each election, fall, act and ballot since 2000."""
-    days = set()
-    for period in polity.periods():
-        for entry in (*period.earlier, *period.entries):
-            if entry.what.fate or entry.event.kind in ("election", "act", "ballot"):
-                days.add(entry.day + timedelta(days=1))
-    yield from (
-        day for day in sorted(days) if day.year >= 2000 and polity.begins <= day <= polity.ends
-    )
-
-
-@pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["tunisia"]))
-def test_brief_and_why_tell_the_same_deadlines_and_deny_none_unread(place: str) -> None:
-    polity = fm.load(place)
-    for day in days_of_waits(polity):
-        situation = polity.on(day)
-        why = fm.why(situation)
-        assert deadlines_in(fm.brief(situation)) == deadlines_in(why), day
-        if "law-no-deadline" in [item.key for item in sentences(why)]:
-            assert situation.procedure.is_complete_on(day), day
-            assert deadlines_in(why) == [] or situation.late_events, day
+from sweep.invariants.news import deadlines_in, sentences
 
 
 @pytest.mark.parametrize("place", sampled(fm.library_polities(), quick=["jamaica", "albania"]))

@@ -13,7 +13,7 @@ from icalendar import Calendar
 import formateur as fm
 from formateur.cli import run
 from formateur.errors import FormateurError
-from formateur.record.catalog.library import LIBRARY, RECORD_DATE, library_formations
+from formateur.record.catalog.library import LIBRARY, RECORD_DATE
 from formateur.record.polity import Period, Polity
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Chronology, DatedLine
@@ -240,13 +240,6 @@ sources: {daily: {title: a daily}}
 def test_a_statement_is_no_event_of_the_timeline() -> None:
     report = timeline_report(load_text(QUIET))
     assert (bool(report.headline), lines(report)) == (True, [])
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("name", library_formations())
-def test_no_day_of_a_timeline_says_anything_twice(name: str) -> None:
-    dated_lines = lines(timeline_report(load_period(name)))
-    assert len({(line.date, line.sentences[0].text) for line in dated_lines}) == len(dated_lines)
 
 
 @pytest.mark.parametrize("month", [9, pytest.param(1, marks=pytest.mark.slow)])

@@ -1,59 +1,18 @@
 """Every statement has evidence or the mark, and its footnotes lead to what it says."""
 
-from datetime import date, timedelta
+from datetime import date
 from pathlib import Path
 
 import pytest
 
 import formateur as fm
-from formateur.record.model.event import DATES_TO_COME, KINDS
 from formateur.report.document.messages import say, say_note
-from formateur.report.document.sections import Passage, Sentence
+from formateur.report.document.sections import Passage
 from formateur.report.lead.outlook import Outlook
 from formateur.report.polity.polity_report import polity_report
 from formateur.web.views.polity_page import PolityPage
-from samples import POLITIES, sampled
 from small import ALLIES_VETO, load_text
-
-MARK = "(unverified)"
-
-
-def assert_evidence(report: fm.Report) -> None:
-    listed = {source.id for source in report.sources}
-    for sentence in report.sentences:
-        where = (report.place, str(report.date), sentence.text)
-        assert len(sentence.footnotes) <= 5, where
-        assert {*sentence.footnotes} <= {*sentence.sources} <= listed, where
-        assert sentence.text.count(MARK) == sentence.is_unchecked, where
-        if sentence.kind in ("fact", "calculation"):
-            assert sentence.evidence, where
-            assert sentence.sources or sentence.is_unchecked, where
-            assert_no_event_is_cited_from_before_it(sentence)
-
-
-def assert_no_event_is_cited_from_before_it(sentence: Sentence) -> None:
-    for item in sentence.evidence:
-        if item.kind not in KINDS or item.kind in DATES_TO_COME or not (item.date and item.sources):
-            continue
-        is_older = all(source.date and source.date < item.date for source in item.sources)
-        assert not is_older or "exact day not on record" in item.text, (sentence.text, item)
-
-
-@pytest.mark.parametrize("polity", POLITIES)
-def test_every_statement_on_the_latest_day_has_evidence(polity: str) -> None:
-    situation = fm.load(polity).on()
-    for report in (fm.brief(situation), fm.why(situation), polity_report(Outlook(situation))):
-        assert_evidence(report)
-
-
-@pytest.mark.parametrize("name", sampled(fm.library_formations(), quick=["greece-2014"]))
-@pytest.mark.costly
-def test_every_statement_on_every_followed_day_has_evidence(name: str) -> None:
-    formation = fm.load(name).formation(name)
-    for days in range((formation.ends - formation.begins).days + 1):
-        situation = formation.on(formation.begins + timedelta(days))
-        assert_evidence(fm.brief(situation))
-        assert_evidence(fm.why(situation))
+from sweep.invariants.evidence import assert_evidence
 
 
 def test_a_cabinet_that_was_only_announced_does_not_cite_the_announcement() -> None:

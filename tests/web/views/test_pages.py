@@ -258,3 +258,13 @@ def test_title_and_picture_say_when_the_facts_are_not_the_librarys() -> None:
         assert page.select("title")[0].text.startswith(opening)
         assert bool(page.select(".caveat")) == (situation is not germany)
         assert f">{opening}" in fm.picture(situation)
+
+
+@pytest.mark.parametrize(
+    ("place", "party"), [("Germany", "afd"), ("Poland", "pis"), ("France", "rn")]
+)
+def test_an_assumed_vote_does_not_pass_for_a_statement(place: str, party: str) -> None:
+    page = PolityPage(fm.load(place).on("2025-11-01"), [f"{party} votes for censure"])
+    (ballot,) = next(vote for vote in page.votes if vote.vote.id == "censure").ballots
+    starts = zip(ballot.units, ballot.division.starts, strict=True)
+    assert {unit.party for unit, start in starts if start.basis == "own"} == {party}

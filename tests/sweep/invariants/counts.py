@@ -1,17 +1,19 @@
-"""Within one answer each labelled figure has one value, in text, page and JSON."""
+"""Each figure has one value: within an answer, between answers, and in the tables of the world."""
 
-import json
 import re
 from collections.abc import Iterator
-from datetime import timedelta
-
-import pytest
+from datetime import date
 
 import formateur as fm
-from formateur.report.answers.coalition_report import routes_report
-from formateur.report.document.sections import Routes, SeatCount
+from formateur.analysis.findings.government import find_last_count
+from formateur.analysis.stability import assess_stability
+from formateur.analysis.whip import WhipCount
+from formateur.report.document.sections import Routes, Row, SeatCount
+from formateur.report.world.polity_tables import polity_tables
+from formateur.report.world.query import Query, select
 from formateur.web.figures.seating import Seating
-from samples import FORMATIONS, POLITIES, sampled
+from sweep.answers import Answers
+from sweep.invariants.registry import invariant
 
 # Read from the wording, so that a sentence which counts for itself is caught.
 THRESHOLD = re.compile(
@@ -20,8 +22,9 @@ THRESHOLD = re.compile(
 PLEDGED = re.compile(r"backing of (?:at least )?(\d+)|(\d+) votes pledged|from (?:the )?(\d+) ")
 WITH_PARTNERS = re.compile(r"from \d+ to (\d+)|total to (\d+)")
 ON_THE_VOTE = ("vote-", "candidate-", "obstacle-talks", "obstacle-undeclared")
-PARTS = 6  # of a formation: one worker would be left alone with a year of Iraq
 ON_ANOTHER_VOTE = ("vote-hurdle", "candidate-hurdle", "candidate-chosen")
+COUNTING = re.compile(r"candidate-(open|blocked|secured)|government-(m\w+ity|supported)")
+LATER = date(2999, 1, 1)
 
 
 def numbers(pattern: re.Pattern, text: str) -> set[int]:
@@ -49,7 +52,7 @@ def row_figures(table: Routes) -> Iterator[tuple[str, set[int]]]:
 
 def vote_figures(report: fm.Report, bar: SeatCount, rows: list) -> Iterator[tuple[str, set[int]]]:
     """Yield the figures of the vote that ``bar`` shows."""
-    answer = json.loads(report.render("json"))["answer"]
+    answer = report.to_data()["answer"]
     lead = [item for item in report.lead if item.key.startswith(ON_THE_VOTE)]
     text = " ".join(item.text for item in lead if not item.key.startswith(ON_ANOTHER_VOTE))
     threshold = {bar.threshold.seats, answer.get("threshold")} | numbers(THRESHOLD, text)
@@ -78,9 +81,9 @@ def vote_figures(report: fm.Report, bar: SeatCount, rows: list) -> Iterator[tupl
     yield "with partners", total
 
 
-def figures(situation: fm.Situation) -> Iterator[tuple[str, set[int]]]:
+def figures(answers: Answers) -> Iterator[tuple[str, set[int]]]:
     """Yield each labelled figure of a day's brief, with all the values that it is given."""
-    report = fm.brief(situation)
+    report = answers.brief
     tables = [table for table in report.find(Routes) if table.topic == "options"]
     for table in tables:
         yield from row_figures(table)
@@ -89,14 +92,14 @@ def figures(situation: fm.Situation) -> Iterator[tuple[str, set[int]]]:
         return
     options = [row for table in tables for row in table.routes]
     rows = [row for row in options if row.bar.chamber == bar.chamber]
-    view = Seating(bar, situation).view
+    view = Seating(bar, answers.situation).view
     if view.line:
         yield "line of the chart", {bar.threshold.seats, int(re.search(r"\d+", view.line_label)[0])}
     if bar.topic == "vote" and "before the vote" not in bar.title:
         if view.kind == "for":
             yield "total of the chart", {view.total, seats(bar, "for", "for_if")}
         yield from vote_figures(report, bar, rows)
-        yield from vote_figures(fm.why(situation), bar, rows)
+        yield from vote_figures(answers.why, bar, rows)
     elif bar.topic == "chamber" and "what it takes" not in bar.title:
         for row in rows:
             if row.leader is None and not row.tolerating:
@@ -108,38 +111,92 @@ def figures(situation: fm.Situation) -> Iterator[tuple[str, set[int]]]:
                     yield "seats in talks", {bar.rows[0].seats, view.total, row.votes_for}
 
 
-def conflicts(situation: fm.Situation) -> list[str]:
-    return [
-        f"{situation.day}, {label}: {sorted(values - {None})}"
-        for label, values in figures(situation)
-        if len(values - {None}) > 1
+@invariant()
+def each_figure_has_one_value(answers: Answers) -> None:
+    for label, values in figures(answers):
+        assert len(values - {None}) <= 1, f"{label}: {sorted(values - {None})}"
+
+
+@invariant()
+def lead_bar_and_answer_agree(answers: Answers) -> None:
+    brief = answers.brief
+    for bar in brief.find(SeatCount)[:1]:
+        partners = seats(bar, "in_talks", "in_deal")
+        backing = bar.seats("for", "conditional") - partners  # these have pledged nothing
+        if bar.topic == "government":
+            backing = seats(bar, "government", "support")
+        for sentence in brief.lead:
+            if COUNTING.fullmatch(sentence.key):
+                assert str(backing) in re.findall(r"\d+", sentence.text), f"{backing}: {sentence}"
+        if bar.topic == "vote" and brief.answer.counts == "in_favour" and bar.threshold:
+            required = brief.answer.required
+            assert required == bar.threshold.seats, (required, bar.threshold.seats)
+
+
+@invariant()
+def pledges_reach_the_threshold_exactly_if_no_vote_is_lacking(answers: Answers) -> None:
+    analysis = fm.assess(answers.situation).pending
+    for counted in analysis.counts if analysis else ():
+        count = counted.without_quorum()
+        whip = WhipCount(analysis, count)
+        rules = [item.requirement for item in count.thresholds]
+        if rules and not any(rule.group or rule.rivals for rule in rules):
+            is_reached = whip.tally.pledged >= whip.threshold.needed
+            assert is_reached == (count.shortfall == 0), (whip.tally, count.shortfall)
+
+
+@invariant()
+def the_latest_day_keeps_its_count(answers: Answers) -> None:
+    if answers.is_latest and answers.situation.composition().parties:
+        assert answers.brief.answer.is_count_current
+
+
+@invariant()
+def only_a_minority_is_called_short(answers: Answers) -> None:
+    stability = assess_stability(answers.situation)
+    count = find_last_count(stability) if stability else None
+    if count and count.was_short and answers.situation.cabinet.parties:
+        assert "minority" in (stability.traits or ()), stability.traits
+
+
+def row_on(table: str, polity_id: str, day: str | None) -> Row:
+    rows = select(Query.parse(table, places=[polity_id], day=day), LATER).rows
+    assert len(rows) <= 1, rows
+    return rows[0] if rows else {}
+
+
+@invariant()
+def the_tables_say_what_the_brief_does(answers: Answers) -> None:
+    """On the first day of each cabinet, and on the latest day."""
+    place, day = answers.situation.polity.id, str(answers.day)
+    for cabinet in polity_tables(place).rows("cabinets", LATER):
+        if cabinet.first_day != day:
+            continue
+        rows = [row_on("cabinets", place, day)]
+        assert rows[0]["formation"] == cabinet.cells["formation"]
+        if not cabinet.cells["in_office"]:
+            rows.append(cabinet.cells)
+        assert_rows_agree(answers, rows)
+    if answers.is_latest:
+        assert_rows_agree(
+            answers, [row_on("countries", place, None), row_on("cabinets", place, day)]
+        )
+
+
+def assert_rows_agree(answers: Answers, rows: list[Row]) -> None:
+    situation, answer = answers.situation, answers.brief.answer
+    head = answer.head and situation.name(answer.head)
+    assert row_on("leaders", situation.polity.id, str(answers.day)).get("leader") == head, head
+    bars = [
+        bar
+        for bar in answers.brief.find(SeatCount)
+        if bar.topic == "government" and bar.chamber != "upper"
     ]
-
-
-@pytest.mark.parametrize("part", range(PARTS))
-@pytest.mark.parametrize("name", FORMATIONS)
-@pytest.mark.costly
-def test_every_followed_day_has_one_count(name: str, part: int) -> None:
-    formation = fm.load(name).formation(name)
-    length = (formation.ends - formation.begins).days + 1
-    found = []
-    for days in range(length * part // PARTS, length * (part + 1) // PARTS):
-        found += conflicts(formation.on(formation.begins + timedelta(days)))
-    assert found == []
-
-
-@pytest.mark.parametrize("name", POLITIES)
-def test_every_latest_day_has_one_count(name: str) -> None:
-    assert conflicts(fm.load(name).on()) == []
-
-
-@pytest.mark.parametrize("name", sampled(fm.library_polities(), quick=["ireland", "israel"]))
-def test_every_computed_row_has_one_threshold_and_reaches_it(name: str) -> None:
-    report = routes_report(fm.load(name).on(), limit=5, with_seats=True)
-    for table in report.find(Routes):
-        assert [values for _, values in row_figures(table) if len(values) > 1] == []
-
-
-def test_a_censure_without_votes_against_is_told_with_its_threshold() -> None:
-    lead = fm.why(fm.load("France").on("2024-12-05")).lead
-    assert "with 331 votes; 288 were needed" in " ".join(map(str, lead))
+    for row in filter(None, rows):
+        assert row.get("head", row["leader"]) == head, (head, row)
+        assert sorted(row["parties"] or ()) == sorted(map(situation.name, answer.cabinet)), row
+        if answer.cabinet_type and row["party_count"]:
+            assert {*answer.cabinet_type.split()} <= {*row["type"]}, (answer.cabinet_type, row)
+        if bars and row.get("state") != "uncounted":
+            counted = seats(bars[0], "government", "support"), bars[0].members
+            assert (row["seats"], row["members"]) == counted, (counted, row)

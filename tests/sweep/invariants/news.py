@@ -1,0 +1,143 @@
+"""What an answer must tell, or must not deny: deadlines, crises, falls and results."""
+
+import re
+from datetime import timedelta
+
+import formateur as fm
+from formateur.record.derived.party_sizes import electoral_alliances, has_every_majority
+from formateur.record.events import GovernmentChange, TenureChange
+from formateur.record.model.event import Entry
+from formateur.record.model.fates import Gravity
+from formateur.report.document.sections import Sentence, walk
+from formateur.report.lead.outlook import Outlook
+from formateur.storage.succession import elections_of
+from formateur.storage.waits import library_waits
+from sweep.answers import Answers
+from sweep.invariants.registry import invariant
+
+DEADLINE_KEYS = ("next-deadline", "next-overdue", "next-mandate", "next-undated", "next-late")
+DAY_OR_SANCTION = re.compile(r"\d+ [A-Z][a-z]+|new election|may dissolve|no penalty|next step")
+UNHARMED = re.compile(
+    r"leads a m(aj|in)ority|(has|lacks) a majority|would (lose|keep) its|survives"
+)
+
+
+def sentences(report: fm.Report) -> list[Sentence]:
+    return [part for part in walk(report.sections) if isinstance(part, Sentence)]
+
+
+def deadlines_in(report: fm.Report) -> list[list[str]]:
+    """Return the day and the consequence of each deadline that a report tells."""
+    told = [item.text for item in sentences(report) if item.key in DEADLINE_KEYS]
+    without_articles = [re.sub(r" \(.*\)", "", text.replace(" (unverified)", "")) for text in told]
+    return [DAY_OR_SANCTION.findall(text) for text in without_articles]
+
+
+@invariant()
+def brief_and_why_tell_the_same_deadlines(answers: Answers) -> None:
+    in_brief, in_why = deadlines_in(answers.brief), deadlines_in(answers.why)
+    assert in_brief == in_why, (in_brief, in_why)
+
+
+@invariant()
+def no_deadline_is_denied_unread(answers: Answers) -> None:
+    situation = answers.situation
+    if "law-no-deadline" in [sentence.key for sentence in sentences(answers.why)]:
+        assert situation.procedure.is_complete_on(situation.day)
+        assert deadlines_in(answers.why) == [] or situation.late_events, deadlines_in(answers.why)
+
+
+@invariant()
+def why_opens_with_a_crisis_whenever_the_brief_does(answers: Answers) -> None:
+    if crisis := Outlook(answers.situation).opening_crisis:
+        told = {(entry.day, entry.event.kind) for item in crisis for entry in item.entries}
+        opening = answers.why.lead[0]
+        assert told & {(item.date, item.kind) for item in opening.evidence}, opening.text
+
+
+def falls_in_force(answers: Answers) -> list[Entry]:
+    """Return the events of the history by which the head has fallen, with no turn since."""
+    head, falls = None, []
+    for entry in answers.situation.polity.history:
+        event = entry.what
+        if entry.day > answers.day:
+            break
+        if isinstance(event, GovernmentChange | TenureChange):
+            # A fall is news on its day, whatever follows it.
+            falls = [fall for fall in falls if fall.day == answers.day]
+        if isinstance(event, GovernmentChange):
+            head = event.head
+        if event.fate and event.fate.gravity >= Gravity.FALLEN and event.who == head:
+            falls.append(entry)
+    return falls
+
+
+@invariant()
+def a_fall_is_told_on_its_day(answers: Answers) -> None:
+    for fall in falls_in_force(answers):
+        if fall.day == answers.day:
+            told = [entry.event for entry in Outlook(answers.situation).told_events]
+            assert fall.event in told, answers.brief.headline
+
+
+@invariant()
+def no_cabinet_reads_as_unharmed_after_its_end(answers: Answers) -> None:
+    history, falls = answers.situation.polity.history, falls_in_force(answers)
+    if not falls or answers.situation.period.is_day_by_day:
+        return
+    for later in history[history.index(falls[-1]) + 1 :]:
+        if later.day == answers.day and isinstance(later.what, GovernmentChange | TenureChange):
+            return
+    answer, lead = answers.brief.answer, answers.brief.lead
+    text = " ".join(map(str, lead))
+    assert (answer.is_acting, answer.cabinet_type) == (True, None), text
+    assert "government-tenure" not in [sentence.key for sentence in lead], text
+    assert answer.phase != "government" or not UNHARMED.search(text), text
+
+
+@invariant()
+def no_answer_has_seats_before_they_were_reported(answers: Answers) -> None:
+    situation = answers.situation
+    for entry, election in elections_of(situation.polity):
+        if entry.fully_known == entry.day or not election.seats:
+            continue
+        if answers.day == entry.fully_known:
+            assert situation.composition().parties
+        if answers.day != entry.fully_known - timedelta(days=1):
+            continue
+        assert situation.composition().parties == {}
+        for report in (answers.brief, answers.why):
+            assert any(item.key.endswith("-counting") for item in report.lead), report.headline
+        assert "counting is not finished" in refusal_of_coalitions(answers)
+
+
+def refusal_of_coalitions(answers: Answers) -> str:
+    try:
+        _ = answers.coalitions
+    except fm.FormateurError as error:
+        return str(error)
+    return ""
+
+
+@invariant()
+def an_alliances_majority_is_told_throughout_the_wait(answers: Answers) -> None:
+    situation = answers.situation
+    if situation.formation or situation.state.government_since or situation.state.dissolution:
+        return
+    if not any(has_every_majority(situation, item) for item in electoral_alliances(situation)):
+        return
+    for wait in library_waits(situation.polity.id):
+        if wait.is_hung and wait.election < answers.day < wait.end_day:
+            keys = [sentence.key for sentence in answers.brief.sentences]
+            assert "talks-alliance-won" in keys, answers.brief.headline
+
+
+@invariant()
+def no_party_is_first_without_a_word_on_more_independents(answers: Answers) -> None:
+    situation = answers.situation
+    seats = situation.composition().parties
+    parties = [seats[key] for key in seats if not situation.parties[key].independents]
+    if seats.get("independents", 0) > max(parties, default=0):
+        text = " ".join(answers.brief.render().split())
+        if "argest party" in text or "came first" in text or "led the parties" in text:
+            assert "of no party" in text.lower(), text

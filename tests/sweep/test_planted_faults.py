@@ -1,0 +1,312 @@
+"""Each invariant holds on a real day, and fails once a fault is planted in that day's answers."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import timedelta
+from types import SimpleNamespace
+
+import pytest
+from bs4 import BeautifulSoup
+
+import formateur as fm
+from formateur.analysis.whip import WhipCount
+from formateur.report.document.sections import Chronology, Lead, Routes, SeatCount
+from formateur.report.lead.outlook import Outlook
+from formateur.report.polity.ballot_builder import BallotBuilder
+from formateur.report.polity.coalition_builder import CoalitionBuilder
+from sweep.answers import Answers
+from sweep.invariants import (
+    INVARIANTS,
+    broken_invariants,
+    counts,
+    evidence,
+    forecasts,
+    news,
+    pages,
+    routes,
+    wording,
+)
+from sweep.invariants.registry import Invariant
+
+Patch = pytest.MonkeyPatch
+Plant = Callable[[Answers, Patch], None]
+FAULTS: list[tuple[Invariant, Plant, str]] = []
+EVE, TALKS, FALL = "spain 2023-09-26", "germany 2017-11-21", "britain 1979-03-28"
+LATEST, TODAY = "germany", "germany 2200-01-01"  # both of the past record, which no news changes
+
+
+def breaks(invariant: Invariant, where: str = EVE) -> Callable[[Plant], Plant]:
+    """Note that a function plants a fault which breaks an ``invariant`` on some day."""
+
+    def register(plant: Plant) -> Plant:
+        FAULTS.append((invariant, plant, where))
+        return plant
+
+    return register
+
+
+def answers_on(where: str) -> Answers:
+    place, *day = where.split()
+    return Answers(fm.load(place).on(*day))
+
+
+def with_section(report: fm.Report, old: object, **fields: object) -> fm.Report:
+    sections = (replace(part, **fields) if part is old else part for part in report.sections)
+    return replace(report, sections=tuple(sections))
+
+
+def with_lead(report: fm.Report, **fields: object) -> fm.Report:
+    """Return a report whose lead is only its headline, with other ``fields``."""
+    headline = replace(report.lead[0], **fields)
+    return with_section(report, report.find(Lead)[0], sentences=(headline,))
+
+
+def with_first_row(report: fm.Report, **fields: object) -> fm.Report:
+    table = report.find(Routes)[0]
+    first, *others = table.routes
+    return with_section(report, table, routes=(replace(first, **fields), *others))
+
+
+def with_answer(report: fm.Report, **fields: object) -> fm.Report:
+    return replace(report, answer=replace(report.answer, **fields))
+
+
+def add_to_page(answers: Answers, html: str) -> None:
+    answers.html.main.append(BeautifulSoup(html, "html.parser"))
+
+
+# --- counts ---------------------------------------------------------------------------------------
+
+
+@breaks(counts.each_figure_has_one_value)
+def why_has_another_threshold(answers: Answers, patch: Patch) -> None:
+    answers.why = with_answer(answers.why, threshold=175)
+
+
+@breaks(counts.lead_bar_and_answer_agree, "germany 2018-01-22")
+def the_lead_has_a_seat_more(answers: Answers, patch: Patch) -> None:
+    answers.brief = with_lead(answers.brief, text=answers.brief.headline.replace("246", "247"))
+
+
+@breaks(counts.pledges_reach_the_threshold_exactly_if_no_vote_is_lacking)
+def the_whip_needs_one_vote(answers: Answers, patch: Patch) -> None:
+    patch.setattr(WhipCount, "threshold", SimpleNamespace(kind="majority", needed=1))
+
+
+@breaks(counts.the_latest_day_keeps_its_count, LATEST)
+def the_count_is_old(answers: Answers, patch: Patch) -> None:
+    answers.brief = with_answer(answers.brief, is_count_current=False)
+
+
+@breaks(counts.only_a_minority_is_called_short, "germany 2025-08-01")
+def a_majority_was_short(answers: Answers, patch: Patch) -> None:
+    patch.setattr(counts, "find_last_count", lambda stability: SimpleNamespace(was_short=True))
+
+
+@breaks(counts.the_tables_say_what_the_brief_does, "germany 2025-05-06")
+@breaks(counts.the_tables_say_what_the_brief_does, LATEST)
+def the_brief_drops_a_partner(answers: Answers, patch: Patch) -> None:
+    answers.brief = with_answer(answers.brief, cabinet=answers.brief.answer.cabinet[:1])
+
+
+# --- evidence and forecasts -----------------------------------------------------------------------
+
+
+@breaks(evidence.every_statement_has_evidence)
+def the_sources_are_not_listed(answers: Answers, patch: Patch) -> None:
+    answers.why = replace(answers.why, sources=())
+
+
+@breaks(forecasts.chances_add_up_to_one, TALKS)
+def a_cabinet_is_left_out(answers: Answers, patch: Patch) -> None:
+    table = answers.forecast.cabinets
+    answers.forecast = with_section(answers.forecast, table, rows=table.rows[1:])
+
+
+@breaks(forecasts.no_government_is_dated_after_a_dissolution_is_due, "spain 2016-04-01")
+def a_government_comes_too_late(answers: Answers, patch: Patch) -> None:
+    table = fm.Table("", [{"government_by": "2016-06-01"}], {})
+    answers.forecast = replace(answers.forecast, sections=(table,))
+
+
+@breaks(forecasts.a_forecast_can_be_read_as_json)
+def the_forecast_is_empty(answers: Answers, patch: Patch) -> None:
+    answers.forecast = replace(answers.forecast, sections=())
+
+
+# --- news -----------------------------------------------------------------------------------------
+
+
+@breaks(news.brief_and_why_tell_the_same_deadlines, "spain 2016-04-01")
+def why_omits_the_deadline(answers: Answers, patch: Patch) -> None:
+    answers.why = replace(answers.why, sections=())
+
+
+@breaks(news.no_deadline_is_denied_unread, "angola 2020-01-01")
+def an_outline_denies_a_deadline(answers: Answers, patch: Patch) -> None:
+    answers.why = with_lead(answers.why, key="law-no-deadline")
+
+
+@breaks(news.why_opens_with_a_crisis_whenever_the_brief_does, FALL)
+def why_is_that_of_a_calm_day(answers: Answers, patch: Patch) -> None:
+    answers.why = answers_on("britain 1978-01-01").why
+
+
+@breaks(news.a_fall_is_told_on_its_day, FALL)
+def no_event_is_told(answers: Answers, patch: Patch) -> None:
+    patch.setattr(Outlook, "told_events", ())
+
+
+@breaks(news.no_cabinet_reads_as_unharmed_after_its_end, "britain 1979-04-05")
+def a_fallen_cabinet_has_full_powers(answers: Answers, patch: Patch) -> None:
+    answers.brief = with_answer(answers.brief, is_acting=False)
+
+
+@breaks(news.no_answer_has_seats_before_they_were_reported, "india 2024-06-03")
+def the_result_is_told_a_day_early(answers: Answers, patch: Patch) -> None:
+    answers.brief = answers_on("india 2024-06-04").brief
+
+
+@breaks(news.an_alliances_majority_is_told_throughout_the_wait, "australia 2013-09-17")
+def the_alliance_is_not_named(answers: Answers, patch: Patch) -> None:
+    answers.brief = with_lead(answers.brief, key="talks-largest")
+
+
+@breaks(news.no_party_is_first_without_a_word_on_more_independents, "pakistan 2024-02-14")
+def the_independents_are_forgotten(answers: Answers, patch: Patch) -> None:
+    report = with_lead(answers.brief, text="The PML-N came first.")
+    answers.brief = replace(report, sections=tuple(report.find(Lead)))
+
+
+# --- pages ----------------------------------------------------------------------------------------
+
+
+@breaks(pages.the_page_has_the_numbers_of_the_brief)
+def the_brief_has_another_chamber(answers: Answers, patch: Patch) -> None:
+    answers.brief = with_section(answers.brief, answers.brief.find(SeatCount)[0], members=351)
+
+
+@breaks(pages.what_has_the_votes_passes_in_the_builder, "spain 2023-11-15")
+@breaks(pages.todays_hemicycle_and_builder_agree_with_the_model, TODAY)
+def everybody_is_against_in_the_builder(answers: Answers, patch: Patch) -> None:
+    patch.setattr(CoalitionBuilder, "assignment", all_against)
+
+
+@breaks(pages.ballots_start_from_the_whip_count)
+def everybody_is_against_in_a_ballot(answers: Answers, patch: Patch) -> None:
+    patch.setattr(BallotBuilder, "assignment", all_against)
+
+
+def all_against(builder: CoalitionBuilder | BallotBuilder, settings: object) -> list[dict]:
+    return [{"against": unit.seats} for unit in builder.units]
+
+
+@breaks(pages.every_link_leads_somewhere)
+def a_link_leads_to_a_day_without_a_page(answers: Answers, patch: Patch) -> None:
+    add_to_page(answers, '<a href="spain-2013-05-05.html">That day</a>')
+
+
+@breaks(pages.every_mark_and_figure_has_its_source)
+def a_source_is_not_listed(answers: Answers, patch: Patch) -> None:
+    answers.html.select_one(".sources li").extract()
+
+
+@breaks(pages.the_page_says_nothing_twice)
+def the_headline_is_repeated(answers: Answers, patch: Patch) -> None:
+    add_to_page(answers, str(answers.html.h1))
+
+
+# --- routes ---------------------------------------------------------------------------------------
+
+
+@breaks(routes.brief_and_why_have_no_numbered_or_computed_row, TALKS)
+def an_option_has_a_number(answers: Answers, patch: Patch) -> None:
+    answers.brief = with_first_row(answers.brief, number=1)
+
+
+@breaks(routes.coalitions_are_refused_only_without_seats, TALKS)
+def coalitions_says_nothing(answers: Answers, patch: Patch) -> None:
+    answers.coalitions = replace(answers.coalitions, sections=())
+
+
+@breaks(routes.rows_are_numbered_in_order_and_differ, TALKS)
+@breaks(routes.a_number_assumes_the_row_that_is_printed, TALKS)
+def the_first_row_is_number_three(answers: Answers, patch: Patch) -> None:
+    answers.routes = with_first_row(answers.routes, number=3)
+
+
+@breaks(routes.a_row_has_one_threshold_and_reaches_it, LATEST)
+def a_row_with_one_vote_lacks_none(answers: Answers, patch: Patch) -> None:
+    answers.routes = with_first_row(answers.routes, votes_for=1, shortfall=0)
+
+
+@breaks(routes.other_tallies_get_other_leads)
+def every_what_if_reads_like_the_brief(answers: Answers, patch: Patch) -> None:
+    answers.what_ifs = [item._replace(report=answers.brief) for item in answers.what_ifs]
+
+
+# --- wording --------------------------------------------------------------------------------------
+
+
+@breaks(wording.no_line_has_jargon_an_id_or_a_gap)
+def a_plural_is_wrong(answers: Answers, patch: Patch) -> None:
+    answers.why = with_lead(answers.why, text="Feijóo lacks 1 votes.")
+
+
+@breaks(wording.the_headline_is_short)
+def the_headline_has_a_word_too_many(answers: Answers, patch: Patch) -> None:
+    answers.brief = with_lead(answers.brief, text=" ".join(["long"] * (wording.LONGEST + 1)))
+
+
+@breaks(wording.a_brief_fits_on_a_screen)
+def everything_is_said_twice(answers: Answers, patch: Patch) -> None:
+    answers.brief = replace(answers.brief, sections=answers.brief.sections * 2)
+
+
+@breaks(wording.the_latest_events_are_few_and_recent, "germany 2018-01-22")
+def an_event_is_fifteen_days_old(answers: Answers, patch: Patch) -> None:
+    (latest,) = answers.brief.find(Chronology)
+    line = replace(latest.lines[0], date=answers.day - timedelta(days=15))
+    answers.brief = with_section(answers.brief, latest, lines=(line,))
+
+
+@breaks(wording.a_budget_and_a_bill_get_a_headline)
+def the_bill_has_no_words(answers: Answers, patch: Patch) -> None:
+    answers.bill = with_lead(answers.bill, text="")
+
+
+@breaks(wording.no_day_of_a_timeline_says_anything_twice, TALKS)
+def the_timeline_is_doubled(answers: Answers, patch: Patch) -> None:
+    answers.timeline["sections"] *= 2
+
+
+# --- the tests ------------------------------------------------------------------------------------
+
+
+def as_case(invariant: Invariant, plant: Plant, where: str) -> object:
+    marks = [pytest.mark.past_record] if where in (LATEST, TODAY) else []
+    return pytest.param(invariant, plant, where, marks=marks)
+
+
+@pytest.mark.parametrize(("invariant", "plant", "where"), [as_case(*fault) for fault in FAULTS])
+def test_a_planted_fault_is_found(
+    invariant: Invariant, plant: Plant, where: str, monkeypatch: Patch
+) -> None:
+    answers = answers_on(where)
+    invariant(answers)
+    plant(answers, monkeypatch)
+    with pytest.raises(AssertionError):
+        invariant(answers)
+
+
+def test_every_invariant_has_a_planted_fault() -> None:
+    assert {invariant for invariant, _, _ in FAULTS} == set(INVARIANTS)
+
+
+def test_a_crash_breaks_an_invariant_and_the_others_are_still_applied(monkeypatch: Patch) -> None:
+    answers = answers_on(EVE)
+    answers.bill = None
+    the_headline_has_a_word_too_many(answers, monkeypatch)
+    broken = broken_invariants(answers, ["brief", "budget"])
+    assert "AttributeError" in broken["a_budget_and_a_bill_get_a_headline"]
+    assert "long long" in broken["the_headline_is_short"]
