@@ -110,7 +110,9 @@ def test_an_event_is_searched_for_ids_once_in_all_replays() -> None:
 
 
 def test_periods_with_the_same_outline_share_its_procedure() -> None:
-    procedures = [period.constitution.base for period in fm.load("Jamaica").periods()]
+    # Read anew: other tests may have built some of its periods long ago.
+    polity = polity_folder.read_polity(LIBRARY / "jamaica")
+    procedures = [period.constitution.base for period in polity.periods()]
     assert len(set(map(id, procedures))) == len(set(map(repr, procedures))) < len(procedures)
 
 

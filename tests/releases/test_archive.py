@@ -46,7 +46,7 @@ def test_the_site_has_all_of_the_library_but_what_belongs_to_the_program() -> No
     }
     assert archive.day == RECORD_DATE
     assert {name.split("/")[0] for name in left_out} == {
-        *("forecast", "schema", "templates", "record.json"),
+        *("forecast", "schema", "templates", "record.json", "waits.json"),
         *("codebook.yaml", "world-codebook.yaml", "keys.yaml", "datasets.yaml"),
     }
 
