@@ -346,7 +346,7 @@ const Destinations = (() => {
       href: `${polity}.html`,
       title: Matching.polityNames.get(polity),
       notes: ["Latest on record"],
-      isExact: names.every(name => name.isWhole),
+      isFinal: names.every(name => name.isWhole),
     }));
   }
 

@@ -1,10 +1,8 @@
 "use strict";
 /* The search field in the header. Every page loads this file, so all else waits for the field's
-   first use: the code that reads a question, the names of the countries, and then names.js, which a
-   server may still have to work out. The rest of the index, for the reader's alphabet, comes once
-   the text has more than a country and a topic. */
+   first use: the code that reads a question, and the index of names. */
 const Search = (() => {
-  const CODE = ["matching.js", "vocabulary.js", "question.js", "destinations.js"];
+  const CODE = ["matching.js", "vocabulary.js", "question.js", "destinations.js", "name-index.js"];
 
   const field = document.getElementById("search-field");
   const list = document.getElementById("search-results");
@@ -13,7 +11,7 @@ const Search = (() => {
   const loading = new Map();
   let isReady = false;
   let selected = 0;
-  let isCountryShown = false; // the text spells the first result, and the index is still loading
+  let isFinal = false; // the rest of the index will not change the first result
 
   function element(tag, properties, ...children) {
     const node = Object.assign(document.createElement(tag), properties);
@@ -34,19 +32,12 @@ const Search = (() => {
     return loading.get(src);
   }
 
-  /** Return the best results; `preview` gets those of the smaller parts while the rest loads. */
+  /** Return the best results; `preview` gets the first ones while the index loads. */
   async function find(text, preview) {
     await Promise.all(CODE.map(load));
-    await load("country-names.js");
-    if (!isReady) preview?.(Destinations.findCountries(text));
-    await load("names.js");
+    const results = await NameIndex.find(text, { load, isServed, preview });
     isReady = true;
-    const results = Destinations.find(text, isServed);
-    if (!text.trim() || results[0]?.isPlaceAlone) return results;
-    const hasOtherAlphabet = /[^\P{L}\p{Script=Latin}\p{Lm}]/u.test(text);
-    preview?.(results);
-    await load(hasOtherAlphabet ? "names-other.js" : "names-latin.js");
-    return Destinations.find(text, isServed);
+    return results;
   }
 
   // --- the field and its list ------------------------------------------------------------------
@@ -63,7 +54,7 @@ const Search = (() => {
       return option;
     }));
     list.hidden = !results.length;
-    isCountryShown = !isReady && results[0]?.isExact;
+    isFinal = results[0]?.isFinal;
     field.setAttribute("aria-expanded", !list.hidden);
     status.textContent = results.length ? "" : message;
     select(0);
@@ -101,7 +92,7 @@ const Search = (() => {
       if (list.hidden) update();
       else select(selected + step);
     } else if (event.key === "Enter") {
-      const mayChange = list.hasAttribute("aria-busy") && !selected && !isCountryShown;
+      const mayChange = list.hasAttribute("aria-busy") && !selected && !isFinal;
       if (list.hidden || mayChange) await update();
       list.children[selected]?.click();
     } else if (event.key === "Escape") {
