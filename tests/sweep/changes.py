@@ -7,7 +7,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 Parts = dict[str, list[str]]  # the lines of an answer, by the name of their part
-CHECKSUM = "(checksum)"  # ends the name of a part that is not readable
+# These end the names of parts that would only repeat the news, if a more telling part differs too.
+DETAIL, CHECKSUM = "(detail)", "(checksum)"
 KNOWN_FAULTS = Path(__file__).with_name("known_faults.txt")
 EXAMPLES, LINES, WIDTH = 3, 3, 240  # of each kind, of each side of an example, of each line
 CONTEXT = 60  # characters that stay before the first difference of two long lines
@@ -28,7 +29,7 @@ Kinds = dict[str, list[Example]]
 def differences(old: Parts, new: Parts) -> Iterator[tuple[str, list[str], list[str]]]:
     """Yield each kind of difference between two answers, with the lines that went and came.
 
-    A checksum is news only if no readable part differs.
+    A detail is news only if no main part differs, and a checksum only if nothing else does.
 
     >>> list(differences({"headline": ["A"], "x (checksum)": ["1"]}, {"headline": ["B"]}))
     [('headline changed', ['A'], ['B'])]
@@ -36,7 +37,9 @@ def differences(old: Parts, new: Parts) -> Iterator[tuple[str, list[str], list[s
     names = [name for name in sorted(old.keys() | new.keys()) if old.get(name) != new.get(name)]
     if "error" in names:  # all its other parts are missing on one side, which says nothing more
         names = ["error"]
-    for name in [name for name in names if not name.endswith(CHECKSUM)] or names:
+    readable = [name for name in names if not name.endswith(CHECKSUM)]
+    main = [name for name in readable if not name.endswith(DETAIL)]
+    for name in main or readable or names:
         before, after = old.get(name, []), new.get(name, [])
         gone = list((Counter(before) - Counter(after)).elements())
         come = list((Counter(after) - Counter(before)).elements())

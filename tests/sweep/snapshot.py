@@ -12,7 +12,9 @@ from zlib import crc32
 
 import formateur as fm
 from sweep.answers import Answers
-from sweep.changes import CHECKSUM, Parts
+from sweep.changes import CHECKSUM, DETAIL, Parts
+
+VERDICT = ("goal", "candidate", "verdict")  # the fields of an answer that are read together
 
 
 def snapshot(answers: Answers, question: str) -> Parts:
@@ -27,7 +29,7 @@ def parts_of(ask: Callable[[], Any]) -> Parts:
     except Exception as error:  # noqa: BLE001 - a refusal or a crash is an answer to compare
         return {"error": [f"{type(error).__name__}: {error}"]}
     if isinstance(answer, fm.Report):
-        return report_parts(answer.to_data()) | {f"layout {CHECKSUM}": _checksum(answer.render())}
+        return report_parts(answer.to_data()) | {f"layout {DETAIL}": answer.render().splitlines()}
     if "sections" in answer:
         return report_parts(answer)
     return {f"table {name}": table.to_csv().splitlines() for name, table in answer.items()}
@@ -40,7 +42,11 @@ def report_parts(report: dict[str, Any]) -> Parts:
         for name, line in _section_lines(section):
             parts[name].append(line)
     answer = report.get("answer") or {}
-    parts["verdict"] = [" ".join(str(answer.get(key)) for key in ("goal", "candidate", "verdict"))]
+    parts["verdict"] = [" ".join(str(answer.get(key)) for key in VERDICT)]
+    for key in answer.keys() - {*VERDICT}:
+        parts[f"answer {key}"] = [json.dumps(answer[key], ensure_ascii=False, default=str)]
+    for sentence in _sentences(report["sections"]):
+        parts[f"footnotes {DETAIL}"].append(f"{sentence['key']}: {sentence['footnotes']}")
     parts["sources"] = [source["id"] for source in report.get("sources", ())]
     for field in report.keys() - {"generator"}:
         parts[f"field {field} {CHECKSUM}"] = _checksum(report[field])

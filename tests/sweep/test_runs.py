@@ -40,11 +40,21 @@ def test_another_fact_shows_in_headline_verdict_and_seats() -> None:
 def test_a_cell_of_a_table_is_compared_and_so_is_a_field_that_no_line_shows() -> None:
     forecast = fm.forecast(fm.load("Germany").on("2025-02-24"))
     old, new = forecast.to_data(), forecast.to_data()
-    new["answer"]["is_acting"] = not new["answer"]["is_acting"]
-    assert kinds_between(old, new) == {"field answer (checksum) changed"}
+    new["title"] = "Another"
+    assert kinds_between(old, new) == {"field title (checksum) changed"}
     table = next(section for section in new["sections"] if section.get("topic") == "parties")
     table["rows"][0] = dict.fromkeys(table["rows"][0])
     assert kinds_between(old, new) == {"table parties changed"}
+
+
+def test_footnotes_and_the_fields_of_an_answer_are_shown_and_not_only_counted() -> None:
+    brief = fm.brief(fm.load("Iraq").on("2022-02-06"))
+    old, new = brief.to_data(), brief.to_data()
+    new["sections"][0]["sentences"][0]["footnotes"] = []
+    assert kinds_between(old, new) == {"footnotes (detail) changed"}
+    new["answer"]["required"] = 165
+    changes = differences(report_parts(old), report_parts(new))
+    assert list(changes) == [("answer required changed", ["220"], ["165"])]
 
 
 def test_a_day_that_only_one_side_has_is_a_difference() -> None:
