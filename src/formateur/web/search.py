@@ -164,6 +164,7 @@ def index_scripts(today: date) -> Iterator[tuple[str, str]]:
     yield "-other.js", _script(_with_spellings(others, lambda name: not _is_latin(name)))
 
 
+@cache  # both parts of the index ask of every name
 def _is_latin(name: str) -> bool:
     return name.isascii() or all(
         unicodedata.name(letter, "").startswith(LATIN) for letter in name if letter.isalpha()

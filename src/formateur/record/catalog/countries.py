@@ -145,6 +145,15 @@ def normalize_name(name: str) -> str:
 
 
 @cache
+def _usual_names() -> Mapping[str, Country]:
+    """Return the places by their own names in small letters; quicker than spelling out `_names`."""
+    by_name: dict[str, Country] = {}
+    for place in places():
+        by_name.setdefault(place.name.lower().removeprefix("the "), place)
+    return by_name
+
+
+@cache
 def _names() -> Mapping[str, Country]:
     by_name: dict[str, Country] = {}
     for place in places():
@@ -176,11 +185,7 @@ def find_place(text: str) -> Country | None:
     wanted = normalize_name(text)
     if not wanted:
         return None
-    # Spelling out all names takes time, and is not needed for the usual one.
-    exact = next(
-        (place for place in places() if place.name.lower().removeprefix("the ") == wanted), None
-    )
-    if named := exact or _names().get(wanted):
+    if named := _usual_names().get(wanted) or _names().get(wanted):
         return named
     by_prefix = {
         place.code: place
@@ -218,7 +223,7 @@ def demonyms() -> Mapping[str, Country]:
     """
     by_word = {}
     for name, words in read_data(DEMONYMS).items():
-        if place := place_named(name):
+        if place := _usual_names().get(name.lower()) or place_named(name):
             for word in map(normalize_name, words):
                 by_word[word] = by_word[f"{word}s"] = place
     return by_word
