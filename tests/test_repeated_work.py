@@ -12,12 +12,14 @@ import yaml
 
 import formateur as fm
 from formateur.analysis import integer_program
+from formateur.editing import writing
 from formateur.editing.add import propose_event
 from formateur.record.catalog.library import LIBRARY, RECORD_DATE, user_record
 from formateur.record.model import event
 from formateur.record.polity import Period
 from formateur.storage import polity_folder, succession, waits
 from formateur.storage.formats.yaml_edit import append_events, find_entry
+from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.overlays import merge
 from formateur.storage.polities import library_polity
 from formateur.web import search
@@ -72,11 +74,30 @@ def write_events(place: str, number: int) -> None:
 def test_each_text_of_a_users_file_is_merged_once() -> None:
     write_events("germany", 3)
     day = date(2025, 12, 20)
-    with calls_of(merge, "_merge") as calls:
+    with calls_of(merge, "_merge") as calls, calls_of(writing, "parse_yaml") as parses:
         propose_event("germany", day, "SPD leaves the government", SOURCE, today=day).write()
         assert "spd" not in fm.brief(fm.load("germany").on(day)).answer.cabinet
     texts = [call.args[1][0].text for call in calls]
     assert len(texts) == len(set(texts)) <= 3
+    assert len(parses) == len({call.args for call in parses})
+
+
+@pytest.mark.past_record
+def test_an_unchanged_file_is_not_replayed_for_the_next_question() -> None:
+    write_events("germany", 3)
+    assert fm.load("germany").on() is fm.load("germany").on()
+    write_events("germany", 4)
+    assert len(fm.load("germany").merged) == 4
+
+
+@pytest.mark.past_record
+def test_a_merge_searches_each_of_the_users_events_for_ids_once() -> None:
+    write_events("germany", 20)
+    document = read_yaml(user_record("germany"))
+    with calls_of(event, "find_references") as calls:
+        polity = merge.merge(library_polity("germany"), [document])
+    own = [call for call in calls if "report" in call.args[0].sources]
+    assert len(own) == len(polity.added) == 20
 
 
 @pytest.mark.past_record
@@ -102,11 +123,13 @@ def test_libyaml_finds_an_entry_unless_it_would_miscount(start: str, slow_parses
 
 def test_an_event_is_searched_for_ids_once_in_all_replays() -> None:
     polity = polity_folder.read_polity(LIBRARY / "canada")
-    period = polity.period_on(date(2020, 1, 1))
     with calls_of(event, "find_references") as calls:
-        for days in range(10):
+        period = polity.period_on(date(2020, 1, 1))
+        period.on(period.ends)
+        in_first_replay = len(calls)
+        for days in range(1, 10):
             period.on(period.ends - timedelta(days))
-    assert 0 < len(calls) <= len(period.entries)
+    assert 0 < in_first_replay == len(calls)
 
 
 def test_periods_with_the_same_outline_share_its_procedure() -> None:

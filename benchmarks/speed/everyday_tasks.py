@@ -160,7 +160,7 @@ def main() -> None:
         run, aim = TASKS[name]
         sides = partial(run, old), partial(run, ROOT)
         ratio = compare(*sides, PAIRS[name]) if name in PAIRS else compare_once(*sides)
-        print(f"{name:20}{ratio:6.2f}{aim:6}  {'met' if ratio <= aim else 'MISSED'}", flush=True)
+        print(f"{name:20}{ratio:7.3f}{aim:6}  {'met' if ratio <= aim else 'MISSED'}", flush=True)
 
 
 if __name__ == "__main__":

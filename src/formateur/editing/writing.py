@@ -11,7 +11,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
-from functools import cached_property
+from functools import cached_property, lru_cache
 from itertools import pairwise
 from pathlib import Path
 from secrets import token_hex
@@ -173,7 +173,7 @@ class FileDraft:
     @cached_property
     def document(self) -> Document:
         """Its text, parsed; raises `RecordError` if that is no YAML."""
-        return parse_yaml(self.text, str(self.path))
+        return _parse_once(self.text, str(self.path))
 
     @property
     def written(self) -> list[Data]:
@@ -287,6 +287,12 @@ class FileDraft:
             self.path.parent.mkdir(parents=True, exist_ok=True)
         save(self.path, changed_text)
         return change_id
+
+
+@lru_cache(maxsize=2)
+def _parse_once(text: str, name: str) -> Document:
+    """Parse a draft. Saving reads the file anew, and mostly finds the text of the preview."""
+    return parse_yaml(text, name)
 
 
 def _events_of_file(path: Path, period: Period) -> Iterator[MergedEvent]:

@@ -9,7 +9,7 @@ import warnings
 from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
-from functools import partial
+from functools import lru_cache, partial
 from pathlib import Path
 
 from formateur.constitution.constitution import Constitution
@@ -21,7 +21,7 @@ from formateur.errors import (
     UnknownNameError,
     nearest,
 )
-from formateur.record.catalog.cache import cached_for_user
+from formateur.record.catalog.cache import cached_for_user, digest
 from formateur.record.catalog.library import (
     EXAMPLES,
     LIBRARY,
@@ -155,7 +155,7 @@ def _with_own_record(polity: Polity, overlays: Overlays) -> Polity:
         files.insert(0, own)
     paths = [as_path(file) for file in files if not isinstance(file, Document)]
     if files and len(paths) == len(files) and all(map(_is_cacheable, paths)):
-        return _with_cached_overlays(polity, paths)
+        return _with_cached_overlays(polity, tuple(paths), digest(paths))
     return _with_overlays(polity, files)
 
 
@@ -204,7 +204,9 @@ def _with_overlays(polity: Polity, overlays: Overlays) -> Polity:
     return merge(polity, [read_document(file) for file in files.values()])
 
 
-def _with_cached_overlays(polity: Polity, paths: list[Path]) -> Polity:
+@lru_cache(maxsize=1)  # each holds its answers
+def _with_cached_overlays(polity: Polity, paths: tuple[Path, ...], _digest: str) -> Polity:
+    """Return a polity with some files; the very same one as long as their ``_digest`` is."""
     from formateur.storage.overlays.log import dump_merged, restore_merged
 
     data = cached_for_user(polity.id, paths, lambda: dump_merged(_with_overlays(polity, paths)))

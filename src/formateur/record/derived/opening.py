@@ -18,7 +18,7 @@ from formateur.record.model.ranges import DayRange
 from formateur.record.polity import Period, Polity, Situation
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.state.blocs import Bloc
-from formateur.voting.references import ReferenceKind, find_references
+from formateur.voting.references import Reference, ReferenceKind, find_references
 from formateur.voting.scalars import FrozenModel
 
 Data = dict[str, Any]
@@ -82,8 +82,9 @@ def header_of(situation: Situation, *, with_commitments: bool = True) -> Data:
         earlier += _standing_commitments(situation)
         blocs = {bloc_id: _bloc_data(bloc) for bloc_id, bloc in situation.blocs.items()}
     parties = _parties_data(situation, _named_parties(situation, earlier, blocs))
-    people = {situation.government.head, *_referenced(earlier, PEOPLE)}
-    cited = _referenced(earlier, [ReferenceKind.SOURCE]) | _profile_sources(parties | blocs)
+    references = _references_in(earlier)
+    people = {situation.government.head, *_ids(references, PEOPLE)}
+    cited = _ids(references, [ReferenceKind.SOURCE]) | _profile_sources(parties | blocs)
     seats = situation.basis.get(Subject.SEATS)
     is_just_elected = state.government_since is None and state.election_day == situation.day
     header = {
@@ -137,7 +138,7 @@ def _named_parties(situation: Situation, earlier: list[Event], blocs: Iterable[s
         *situation.leaders,
     }
     lasting = (event for event in earlier if isinstance(event.what, Commit) or event.what.fate)
-    named |= _referenced(lasting, [ReferenceKind.ACTOR])
+    named |= _ids(_references_in(lasting), [ReferenceKind.ACTOR])
     for party_id in filter(situation.seats_of, situation.parties):
         named.update(situation.parties[party_id].follows)
     return named
@@ -214,13 +215,14 @@ def complete_header(polity: Polity, days: DayRange, header: Data, own: Mapping[s
     own
         The data of the file that follows the range day by day; empty if there is none.
     """
-    events = [entry.event for entry in history_within(polity, days)]
+    entries = history_within(polity, days)
+    references = [reference for entry in entries for reference in entry.references]
     last_day = days.until or max(polity.file.as_of, days.begins)
     parties = _complete_parties(polity, header, own.get("parties") or {}, last_day)
-    people = _people(polity, header, events, {*parties, *_referenced(events, ReferenceKind)})
+    people = _people(polity, header, entries, references, parties)
     people |= _own_people(polity, own.get("people") or {})
     blocs = own.get("blocs") or header.get("blocs", {})
-    cited = _referenced(events, [ReferenceKind.SOURCE]) | _profile_sources(parties)
+    cited = _ids(references, [ReferenceKind.SOURCE]) | _profile_sources(parties)
     sources = _inherited_sources(header, parties | blocs) | _dump_selected(polity.sources, cited)
     head_of_state = polity.file.head_of_state
     completed = {
@@ -273,26 +275,37 @@ def _inherited_sources(header: Data, actors: Data) -> Data:
     return {key: item for key, item in header.get("sources", {}).items() if key not in dropped}
 
 
-def _people(polity: Polity, header: Data, events: list[Event], parties: set[str]) -> Data:
-    """Return everybody whom a header or these events name, each with their party of that time."""
+def _people(
+    polity: Polity,
+    header: Data,
+    entries: Iterable[Entry],
+    references: list[Reference],
+    parties: Data,
+) -> Data:
+    """Return everybody whom a header or these entries name, each with their party of that time."""
     people: Data = {**header.get("people", {})}
-    for person_id in sorted({*people, *_referenced(events, PEOPLE)} & polity.file.people.keys()):
+    for person_id in sorted({*people, *_ids(references, PEOPLE)} & polity.file.people.keys()):
         former_party = people.get(person_id, {}).get("party")
         people[person_id] = _dump(polity.file.people[person_id])
         if former_party:
             people[person_id]["party"] = former_party
-    for event in events:
-        if isinstance(event.what, GovernmentChange) and event.what.head and event.what.party:
-            people[event.what.head]["party"] = event.what.party
+    for entry in entries:
+        if isinstance(entry.what, GovernmentChange) and entry.what.head and entry.what.party:
+            people[entry.what.head]["party"] = entry.what.party
+    known = {*parties, *_ids(references, ReferenceKind)}
     for person in people.values():
-        if person.get("party") not in parties:
+        if person.get("party") not in known:
             person.pop("party", None)
     return people
 
 
-def _referenced(events: Iterable[Event], kinds: Iterable[ReferenceKind]) -> set[str]:
-    """Return the ids of these kinds that the events mention."""
-    wanted, references = set(kinds), chain.from_iterable(map(find_references, events))
+def _references_in(events: Iterable[Event]) -> list[Reference]:
+    return list(chain.from_iterable(map(find_references, events)))
+
+
+def _ids(references: Iterable[Reference], kinds: Iterable[ReferenceKind]) -> set[str]:
+    """Return the ids that some ``references`` name, if they are of these ``kinds``."""
+    wanted = set(kinds)
     return {reference.name for reference in references if reference.kind in wanted}
 
 
@@ -306,7 +319,7 @@ def _profile_sources(actors: Mapping[str, Data]) -> set[str]:
 def _earlier_sources(header: Data) -> set[str]:
     """Return the sources of the events on which a header rests."""
     events = map(Event.model_validate, header.get("earlier", ()))
-    return _referenced(events, [ReferenceKind.SOURCE])
+    return _ids(_references_in(events), [ReferenceKind.SOURCE])
 
 
 def _bloc_data(bloc: Bloc) -> Data:

@@ -195,11 +195,9 @@ def _check_sources(
 ) -> None:
     """Warn of sources that are listed but never cited."""
     used = {mention.name for mention in all_mentions if mention.kind is ReferenceKind.SOURCE}
-    history_events = (entry.event for entry in record.entries if entry.is_history)
-    for event in history_events:
-        used.update(
-            item.name for item in find_references(event) if item.kind is ReferenceKind.SOURCE
-        )
+    for entry in record.entries:
+        if entry.is_history:
+            used.update(item.name for item in entry.references if item.kind is ReferenceKind.SOURCE)
     for party in record.file.parties.values():
         used |= {position.source for position in party.positions.values()}
     for overlay, sources in _sections_by_file(record, "sources"):

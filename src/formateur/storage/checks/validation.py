@@ -28,7 +28,6 @@ from formateur.storage.checks.name_checks import check_names
 from formateur.storage.formats.schema_errors import schema_violations
 from formateur.voting.chamber import RecordedTally
 from formateur.voting.evaluation import BallotOutcome
-from formateur.voting.references import find_references
 from formateur.voting.scalars import KeyPath
 from formateur.voting.tally import CELL_NAMES, Figure, Tally
 
@@ -131,7 +130,10 @@ def _check_events(inspection: Inspection) -> None:
             same_day = []
         _check_dates(inspection)
         _check_sources(inspection)
-        mentioned = find_references(entry.event, ("events", entry.index))
+        mentioned = [
+            reference._replace(path=("events", entry.index, *reference.path))
+            for reference in entry.references
+        ]
         inspection.are_names_valid = check_names(inspection, mentioned, entry.origin)
         entry.what.check(inspection)
         same_day.append(entry)

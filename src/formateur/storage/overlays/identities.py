@@ -1,7 +1,7 @@
 """One id for each person, party and source, whatever the files that are merged call them."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import reduce
 from itertools import product
@@ -11,12 +11,12 @@ from typing import Any
 from formateur.formatting import fold_text
 from formateur.record.events import Act, GovernmentChange
 from formateur.record.events.parties import NewLeader, PartySwitch
-from formateur.record.model.event import Event
+from formateur.record.model.event import Entry, Event
 from formateur.record.model.schema import OverlayFile, Party, Person
 from formateur.record.polity import Period, Polity
 from formateur.record.state.person_names import find_person, is_same_person
 from formateur.storage.event_data import COMMITMENT_EVENTS, unique_name
-from formateur.voting.references import Reference, ReferenceKind, find_references
+from formateur.voting.references import Reference, ReferenceKind
 
 PARTIES = (ReferenceKind.PARTY, ReferenceKind.BLOC, ReferenceKind.ACTOR, ReferenceKind.SEATED)
 PEOPLE = (ReferenceKind.PERSON, ReferenceKind.VOTED_FOR)
@@ -32,11 +32,12 @@ class Renaming:
     sources: dict[str, str] = field(default_factory=dict)
     events: dict[str, str] = field(default_factory=dict)  # and commitments
 
-    def apply(self, event: Event) -> Event:
-        """Return an event with the ids of the merged record."""
+    def apply(self, entry: Entry) -> Entry:
+        """Return an entry with the ids of the merged record; the same one if none differs."""
+        event = entry.event
         data = event.to_data()
         # The deepest first, since a key that is renamed is part of their path.
-        for name, kind, path, is_key in sorted(find_references(event), key=_depth, reverse=True):
+        for name, kind, path, is_key in sorted(entry.references, key=_depth, reverse=True):
             if (new := self._table(kind).get(name, name)) == name:
                 continue
             parent: Any = reduce(getitem, path[:-1], data)  # type: ignore[arg-type]
@@ -51,7 +52,9 @@ class Renaming:
             body["id"] = self.events.get(body["id"], body["id"])
         if isinstance(event.what, PartySwitch):
             body["into"] = self.parties.get(body["into"], body["into"])
-        return Event.model_validate(data)
+        if data == event.to_data():
+            return entry
+        return replace(entry, event=Event.model_validate(data))
 
     def identify_party(self, merged_id: str, same: str) -> None:
         """Note that a party, under the id that it has had so far, is the ``same`` as another."""
@@ -120,14 +123,14 @@ class Identities:
         """Define a person, unless the id has a definition."""
         self.contemporaries[person_id] = self.people.setdefault(person_id, person)
 
-    def complete(self, file: OverlayFile, event: Event) -> None:
+    def complete(self, file: OverlayFile, entry: Entry) -> None:
         """Define in a file whom and what an event names: its range may lack them."""
-        for name, kind, _, _ in find_references(event):
+        for name, kind, _, _ in entry.references:
             if kind is ReferenceKind.SOURCE and name in self.sources:
                 file.sources.setdefault(name, self.sources[name])
             elif kind in (*PEOPLE, *ANYBODY) and name in self.people:
                 file.people.setdefault(name, self.people[name])
-        match event.what:
+        match entry.what:
             case (
                 GovernmentChange(head=who, party=party)
                 | Act(whom=who, of=party)

@@ -302,9 +302,9 @@ class OverlayMerge:
             overlay.renaming.events[written.id] = written.id
         elif written.id:
             overlay.renaming.events.setdefault(written.id, unique_name(written.id, self.used_ids))
-        pending.entry = replace(written, event=overlay.renaming.apply(written.event))
+        pending.entry = overlay.renaming.apply(written)
         self.used_ids.add(pending.entry.id)
-        self.identities.complete(overlay.file, pending.entry.event)
+        self.identities.complete(overlay.file, pending.entry)
 
     def _find_original(self, correction: Event) -> Entry | None:
         """Return the library's or the published event that ``correction`` replaces.
@@ -412,7 +412,7 @@ class OverlayMerge:
         for party, same in same_parties(own.what, twin.what, self.identities.are_named_alike):
             if party not in self.base.file.parties and self.identities.may_be_same(party, same):
                 renaming.identify_party(party, same)
-        if differs(renaming.apply(own.event).what, twin.what):
+        if differs(renaming.apply(own).what, twin.what):
             pending.decide(MergeStatus.DIFFERS, "it seems to be on record, but otherwise", twin)
         else:
             pending.decide(MergeStatus.PAIRED, "it seems to be on record now", twin)
