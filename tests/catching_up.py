@@ -247,7 +247,7 @@ def _upgrade(
     days = [*sorted(max(day, cut + ONE_DAY) for day in shifted), *(entry.day for entry in private)]
     own_ids = Renaming(events={name: f"my-{name}" for name in pledges})
     file = [
-        as_written(own_ids.apply(entry.event), day, has_tally=random.random() < 0.5)
+        as_written(own_ids.apply(entry).event, day, has_tally=random.random() < 0.5)
         for entry, day in zip(shared + private, days, strict=True)
     ]
     before = with_own(release(formation, cut), file, cut)

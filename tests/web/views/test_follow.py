@@ -13,7 +13,7 @@ from typer.testing import CliRunner
 from formateur.cli.commands import app
 from formateur.record.catalog.library import RECORD_DATE, library_formations, library_polities
 from formateur.storage.files import load_period
-from formateur.web.addresses import day_page, place_of, published_days
+from formateur.web.addresses import WORLD_FEEDS, day_page, place_of, published_days
 from formateur.web.site.pages import pages
 from formateur.web.views.follow_page import feed_links, polity_feeds
 from formateur.web.views.my_countries import country_row
@@ -24,7 +24,8 @@ TODAY = RECORD_DATE
 
 @cache
 def files() -> dict[str, str]:
-    feeds = (page for name, page in pages(TODAY).items() if name.startswith("follow"))
+    site = pages(TODAY)
+    feeds = [site[name] for name in site if name.startswith("follow") or name == WORLD_FEEDS]
     return {name: content.decode() for page in feeds for name, content in page.files()}
 
 
