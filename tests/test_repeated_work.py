@@ -22,6 +22,7 @@ from formateur.storage.formats.yaml_edit import append_events, find_entry
 from formateur.storage.formats.yaml_reader import read_yaml
 from formateur.storage.overlays import merge
 from formateur.storage.polities import library_polity
+from formateur.voting import references
 from formateur.web import search
 from formateur.web.server.views import site_files
 from formateur.web.site.pages import pages
@@ -91,13 +92,15 @@ def test_an_unchanged_file_is_not_replayed_for_the_next_question() -> None:
 
 
 @pytest.mark.past_record
-def test_a_merge_searches_each_of_the_users_events_for_ids_once() -> None:
+def test_a_merge_searches_an_event_for_ids_once_by_itself_and_once_with_its_file() -> None:
     write_events("germany", 20)
     document = read_yaml(user_record("germany"))
-    with calls_of(event, "find_references") as calls:
+    # Every search comes by here, whichever module has imported `find_references`.
+    with calls_of(references, "_collect") as calls:
         polity = merge.merge(library_polity("germany"), [document])
-    own = [call for call in calls if "report" in call.args[0].sources]
-    assert len(own) == len(polity.added) == 20
+    events = [call.args[0] for call in calls if isinstance(call.args[0], event.Event)]
+    assert len(polity.added) == 20
+    assert sum("report" in item.sources for item in events) == 2 * 20
 
 
 @pytest.mark.past_record
