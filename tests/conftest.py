@@ -78,8 +78,8 @@ def browser() -> Iterator["Browser"]:
 
 @pytest.fixture
 def service(monkeypatch: pytest.MonkeyPatch) -> Iterator[Service]:
-    monkeypatch.setattr("formateur.editing.importers.http.PAUSE_SECONDS", 0.01)
-    monkeypatch.setattr("formateur.editing.importers.http.MINUTE_SECONDS", 0.1)
+    monkeypatch.setattr("formateur.importers.http.PAUSE_SECONDS", 0.01)
+    monkeypatch.setattr("formateur.importers.http.MINUTE_SECONDS", 0.1)
     with Service() as server:
         Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         yield server

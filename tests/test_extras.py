@@ -67,9 +67,9 @@ def test_the_modules_of_the_core_commands_load_without_the_extras() -> None:
         "web.site.build",
         "news.reading",
         "reform",
-        "forecasting.poll_updates",
+        "importers.polls.poll_updates",
     )
-    modules += ("editing.importers.spreadsheet", "editing.importers.poll_reader")
+    modules += ("importers.spreadsheet", "importers.polls.poll_reader")
     process = run_without_extras("\n".join(f"import formateur.{name}" for name in modules))
     assert (process.returncode, process.stderr) == (0, "")
 

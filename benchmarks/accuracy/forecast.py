@@ -36,10 +36,10 @@ from backtest.post_scoring import score_posts
 from backtest.scoring import score_polity
 from backtest.wait_scoring import followed_waits, summarize_waits
 
-from formateur.editing.importers.poll_reader import read_polls
 from formateur.errors import FormateurError
 from formateur.forecasting.track_record import TRACK_RECORD_FILE
 from formateur.forecasting.weights import WEIGHTS_FILE, Weights, format_weights
+from formateur.importers.polls.poll_reader import read_polls
 from formateur.parallel import JobRunner
 from formateur.storage.formats.atomic_write import save
 

@@ -8,9 +8,9 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
-from formateur.editing.importers import http
-from formateur.editing.importers.current_events import page_title
-from formateur.editing.importers.poll_articles import article_titles
+from formateur.importers import http
+from formateur.importers.current_events import page_title
+from formateur.importers.polls.poll_articles import article_titles
 from formateur.record.catalog.library import RECORD_DATE, library_polities
 from formateur.storage.inbox import read_inbox
 from formateur.storage.polities import library_polity
@@ -75,7 +75,7 @@ def wiki(api: Backend, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Itera
     monkeypatch.setattr(http, "MINUTE_SECONDS", MINUTE_SECONDS)
     # A process for each article would only add time.
     monkeypatch.setattr(
-        "formateur.editing.importers.wikipedia.parse_with_timeout", lambda parse, text: parse(text)
+        "formateur.importers.wikipedia.parse_with_timeout", lambda parse, text: parse(text)
     )
     for module in ("update_news", "update_polls", "records"):
         monkeypatch.setattr(f"formateur.cli.{module}.today", lambda: TODAY)

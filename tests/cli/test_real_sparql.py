@@ -7,8 +7,8 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
-from formateur.editing.importers import wikidata
-from formateur.editing.importers.contact import read_contact
+from formateur.importers import wikidata
+from formateur.importers.contact import read_contact
 from formateur.record.catalog.library import user_record
 from formateur.storage.confirmations import read_checks
 from real_services import Holder, RateLimit, rate_limited, sparql_engine

@@ -9,7 +9,7 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
-from formateur.editing.importers import http
+from formateur.importers import http
 from formateur.record.catalog.library import user_record
 from formateur.record.polity import Situation
 from services import ITEM, UNKNOWN, Answer, Binding, Service, sparql, statement
@@ -193,7 +193,7 @@ def test_other_commands_do_not_import_the_http_client() -> None:
     code = (
         f"import sys; from formateur.cli import run; {commands}; run(['check', '--stale', 'Mali'])"
     )
-    check = "sys.exit('formateur.editing.importers.http' in sys.modules or 'httpx' in sys.modules)"
+    check = "sys.exit('formateur.importers.http' in sys.modules or 'httpx' in sys.modules)"
     subprocess.run([sys.executable, "-c", f"{code}; {check}"], check=True, capture_output=True)  # noqa: S603
 
 

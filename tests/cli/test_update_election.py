@@ -8,8 +8,8 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
-from formateur.editing.importers import wikipedia
-from formateur.editing.importers.wikitext import ElectionArticle
+from formateur.importers import wikipedia
+from formateur.importers.wikitext import ElectionArticle
 from formateur.record.catalog.library import user_record
 from formateur.storage.party_aliases import alias_file, read_aliases, save_aliases
 from samples import sampled

@@ -11,9 +11,9 @@ import pytest
 import formateur as fm
 from formateur.cli import run
 from formateur.editing.change_log import Author
-from formateur.editing.importers.current_events import page_title, read_day
-from formateur.editing.importers.news_feeds import MAX_FEED_BYTES, read_feed
 from formateur.errors import BrokenFileWarning
+from formateur.importers.current_events import page_title, read_day
+from formateur.importers.news_feeds import MAX_FEED_BYTES, read_feed
 from formateur.record.catalog.library import user_inbox_file, user_record
 from formateur.report.document.sections import Quotations
 from formateur.storage.inbox import dismiss, newer_reports

@@ -8,10 +8,10 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
-from formateur.editing.importers.poll_reader import read_poll_file, read_polls
-from formateur.editing.importers.poll_table import PollChoices
-from formateur.forecasting.poll_fetching import polled_polities
 from formateur.formatting import format_date
+from formateur.importers.polls.poll_fetching import polled_polities
+from formateur.importers.polls.poll_reader import read_poll_file, read_polls
+from formateur.importers.polls.poll_table import PollChoices
 from formateur.polling.list_names import ListNames
 from formateur.polling.typed_poll import parse_poll
 from formateur.questions.arguments import today

@@ -10,7 +10,7 @@ import pytest
 
 import formateur as fm
 from command_line import printed, run_command
-from formateur.editing.importers import populist
+from formateur.importers import populist
 from formateur.record.catalog.library import RECORD_DATE
 from formateur.record.catalog.party_classes import FETCH_COMMAND
 from formateur.storage.publication import record_archive

@@ -21,7 +21,7 @@ from formateur.editing.corrections import find_original, situation_before
 from formateur.editing.form_values import as_typed
 from formateur.editing.undo import delete_events, undo_change, user_events
 from formateur.editing.writing import FileDraft
-from formateur.forecasting.poll_average import last_election
+from formateur.polling.poll_average import last_election
 from formateur.record.catalog.library import user_record
 from formateur.record.polity import Situation
 from samples import sampled

@@ -10,7 +10,7 @@ import yaml
 import formateur as fm
 from command_line import printed
 from formateur.cli import run
-from formateur.editing.importers.poll_reader import read_polls
+from formateur.importers.polls.poll_reader import read_polls
 from formateur.mcp.inputs import SourcedEvent
 from formateur.mcp.keeper import Keeper
 from formateur.record.model.polls import Poll

@@ -8,7 +8,7 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
-from formateur.editing.importers.poll_reader import read_polls
+from formateur.importers.polls.poll_reader import read_polls
 from formateur.polling.typed_poll import parse_poll
 from formateur.record.state.party_names import PartyNames
 from formateur.report.wording.naming import Names

@@ -11,8 +11,8 @@ from zipfile import ZIP_BZIP2, ZIP_DEFLATED, ZipFile, ZipInfo
 
 import pytest
 
-from formateur.editing.importers.http import Client
 from formateur.errors import FormateurError
+from formateur.importers.http import Client
 from formateur.record.catalog.cache import files_in
 from formateur.record.catalog.library import LIBRARY, RECORD_DATE
 from formateur.storage.archive import (

@@ -11,7 +11,7 @@ from datetime import date, timedelta
 
 from packaged_record import require_packaged
 
-from formateur.forecasting.poll_average import average_polls, last_election, newest_polls
+from formateur.polling.poll_average import average_polls, last_election, newest_polls
 from formateur.record.catalog.library import library_polities
 from formateur.record.model.polls import Poll, PollAverage, list_members
 from formateur.record.polity import Polity

@@ -20,7 +20,6 @@ from backtest.poll_scoring import HORIZONS
 from backtest.scoring import Row
 from formateur.forecasting.cabinets import forecast_cabinets, opportunity_after
 from formateur.forecasting.opportunity import Opportunity
-from formateur.forecasting.poll_average import average_polls, last_election
 from formateur.forecasting.precedents import Floats, past_cabinets
 from formateur.forecasting.simulation import (
     ElectionForecast,
@@ -29,6 +28,7 @@ from formateur.forecasting.simulation import (
 )
 from formateur.forecasting.weights import Weights, weights_on
 from formateur.polling.electoral_law import known_parties
+from formateur.polling.poll_average import average_polls, last_election
 from formateur.record.model.polls import Poll, PollAverage, list_members
 from formateur.record.polity import Situation
 from formateur.storage.polities import library_polity

@@ -16,12 +16,6 @@ from backtest.observations import Observation
 from backtest.scoring import Row, score_cabinet
 from formateur.forecasting.cabinets import forecast_cabinets, opportunity_after
 from formateur.forecasting.opportunity import is_region
-from formateur.forecasting.poll_average import (
-    DEFAULT_SAMPLE,
-    average_polls,
-    last_election,
-    newest_polls,
-)
 from formateur.forecasting.precedents import Floats, past_cabinets
 from formateur.forecasting.simulation import (
     DRAWS,
@@ -33,6 +27,12 @@ from formateur.forecasting.simulation import (
 )
 from formateur.forecasting.weights import Weights, weights_on
 from formateur.polling.electoral_law import chamber_size
+from formateur.polling.poll_average import (
+    DEFAULT_SAMPLE,
+    average_polls,
+    last_election,
+    newest_polls,
+)
 from formateur.polling.seat_allocation import apportion
 from formateur.record.model.electoral_systems import ElectoralSystem
 from formateur.record.model.polls import Poll, PollAverage

@@ -38,8 +38,9 @@ from formateur.questions.arguments import (
 if TYPE_CHECKING:
     from formateur.editing.add import Proposal
     from formateur.editing.corrections import PossibleCorrectionError
-    from formateur.editing.importers import Imported, Importer
-    from formateur.editing.updates import Update
+    from formateur.editing.table_rows import Imported
+    from formateur.importers import Importer
+    from formateur.importers.updates import Update
 
 NEW_LIST_QUESTION = (
     "Which party does {} succeed, or where does it stand, from 0 (left) to 10 (right)?"
@@ -398,10 +399,10 @@ def update(
     from formateur.cli.update_common import open_client, print_overdue
     from formateur.cli.update_polls import update_polls
     from formateur.cli.update_populist import is_populist_source, update_populist
-    from formateur.editing.importers import choose_importer
-    from formateur.editing.importers.poll_reader import is_poll_source
-    from formateur.editing.importers.poll_table import PollChoices
     from formateur.editing.party_matching import match_parties, parse_choices
+    from formateur.importers import choose_importer
+    from formateur.importers.polls.poll_reader import is_poll_source
+    from formateur.importers.polls.poll_table import PollChoices
     from formateur.record.catalog.library import polity_id_of
     from formateur.storage.lookup import resolve_country
 
@@ -491,7 +492,7 @@ def _ask(question: str, default: str | None) -> str:
 
 def _show_updates(importer: "Importer", imported: "Imported") -> "list[Update]":
     """Compare what was read with the record; print each change, its effect and any objection."""
-    from formateur.editing.updates import find_updates
+    from formateur.importers.updates import find_updates
     from formateur.report.answers.brief import compare_briefs
 
     updates = list(find_updates(imported.rows, today()))

@@ -5,16 +5,16 @@ from collections.abc import Sequence
 import typer
 
 from formateur.cli.options import is_interactive, print_text
-from formateur.editing.importers.contact import (
+from formateur.errors import FormateurError
+from formateur.formatting import capitalize, format_date
+from formateur.importers.contact import (
     CONTACT_VARIABLE,
     WHY_CONTACT,
     contact_file,
     read_contact,
     save_contact,
 )
-from formateur.editing.importers.http import Client
-from formateur.errors import FormateurError
-from formateur.formatting import capitalize, format_date
+from formateur.importers.http import Client
 from formateur.questions.arguments import today
 from formateur.report.listings.stale import overdue_items
 

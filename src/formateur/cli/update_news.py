@@ -6,9 +6,9 @@ import typer
 
 from formateur.cli.options import print_text
 from formateur.cli.update_common import open_client, print_overdue
-from formateur.editing.importers import check_service
 from formateur.formatting import format_date
-from formateur.news.fetching import NewsFetch
+from formateur.importers import check_service
+from formateur.importers.news_fetching import NewsFetch
 from formateur.questions.arguments import today
 from formateur.record.catalog.countries import country, country_of
 from formateur.record.catalog.library import library_polities

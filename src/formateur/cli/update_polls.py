@@ -7,16 +7,16 @@ import typer
 
 from formateur.cli.options import confirm, print_text
 from formateur.cli.update_common import open_client, print_overdue
-from formateur.editing.importers import check_service
-from formateur.editing.importers.poll_reader import (
+from formateur.errors import FormateurError
+from formateur.importers import check_service
+from formateur.importers.polls.poll_fetching import PollFetch, polled_polities
+from formateur.importers.polls.poll_reader import (
     OWN_SOURCE,
     SERVICES,
     read_poll_file,
 )
-from formateur.editing.importers.poll_table import PollChoices
-from formateur.errors import FormateurError
-from formateur.forecasting.poll_fetching import PollFetch, polled_polities
-from formateur.forecasting.poll_updates import (
+from formateur.importers.polls.poll_table import PollChoices
+from formateur.importers.polls.poll_updates import (
     PollUpdate,
     credit_lines,
 )

@@ -6,7 +6,7 @@ import typer
 
 from formateur.cli.options import confirm, print_text
 from formateur.cli.update_common import open_client, print_progress
-from formateur.editing.importers import check_service, populist, without_password
+from formateur.importers import check_service, populist, without_password
 from formateur.questions.arguments import reject_options
 from formateur.record.catalog.library import user_classes_file
 from formateur.storage.formats.atomic_write import save

@@ -8,8 +8,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 
-from formateur.editing.importers import Imported
-from formateur.editing.table_rows import VACANT, Row
+from formateur.editing.table_rows import VACANT, Imported, Row
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, suggest
 from formateur.formatting import join_list

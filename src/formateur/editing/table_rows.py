@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 
 from formateur.dates import parse_day
@@ -103,6 +103,44 @@ class Row:
             if day > today and column in PAST_DATE_COLUMNS:
                 return f"{day} is still to come; correct the date, or wait for that day"
         return None
+
+
+@dataclass
+class Imported:
+    """What an importer has read.
+
+    Attributes
+    ----------
+    rows
+        Rows of a table of governments or of seats, each valid by itself.
+    skipped
+        The polity's code and the reason, for each statement that cannot be used.
+    doubts
+        Why the rows may be false. They are then kept only if the user insists.
+    notes
+        What else the user should know, such as a chamber that was not read.
+    has_foreign_names
+        True if not the user has named the parties, so that `match_parties` may guess them.
+    aliases
+        By polity, the party that the user says a name means; kept if the update is accepted.
+    summary
+        For a source of many polities: what was compared and confirmed.
+    asked, compared
+        The ids of the polities that were wanted of it, and of those for which it had something.
+    failure
+        Why the source was not read to its end.
+    """
+
+    rows: list[Row]
+    skipped: list[tuple[str, str]] = field(default_factory=list)
+    doubts: list[str] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+    has_foreign_names: bool = False
+    aliases: dict[str, dict[str, str]] = field(default_factory=dict)
+    summary: str = ""
+    asked: list[str] = field(default_factory=list)
+    compared: list[str] = field(default_factory=list)
+    failure: str = ""
 
 
 def country_code(cells: Cells) -> str | None:

@@ -6,9 +6,9 @@ from statistics import NormalDist
 
 import numpy as np
 
-from formateur.forecasting.poll_average import average_with, first_counted_day, shipped_by
 from formateur.forecasting.precedents import Floats
 from formateur.forecasting.simulation import concentration, expected_shares
+from formateur.polling.poll_average import average_with, first_counted_day, shipped_by
 from formateur.record.model.polls import Poll, PollAverage
 from formateur.storage.poll_files import shipped_averages, user_polls
 

@@ -21,7 +21,6 @@ from formateur.forecasting.cabinets import (
 )
 from formateur.forecasting.next_vote import HORIZON, NextVote, given_next_vote
 from formateur.forecasting.opportunity import Opportunity
-from formateur.forecasting.poll_average import average_on, average_polls
 from formateur.forecasting.precedents import HALF, years_between
 from formateur.forecasting.progress import (
     FIRST_YEAR,
@@ -49,6 +48,7 @@ from formateur.polling.electoral_law import (
     known_parties,
     reference_polity,
 )
+from formateur.polling.poll_average import average_on, average_polls
 from formateur.record.derived.bargaining import are_talks_unknown, rounds_of_talks, running_round
 from formateur.record.derived.completeness import is_count_current
 from formateur.record.derived.party_sizes import electoral_alliances, second_chambers

@@ -12,10 +12,10 @@ from pathlib import Path
 from posixpath import dirname
 from time import time
 
-from formateur.editing.importers import printable
-from formateur.editing.importers.http import Client
 from formateur.errors import MAX_NAMES_LISTED, FormateurError
 from formateur.formatting import format_date
+from formateur.importers import printable
+from formateur.importers.http import Client
 from formateur.record.catalog.release import OVERRIDE, PACKAGED, Release
 from formateur.releases.store import Store
 from formateur.storage.archive import (

@@ -10,8 +10,8 @@ from functools import partial
 from typing import Any
 
 from formateur.analysis.goals.vote_menu import countable_votes
-from formateur.forecasting.poll_average import average_on
 from formateur.forecasting.prediction import Prediction
+from formateur.polling.poll_average import average_on
 from formateur.record.catalog.library import library_constitutions
 from formateur.record.polity import Polity, Situation
 from formateur.report.answers.forecast import forecast

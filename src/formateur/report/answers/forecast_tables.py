@@ -12,7 +12,6 @@ from numpy.typing import NDArray
 from formateur.forecasting.cabinets import CabinetForecast, cabinet_index
 from formateur.forecasting.features import cabinet_shares
 from formateur.forecasting.opportunity import Bools, Contender, Opportunity
-from formateur.forecasting.poll_average import share_of
 from formateur.forecasting.poll_trend import earlier_averages, single_polls, vote_quantiles
 from formateur.forecasting.precedents import HALF, Floats
 from formateur.forecasting.prediction import PollForecast
@@ -20,6 +19,7 @@ from formateur.forecasting.record_features import Statements
 from formateur.forecasting.simulation import ElectionForecast, horizon, without_fringe
 from formateur.polling.electoral_law import electoral_system_of, known_parties
 from formateur.polling.list_names import list_label
+from formateur.polling.poll_average import share_of
 from formateur.record.model.commitments import NotRelyingOn
 from formateur.record.model.polls import PollAverage, list_members
 from formateur.record.polity import Situation

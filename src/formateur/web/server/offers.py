@@ -13,10 +13,10 @@ from pydantic import BaseModel, ValidationError
 
 from formateur.editing.change_log import Author
 from formateur.editing.table_rows import Row
-from formateur.editing.updates import Update, compare_rows
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, RecordError
-from formateur.forecasting.poll_updates import PollUpdate, credit_lines
+from formateur.importers.polls.poll_updates import PollUpdate, credit_lines
+from formateur.importers.updates import Update, compare_rows
 from formateur.record.catalog.library import user_folder
 from formateur.record.model.polls import Poll
 from formateur.report.answers.brief import compare_briefs

@@ -14,10 +14,10 @@ from formateur.editing.doubts import Doubt
 from formateur.editing.typed_events import TypedEvent
 from formateur.editing.undo import UserEvent
 from formateur.errors import RecordError, SentenceError
-from formateur.forecasting.poll_average import average_on
 from formateur.formatting import format_date, sentence
 from formateur.polling.electoral_law import electoral_system_of, known_parties, reference_polity
 from formateur.polling.list_names import list_label
+from formateur.polling.poll_average import average_on
 from formateur.record.catalog.library import is_shared
 from formateur.record.events import Commit
 from formateur.record.model.polls import list_members

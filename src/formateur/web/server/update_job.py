@@ -11,12 +11,12 @@ from multiprocessing.process import BaseProcess
 
 from pydantic import BaseModel, ValidationError
 
-from formateur.editing.importers.http import Client
-from formateur.editing.importers.wikidata import WikidataImporter
-from formateur.editing.updates import find_updates
 from formateur.errors import FormateurError
-from formateur.forecasting.poll_fetching import PollFetch, polled_polities
-from formateur.news.fetching import NewsFetch
+from formateur.importers.http import Client
+from formateur.importers.news_fetching import NewsFetch
+from formateur.importers.polls.poll_fetching import PollFetch, polled_polities
+from formateur.importers.updates import find_updates
+from formateur.importers.wikidata import WikidataImporter
 from formateur.processes import WorkerContext
 from formateur.record.catalog.countries import country, country_of, name_polities
 from formateur.record.model.event import Authorship

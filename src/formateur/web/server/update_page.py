@@ -3,14 +3,14 @@
 from datetime import date
 
 from formateur.editing.change_log import Author
-from formateur.editing.importers.contact import (
+from formateur.errors import FormateurError
+from formateur.formatting import capitalize, fold_text
+from formateur.importers.contact import (
     CONTACT_VARIABLE,
     WHY_CONTACT,
     read_contact,
     save_contact,
 )
-from formateur.errors import FormateurError
-from formateur.formatting import capitalize, fold_text
 from formateur.record.catalog.countries import name_polities
 from formateur.record.catalog.library import is_library_polity, library_polities
 from formateur.report.document.messages import as_heading

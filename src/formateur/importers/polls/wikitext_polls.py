@@ -9,8 +9,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby, takewhile, zip_longest
 
 from formateur.dates import MONTH
-from formateur.editing.importers import printable
-from formateur.editing.importers.poll_layout import (
+from formateur.extras import requires_extra
+from formateur.importers import printable
+from formateur.importers.polls.poll_layout import (
     DATE_ROLES,
     REPEATABLE_ROLES,
     ColumnName,
@@ -18,8 +19,7 @@ from formateur.editing.importers.poll_layout import (
     PollTable,
     role_of,
 )
-from formateur.editing.importers.wiki_markup import plain_title, table_grid, visible_text
-from formateur.extras import requires_extra
+from formateur.importers.wiki_markup import plain_title, table_grid, visible_text
 from formateur.polling.poll_vocabulary import match_role
 
 with requires_extra("wikitext"):

@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator, Mapping
 from itertools import count
 
-from formateur.editing.importers import printable
 from formateur.extras import requires_extra
+from formateur.importers import printable
 from formateur.record.catalog.countries import code_of
 
 with requires_extra("wikitext"):

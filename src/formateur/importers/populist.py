@@ -13,9 +13,9 @@ from datetime import date
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from formateur.editing.importers import MAX_BYTES, printable
-from formateur.editing.importers.http import Client
 from formateur.errors import FormateurError, Problem, RecordError
+from formateur.importers import MAX_BYTES, printable
+from formateur.importers.http import Client
 from formateur.record.catalog.countries import (
     code_of,
     country,

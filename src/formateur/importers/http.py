@@ -16,11 +16,11 @@ from urllib.parse import quote
 
 import tenacity
 
-from formateur.editing.importers import MAX_BYTES, printable, without_password
-from formateur.editing.importers.contact import CONTACT_VARIABLE
-from formateur.editing.importers.download import Download, DownloadError, Request, download
 from formateur.errors import FormateurError
 from formateur.formatting import count
+from formateur.importers import MAX_BYTES, printable, without_password
+from formateur.importers.contact import CONTACT_VARIABLE
+from formateur.importers.download import Download, DownloadError, Request, download
 
 TIMEOUT_SECONDS = 65.0  # for one attempt; the query service allows a query 60
 FILE_SECONDS = 120.0

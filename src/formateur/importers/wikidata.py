@@ -10,10 +10,10 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from formateur.editing.importers import Imported, printable
-from formateur.editing.importers.http import REFUSALS, Client, ServiceError, unexpected_answer
-from formateur.editing.table_rows import Row
+from formateur.editing.table_rows import Imported, Row
 from formateur.formatting import format_date, join_list
+from formateur.importers import printable
+from formateur.importers.http import REFUSALS, Client, ServiceError, unexpected_answer
 from formateur.record.catalog.countries import countries, country, name_polities
 from formateur.record.model.event import Subject
 from formateur.record.state.person_names import is_same_person

@@ -9,9 +9,9 @@ import pytest
 from ship_polls import ship
 
 import formateur as fm
-from formateur.editing.importers.poll_reader import read_polls
 from formateur.errors import RecordError
-from formateur.forecasting.poll_average import average_on, average_polls, last_election
+from formateur.importers.polls.poll_reader import read_polls
+from formateur.polling.poll_average import average_on, average_polls, last_election
 from formateur.record.catalog.cache import cache_key
 from formateur.record.catalog.library import user_poll_file
 from formateur.record.model.polls import Poll, PollAverage, list_members
@@ -194,7 +194,7 @@ def test_germany_on_the_eve_of_the_election_of_2025() -> None:
 
 @pytest.mark.costly
 def test_the_average_needs_no_heavy_library() -> None:
-    code = "import sys, formateur.forecasting.poll_average; sys.exit(bool({'httpx', 'pandas'} & {*sys.modules}))"
+    code = "import sys, formateur.polling.poll_average; sys.exit(bool({'httpx', 'pandas'} & {*sys.modules}))"
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0  # noqa: S603
 
 

@@ -8,11 +8,11 @@ from math import sqrt
 from pathlib import Path
 from statistics import median
 
-from formateur.editing.importers.poll_sources import ImportedPolls
 from formateur.editing.writing import Addition, FileDraft
-from formateur.forecasting.poll_average import average_with, last_election
 from formateur.formatting import capitalize, count, format_date
+from formateur.importers.polls.poll_sources import ImportedPolls
 from formateur.polling.list_names import list_label
+from formateur.polling.poll_average import average_with, last_election
 from formateur.record.model.polls import Poll, PollAverage, list_members
 from formateur.record.model.schema import Party
 from formateur.record.polity import Polity

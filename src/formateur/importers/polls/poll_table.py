@@ -10,9 +10,12 @@ from functools import lru_cache
 from itertools import chain, groupby
 from typing import NamedTuple
 
-from formateur.editing.importers.poll_columns import ListColumns
-from formateur.editing.importers.poll_dates import is_month_first, last_day_of
-from formateur.editing.importers.poll_layout import (
+from formateur.editing.party_matching import ALL_UNKNOWN, Ask
+from formateur.errors import FormateurError, suggest
+from formateur.formatting import capitalize, count, join_list
+from formateur.importers.polls.poll_columns import ListColumns
+from formateur.importers.polls.poll_dates import is_month_first, last_day_of
+from formateur.importers.polls.poll_layout import (
     REPEATABLE_ROLES,
     ROLE_PREFIX,
     ColumnName,
@@ -21,14 +24,11 @@ from formateur.editing.importers.poll_layout import (
     figure_columns,
     poll_rows,
 )
-from formateur.editing.importers.poll_sources import (
+from formateur.importers.polls.poll_sources import (
     PARLIAMENTS,
     ImportedPolls,
     require_possible_day,
 )
-from formateur.editing.party_matching import ALL_UNKNOWN, Ask
-from formateur.errors import FormateurError, suggest
-from formateur.formatting import capitalize, count, join_list
 from formateur.polling.list_names import ListNames, describe_shortened
 from formateur.polling.poll_vocabulary import NOT_REPORTED, ColumnRole, parse_sample_size
 from formateur.polling.vote_shares import Conversion, UnusablePollError

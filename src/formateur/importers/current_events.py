@@ -11,17 +11,17 @@ import re
 from collections.abc import Iterator, Sequence
 from datetime import date
 
-from formateur.editing.importers.mediawiki import SITE
-from formateur.editing.importers.news_feeds import (
+from formateur.errors import FormateurError
+from formateur.extras import requires_extra
+from formateur.importers.mediawiki import SITE
+from formateur.importers.news_feeds import (
     CURRENT_EVENTS,
     FeedItem,
     host_of,
     is_address,
     make_report,
 )
-from formateur.editing.importers.wiki_markup import visible_text
-from formateur.errors import FormateurError
-from formateur.extras import requires_extra
+from formateur.importers.wiki_markup import visible_text
 from formateur.storage.inbox import item_id
 
 with requires_extra("wikitext"):

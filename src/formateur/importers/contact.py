@@ -4,8 +4,8 @@ import os
 import re
 from pathlib import Path
 
-from formateur.editing.importers import printable
 from formateur.errors import FormateurError
+from formateur.importers import printable
 from formateur.record.catalog.library import user_folder
 from formateur.storage.formats.atomic_write import save
 

@@ -7,7 +7,8 @@ from functools import cached_property
 from math import inf, isfinite
 from typing import NamedTuple
 
-from formateur.editing.importers.poll_layout import (
+from formateur.errors import FormateurError
+from formateur.importers.polls.poll_layout import (
     REPEATABLE_ROLES,
     ColumnName,
     PollCell,
@@ -15,7 +16,6 @@ from formateur.editing.importers.poll_layout import (
     figure_columns,
     role_of,
 )
-from formateur.errors import FormateurError
 from formateur.polling.electoral_law import chamber_size
 from formateur.polling.list_names import ListNames
 from formateur.polling.poll_vocabulary import NOT_REPORTED, ColumnRole, PollFigure, parse_figure

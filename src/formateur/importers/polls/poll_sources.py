@@ -12,8 +12,8 @@ from operator import attrgetter
 from textwrap import shorten
 from typing import Any, NamedTuple
 
-from formateur.editing.importers import printable
 from formateur.formatting import count
+from formateur.importers import printable
 from formateur.polling.list_names import union_id
 from formateur.polling.vote_shares import UnusablePollError
 from formateur.record.model.polls import Poll

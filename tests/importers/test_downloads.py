@@ -11,9 +11,9 @@ from functools import cache
 
 import pytest
 
-from formateur.editing.importers import MAX_BYTES, http
-from formateur.editing.importers.http import Client, ServiceError
-from formateur.editing.importers.news_feeds import fetch_feed, read_feed
+from formateur.importers import MAX_BYTES, http
+from formateur.importers.http import Client, ServiceError
+from formateur.importers.news_feeds import fetch_feed, read_feed
 from real_services import rate_limited
 from services import Answer, Service
 
@@ -219,6 +219,6 @@ def test_a_feeds_entities_are_bounded_too(encoding: str, quote: str) -> None:
 def test_a_feed_cannot_hold_up_the_update(
     service: Service, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("formateur.editing.importers.news_feeds.PARSE_SECONDS", 1)
+    monkeypatch.setattr("formateur.importers.news_feeds.PARSE_SECONDS", 1)
     service.answers = [Answer('<?xml version="1.0"?>' + "\n" * 10**6 + feed(""))]
     assert "not read after" in fetch_feed(service.address, Client(), TODAY).problems[0]

@@ -7,13 +7,13 @@ from datetime import date
 from pathlib import Path
 from textwrap import shorten
 
-from formateur.editing.importers import Imported
 from formateur.editing.table_rows import (
     COMMON_COLUMNS,
     GOVERNMENT_COLUMNS,
     SEAT_COLUMNS,
     UNDATED_COLUMNS,
     Cells,
+    Imported,
     Row,
     country_code,
 )

@@ -11,10 +11,10 @@ from io import StringIO
 from itertools import islice
 from pathlib import Path
 
-from formateur.editing.importers import MAX_BYTES
-from formateur.editing.importers.http import Client, unexpected_answer
-from formateur.editing.importers.poll_layout import DATE_ROLES, PollTable, read_csv_table, role_of
-from formateur.editing.importers.poll_sources import (
+from formateur.importers import MAX_BYTES
+from formateur.importers.http import Client, unexpected_answer
+from formateur.importers.polls.poll_layout import DATE_ROLES, PollTable, read_csv_table, role_of
+from formateur.importers.polls.poll_sources import (
     DAWUM_COLUMNS,
     SWEDISH_COLUMNS,
     ImportedPolls,
@@ -22,8 +22,8 @@ from formateur.editing.importers.poll_sources import (
     parse_dawum_table,
     parse_swedish_polls,
 )
-from formateur.editing.importers.poll_table import PollChoices, read_poll_tables
-from formateur.editing.importers.spreadsheet import (
+from formateur.importers.polls.poll_table import PollChoices, read_poll_tables
+from formateur.importers.spreadsheet import (
     CENTRAL,
     CENTRAL_EUROPE,
     WESTERN,
@@ -159,8 +159,8 @@ def read_poll_file(
 def wikitext_tables(text: str, source: str, credit: str = "") -> list[PollTable]:
     """Return the tables of polls in an article; raise `RecordError` if it has none."""
     # Imported here, since a CSV file is read without the parser of wikitext.
-    from formateur.editing.importers.wikipedia import parse_with_timeout
-    from formateur.editing.importers.wikitext_polls import wikitext_poll_tables
+    from formateur.importers.polls.wikitext_polls import wikitext_poll_tables
+    from formateur.importers.wikipedia import parse_with_timeout
 
     if not (tables := parse_with_timeout(wikitext_poll_tables, text)):
         remedy = "for an election's result, give the address of its article"

@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 import formateur as fm
-from formateur.editing.importers.poll_reader import read_polls
-from formateur.editing.importers.poll_table import PollChoices, read_poll_tables
-from formateur.editing.importers.wikitext_polls import wikitext_poll_tables
+from formateur.importers.polls.poll_reader import read_polls
+from formateur.importers.polls.poll_table import PollChoices, read_poll_tables
+from formateur.importers.polls.wikitext_polls import wikitext_poll_tables
 from formateur.polling.seat_allocation import seats_from_poll
 from formateur.polling.typed_poll import parse_poll
 from formateur.record.model.polls import Poll

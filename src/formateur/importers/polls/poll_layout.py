@@ -8,8 +8,8 @@ from pathlib import Path
 from textwrap import shorten
 from typing import NamedTuple
 
-from formateur.editing.importers import printable
 from formateur.formatting import join_list
+from formateur.importers import printable
 from formateur.polling.poll_vocabulary import ColumnRole, match_role
 from formateur.storage.formats.csv_reader import file_error, read_csv_lines
 from formateur.storage.party_aliases import find_alias

@@ -12,7 +12,8 @@ from datetime import date
 from itertools import dropwhile, takewhile, zip_longest
 
 from formateur.dates import find_dates
-from formateur.editing.importers.wiki_markup import (
+from formateur.extras import requires_extra
+from formateur.importers.wiki_markup import (
     EMPTY,
     Fields,
     leading_number,
@@ -22,7 +23,6 @@ from formateur.editing.importers.wiki_markup import (
     template_name,
     visible_text,
 )
-from formateur.extras import requires_extra
 
 with requires_extra("wikitext"):
     import mwparserfromhell

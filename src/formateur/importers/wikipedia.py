@@ -14,15 +14,14 @@ from itertools import chain
 from typing import TypeVar
 from urllib.parse import parse_qs, unquote, urlencode, urlsplit
 
-from formateur.editing.importers import Imported
-from formateur.editing.importers.http import Client
-from formateur.editing.importers.mediawiki import SITE, Revision, Wiki, wikipedia_api
-from formateur.editing.importers.wikitext import ElectionArticle, ResultsTable, SeatContest
-from formateur.editing.table_rows import Cells, Row
-from formateur.editing.updates import pending_election
+from formateur.editing.table_rows import Cells, Imported, Row
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, RecordError
 from formateur.formatting import join_list
+from formateur.importers.http import Client
+from formateur.importers.mediawiki import SITE, Revision, Wiki, wikipedia_api
+from formateur.importers.updates import pending_election
+from formateur.importers.wikitext import ElectionArticle, ResultsTable, SeatContest
 from formateur.processes import call_with_timeout
 from formateur.record.catalog.countries import code_of, country
 from formateur.record.polity import Situation

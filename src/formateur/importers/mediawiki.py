@@ -14,8 +14,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any
 
-from formateur.editing.importers import printable
-from formateur.editing.importers.http import Client, ServiceError, unexpected_answer
+from formateur.importers import printable
+from formateur.importers.http import Client, ServiceError, unexpected_answer
 from formateur.record.catalog.cache import read_download, store_download
 
 SITE = "https://en.wikipedia.org"

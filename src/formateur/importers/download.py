@@ -21,8 +21,8 @@ from typing import Any, NamedTuple
 
 import httpx
 
-from formateur.editing.importers import MAX_BYTES, printable
 from formateur.errors import FormateurError
+from formateur.importers import MAX_BYTES, printable
 from formateur.version import __version__
 
 CONNECT_SECONDS, MAX_REDIRECTS = 10.0, 5
@@ -95,7 +95,7 @@ def download(request: Request) -> Download:
     --------
     >>> download(Request("http://a.org/", 1, needs_https=True))
     Traceback (most recent call last):
-    formateur.editing.importers.download.DownloadError: http://a.org/ is not secure (https://)
+    formateur.importers.download.DownloadError: http://a.org/ is not secure (https://)
     """
     outcome = Future[Download]()
 

@@ -12,12 +12,12 @@ from dataclasses import dataclass, field
 from datetime import date, timedelta
 from functools import cached_property
 
-from formateur.editing.importers import without_password
-from formateur.editing.importers.http import Client, ServiceError
-from formateur.editing.importers.mediawiki import MAX_TITLES, Wiki, wikipedia_api
-from formateur.editing.importers.news_feeds import CURRENT_EVENTS, FeedItem, fetch_feed
 from formateur.errors import FormateurError, MissingExtraError
 from formateur.formatting import count, format_date, join_list
+from formateur.importers import without_password
+from formateur.importers.http import Client, ServiceError
+from formateur.importers.mediawiki import MAX_TITLES, Wiki, wikipedia_api
+from formateur.importers.news_feeds import CURRENT_EVENTS, FeedItem, fetch_feed
 from formateur.news.triage import polity_of_news
 from formateur.record.catalog.cache import read_download, store_download
 from formateur.record.catalog.library import LIBRARY, POLITY_FILE, read_data
@@ -128,7 +128,7 @@ class NewsFetch:
 
     def _read_days(self, days: Sequence[date], wiki: Wiki) -> None:
         # Imported here, since feeds are read without the parser of wikitext.
-        from formateur.editing.importers.current_events import page_title, read_day
+        from formateur.importers.current_events import page_title, read_day
 
         span = f"{format_date(days[-1])} to {format_date(days[0])}"
         self.client.progress(f"asking {wiki.service} for the news of {span} …")

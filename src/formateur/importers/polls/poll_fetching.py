@@ -5,14 +5,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
-from formateur.editing.importers.http import Client, ServiceError
-from formateur.editing.importers.mediawiki import Wiki, wikipedia_api
-from formateur.editing.importers.poll_reader import SERVICES, fetch_polls
-from formateur.editing.importers.poll_sources import ImportedPolls
-from formateur.editing.importers.poll_table import PollChoices
 from formateur.errors import FormateurError, MissingExtraError
-from formateur.forecasting.poll_updates import PollUpdate, find_doubts, find_poll_updates
 from formateur.formatting import count, format_date
+from formateur.importers.http import Client, ServiceError
+from formateur.importers.mediawiki import Wiki, wikipedia_api
+from formateur.importers.polls.poll_reader import SERVICES, fetch_polls
+from formateur.importers.polls.poll_sources import ImportedPolls
+from formateur.importers.polls.poll_table import PollChoices
+from formateur.importers.polls.poll_updates import PollUpdate, find_doubts, find_poll_updates
 from formateur.record.catalog.countries import name_polities
 from formateur.storage.polities import library_polity
 from formateur.storage.poll_files import public_source
@@ -82,7 +82,7 @@ class PollFetch:
     def read_article(self, address: str, polity_id: str) -> None:
         """Read the article at an ``address``; raise `FormateurError` if that fails."""
         # Imported here, since the other sources are read without the parser of wikitext.
-        from formateur.editing.importers.poll_articles import fetch_article
+        from formateur.importers.polls.poll_articles import fetch_article
 
         article = fetch_article(self._open_wiki([polity_id]), polity_id, address)
         self.compare(article.polls(self.today, self.choices), [polity_id])
@@ -119,7 +119,7 @@ class PollFetch:
 
     def _read_articles(self, polity_ids: Sequence[str]) -> None:
         try:
-            from formateur.editing.importers.poll_articles import fetch_articles
+            from formateur.importers.polls.poll_articles import fetch_articles
         except MissingExtraError as error:
             self.errors.append(error)
             return

@@ -8,12 +8,12 @@ from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 
-from formateur.editing.importers.mediawiki import SITE, Revision, Wiki
-from formateur.editing.importers.poll_reader import require_polls, wikitext_tables
-from formateur.editing.importers.poll_sources import ImportedPolls
-from formateur.editing.importers.poll_table import PollChoices, read_poll_tables
-from formateur.editing.importers.wikipedia import WikipediaImporter
 from formateur.errors import FormateurError, RecordError
+from formateur.importers.mediawiki import SITE, Revision, Wiki
+from formateur.importers.polls.poll_reader import require_polls, wikitext_tables
+from formateur.importers.polls.poll_sources import ImportedPolls
+from formateur.importers.polls.poll_table import PollChoices, read_poll_tables
+from formateur.importers.wikipedia import WikipediaImporter
 from formateur.record.polity import Polity
 from formateur.storage.polities import library_polity
 from formateur.storage.poll_files import WIKIPEDIA_CREDIT

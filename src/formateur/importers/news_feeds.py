@@ -13,9 +13,9 @@ import feedparser
 from bs4 import BeautifulSoup
 from dateutil import parser as date_parser
 
-from formateur.editing.importers import printable, without_password
-from formateur.editing.importers.http import Client, ServiceError
 from formateur.formatting import count
+from formateur.importers import printable, without_password
+from formateur.importers.http import Client, ServiceError
 from formateur.processes import call_with_timeout
 from formateur.storage.inbox import NewsReport, item_id
 from formateur.voting.scalars import WEB_URL

@@ -1,0 +1,1 @@
+"""Importers of polls: from a source's tables to polls, and what those would change."""
