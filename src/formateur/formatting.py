@@ -20,6 +20,9 @@ PLAIN_LETTERS = str.maketrans(
     # Letters that Arabic writers use for each other, and their Persian and Kurdish forms.
     | dict(zip("ىیێکةەڕڵۆ", "يييكههرلو", strict=True))
 )
+# YAML 1.1 reads these as booleans or null, so they cannot be ids.
+RESERVED_WORDS = frozenset({"y", "n", "yes", "no", "on", "off", "true", "false", "null"})
+MAX_ID_CHARACTERS = 100  # YAML cannot read a key of more than 1,024
 NUMBER_WORDS = (
     "no", "one", "two", "three", "four", "five", "six",
     "seven", "eight", "nine", "ten", "eleven", "twelve",
@@ -202,10 +205,13 @@ def make_id(name: str) -> str:
 
     Examples
     --------
-    >>> make_id("Bärbel Bas"), make_id("50PLUS")
-    ('barbel_bas', 'x_50plus')
+    >>> make_id("Bärbel Bas"), make_id("50PLUS"), make_id("No")
+    ('barbel_bas', 'x_50plus', 'no_2')
     """
     slug = re.sub(r"[^a-z0-9]+", "_", fold_text(name)).strip("_") or name.encode().hex()
+    slug = slug[:MAX_ID_CHARACTERS].rstrip("_")
+    if slug in RESERVED_WORDS:
+        return f"{slug}_2"
     return slug if slug[0].isalpha() else f"x_{slug}"
 
 

@@ -54,3 +54,11 @@ def test_what_does_not_fit_is_refused(fields: dict[str, Any], message: str) -> N
     event = TypeAdapter(AnyEvent).validate_python(fields)
     with pytest.raises(fm.FormateurError, match=message):
         fm.assume(fm.load(FORMING[0]).on(FORMING[1]), as_assumption(event))
+
+
+@pytest.mark.parametrize("name", ["No", "Yes", "Null", "Y", "Vacant", "Largest", "Ж" * 90])
+def test_a_bloc_of_any_name_gets_an_id(name: str) -> None:
+    situation = fm.load(GOVERNED[0]).on(GOVERNED[1])
+    form = {"kind": "bloc", "parties": ["Greens", "Left"], "move": "form", "bloc": name}
+    after = fm.assume(situation, as_assumption(TypeAdapter(AnyEvent).validate_python(form))).after
+    assert name in map(after.name, after.blocs)

@@ -19,6 +19,10 @@ from formateur.record.catalog.library import read_data
         ("Greenlanders go to the polls, and Denmark watches.", (), None),
         ("The opposition wins a majority in the House of Assembly.", (), None),  # not Kosovo's
         ("A former Dutch prime minister resigns from a bank's board.", (), None),
+        ("Voters in Georgia go to the polls in a runoff. Queues form in Atlanta.", (), None),
+        ("The opposition wins the Senate run-off election in Georgia.", (), None),
+        ("The opposition wins the parliamentary election in Georgia.", (), "georgia"),
+        ("Voters in New Mexico go to the polls in a general election.", (), None),
         ("Floods kill three people in the Netherlands.", (), None),
     ],
 )

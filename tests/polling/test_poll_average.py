@@ -203,3 +203,17 @@ def test_a_pollster_counts_only_while_it_carries_weight(days_older: int, pollste
     day = date(2025, 12, 20)
     polls = [Poll(day - timedelta(days_older), "Old", {"spd": 20}), Poll(day, "New", {"spd": 30})]
     assert average_polls(polls, day).pollsters == pollsters
+
+
+@pytest.mark.parametrize(
+    ("other", "pollsters"),
+    [("Alpha GmbH", 1), ("ALPHA, Inc.", 1), ("Alpha s.r.o.", 1), ("Alphas", 2), ("Alpha Research", 2)],
+)  # fmt: skip
+def test_a_legal_form_makes_no_second_pollster(other: str, pollsters: int) -> None:
+    polls = [
+        Poll(date(2025, 2, 1), other, {"spd": 20}),
+        Poll(date(2025, 2, 8), "Alpha", {"spd": 9}),
+    ]
+    average = average_polls(polls, date(2025, 2, 8))
+    assert average is not None
+    assert average.pollsters == pollsters

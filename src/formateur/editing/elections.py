@@ -19,7 +19,6 @@ from formateur.storage.event_data import unique_name, validate_event
 from formateur.syntax.parser import ASSUMPTION, ParsedSentence
 from formateur.syntax.seat_patterns import upper_house_count
 from formateur.voting.chamber import Composition
-from formateur.voting.scalars import RESERVED_WORDS
 
 Data = dict[str, Any]
 INDEPENDENTS = re.compile(r"independents?|others?( parties)?", re.IGNORECASE)
@@ -331,5 +330,5 @@ def _drop_zeros(split: Mapping[str, int]) -> dict[str, int]:
 
 def new_id(name: str, used: Iterable[str]) -> str:
     """Return an id for a new party or person that is neither used nor reserved."""
-    taken = {used_id.replace("_", "-") for used_id in (*used, *RESERVED_WORDS, *RESERVED_IDS)}
+    taken = {used_id.replace("_", "-") for used_id in (*used, *RESERVED_IDS)}
     return unique_name(make_id(name).replace("_", "-"), taken).replace("-", "_")

@@ -32,6 +32,13 @@ SPORT = re.compile(
 # Stands before a country that is only the patron of a party elsewhere.
 PATRON_PREFIX = re.compile(r"(?i)\b(?:pro-|anti-|close to |backed by |allied with )$")
 CAPITALS = {"DE-BE": "DEU"}  # in the news, Berlin stands for Germany
+# By a country's code, the signs that its name stands for a part of another country.
+NAMESAKES = {
+    "GEO": r"Atlanta|Fulton County|U\.?S\.? state\b|(?i:senate (run-?off|race|seat))",
+    "MEX": r"New Mexico",
+    "NER": r"Niger (State|Delta)",
+    "BEN": r"Benin City",
+}
 UNION = "EUU"  # named in the news of all its members
 COMMON_CHAMBERS = ("Assembly", "Congress", "Parliament", "Senate")
 MIN_POLITICAL_WORDS = 2
@@ -86,6 +93,15 @@ def is_about_region(text: str) -> bool:
     for _, place in _find_places(text):
         return place.kind == "region"
     return False
+
+
+def is_about_namesake(code: str, text: str) -> bool:
+    """Return whether a ``text`` means another place by the name of the country with a ``code``.
+
+    >>> is_about_namesake("GEO", "Georgia votes; Atlanta queues."), is_about_namesake("GEO", "")
+    (True, False)
+    """
+    return code in NAMESAKES and bool(re.search(NAMESAKES[code], text))
 
 
 def _find_places(text: str) -> Iterator[tuple[int, Country]]:

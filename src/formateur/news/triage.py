@@ -21,7 +21,7 @@ from typing import NamedTuple
 
 from formateur.news.keywords import FALLS, kind_of_news, plain_text
 from formateur.news.sitting_heads import find_sitting_heads
-from formateur.news.topic import UNION, find_country, is_about_region
+from formateur.news.topic import UNION, find_country, is_about_namesake, is_about_region
 from formateur.record.catalog.countries import country
 
 WEIGHTS_FILE = Path(__file__).with_name("word_weights.json")
@@ -47,6 +47,11 @@ def packaged_weights() -> WordWeights:
     """Return the weights that come with Formateur."""
     data = json.loads(WEIGHTS_FILE.read_text(encoding="utf-8"))
     return WordWeights(data["terms"], data["threshold"])
+
+
+def load_triage() -> None:
+    """Load all that `polity_of_news` needs, so that its first call is as quick as the others."""
+    polity_of_news("Estonian prime minister Kaja Kallas resigns.", date(2024, 7, 15))
 
 
 def terms_of(text: str, topics: Sequence[str] = ()) -> set[str]:
@@ -113,6 +118,8 @@ def _choose_country(text: str, topics: Sequence[str], head_countries: set[str]) 
         code = find_country(part)
         if code is None or (code == UNION and head_countries):
             continue
+        if is_about_namesake(code, " ".join([text, *topics])):
+            return None
         return code
     return next(iter(head_countries)) if len(head_countries) == 1 else None
 

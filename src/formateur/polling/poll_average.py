@@ -33,7 +33,7 @@ def newest_polls(polls: Iterable[Poll], day: date, since: date | None = None) ->
     first = first_counted_day(day, since)
     recent = [poll for poll in polls if first <= poll.published <= day]
     recent.sort(key=lambda poll: poll.key)
-    newest = {poll.pollster.casefold(): poll for poll in recent}
+    newest = {poll.pollster_key: poll for poll in recent}
     return sorted(newest.values(), key=lambda poll: poll.key)
 
 

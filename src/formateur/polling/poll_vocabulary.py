@@ -57,6 +57,7 @@ HEADINGS = {
     ColumnRole.PARTY: (
         r"party( (short ?)?name)?",
         r"partei|parti[aj]?|partido|partito|strana|erakond|puolue",
+        r"answer|choice|response",
     ),
     ColumnRole.SHARE: (
         r"(vote )?share|pct|per ?cent(age)?|value|support|voting intention|result",

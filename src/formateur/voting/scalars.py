@@ -23,6 +23,8 @@ from pydantic import (
 )
 from pydantic_core import CoreSchema, core_schema
 
+from formateur.formatting import RESERVED_WORDS
+
 WEB_URL = re.compile(r"https?://[^\s/?#\x00-\x1f][^\s\x00-\x1f]*", re.IGNORECASE)
 KeyPath = tuple[str | int, ...]  # the keys and indices from the root of a file to a value
 
@@ -49,8 +51,6 @@ ShortOrLong = Annotated[
 ]
 
 
-# YAML 1.1 reads these as booleans or null, so they cannot be ids.
-RESERVED_WORDS = frozenset({"y", "n", "yes", "no", "on", "off", "true", "false", "null"})
 ID_PATTERN = re.compile(r"[a-z][a-z0-9_]*")
 FILE_ID_PATTERN = re.compile(r"[a-z][a-z0-9_-]*")
 

@@ -8,6 +8,7 @@ from pathlib import Path
 from textwrap import shorten
 from typing import NamedTuple
 
+from formateur.errors import RecordError
 from formateur.formatting import join_list
 from formateur.importers import printable
 from formateur.polling.poll_vocabulary import ColumnRole, match_role
@@ -146,7 +147,12 @@ def poll_rows(table: PollTable, aliases: Mapping[str, str], pollster: str = "") 
             name = name.partition("/")[0].strip()
         figures = [cell for cell in cells if roles[cell.columns[0]] in (None, *REPEATABLE_ROLES)]
         rows.append(PollRow(table, line, fields | {ColumnRole.POLLSTER: name or pollster}, figures))
-    return _widen(rows) if ColumnRole.PARTY in chosen else rows
+    if ColumnRole.PARTY in chosen:
+        return _widen(rows)
+    polls = {*map(_poll_fields, rows)}
+    if ColumnRole.SHARE in chosen and len(rows) > 2 * len(polls):  # a row for each party
+        raise _missing_roles(table, [ColumnRole.PARTY])
+    return rows
 
 
 def _date_parts(table: PollTable) -> list[ColumnName]:
@@ -167,8 +173,11 @@ def _require_roles(table: PollTable, roles: set[ColumnRole]) -> None:
         missing.append(ColumnRole.POLLSTER)
     if ColumnRole.PARTY in roles and not roles & {ColumnRole.SHARE, ColumnRole.SEATS}:
         missing.append(ColumnRole.SHARE)
-    if not missing:
-        return
+    if missing:
+        raise _missing_roles(table, missing)
+
+
+def _missing_roles(table: PollTable, missing: Sequence[ColumnRole]) -> RecordError:
     remedy = " ".join(f'--column "HEADING={role}"' for role in missing)
     if ColumnRole.POLLSTER in missing:
         remedy += ", or --pollster NAME if one made them all"
@@ -176,16 +185,20 @@ def _require_roles(table: PollTable, roles: set[ColumnRole]) -> None:
         ", ".join(column.label for column in table.columns), MAX_LISTED, placeholder=" …"
     )
     message = f"no column is known to hold the {join_list(missing)}; found: {found}. Add {remedy}"
-    raise file_error(table.source, message)
+    return file_error(table.source, message)
+
+
+def _poll_fields(row: PollRow) -> tuple[str, ...]:
+    """Return what the rows of one poll share in a long table."""
+    varying = (ColumnRole.PARTY, ColumnRole.SHARE, ColumnRole.SEATS)
+    return tuple(text for role, text in row.fields.items() if role not in varying)
 
 
 def _widen(rows: Sequence[PollRow]) -> list[PollRow]:
     """Join the rows of a long table, which has one for each party of a poll."""
-    varying = (ColumnRole.PARTY, ColumnRole.SHARE, ColumnRole.SEATS)
     polls: dict[tuple[str, ...], PollRow] = {}
     for row in rows:
-        key = tuple(text for role, text in row.fields.items() if role not in varying)
-        poll = polls.setdefault(key, replace(row, figures=[]))
+        poll = polls.setdefault(_poll_fields(row), replace(row, figures=[]))
         figure = row.fields.get(ColumnRole.SHARE, row[ColumnRole.SEATS])
         if row[ColumnRole.PARTY]:
             poll.figures.append(PollCell(figure, (ColumnName(row[ColumnRole.PARTY]),)))

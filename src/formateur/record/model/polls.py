@@ -1,11 +1,17 @@
 """Opinion polls. They are not events: they change no seats, and have licences of their own."""
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
 
 MIN_TOTAL = 75  # per cent; a poll with less leaves out parties that win seats
 MAX_TOTAL = 102  # per cent; rounding takes some polls over 100
+# After a company's name, in lower case.
+LEGAL_FORM = re.compile(
+    r",? (gmbh( & co\.? kg)?|ltd|limited|llc|inc|plc|ag|ab|as|a/s|aps|oy|oü|ehf|kft|[bn]\.?v"
+    r"|s\.?a|s\.?l|s\.?p\.?a|s\.?r\.?[lo]|d\.?o\.?o|sp\. z o\.o)\.?$"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,8 +75,13 @@ class Poll:
 
     @property
     def key(self) -> tuple[date, str]:
-        """Its identity and sort key: the day, and the pollster regardless of capitals."""
-        return self.published, self.pollster.casefold()
+        """Its identity and sort key: the day, and the `pollster_key`."""
+        return self.published, self.pollster_key
+
+    @property
+    def pollster_key(self) -> str:
+        """Its pollster regardless of capitals and legal form: "Alpha GmbH" is "alpha"."""
+        return LEGAL_FORM.sub("", self.pollster.casefold())
 
     def faults(self) -> list[str]:
         """Return what makes its figures impossible; nothing if they can be used.
