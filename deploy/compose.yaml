@@ -9,6 +9,8 @@ services:
       FORMATEUR_PROXY: 172.29.86.10
     volumes: ["record:/var/lib/formateur"]
     init: true
+    mem_limit: 3g # as in formateur.service
+    pids_limit: 512
     restart: unless-stopped
     stop_grace_period: 30s
 

@@ -87,6 +87,12 @@ def service(monkeypatch: pytest.MonkeyPatch) -> Iterator[Service]:
 
 
 @pytest.fixture
+def parser_in_process(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Parse what was fetched here: to start the parser's own process takes longer than the rest."""
+    monkeypatch.setattr("formateur.importers.parsing.Parser.run", lambda _, task, __: task())
+
+
+@pytest.fixture
 def entered(monkeypatch: pytest.MonkeyPatch) -> str:
     """Fix the author and the time of every write; return the line that each new event gets."""
     monkeypatch.setenv("FORMATEUR_AUTHOR", "anna")

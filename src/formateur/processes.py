@@ -1,16 +1,14 @@
-"""Worker processes that end with the command, and without a traceback."""
+"""Worker processes that end with the command and without a traceback, and limits for them."""
 
 import os
 import signal
 import sys
-from collections.abc import Callable
-from multiprocessing import TimeoutError as PoolTimeoutError
+from contextlib import suppress
+from mmap import PAGESIZE
 from multiprocessing import parent_process
 from multiprocessing.context import SpawnContext, SpawnProcess
+from pathlib import Path
 from threading import Thread
-from typing import TypeVar
-
-Result = TypeVar("Result")
 
 
 class _Worker(SpawnProcess):
@@ -38,19 +36,31 @@ class WorkerContext(SpawnContext):
     Process = _Worker
 
 
-def call_with_timeout(task: Callable[[], Result], seconds: float) -> Result:
-    """Run a parser of untrusted text in a process; raise ``TimeoutError`` after ``seconds``."""
-    with WorkerContext().Pool(1, _limit_lifetime, (seconds + 5,)) as pool:
-        try:
-            return pool.apply_async(task).get(seconds)
-        except PoolTimeoutError:
-            raise TimeoutError from None
+def resident_bytes() -> int:
+    """Return the memory that this process has; 0 on other systems than Linux."""
+    with suppress(OSError):
+        return int(Path("/proc/self/statm").read_bytes().split()[1]) * PAGESIZE
+    return 0
 
 
-def _limit_lifetime(seconds: float) -> None:
-    """Have the system end this process if nobody else does; no thread runs beside the parser."""
+def limit_memory(max_bytes: int) -> None:
+    """Have this process get a ``MemoryError`` beyond ``max_bytes``; only Linux enforces that."""
+    if sys.platform != "linux":
+        return
+    import resource
+
+    _, hard = resource.getrlimit(resource.RLIMIT_DATA)
+    if hard == resource.RLIM_INFINITY or hard > max_bytes:
+        resource.setrlimit(resource.RLIMIT_DATA, (max_bytes, max_bytes))
+
+
+def limit_processor_time(seconds: float) -> None:
+    """Have the system end this process after it has computed for ``seconds``; 0 lifts the limit.
+
+    That works even while a parser keeps every other thread waiting, but not on Windows.
+    """
     if sys.platform != "win32":
-        signal.setitimer(signal.ITIMER_REAL, seconds)
+        signal.setitimer(signal.ITIMER_PROF, seconds)
 
 
 def _hold_interrupts(*, held: bool) -> None:

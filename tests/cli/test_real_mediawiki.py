@@ -73,10 +73,6 @@ def api(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Backend]:
 def wiki(api: Backend, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[RateLimit]:
     monkeypatch.setenv("FORMATEUR_HOME", str(tmp_path))
     monkeypatch.setattr(http, "MINUTE_SECONDS", MINUTE_SECONDS)
-    # A process for each article would only add time.
-    monkeypatch.setattr(
-        "formateur.importers.wikipedia.parse_with_timeout", lambda parse, text: parse(text)
-    )
     for module in ("update_news", "update_polls", "records"):
         monkeypatch.setattr(f"formateur.cli.{module}.today", lambda: TODAY)
     with rate_limited(api, MINUTE_SECONDS) as limit:

@@ -49,12 +49,6 @@ def _own_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("FORMATEUR_HOME", str(tmp_path))
 
 
-@pytest.fixture
-def _in_process(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Parse articles here: to start the parser's own process takes longer than the rest."""
-    monkeypatch.setattr(wikipedia, "parse_with_timeout", lambda parse, text: parse(text))
-
-
 def update(service: Service, page: str | Answer, *options: str) -> int:
     service.answers = [article(TITLE, revision(page)) if isinstance(page, str) else page]
     return run(["update", "--from", ADDRESS, "--service", service.address, "--yes", *options])
@@ -90,7 +84,7 @@ def test_a_result_becomes_an_election_that_cites_the_revision(
     assert "Nothing differs in 5 rows" in capsys.readouterr().out
 
 
-@pytest.mark.usefixtures("_in_process")
+@pytest.mark.usefixtures("parser_in_process")
 @pytest.mark.costly
 def test_a_later_count_corrects_a_result(service: Service) -> None:
     assert update(service, PAGE) == 0
@@ -149,7 +143,7 @@ def test_the_seats_are_read_from_every_usual_layout(layout: str) -> None:
     assert sorted(SEATS.values()) in seats
 
 
-@pytest.mark.usefixtures("_in_process")
+@pytest.mark.usefixtures("parser_in_process")
 @pytest.mark.parametrize("layout", sampled(LAYOUTS, quick=[*LAYOUTS][::6]))
 @pytest.mark.costly
 def test_every_usual_layout_gives_the_same_result(layout: str, service: Service) -> None:
@@ -158,7 +152,7 @@ def test_every_usual_layout_gives_the_same_result(layout: str, service: Service)
     assert str(fm.load("Austria").on("2025-12-21").state.election_day) == "2025-12-20"
 
 
-@pytest.mark.usefixtures("_in_process")
+@pytest.mark.usefixtures("parser_in_process")
 @pytest.mark.parametrize(
     ("page", "message"),
     [
@@ -207,7 +201,7 @@ DOUBTFUL = [
 ]  # fmt: skip
 
 
-@pytest.mark.usefixtures("_in_process")
+@pytest.mark.usefixtures("parser_in_process")
 @pytest.mark.parametrize(
     ("page", "message"),
     DOUBTFUL,
@@ -225,7 +219,7 @@ def test_a_doubtful_result_is_shown_and_kept_only_on_insisting(
     assert user_record("austria").exists()
 
 
-@pytest.mark.usefixtures("_in_process")
+@pytest.mark.usefixtures("parser_in_process")
 @pytest.mark.costly
 def test_appointed_seats_are_added_to_those_elected(service: Service) -> None:
     page = PAGE.replace("|invalid", "|row7=Appointed|seats7=2|invalid")
@@ -276,7 +270,7 @@ def seats_in(country: str, chamber: str) -> tuple[dict[str, int], int]:
     return dict(composition.parties), composition.whole.members
 
 
-@pytest.mark.usefixtures("_in_process")
+@pytest.mark.usefixtures("parser_in_process")
 class TestTwoChambers:
     def test_one_table_may_have_a_column_for_each(self, service: Service) -> None:
         table = "seattype1=Chamber|seattype2=Senate|party1=Broad Front|st1t1=50|st2t1=9|party2=Blues|st1t2=49|st2t2=21"
@@ -325,7 +319,7 @@ class TestTwoChambers:
 LIZARDS = PAGE.replace("[[NEOS (Austria)|NEOS]]", "[[Lizard Party|Lizards]]")
 
 
-@pytest.mark.usefixtures("_in_process")
+@pytest.mark.usefixtures("parser_in_process")
 class TestNamingParties:
     def test_a_name_is_remembered_until_it_gets_another_meaning(self, service: Service) -> None:
         assert update(service, LIZARDS, "--party", "lizards=NEOS") == 0
@@ -394,12 +388,12 @@ class TestNamingParties:
 def test_parsing_unclosed_markup_times_out(
     service: Service, monkeypatch: pytest.MonkeyPatch, capsys: Captured
 ) -> None:
-    monkeypatch.setattr(wikipedia, "PARSE_SECONDS", 1)
+    monkeypatch.setattr(wikipedia, "ARTICLE_LIMITS", wikipedia.ARTICLE_LIMITS._replace(seconds=1))
     assert update(service, PAGE + "[[a|{{b|" * 20_000) == 2
     assert "markup is broken" in capsys.readouterr().err
 
 
-@pytest.mark.usefixtures("_in_process")
+@pytest.mark.usefixtures("parser_in_process")
 def test_an_unregistered_edit_that_leaves_the_result_alone_is_no_doubt(service: Service) -> None:
     assert update(service, article(TITLE, revision(f"{PAGE} typo", "~2025-1"), revision(PAGE))) == 0
 

@@ -13,6 +13,7 @@ from formateur.cli import run
 from formateur.editing.change_log import Author
 from formateur.errors import BrokenFileWarning
 from formateur.importers.current_events import page_title, read_day
+from formateur.importers.feed_address import FeedAddress
 from formateur.importers.news_feeds import MAX_FEED_BYTES, read_feed
 from formateur.record.catalog.library import user_inbox_file, user_record
 from formateur.report.document.sections import Quotations
@@ -152,7 +153,7 @@ def test_each_bad_feed_is_named_and_the_others_are_read(
     bad = [f"{service.address}/down", "site.html", "cut.rss", "huge.rss", "missing.rss"]
     assert (update(service, *bad, "good.rss"), waiting()) == (1, [TEXT])
     named = [line.partition(": ")[0] for line in capsys.readouterr().err.splitlines()]
-    assert [name for name in named if not name.endswith("…")] == bad
+    assert [name for name in named if not name.endswith("…")] == ["127.0.0.1", *bad[1:]]
 
 
 def test_nothing_read_is_not_called_no_news(service: Service, capsys: Captured) -> None:
@@ -179,9 +180,9 @@ def test_an_atom_entry_loses_its_markup_and_needs_a_web_address() -> None:
         for link in (URL, "javascript:alert(1)")
     ]
     atom = f'<feed xmlns="http://www.w3.org/2005/Atom">{"".join(entries)}</feed>'
-    read = read_feed(atom.encode(), date(2026, 1, 2))
+    read = read_feed(atom.encode(), date(2026, 1, 2), FeedAddress())
     assert [(item.report.text, item.report.is_dated) for item in read.items] == [("A & B", False)]
-    assert read.notes == ["left out for lack of a text or an address: 1 item"]
+    assert read.notes == ["left out for lack of a text or an address: 1 item (number 2)"]
 
 
 @pytest.mark.costly

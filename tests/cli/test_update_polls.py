@@ -2,6 +2,7 @@
 
 import json
 from datetime import date, timedelta
+from io import StringIO
 from pathlib import Path
 
 import pytest
@@ -358,3 +359,27 @@ def test_a_list_that_counts_for_its_first_party_is_named(capsys: Captured) -> No
     assert note in " ".join("".join(capsys.readouterr()).split())
     typed = parse_poll(f"PP 42%, PSOE 38%, Vox 19%, {name} 1%", fm.load("Spain").on("2024-05-01"))
     assert note in typed.notes
+
+
+@pytest.mark.parametrize(("heading", "code"), [("answer", 0), ("who", 1)])
+def test_a_row_for_each_party_is_one_poll_or_gets_a_hint(
+    heading: str, code: int, capsys: Captured
+) -> None:
+    rows = [f"2020-01-05,Alpha,{cells}" for cells in ("CDU/CSU,40", "SPD,30", "AfD,25")]
+    table("\n".join([f"date,pollster,{heading},pct", *rows]))
+    assert run(["update", "Germany", "--from", "polls.csv", "--yes"]) == code
+    assert len(user_polls("germany")) == 1 or '--column "HEADING=party"' in capsys.readouterr().err
+
+
+@pytest.mark.costly
+def test_a_terminal_is_asked_about_an_articles_unknown_party(
+    service: Service, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    text = "{|\n!Firm!!Date!!Isamaa!!Kesk!!SDE!!Dawn\n|-\n|A||8 May 2024||40||30||20||9\n|}"
+    title = "Opinion polling for the next Estonian parliamentary election"
+    service.answers = [article(title, revision(text))]
+    monkeypatch.setenv("FORMATEUR_CONTACT", "desk@example.org")
+    monkeypatch.setattr("sys.stdin", StringIO("Nobody\nnew\ny\n"))
+    monkeypatch.setattr("sys.stdin.isatty", lambda: True)
+    assert update(service, "Estonia", source="polls") == 0
+    assert user_polls("estonia")[0].shares["dawn"] == 9

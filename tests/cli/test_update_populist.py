@@ -49,6 +49,11 @@ def import_table(
     return code, errors
 
 
+def test_its_file_is_read_in_utf_16_too(tmp_path: Path) -> None:
+    (tmp_path / populist.FILE_NAME).write_text(TABLE, encoding="utf-16")
+    assert run_command(["update", "--from", str(tmp_path / populist.FILE_NAME), "--yes"])[0] == 0
+
+
 def class_on(day: str, column: str, place: str = "Germany") -> object:
     (row,) = fm.compare(place, table="cabinets", date=day).table("cabinets").rows
     return row[column]

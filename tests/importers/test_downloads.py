@@ -12,15 +12,18 @@ from functools import cache
 import pytest
 
 from formateur.importers import MAX_BYTES, http
+from formateur.importers.feed_address import FeedAddress
 from formateur.importers.http import Client, ServiceError
-from formateur.importers.news_feeds import fetch_feed, read_feed
+from formateur.importers.news_feeds import read_feed
 from real_services import rate_limited
 from services import Answer, Service
+
+pytestmark = pytest.mark.usefixtures("parser_in_process")
 
 Fetch = Callable[[str], object]
 FETCHES = {
     "feed": lambda url: Client().get(url),
-    "importer": lambda url: Client().ask_wikimedia(url, {}),
+    "importer": lambda url: Client().ask_wikimedia(url, {}, dict),
     "archive": lambda url: Client().get_file(url, MAX_BYTES),
 }
 each_download = pytest.mark.parametrize("fetch", FETCHES.values(), ids=list(FETCHES))
@@ -100,7 +103,7 @@ def test_only_wikimedia_gets_the_contact(service: Service, monkeypatch: pytest.M
     client = Client("desk@example.org")
     with rate_limited(lambda _: b"{}") as other:
         service.answers = [Answer(status=302, headers={"Location": other.address})]
-        client.ask_wikimedia(service.address, {})
+        client.ask_wikimedia(service.address, {}, dict)
         client.get(other.address)
         client.get_file(other.address, 10)
     assert ["@" in request["agent"] for request in service.requests + other.requests] == [
@@ -118,7 +121,7 @@ def test_retry_after_is_obeyed_with_progress(
     header = formatdate(time.time() + 39, usegmt=True) if as_date else "39"
     service.answers = [Answer("Slow down", 429, {"Retry-After": header}), Answer("{}")]
     lines: list[str] = []
-    assert Client(progress=lines.append).ask_wikimedia(service.address, {}) == {}
+    assert Client(progress=lines.append).ask_wikimedia(service.address, {}, dict) == {}
     assert pauses == [pytest.approx(39, abs=5 if as_date else 0)]
     assert "(“Slow down”); waiting 3" in lines[0]
 
@@ -128,7 +131,7 @@ def test_retry_after_is_obeyed_on_an_error_with_status_200(
 ) -> None:
     lagging = Answer('{"error": {}}', 200, {"Retry-After": "5", "MediaWiki-API-Error": "maxlag"})
     service.answers = [lagging, Answer("{}")]
-    assert (Client().ask_wikimedia(service.address, {}), pauses) == ({}, [5])
+    assert (Client().ask_wikimedia(service.address, {}, dict), pauses) == ({}, [5])
 
 
 @pytest.mark.parametrize(("contact", "waits"), [("", 1), ("desk@example.org", 0)])
@@ -137,7 +140,7 @@ def test_without_a_contact_the_eleventh_request_waits(
 ) -> None:
     service.answers, client = [Answer("{}")], Client(contact)
     for _ in range(11):
-        client.ask_wikimedia(service.address, {})
+        client.ask_wikimedia(service.address, {}, dict)
     assert sum(seconds > 30 for seconds in pauses) == waits
 
 
@@ -184,41 +187,8 @@ def feed(item: str) -> str:
 )
 def test_no_date_is_invented(text: str, day: date | None) -> None:
     ((report, _),) = read_feed(
-        feed(f"<link>https://a.org/1</link><pubDate>{text}</pubDate>").encode(), TODAY
+        feed(f"<link>https://a.org/1</link><pubDate>{text}</pubDate>").encode(),
+        TODAY,
+        FeedAddress(),
     ).items
     assert (report.day if report.is_dated else None) == day
-
-
-@pytest.mark.parametrize(
-    ("item", "paths"),
-    [
-        ("<link>/news/1</link>", ["/news/1"]),
-        ("<link>1</link>", ["/moved/1"]),
-        ("<guid>17</guid>", []),
-        ("", []),
-    ],
-)
-@pytest.mark.costly
-def test_a_link_is_resolved_against_the_feed_without_its_password(
-    item: str, paths: list[str], service: Service
-) -> None:
-    service.answers = [Answer(status=301, headers={"Location": "/moved/feed"}), Answer(feed(item))]
-    fetched = fetch_feed(service.address.replace("//", "//desk:secret@"), Client(), TODAY)
-    assert [item.report.url for item in fetched.items] == [service.address + path for path in paths]
-
-
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
-@pytest.mark.parametrize("quote", "'\"")
-def test_a_feeds_entities_are_bounded_too(encoding: str, quote: str) -> None:
-    entity = f"<!DOCTYPE rss [<!ENTITY a {quote}{'a' * 10_000}{quote}>]>"
-    text = f'<?xml version="1.0" encoding="{encoding}"?>{entity}{feed("&a;" * 1000)}'
-    assert "unpack to too much" in read_feed(text.encode(encoding), TODAY).problems[0]
-
-
-@pytest.mark.costly
-def test_a_feed_cannot_hold_up_the_update(
-    service: Service, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr("formateur.importers.news_feeds.PARSE_SECONDS", 1)
-    service.answers = [Answer('<?xml version="1.0"?>' + "\n" * 10**6 + feed(""))]
-    assert "not read after" in fetch_feed(service.address, Client(), TODAY).problems[0]

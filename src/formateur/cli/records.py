@@ -392,12 +392,16 @@ def update(
     unsigned: Annotated[
         bool, typer.Option("--unsigned", help="Install an archive that has no signature.")
     ] = False,
+    with_discarded: Annotated[
+        bool,
+        typer.Option("--with-discarded", help="Offer again the heads or polls that were declined."),
+    ] = False,
     anyway: Anyway = False,
     yes: Annotated[bool, typer.Option("--yes", help="Accept every change without asking.")] = False,
 ) -> None:
     """Fetch newer facts, see what they change, keep what you accept."""
     from formateur.cli.update_common import open_client, print_overdue
-    from formateur.cli.update_polls import update_polls
+    from formateur.cli.update_polls import Consent, update_polls
     from formateur.cli.update_populist import is_populist_source, update_populist
     from formateur.editing.party_matching import match_parties, parse_choices
     from formateur.importers import choose_importer
@@ -407,7 +411,12 @@ def update(
     from formateur.storage.lookup import resolve_country
 
     countries = tuple(places or ())
-    table_options = {"--party": parties, "--column": columns, "--pollster": pollster}
+    table_options = {
+        "--party": parties,
+        "--column": columns,
+        "--pollster": pollster,
+        "--with-discarded": with_discarded,
+    }
     trust_options = {"--key": key, "--unsigned": unsigned, "--anyway": anyway}
     if source.lower() == "news":
         from formateur.cli.update_news import update_news
@@ -431,10 +440,13 @@ def update(
     ask = _ask if is_interactive() and not yes else None
     if columns or pollster or is_poll_source(source, countries):
         names = PollChoices(choices, parse_choices(columns or (), "--column"), pollster or "", ask)
-        update_polls(countries, source, service, names, anyway=anyway, yes=yes)
+        consent = Consent(anyway=anyway, with_discarded=with_discarded, yes=yes)
+        update_polls(countries, source, service, names, consent)
         return
     codes = [resolve_country(polity_id_of(place)) for place in countries]
-    importer = choose_importer(source, service)
+    importer = choose_importer(source, service, offers_discarded=with_discarded)
+    if importer.is_one_table:
+        reject_options({"--with-discarded": with_discarded}, "goes with Wikidata and with polls")
     client = open_client(asks_wikimedia=bool(importer.service), yes=yes)
     imported = match_parties(importer.read(codes, today(), client), choices, today(), ask)
     is_current = _update_record(importer, imported, anyway=anyway, yes=yes)
@@ -447,6 +459,7 @@ def update(
 
 def _update_record(importer: "Importer", imported: "Imported", *, anyway: bool, yes: bool) -> bool:
     """Show what imported rows would change, and keep what is accepted; False if all is declined."""
+    from formateur.cli.update_common import print_discarded
     from formateur.storage.party_aliases import save_aliases
 
     updates = _show_updates(importer, imported)
@@ -462,7 +475,21 @@ def _update_record(importer: "Importer", imported: "Imported", *, anyway: bool, 
         print_text(f"{update.draft.path} written. These events are marked as your own.")
         if aliases := imported.aliases.get(update.draft.name):
             save_aliases(update.draft.name, aliases)
+        if not importer.is_one_table:
+            _remember_heads(update, is_kept=True)
+    declined = [update for update in changed if update not in accepted]
+    if declined and is_interactive() and not importer.is_one_table:  # so somebody has said no
+        for update in declined:
+            _remember_heads(update, is_kept=False)
+        print_discarded()
     return bool(accepted)
+
+
+def _remember_heads(update: "Update", *, is_kept: bool) -> None:
+    from formateur.editing.change_log import AT_COMMAND_LINE
+    from formateur.importers.offer_decisions import head_statements, remember
+
+    remember(update.draft.name, head_statements(update.rows), AT_COMMAND_LINE, is_kept=is_kept)
 
 
 def _report_no_change(importer: "Importer", imported: "Imported", updates: "list[Update]") -> None:

@@ -15,6 +15,7 @@ from formateur.importers.contact import (
     save_contact,
 )
 from formateur.importers.http import Client
+from formateur.importers.offer_decisions import HOW_TO_RECONSIDER
 from formateur.questions.arguments import today
 from formateur.report.listings.stale import overdue_items
 
@@ -44,6 +45,12 @@ def _ask_for_contact() -> None:
             return save_contact(answer)
         except FormateurError as error:
             typer.echo(str(error), err=True)
+
+
+def print_discarded() -> None:
+    """Say that a "no" is remembered."""
+    text = "What you declined is not offered again until its source changes"
+    typer.echo(f"{text}; {HOW_TO_RECONSIDER}.", err=True)
 
 
 def print_overdue(polity_ids: Sequence[str]) -> None:

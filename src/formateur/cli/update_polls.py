@@ -2,13 +2,16 @@
 
 from collections.abc import Sequence
 from pathlib import Path
+from typing import NamedTuple
 
 import typer
 
-from formateur.cli.options import confirm, print_text
-from formateur.cli.update_common import open_client, print_overdue
+from formateur.cli.options import confirm, is_interactive, print_text
+from formateur.cli.update_common import open_client, print_discarded, print_overdue
+from formateur.editing.change_log import AT_COMMAND_LINE
 from formateur.errors import FormateurError
 from formateur.importers import check_service
+from formateur.importers.offer_decisions import poll_statements, remember
 from formateur.importers.polls.poll_fetching import PollFetch, polled_polities
 from formateur.importers.polls.poll_reader import (
     OWN_SOURCE,
@@ -27,22 +30,31 @@ from formateur.storage.lookup import find_polity
 from formateur.storage.polities import library_polity
 
 
+class Consent(NamedTuple):
+    """The options ``--anyway``, ``--with-discarded`` and ``--yes``."""
+
+    anyway: bool
+    with_discarded: bool
+    yes: bool
+
+
 def update_polls(
-    places: Sequence[str],
-    source: str,
-    mirror: str | None,
-    choices: PollChoices,
-    *,
-    anyway: bool,
-    yes: bool,
+    places: Sequence[str], source: str, mirror: str | None, choices: PollChoices, consent: Consent
 ) -> None:
     """Import polls for some places, or for all; exit with 1 if a source fails or none is kept."""
     check_service(mirror)
     polity_ids = [*dict.fromkeys(find_polity(polity_id_of(place)) for place in places)]
     if source.lower() == OWN_SOURCE:
         polity_ids = _with_source(polity_ids)
-    client = open_client(asks_wikimedia=_asks_wikipedia(source, polity_ids), yes=yes)
-    fetch = PollFetch(client, today(), choices, mirror, keeps_doubted=anyway)
+    client = open_client(asks_wikimedia=_asks_wikipedia(source, polity_ids), yes=consent.yes)
+    fetch = PollFetch(
+        client,
+        today(),
+        choices,
+        mirror,
+        keeps_doubted=consent.anyway,
+        offers_discarded=consent.with_discarded,
+    )
     _read(fetch, source, polity_ids)
     if len(fetch.errors) == 1 and not fetch.compared:
         raise fetch.errors[0]
@@ -51,14 +63,32 @@ def update_polls(
     _show(fetch.updates)
     if summary := fetch.summary():
         print_text(summary)
-    is_kept = bool(fetch.updates) and confirm("Keep it?", yes=yes)
-    if is_kept:
-        for update in fetch.updates:
-            print_text(f"{update.write()} written.")
+    accepted = _accept(fetch.updates, yes=consent.yes)
+    for update in accepted:
+        print_text(f"{update.write()} written.")
+    declined = [update for update in fetch.updates if update.is_fetched and update not in accepted]
+    if declined and is_interactive():  # so somebody has said no
+        for update in declined:
+            statements = poll_statements(update.polls)
+            remember(update.polity.id, statements, AT_COMMAND_LINE, is_kept=False)
+        print_discarded()
     print_overdue(polity_ids or fetch.compared)
     has_new_polls = fetch.updates or fetch.withheld
-    if fetch.errors or (has_new_polls and not is_kept):
+    if fetch.errors or (has_new_polls and not accepted):
         raise typer.Exit(1)
+
+
+def _accept(updates: Sequence[PollUpdate], *, yes: bool) -> Sequence[PollUpdate]:
+    """Return the ``updates`` that the user accepts; who declines several is asked about each."""
+    if len(updates) < 2 or yes or not is_interactive():
+        return updates if updates and confirm("Keep it?", yes=yes) else []
+    if typer.confirm("Keep them all?", default=False, err=True):
+        return updates
+    return [
+        update
+        for update in updates
+        if typer.confirm(f"Keep those of {update.polity.name}?", default=False, err=True)
+    ]
 
 
 def _with_source(named: Sequence[str]) -> list[str]:

@@ -29,6 +29,8 @@ CHOICES = {
     "state": ("in office", "acting", "caretaker", "junta", "dissolved"),
     "next_set": ("0", "1"),
 }
+MAX_NAME, MAX_CELL = 200, 2000  # characters
+NAME_COLUMNS = ("head", "president", "party", "president_party", "name", "short")
 # An address, a Wikidata id, a placeholder, or anything without a letter.
 NOT_A_NAME = re.compile(r".*://.*|Q\d+|unknown|none|null|vacant|#?n/a|[\W\d_]+", re.IGNORECASE)
 
@@ -83,7 +85,11 @@ class Row:
             hint = f"did you mean {similar!r}?" if similar else "give its name or its ISO code"
             yield self.problem("country", f"there is no country {self['country']!r}; {hint}")
         for column, text in self.cells.items():
-            if message := self._describe_fault(column, today) if text else None:
+            max_length = MAX_NAME if column in NAME_COLUMNS else MAX_CELL
+            if len(text) > max_length:
+                excess = f"has {len(text):,} characters, and may have {max_length:,}"
+                yield self.problem(column, f"the {column} {excess}; shorten it")
+            elif text and (message := self._describe_fault(column, today)):
                 yield self.problem(column, message)
         for column in ("party", "seats"):
             if "seats" in self.cells and not self[column]:

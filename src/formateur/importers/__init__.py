@@ -62,10 +62,13 @@ def check_service(service: str | None) -> None:
         raise FormateurError(f"--service: {service!r} is no address; begin it with https://")
 
 
-def choose_importer(source: str, service: str | None = None) -> Importer:
+def choose_importer(
+    source: str, service: str | None = None, *, offers_discarded: bool = False
+) -> Importer:
     """Return the importer for ``wikidata``, the address of a Wikipedia article, or a file's path.
 
-    ``service`` replaces the URL that is requested, for example by a mirror.
+    ``service`` replaces the URL that is requested, for example by a mirror. With
+    ``offers_discarded``, the editors' earlier decisions on Wikidata's heads do not count.
 
     Raises
     ------
@@ -81,7 +84,7 @@ def choose_importer(source: str, service: str | None = None) -> Importer:
     if source.lower() == "wikidata":
         from formateur.importers.wikidata import WikidataImporter
 
-        return WikidataImporter(service)
+        return WikidataImporter(service, offers_discarded=offers_discarded)
     if "://" in source or "wikipedia.org/" in source or source.lower() == "wikipedia":
         from formateur.importers.wikipedia import WikipediaImporter
 

@@ -20,7 +20,9 @@ from formateur.importers.news_feeds import (
     host_of,
     is_address,
     make_report,
+    shorten_text,
 )
+from formateur.importers.parsing import Limits, ParseError
 from formateur.importers.wiki_markup import visible_text
 from formateur.storage.inbox import item_id
 
@@ -28,6 +30,8 @@ with requires_extra("wikitext"):
     import mwparserfromhell
 
 MAX_PAGE_CHARACTERS, MAX_LINE = 200_000, 3_000
+MAX_DAY_ITEMS, MAX_TOPICS, MAX_TOPIC = 200, 6, 150  # a busy day has some 50 items
+DAY_LIMITS = Limits(seconds=3, result_bytes=200_000)
 DAY_TEMPLATE = re.compile(r"\{\{\s*Current events( header)?\s*\|", re.IGNORECASE)
 COMMENT = re.compile(r"<!--.*?(?:-->|\Z)", re.DOTALL)
 
@@ -50,7 +54,7 @@ def read_day(wikitext: str | None, day: date, *, may_be_empty: bool = False) -> 
     ------
     FormateurError
         If the page is not laid out as these pages are. Unless it ``may_be_empty``, also if there is
-        none, or it has no item.
+        none, or it has no item. A `ParseError` if it has too many.
 
     Examples
     --------
@@ -64,17 +68,20 @@ def read_day(wikitext: str | None, day: date, *, may_be_empty: bool = False) -> 
         raise FormateurError(f"there is no page “{page_title(day)}”; try again later")
     lines = COMMENT.sub("", wikitext[:MAX_PAGE_CHARACTERS]).splitlines()
     items = list(_read_list(lines, day))
+    if len(items) > MAX_DAY_ITEMS:
+        raise ParseError(f"it has more than {MAX_DAY_ITEMS} items")
     is_blank = may_be_empty and not any("http" in line for line in lines)
     is_known = DAY_TEMPLATE.search(wikitext) and len(wikitext) <= MAX_PAGE_CHARACTERS
     if not is_known or not (items or is_blank):
         raise FormateurError(
-            f"the layout of “{page_title(day)}” is not recognised; read {_page_address(day)} "
+            f"the layout of “{page_title(day)}” is not recognised; read {page_address(day)} "
             "yourself, and report it if this lasts"
         )
     return items
 
 
-def _page_address(day: date) -> str:
+def page_address(day: date) -> str:
+    """Return the address of a day's page."""
     return f"{SITE}/wiki/{page_title(day).replace(' ', '_')}"
 
 
@@ -97,12 +104,12 @@ def _read_list(lines: Sequence[str], day: date) -> Iterator[FeedItem]:
             label = visible_text(sources[0].title) if sources[0].title else ""
             publisher = label.removeprefix("(").removesuffix(")") or host_of(url)
             report = make_report(
-                day, text, url, publisher, via=CURRENT_EVENTS, via_url=_page_address(day)
+                day, text, url, publisher, via=CURRENT_EVENTS, via_url=page_address(day)
             )
             yield FeedItem(report, tuple(topics))
         elif text.endswith(".") and not str(code).rstrip().endswith("]]"):
             # The fragment tells apart the items of a day, which would otherwise share an address.
-            url = f"{_page_address(day)}#{item_id(text)}"
+            url = f"{page_address(day)}#{item_id(text)}"
             yield FeedItem(make_report(day, text, url, CURRENT_EVENTS), tuple(topics))
-        else:
-            topics.append(text)
+        elif len(topics) < MAX_TOPICS:
+            topics.append(shorten_text(text, MAX_TOPIC))

@@ -22,7 +22,7 @@ from typing import Any, NamedTuple
 import httpx
 
 from formateur.errors import FormateurError
-from formateur.importers import MAX_BYTES, printable
+from formateur.importers import MAX_BYTES, printable, without_password
 from formateur.version import __version__
 
 CONNECT_SECONDS, MAX_REDIRECTS = 10.0, 5
@@ -38,6 +38,8 @@ class DownloadError(FormateurError):
 
     Attributes
     ----------
+    reason
+        In our own words alone. The message adds a ``detail``, which may quote address or answer.
     status
         The HTTP status; 0 if the failure is of another kind.
     wait_seconds
@@ -47,9 +49,16 @@ class DownloadError(FormateurError):
     """
 
     def __init__(
-        self, reason: str, status: int = 0, wait_seconds: float = 0, *, is_transient: bool = False
+        self,
+        reason: str,
+        status: int = 0,
+        wait_seconds: float = 0,
+        *,
+        detail: str = "",
+        is_transient: bool = False,
     ) -> None:
-        super().__init__(printable(reason))
+        super().__init__(printable(f"{reason} ({detail[:MAX_SAID]})" if detail else reason))
+        self.reason = reason
         self.status = status
         self.wait_seconds = wait_seconds
         self.is_transient = is_transient
@@ -65,6 +74,8 @@ class Request:
         The user's address in ASCII, for the user agent. No other host than that of ``url`` gets it.
     needs_https
         Nobody on the way may change the file, so plain HTTP is allowed only within this machine.
+    secret_name
+        If the ``url`` may hold a key: what messages call it. They then quote no answer either.
     """
 
     url: str
@@ -74,6 +85,16 @@ class Request:
     max_bytes: int = MAX_BYTES
     contact: str = ""
     needs_https: bool = False
+    secret_name: str = ""
+
+    @property
+    def name(self) -> str:
+        """What messages call it."""
+        return self.secret_name or without_password(self.url)
+
+    def explain(self, error: DownloadError) -> str:
+        """Return as much of its ``error`` as a message may show."""
+        return error.reason if self.secret_name else str(error)
 
 
 class Download(NamedTuple):
@@ -114,13 +135,19 @@ def download(request: Request) -> Download:
         raise DownloadError(f"{request.seconds:g} seconds have passed") from None
     except httpx.InvalidURL as error:
         kind = "secure address" if request.needs_https else "address"
-        raise DownloadError(f"that is no {kind} ({error})") from None
+        raise DownloadError(f"that is no {kind}", detail=str(error)) from None
     except DownloadError:
         raise
     except Exception as error:  # noqa: BLE001 - of the network, a proxy, an address or gzip
-        reason = re.sub(r"^\[(Errno|WinError) -?\d+\] ", "", str(error) or type(error).__name__)
-        is_lost = isinstance(error, httpx.NetworkError | httpx.RemoteProtocolError)
-        raise DownloadError(reason, is_transient=is_lost) from None
+        raise _describe_failure(error) from None
+
+
+def _describe_failure(error: Exception) -> DownloadError:
+    said = re.sub(r"^\[(Errno|WinError) -?\d+\] ", "", str(error) or type(error).__name__)
+    if isinstance(error, httpx.NetworkError):  # the system's words, such as "Connection refused"
+        return DownloadError(said, is_transient=True)
+    is_cut_off = isinstance(error, httpx.RemoteProtocolError)
+    return DownloadError("the request has failed", detail=said, is_transient=is_cut_off)
 
 
 def _follow_redirects(request: Request) -> Download:
@@ -193,16 +220,15 @@ class _PublicHostCheck:
         if any(address in network for network in WRAPPING_IPV4):
             address = ip_address(address.packed[-4:])
         if not address.is_global or address in SITE_LOCAL:
-            raise DownloadError(
-                f"it redirects to {self.host}, a private address that you did not name"
-            )
+            reason = "it redirects to a private address that you did not name"
+            raise DownloadError(reason, detail=self.host)
 
 
 def _unpack(response: httpx.Response, max_bytes: int, deadline: float) -> Iterator[bytes]:
     """Yield the body of a ``response``, of which at most ``max_bytes`` are ever unpacked."""
     encoding = response.headers.get("Content-Encoding", "").lower() or "identity"
     if encoding not in ("identity", "gzip", "none", "utf-8"):  # the last two are common mistakes
-        raise DownloadError(f"it is packed as {encoding[:MAX_SAID]!r}, which was not asked for")
+        raise DownloadError("it is packed in a way that was not asked for", detail=encoding)
     gzip = zlib.decompressobj(GZIP_WINDOW) if encoding == "gzip" else None
     size = 0
     for raw in response.iter_raw():
@@ -225,14 +251,15 @@ def _is_wiki_overloaded(response: httpx.Response) -> bool:
 def _refusal(response: httpx.Response, deadline: float) -> DownloadError:
     """Return the error for a ``response``, with the service's own words unless it is a web page."""
     status = response.status_code
-    reason = f"it says {status} {response.reason_phrase}"
+    reason, said = f"it says {status} {httpx.codes.get_reason_phrase(status)}".strip(), ""
     with suppress(DownloadError, httpx.HTTPError, zlib.error):
-        start = next(_unpack(response, MAX_BYTES, deadline), b"")[:MAX_SAID].strip()
+        start = next(_unpack(response, MAX_BYTES, deadline), b"")[: MAX_SAID - 2].strip()
         if start and not start.startswith(b"<"):
-            reason += f" (“{start.decode(errors='replace')}”)"
+            said = f"“{start.decode(errors='replace')}”"
     is_transient = status == httpx.codes.TOO_MANY_REQUESTS or response.is_server_error
     is_transient = is_transient or _is_wiki_overloaded(response)
-    return DownloadError(reason, status, _retry_after(response), is_transient=is_transient)
+    wait_seconds = _retry_after(response)
+    return DownloadError(reason, status, wait_seconds, detail=said, is_transient=is_transient)
 
 
 def _retry_after(response: httpx.Response) -> float:

@@ -8,10 +8,11 @@ request waits until the first is a minute old.
 import json
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
+from functools import partial
 from http import HTTPStatus
 from math import ceil
 from time import monotonic, sleep
-from typing import Any
+from typing import Any, TypeVar
 from urllib.parse import quote
 
 import tenacity
@@ -21,6 +22,9 @@ from formateur.formatting import count
 from formateur.importers import MAX_BYTES, printable, without_password
 from formateur.importers.contact import CONTACT_VARIABLE
 from formateur.importers.download import Download, DownloadError, Request, download
+from formateur.importers.parsing import Limits, ParseError, Parser
+
+Result = TypeVar("Result")
 
 TIMEOUT_SECONDS = 65.0  # for one attempt; the query service allows a query 60
 FILE_SECONDS = 120.0
@@ -31,6 +35,9 @@ MINUTE_SECONDS = 60.0
 ANONYMOUS_RATE, IDENTIFIED_RATE = 10, 200  # requests a minute
 REFUSALS = (HTTPStatus.FORBIDDEN, HTTPStatus.TOO_MANY_REQUESTS)
 JSON = "application/sparql-results+json, application/json"
+# What reading raises if JSON has another shape than was expected.
+SHAPE_ERRORS = (LookupError, TypeError, AttributeError, ValueError, OverflowError, RecursionError)
+JSON_LIMITS = Limits(seconds=20, result_bytes=13_000_000)  # Wikipedia cuts an answer at 12 MB
 
 
 class ServiceError(FormateurError):
@@ -55,6 +62,14 @@ def unexpected_answer(service: str) -> ServiceError:
     )
 
 
+def unreadable_answer(service: str, error: ParseError) -> ServiceError:
+    """Return the error for an answer that is beyond the limits of its parser."""
+    return ServiceError(
+        f"the answer of the service at {without_password(service)} is refused: {error}",
+        "try again later, and report it if this lasts",
+    )
+
+
 @dataclass
 class Client:
     """Sends the requests of one update. Each method raises `ServiceError` if it gets no answer.
@@ -65,18 +80,22 @@ class Client:
         The user's e-mail or web address. Only `ask_wikimedia` sends it.
     progress
         Is called with a line for each step and each wait.
+    parser
+        Reads all that the requests bring.
     """
 
     contact: str = ""
     progress: Callable[[str], None] = lambda _: None
+    parser: Parser = field(default_factory=Parser)
     _answered_at: list[float] = field(default_factory=list)  # of each request to Wikimedia
 
-    def get(self, url: str, max_bytes: int = MAX_BYTES) -> Download:
-        """Download a feed or a database."""
+    def get(self, url: str, max_bytes: int = MAX_BYTES, secret_name: str = "") -> Download:
+        """Download a database or a feed; the arguments are those of a `Request`."""
+        request = Request(url, TIMEOUT_SECONDS, max_bytes=max_bytes, secret_name=secret_name)
         try:
-            return self._with_retries(download, Request(url, TIMEOUT_SECONDS, max_bytes=max_bytes))
+            return self._with_retries(download, request)
         except DownloadError as error:
-            raise _failure(url, error) from None
+            raise _failure(request, error) from None
 
     def get_file(self, url: str, max_bytes: int, *, missing_ok: bool = False) -> bytes | None:
         """Download a file that nobody on the way may change: by HTTPS, or from this machine.
@@ -90,18 +109,24 @@ class Client:
             # Some hosts say 403 in place of 404.
             if missing_ok and error.status >= HTTPStatus.BAD_REQUEST and not error.is_transient:
                 return None
-            raise _failure(url, error) from None
+            raise _failure(request, error) from None
 
-    def ask_wikimedia(self, service: str, parameters: Mapping[str, str]) -> Any:
-        """Return the parsed JSON with which Wikipedia, Wikidata or a mirror answers."""
+    def ask_wikimedia(
+        self, service: str, parameters: Mapping[str, str], read: Callable[[Any], Result]
+    ) -> Result:
+        """Return what ``read`` takes from the JSON that Wikipedia, Wikidata or a mirror sends.
+
+        ``read`` runs in the parser's process. It may assume the shape that it expects.
+        """
         contact = quote(self.contact, safe=" @:/+?=&;,%#<>")  # a header takes only ASCII
         request = Request(service, TIMEOUT_SECONDS, parameters, JSON, contact=contact)
         try:
-            return json.loads(self._with_retries(self._download_paced, request).content)
+            content = self._with_retries(self._download_paced, request).content
+            return self.parser.run(partial(_read_json, content, read, service), JSON_LIMITS)
         except DownloadError as error:
-            raise _failure(service, error, wants_contact=error.status in REFUSALS) from None
-        except (ValueError, RecursionError):
-            raise unexpected_answer(service) from None
+            raise _failure(request, error, wants_contact=error.status in REFUSALS) from None
+        except ParseError as error:
+            raise unreadable_answer(service, error) from None
 
     def _download_paced(self, request: Request) -> Download:
         rate = IDENTIFIED_RATE if self.contact else ANONYMOUS_RATE
@@ -117,9 +142,8 @@ class Client:
 
     def _with_retries(self, send: Callable[[Request], Download], request: Request) -> Download:
         def announce(state: tenacity.RetryCallState) -> None:
-            self._announce(
-                state.upcoming_sleep, f"{without_password(request.url)}: {_error_of(state)}"
-            )
+            reason = request.explain(_error_of(state))
+            self._announce(state.upcoming_sleep, f"{request.name}: {reason}")
 
         retrying = tenacity.Retrying(
             retry=tenacity.retry_if_exception(_is_worth_retrying),
@@ -134,6 +158,13 @@ class Client:
     def _announce(self, seconds: float, reason: str) -> None:
         if seconds > 0:
             self.progress(f"{printable(reason)}; waiting {count(ceil(seconds), 'second')} …")
+
+
+def _read_json(content: bytes, read: Callable[[Any], Result], service: str) -> Result:
+    try:
+        return read(json.loads(content))
+    except SHAPE_ERRORS:
+        raise unexpected_answer(service) from None
 
 
 def _is_worth_retrying(error: BaseException) -> bool:
@@ -155,7 +186,9 @@ def _pause(state: tenacity.RetryCallState) -> float:
     return tenacity.wait_exponential(PAUSE_SECONDS)(state)
 
 
-def _failure(service: str, error: DownloadError, *, wants_contact: bool = False) -> ServiceError:
+def _failure(
+    request: Request, error: DownloadError, *, wants_contact: bool = False
+) -> ServiceError:
     if error.wait_seconds:
         remedy = f"try again in {error.wait_seconds:,.0f} seconds"
     elif wants_contact or (error.status and error.is_transient):
@@ -166,5 +199,5 @@ def _failure(service: str, error: DownloadError, *, wants_contact: bool = False)
         remedy = "check the address and your connection, or try again later"
     if wants_contact:
         remedy += f", with your e-mail or web address as the contact ({CONTACT_VARIABLE})"
-    problem = f"the service at {without_password(service)} gave no answer: {error}"
+    problem = f"the service at {request.name} gave no answer: {request.explain(error)}"
     return ServiceError(problem, remedy, error.status)

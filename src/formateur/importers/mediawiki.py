@@ -9,17 +9,27 @@ See https://www.mediawiki.org/wiki/API:Revisions.
 
 import os
 import re
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
-from typing import Any
+from functools import partial
+from typing import Any, NamedTuple, TypeVar
 
 from formateur.importers import printable
-from formateur.importers.http import Client, ServiceError, unexpected_answer
+from formateur.importers.http import (
+    JSON_LIMITS,
+    SHAPE_ERRORS,
+    Client,
+    ServiceError,
+    unexpected_answer,
+)
 from formateur.record.catalog.cache import read_download, store_download
+
+Result = TypeVar("Result")
 
 SITE = "https://en.wikipedia.org"
 MAX_TITLES = 50  # or revisions, in one request
+MAX_TITLE_CHARACTERS = 255  # as in MediaWiki
 BATCH_BYTES = 4_000_000  # of text in one request; the API cuts an answer at about twice that
 SUSPECT_TAGS = re.compile("reverted|vandal|blank", re.IGNORECASE)
 QUERY = {"action": "query", "prop": "revisions", "format": "json", "formatversion": "2"}
@@ -49,12 +59,19 @@ class Revision:
         is_registered = not data.get("anon") and not data.get("user", "~").startswith("~")
         is_tagged = any(map(SUSPECT_TAGS.search, data.get("tags", ())))
         return cls(
-            printable(title),
+            printable(title[:MAX_TITLE_CHARACTERS]),
             int(data["revid"]),
             printable(data["timestamp"][:10]),
             int(data.get("size", 0)),
             is_suspect=is_tagged or not is_registered,
         )
+
+
+class Contents(NamedTuple):
+    """A part of an answer: wikitext by title or revision id, and how to ask for the next part."""
+
+    texts: dict[str, str]
+    continuation: dict[str, str]
 
 
 @dataclass(frozen=True)
@@ -66,16 +83,10 @@ class Wiki:
 
     def newest_revisions(self, titles: Sequence[str]) -> dict[str, Revision]:
         """Return the newest revision for each of the ``titles`` that leads to an article."""
-        found = {}
+        found: dict[str, Revision] = {}
         for start in range(0, len(titles), MAX_TITLES):
             batch = titles[start : start + MAX_TITLES]
-            answer = self._ask({**METADATA, "titles": "|".join(batch)})
-            with self._reading():
-                pages = {page["title"]: page for page in answer["query"]["pages"]}
-                for title in batch:
-                    page = pages.get(_final_title(title, answer["query"]), {})
-                    if page.get("revisions"):
-                        found[title] = Revision.from_api(page["title"], page["revisions"][0])
+            found |= self._ask({**METADATA, "titles": "|".join(batch)}, partial(_newest, batch))
         return found
 
     def history(self, title: str, newest_id: str | None = None) -> list[Revision]:
@@ -83,21 +94,16 @@ class Wiki:
         parameters = {**METADATA, "titles": title, "rvlimit": str(MAX_TITLES)}
         if newest_id:
             parameters["rvstartid"] = newest_id
-        answer = self._ask(parameters)
-        with self._reading():
-            page = answer["query"]["pages"][0]
-            return [Revision.from_api(page["title"], data) for data in page.get("revisions", ())]
+        return self._ask(parameters, _history)
 
-    def page_texts(self, titles: Sequence[str]) -> dict[str, str]:
-        """Return by title the wikitext of those of at most `MAX_TITLES` pages that exist."""
-        return {title: text for title, _, text in self._contents({"titles": "|".join(titles)})}
+    def page_texts(self, titles: Sequence[str], max_characters: int) -> dict[str, str]:
+        """Return by title the start of those of at most `MAX_TITLES` pages that exist."""
+        return self._contents("titles", titles, max_characters)
 
     def texts(self, revisions: Sequence[Revision]) -> dict[Revision, str]:
-        """Return the wikitext of at most `MAX_TITLES` ``revisions``."""
-        ids = "|".join(str(revision.id) for revision in revisions)
-        by_id = {number: text for _, number, text in self._contents({"revids": ids})}
-        with self._reading():
-            return {revision: by_id[revision.id] for revision in revisions}
+        """Return the wikitext of at most `MAX_TITLES` ``revisions``; empty if one is withheld."""
+        by_id = self._contents("revids", [str(revision.id) for revision in revisions])
+        return {revision: by_id.get(str(revision.id), "") for revision in revisions}
 
     def cached_texts(self, revisions: Sequence[Revision]) -> Iterator[tuple[Revision, str]]:
         """Yield each of the ``revisions`` with its wikitext: first the cached, then in batches."""
@@ -111,40 +117,77 @@ class Wiki:
         for batch in _batches(missing):
             texts = self.texts(batch)
             for revision, text in texts.items():
-                store_download(f"{self.service} {revision.title}", str(revision.id), text)
+                if text:
+                    store_download(f"{self.service} {revision.title}", str(revision.id), text)
             yield from texts.items()
 
-    def _contents(self, selection: Mapping[str, str]) -> list[tuple[str, int, str]]:
-        """Return title, revision id and text for a ``selection``; a long answer comes in parts."""
-        contents = []
+    def _contents(
+        self, selector: str, keys: Sequence[str], max_characters: int | None = None
+    ) -> dict[str, str]:
+        """Return the wikitext for some ``keys``; a long answer comes in parts."""
+        read = partial(_read_contents, keys, max_characters)
+        texts: dict[str, str] = {}
         continuation: dict[str, str] = {}
         for _ in range(MAX_TITLES):
-            answer = self._ask({**continuation, **CONTENT, **selection})
-            with self._reading():
-                for page in answer["query"]["pages"]:
-                    for data in page.get("revisions", ()):
-                        text = str(data["slots"]["main"].get("content", ""))  # unless it is hidden
-                        contents.append((str(page["title"]), int(data["revid"]), text))
-                continuation = dict(answer.get("continue", {}))
+            part = self._ask({**continuation, **CONTENT, selector: "|".join(keys)}, read)
+            texts |= part.texts
+            continuation = part.continuation
             if not continuation:
-                return contents
+                return texts
+            if sum(map(len, texts.values())) > JSON_LIMITS.result_bytes:
+                break
         raise unexpected_answer(self.service)
 
-    def _ask(self, parameters: Mapping[str, str]) -> Any:
-        answer = self.client.ask_wikimedia(self.service, {**parameters, **QUERY})
-        with self._reading():
-            if "error" not in answer:
-                return answer
-            said = str(answer["error"]["info"])[:200]
-        raise ServiceError(f"Wikipedia refuses: {said!r}", "check the address, or try again later")
+    def _ask(self, parameters: Mapping[str, str], read: Callable[[Any], Result]) -> Result:
+        return self.client.ask_wikimedia(
+            self.service, {**parameters, **QUERY}, partial(_read_unless_refused, read)
+        )
 
-    @contextmanager
-    def _reading(self) -> Iterator[None]:
-        """Report an answer of another shape than the block expects."""
-        try:
-            yield
-        except (LookupError, TypeError, AttributeError, ValueError, OverflowError):
-            raise unexpected_answer(self.service) from None
+
+def _read_unless_refused(read: Callable[[Any], Result], answer: Any) -> Result:
+    if "error" not in answer:
+        return read(answer)
+    said = str(answer["error"]["info"])[:200]
+    raise ServiceError(f"Wikipedia refuses: {said!r}", "check the address, or try again later")
+
+
+def _newest(titles: Sequence[str], answer: Any) -> dict[str, Revision]:
+    revisions = {}
+    for page in answer["query"]["pages"]:
+        with suppress(*SHAPE_ERRORS):  # there is no such page, or it is malformed
+            revisions[page["title"]] = Revision.from_api(page["title"], page["revisions"][0])
+    found = {}
+    for title in titles:
+        if revision := revisions.get(_final_title(title, answer["query"])):
+            found[title] = revision
+    return found
+
+
+def _history(answer: Any) -> list[Revision]:
+    page = answer["query"]["pages"][0]
+    revisions = page.get("revisions", ())[:MAX_TITLES]
+    return [Revision.from_api(page["title"], data) for data in revisions]
+
+
+def _read_contents(keys: Sequence[str], max_characters: int | None, answer: Any) -> Contents:
+    """Return those texts of an ``answer`` whose title or revision id is among the ``keys``."""
+    texts = {}
+    for page in answer["query"]["pages"]:
+        with suppress(*SHAPE_ERRORS):  # a malformed page is missing, and the others arrive
+            for data in page.get("revisions", ()):
+                for key in (page.get("title"), str(data.get("revid"))):
+                    if key in keys:
+                        texts[key] = _text_of(data)[:max_characters]
+    continuation = answer.get("continue", {})
+    wanted = [key for key in ("continue", "rvcontinue") if key in continuation]
+    return Contents(texts, {key: str(continuation[key]) for key in wanted})
+
+
+def _text_of(revision: Any) -> str:
+    """Return the wikitext in an entry of the list of revisions; empty if it is withheld."""
+    with suppress(*SHAPE_ERRORS):
+        return str(revision["slots"]["main"]["content"])
+    return ""
 
 
 def _final_title(title: str, query: dict[str, Any]) -> str:

@@ -1,32 +1,31 @@
 """The items of RSS and Atom feeds."""
 
 import re
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from functools import partial
 from io import BytesIO
 from pathlib import Path
 from typing import Any, NamedTuple
-from urllib.parse import urljoin, urlsplit
+from urllib.parse import urlsplit
 
 import feedparser
-from bs4 import BeautifulSoup
+from bs4 import BeautifulSoup, ParserRejectedMarkup
 from dateutil import parser as date_parser
 
 from formateur.formatting import count
-from formateur.importers import printable, without_password
+from formateur.importers import printable
+from formateur.importers.feed_address import FeedAddress
 from formateur.importers.http import Client, ServiceError
-from formateur.processes import call_with_timeout
+from formateur.importers.parsing import Limits, ParseError
 from formateur.storage.inbox import NewsReport, item_id
 from formateur.voting.scalars import WEB_URL
 
 CURRENT_EVENTS = "Wikipedia's Current events"
-MAX_FEED_BYTES = 5_000_000
+MAX_FEED_BYTES, MAX_FEED_ITEMS = 5_000_000, 2000
 MAX_TEXT, MAX_PUBLISHER, MAX_URL = 500, 80, 2_000  # characters that are kept
 MAX_DATE = 80  # characters
-PARSE_SECONDS = 60
-# Any XML entity but one for a single character can unpack a small feed to gigabytes.
-TEXT_ENTITY = re.compile(rb'<!ENTITY(?!\s+\w+\s+"&#\w{1,8};"\s*>)')
+FEED_LIMITS = Limits(seconds=30, result_bytes=MAX_FEED_BYTES)
 WEEKDAY = re.compile(r"^\D{2,12},")  # in any language
 ZONE = re.compile(r"(?i)\(.*\)|\b[a-z]+/[a-z_]+|\b(?:GMT|UTC)\b|(?<=\d)Z$|[+-]\d\d:\d\d$")
 
@@ -47,7 +46,8 @@ class Fetched:
     notes: list[str] = field(default_factory=list)
 
 
-def _shorten(text: str, length: int) -> str:
+def shorten_text(text: str, length: int) -> str:
+    """Return untrusted text on one line of at most ``length`` characters."""
     text = printable(text)
     return text if len(text) <= length else text[: length - 2].rsplit(" ", 1)[0] + " …"
 
@@ -59,8 +59,8 @@ def is_address(url: str) -> bool:
 
 def make_report(day: date, text: str, url: str, publisher: str, **fields: Any) -> NewsReport:
     """Return a report with its id, and with its texts cut to length."""
-    text = _shorten(text, MAX_TEXT)
-    name = _shorten(publisher, MAX_PUBLISHER)
+    text = shorten_text(text, MAX_TEXT)
+    name = shorten_text(publisher, MAX_PUBLISHER)
     return NewsReport(id=item_id(day, text), day=day, text=text, url=url, publisher=name, **fields)
 
 
@@ -72,84 +72,84 @@ def host_of(url: str) -> str:
         return url
 
 
-def fetch_feed(source: str, client: Client, today: date) -> Fetched:
+def fetch_feed(address: FeedAddress, client: Client, today: date) -> Fetched:
     """Read the RSS or Atom feed at an address, or in a file; what fails is among the problems."""
     try:
-        if source.lower().startswith(("http://", "https://")):
-            content, address = client.get(source, MAX_FEED_BYTES)
+        if address.is_on_web:
+            download = client.get(address.url, MAX_FEED_BYTES, address.host or "that address")
+            content, address = download.content, replace(address, redirected=download.url)
         else:
-            with Path(source).open("rb") as file:
-                content, address = file.read(MAX_FEED_BYTES + 1), ""
-        # A megabyte of empty lines would take feedparser hours.
-        return call_with_timeout(partial(read_feed, content, today, address), PARSE_SECONDS)
-    except TimeoutError:
-        return Fetched(
-            problems=[f"it is not read after {PARSE_SECONDS} seconds; tell its publisher"]
-        )
+            with Path(address.url).open("rb") as file:
+                content = file.read(MAX_FEED_BYTES + 1)
+        return client.parser.run(partial(read_feed, content, today, address), FEED_LIMITS)
+    except ParseError as error:
+        return Fetched(problems=[f"{error}; this feed is left out; tell its publisher"])
     except ServiceError as error:
         return Fetched(problems=[error.describe("this feed is left out")])
     except OSError as error:
         return Fetched(problems=[f"{error.strerror}; give an address with https://, or a file"])
 
 
-def read_feed(content: bytes, today: date, address: str = "") -> Fetched:
+def read_feed(content: bytes, today: date, address: FeedAddress) -> Fetched:
     """Return the entries of a feed. One whose date is missing, unclear or to come is undated.
-
-    A relative link is resolved against the feed's ``address``, or else against its site.
 
     Examples
     --------
-    >>> read_feed(b"<html></html>", date(2024, 7, 2)).problems
+    >>> read_feed(b"<html></html>", date(2024, 7, 2), FeedAddress("site.html")).problems
     ['it is no RSS or Atom feed; give the address of the feed itself, not of its site']
     """
     if len(content) > MAX_FEED_BYTES:
         return Fetched(
             problems=[f"it has more than {MAX_FEED_BYTES // 10**6} MB; name a shorter one"]
         )
-    try:
-        if TEXT_ENTITY.search(feedparser.encodings.convert_to_utf8({}, content, {})):
-            return Fetched(problems=["its XML entities may unpack to too much; tell its publisher"])
-        parsed = feedparser.parse(BytesIO(content))  # as bytes, it might be taken for a file's name
-    except (ValueError, OverflowError, AssertionError, RecursionError):  # it lets some through
-        return Fetched(problems=["it is malformed; tell its publisher"])
+    parsed = feedparser.parse(BytesIO(content))  # as bytes, it might be taken for a file's name
     if not parsed.get("version"):
         problem = "it is no RSS or Atom feed; give the address of the feed itself, not of its site"
         return Fetched(problems=[problem])
-    return _read_entries(parsed, today, address or parsed.feed.get("link", ""))
+    if len(parsed.entries) > MAX_FEED_ITEMS:
+        return Fetched(problems=[f"it has more than {MAX_FEED_ITEMS:,} items; name a shorter one"])
+    return _read_entries(parsed, today, address)
 
 
-def _read_entries(parsed: Any, today: date, base: str) -> Fetched:
-    """Return the items of a ``parsed`` feed, with their links resolved against ``base``."""
+def _read_entries(parsed: Any, today: date, address: FeedAddress) -> Fetched:
+    """Return the items of a ``parsed`` feed, without anything of its ``address`` but the host."""
     fetched = Fetched()
-    for entry in parsed.entries:
-        url = _entry_url(entry, base)
-        text = _entry_text(entry)
-        if text and is_address(url):
-            publisher = _plain_text(parsed.feed, "title") or host_of(url)
-            day = _entry_day(entry, today)
-            report = make_report(day or today, text, url, publisher, is_dated=day is not None)
-            fetched.items.append(FeedItem(report))
+    title = shorten_text(address.redact(_plain_text(parsed.feed, "title")), MAX_PUBLISHER)
+    left_out = []
+    for number, entry in enumerate(parsed.entries, 1):
+        url = _entry_url(entry, address, parsed.feed.get("link", ""))
+        text = address.redact(_entry_text(entry))
+        if not text or not is_address(url):
+            left_out.append(str(number))
+            continue
+        day = _entry_day(entry, today)
+        publisher = title or host_of(url)
+        report = make_report(day or today, text, url, publisher, is_dated=day is not None)
+        fetched.items.append(FeedItem(report))
     if parsed.bozo and not isinstance(
         parsed.bozo_exception, feedparser.ThingsNobodyCaresAboutButMe
     ):
         fetched.problems.append("it is malformed, so items may be missing; tell its publisher")
-    if left_out := len(parsed.entries) - len(fetched.items):
-        fetched.notes.append(
-            f"left out for lack of a text or an address: {count(left_out, 'item')}"
-        )
-    language = printable(parsed.feed.get("language") or "en")[:10]
+    if left_out:
+        items = f"{count(len(left_out), 'item')} (number {shorten_text(', '.join(left_out), 30)})"
+        fetched.notes.append(f"left out for lack of a text or an address: {items}")
+    if bare := [item for item in fetched.items if address.is_bare(item.report.url)]:
+        links = count(len(bare), "link")
+        fetched.notes.append(f"cut to the host, since they have what may be your key: {links}")
+    language = printable(address.redact(parsed.feed.get("language") or "en"))[:10]
     if not language.lower().startswith("en"):
         fetched.notes.append(f"its language is {language!r}; only English items are recognised")
     return fetched
 
 
-def _entry_url(entry: Any, base: str) -> str:
-    """Return the link of an ``entry``, made absolute by ``base``; empty if it has none."""
+def _entry_url(entry: Any, address: FeedAddress, site: str) -> str:
+    """Return the link of an ``entry`` as it may be shown; empty if it has none."""
     link: str = entry.get("link", "").strip()
-    if not link or (entry.get("guidislink") and link == entry.get("id")):  # an id is no path
-        return link
+    is_id = entry.get("guidislink") and link == entry.get("id")
+    if not link or (is_id and not is_address(link)):  # an id is no path
+        return ""
     try:
-        return urljoin(without_password(base).partition("?")[0], link)  # a query may be a token
+        return address.public_link(link, site)
     except ValueError:
         return ""
 
@@ -159,7 +159,10 @@ def _plain_text(element: Any, key: str) -> str:
     text = element.get(key) or ""
     if element.get(f"{key}_detail", {}).get("type") == "text/plain":
         return printable(text)
-    return printable(BeautifulSoup(f"<div>{text}</div>", "html.parser").get_text(" "))
+    try:
+        return printable(BeautifulSoup(f"<div>{text}</div>", "html.parser").get_text(" "))
+    except ParserRejectedMarkup:
+        return ""
 
 
 def _entry_text(entry: Any) -> str:

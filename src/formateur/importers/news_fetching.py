@@ -7,26 +7,31 @@ cached once its page has settled, so the next run asks only for the last week an
 
 import os
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date, timedelta
-from functools import cached_property
+from functools import cached_property, partial
 
 from formateur.errors import FormateurError, MissingExtraError
 from formateur.formatting import count, format_date, join_list
-from formateur.importers import without_password
+from formateur.importers import printable
+from formateur.importers.feed_address import FeedAddress
 from formateur.importers.http import Client, ServiceError
 from formateur.importers.mediawiki import MAX_TITLES, Wiki, wikipedia_api
-from formateur.importers.news_feeds import CURRENT_EVENTS, FeedItem, fetch_feed
-from formateur.news.triage import polity_of_news
+from formateur.importers.news_feeds import CURRENT_EVENTS, MAX_FEED_BYTES, FeedItem, fetch_feed
+from formateur.importers.parsing import Limits, ParseError
+from formateur.news.triage import load_triage, polity_of_news
 from formateur.record.catalog.cache import read_download, store_download
 from formateur.record.catalog.library import LIBRARY, POLITY_FILE, read_data
-from formateur.storage.inbox import NewsReport, add_reports
+from formateur.storage.inbox import NewsReport, add_reports, polities_with_inbox, replace_links
 from formateur.version import __version__
 
 UNWRITTEN_DAYS = 2  # the latest, for which no page or an empty one is no fault
 UNSETTLED_DAYS = 7  # for which a day's page still gains items
 MAX_FAULTS = 3  # pages that are named; a new layout would affect hundreds
+ITEM_SECONDS = 0.02  # for finding an item's polity; a real one takes a tenth of that
+LOADING_LIMITS = Limits(seconds=600, result_bytes=1000)  # without a cache, it replays every polity
 Flagged = list[tuple[str, NewsReport]]  # each report with the id of its polity
 
 
@@ -59,15 +64,19 @@ class NewsFetch:
     def read(self, feeds: Sequence[str] = (), mirror: str | None = None) -> None:
         """Read Current events, then the ``feeds`` or else those in ``FORMATEUR_FEEDS``."""
         self._read_current_events(Wiki(self.client, wikipedia_api(mirror)))
-        for feed in dict.fromkeys(feeds or os.environ.get("FORMATEUR_FEEDS", "").split()):
-            name = without_password(feed)
+        for name, address in name_feeds(feeds or os.environ.get("FORMATEUR_FEEDS", "").split()):
             self.client.progress(f"reading {name} …")
-            fetched = fetch_feed(feed, self.client, self.today)
+            _forget_keys(address)
+            fetched = fetch_feed(address, self.client, self.today)
+            try:
+                self._keep(self._flag(fetched.items))
+            except ParseError as error:
+                fetched.problems.append(f"{error}; this feed is left out; tell its publisher")
+                fetched.items = []
             self.problems += [f"{name}: {problem}" for problem in fetched.problems]
             self.notes += [f"{name}: {note}" for note in fetched.notes]
             if fetched.items or not fetched.problems:
                 self.feeds += 1
-            self._keep(self._flag(fetched.items))
 
     def summary(self) -> str:
         """Say what was read and what it gave; empty if nothing could be read."""
@@ -128,19 +137,27 @@ class NewsFetch:
 
     def _read_days(self, days: Sequence[date], wiki: Wiki) -> None:
         # Imported here, since feeds are read without the parser of wikitext.
-        from formateur.importers.current_events import page_title, read_day
+        from formateur.importers import current_events
 
         span = f"{format_date(days[-1])} to {format_date(days[0])}"
         self.client.progress(f"asking {wiki.service} for the news of {span} …")
-        pages = wiki.page_texts([page_title(day) for day in days])
-        for day in days:
+        titles = [current_events.page_title(day) for day in days]
+        pages = wiki.page_texts(titles, current_events.MAX_PAGE_CHARACTERS + 1)
+        for day, title in zip(days, titles, strict=True):
             age = (self.today - day).days
+            read = partial(
+                current_events.read_day, pages.get(title), day, may_be_empty=age < UNWRITTEN_DAYS
+            )
             try:
-                items = read_day(pages.get(page_title(day)), day, may_be_empty=age < UNWRITTEN_DAYS)
+                items = self.client.parser.run(read, current_events.DAY_LIMITS)
+                flagged = self._flag(items)
+            except ParseError as error:
+                address = current_events.page_address(day)
+                self._page_faults.append(f"“{title}” is skipped: {error}; read {address} yourself")
+                continue
             except FormateurError as error:
                 self._page_faults.append(str(error))
                 continue
-            flagged = self._flag(items)
             self._keep(flagged)
             if items:
                 self.days.append(day)
@@ -148,13 +165,20 @@ class NewsFetch:
                 stored = [(name, report.model_dump()) for name, report in flagged]
                 store_download(f"{wiki.service} {day}", __version__, stored)
 
-    def _flag(self, items: Iterable[FeedItem]) -> Flagged:
-        """Count some ``items``, and return those that bear on any government."""
-        flagged = []
-        for report, topics in items:
-            self.items += 1
-            if polity_id := polity_of_news(report.text, report.day, topics):
-                flagged.append((polity_id, report))
+    def _flag(self, items: Sequence[FeedItem]) -> Flagged:
+        """Count some ``items``, and return those that bear on any government.
+
+        Raises
+        ------
+        ParseError
+            If that takes far longer than for any real text.
+        """
+        if not items:
+            return []
+        self.client.parser.run(load_triage, LOADING_LIMITS)  # which the items must not pay for
+        limits = Limits(3 + ITEM_SECONDS * len(items), MAX_FEED_BYTES)
+        flagged = self.client.parser.run(partial(_flag_items, items), limits)
+        self.items += len(items)
         return flagged
 
     def _keep(self, flagged: Flagged) -> None:
@@ -169,3 +193,43 @@ class NewsFetch:
             except FormateurError as error:
                 if str(error) not in self.problems:
                     self.problems.append(str(error))
+
+
+def _flag_items(items: Sequence[FeedItem]) -> Flagged:
+    flagged = []
+    for report, topics in items:
+        if polity_id := polity_of_news(report.text, report.day, topics):
+            flagged.append((polity_id, report))
+    return flagged
+
+
+def name_feeds(feeds: Sequence[str]) -> list[tuple[str, FeedAddress]]:
+    """Return each of some addresses or files once, with what messages call it.
+
+    Examples
+    --------
+    >>> feeds = ["https://a.org/KEY", "https://b.org/1", "https://b.org/2", "KEY"]
+    >>> [name for name, _ in name_feeds(feeds)]
+    ['a.org', 'b.org (feed 2)', 'b.org (feed 3)', 'feed 4']
+    """
+    addresses = [FeedAddress(feed) for feed in dict.fromkeys(feeds)]
+    hosts = [address.host for address in addresses]
+    named = []
+    for number, address in enumerate(addresses, 1):
+        if os.path.isfile(address.url):  # noqa: PTH113 - a Path raises for too long a name
+            name = printable(address.url)
+        elif not address.host:
+            name = f"feed {number}"
+        elif hosts.count(address.host) > 1:
+            name = f"{address.host} (feed {number})"
+        else:
+            name = address.host
+        named.append((name, address))
+    return named
+
+
+def _forget_keys(address: FeedAddress) -> None:
+    """Take a feed's key out of the links that version 2.1 has stored."""
+    for polity_id in polities_with_inbox():
+        with suppress(FormateurError):  # a damaged inbox is named when a report is added
+            replace_links(polity_id, address.without_key)

@@ -10,12 +10,14 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.importers import MAX_BYTES, printable
-from formateur.importers.http import Client
+from formateur.importers.http import Client, unreadable_answer
+from formateur.importers.parsing import Limits, ParseError
 from formateur.record.catalog.countries import (
     code_of,
     country,
@@ -30,7 +32,8 @@ from formateur.record.polity import Polity
 from formateur.storage.formats.csv_reader import file_error, read_csv_lines
 from formateur.storage.polities import library_polity
 
-FILE_NAME = "The PopuList 4.0.csv"
+EDITION = "4.0"  # that is fetched
+FILE_NAME = f"The PopuList {EDITION}.csv"
 ADDRESS = (
     "https://raw.githubusercontent.com/popu-list/popu-list.github.io/"
     "4663c001c6208cf04d6bad1964c6983a70a43cf8/Data/The%20PopuList%204.0.csv"
@@ -41,6 +44,7 @@ COLUMN_PREFIXES = {"far_right": "farright", "far_left": "farleft", "populist": "
 YEAR_SUFFIXES = ("_start", "_end", "_startnobl", "_endnobl")  # "nobl": no borderline case
 NAME_COLUMNS = ("country_name", "party_name", "party_name_english", "party_name_short")
 DATA_SETS = ("parlgov", "partyfacts")
+TABLE_LIMITS = Limits(seconds=20, result_bytes=1_000_000)
 NEVER = 2100  # as a first year
 # Before these years, the library's id stands for a forerunner that was another party.
 REFOUNDED = {"estonia": {"ekre": 2012}, "france": {"lr": 2015}, "slovenia": {"nsi": 2000}}
@@ -62,7 +66,8 @@ def is_populist_file(path: Path) -> bool:
     if not path.is_file():
         return False
     with path.open("rb") as file:
-        return b"farright_start" in file.readline(MAX_BYTES)
+        # Without its zero bytes, the ASCII of UTF-16 is that of UTF-8.
+        return b"farright_start" in file.readline(MAX_BYTES).replace(b"\0", b"")
 
 
 def fetch_classification(client: Client, mirror: str | None = None) -> Classification:
@@ -72,12 +77,15 @@ def fetch_classification(client: Client, mirror: str | None = None) -> Classific
         path = Path(folder, FILE_NAME)
         path.write_bytes(content)
         try:
-            return import_classification(path)
+            listed = client.parser.run(partial(_read_table, path), TABLE_LIMITS)
+        except ParseError as error:
+            raise unreadable_answer(mirror or ADDRESS, error) from None
         except RecordError:
             raise FormateurError(
                 "the download is not The PopuList's table; nothing is changed; save it from "
                 f'https://popu-list.org, and then: formateur update --from "{FILE_NAME}"'
             ) from None
+    return _classify(listed, EDITION)
 
 
 def import_classification(path: Path) -> Classification:
@@ -93,7 +101,11 @@ def import_classification(path: Path) -> Classification:
         editions = " or ".join(EDITION_ENDS)
         problem = f"does not name its edition, {editions}; rename it, for example to {FILE_NAME!r}"
         raise file_error(path, problem)
-    listed, until = _read_table(path), EDITION_ENDS[edition]
+    return _classify(_read_table(path), edition)
+
+
+def _classify(listed: Sequence[ListedParty], edition: str) -> Classification:
+    until = EDITION_ENDS[edition]
     parties = {}
     for polity_id in library_polities():
         code = sovereign_of(country_of(polity_id))

@@ -7,13 +7,24 @@ its address in 2027: the second of `SERVICES` is asked once the first has failed
 import os
 import re
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from datetime import date
-from typing import Any
+from functools import partial
+from typing import Any, NamedTuple
 
-from formateur.editing.table_rows import Imported, Row
+from formateur.editing.table_rows import MAX_NAME, Imported, Row
+from formateur.editing.writing import FileDraft
+from formateur.errors import FormateurError
 from formateur.formatting import format_date, join_list
 from formateur.importers import printable
-from formateur.importers.http import REFUSALS, Client, ServiceError, unexpected_answer
+from formateur.importers.http import REFUSALS, SHAPE_ERRORS, Client, ServiceError
+from formateur.importers.offer_decisions import (
+    HOW_TO_RECONSIDER,
+    OfferDecision,
+    head_statements,
+    standing_decisions,
+)
+from formateur.importers.updates import compare_rows
 from formateur.record.catalog.countries import countries, country, name_polities
 from formateur.record.model.event import Subject
 from formateur.record.state.person_names import is_same_person
@@ -23,6 +34,7 @@ from formateur.storage.polities import library_polity
 
 SERVICES = ("https://query.wikidata.org/sparql", "https://query-next.wikidata.org/sparql")
 BATCH = 50  # polities in one query, so that each is answered in time
+MAX_POLITY_CHARACTERS = 200_000  # about 700 results: one for each party and reference of a holder
 MAX_NAMED = 30  # polities whose head is not confirmed
 # The columns of a table of governments for the head of government, and for the head of state.
 COLUMNS = {
@@ -66,16 +78,31 @@ WHERE {{
   OPTIONAL {{ ?person rdfs:label ?anyLanguage FILTER(LANG(?anyLanguage) = "mul") }}
   BIND(COALESCE(?english, ?anyLanguage) AS ?personLabel)
 }}"""
+VARIABLES = (
+    "code", "property", "person", "personLabel", "rank", "since", "precision", "nature", "party",
+    "reference",
+)  # fmt: skip
 BY_HAND = "use formateur add"
 Statement = dict[str, str]
 
 
+class QueryResult(NamedTuple):
+    """By a polity's code its ``statements``, or the ``faults`` for which they are refused."""
+
+    statements: dict[str, list[Statement]]
+    faults: dict[str, str]
+
+
 class WikidataImporter:
-    """Reads the heads of government (P6) and of state (P35), from Wikidata or a ``mirror``."""
+    """Reads the heads of government (P6) and of state (P35), from Wikidata or a ``mirror``.
+
+    With ``offers_discarded``, it also returns a holder whom an editor has discarded.
+    """
 
     is_one_table = False
 
-    def __init__(self, mirror: str | None = None) -> None:
+    def __init__(self, mirror: str | None = None, *, offers_discarded: bool = False) -> None:
+        self._offers_discarded = offers_discarded
         mirror = mirror or os.environ.get("FORMATEUR_WIKIDATA_API")
         self._services = [mirror] if mirror else list(SERVICES)
 
@@ -98,7 +125,7 @@ class WikidataImporter:
         for first in range(0, len(wanted), BATCH):
             batch = wanted[first : first + BATCH]
             try:
-                statements = self._query(batch, client)
+                answer = self._query(batch, client)
             except ServiceError as error:
                 if not checks:
                     raise
@@ -106,24 +133,75 @@ class WikidataImporter:
                 imported.failure = error.describe(f"{kept}, which this one did not reach")
                 break
             for code in batch:
-                own = [statement for statement in statements if statement["code"] == code]
-                if own:
-                    checks[country(code).slug] = _compare(code, own, today, imported)
-                else:  # silence refutes no earlier check
+                if code in answer.faults:
+                    imported.skipped.append((code, f"{answer.faults[code]}; {BY_HAND}"))
+                elif code not in answer.statements:  # silence refutes no earlier check
                     imported.skipped.append((code, f"Wikidata names nobody; {BY_HAND}"))
+                elif check := self._compare(code, answer.statements[code], today, imported):
+                    checks[country(code).slug] = check
             save_checks(checks)
         imported.asked = [country(code).slug for code in wanted]
         imported.compared = list(checks)
         imported.summary = _summarize(imported.asked, checks, today)
         return imported
 
-    def _query(self, codes: Sequence[str], client: Client) -> list[Statement]:
+    def _compare(
+        self, code: str, statements: Sequence[Statement], today: date, imported: Imported
+    ) -> HeadCheck | None:
+        """Add to ``imported`` what a polity's ``statements`` have new; None if that fails."""
+        confirmed = None
+        try:
+            for property_id in sorted(COLUMNS):
+                holders = [item for item in statements if item["property"] == property_id]
+                if holders and (office := _office(code, property_id)):
+                    head = self._compare_office(office, holders, today, imported)
+                    confirmed = confirmed or head
+        except FormateurError as error:
+            reason = str(error)
+        except Exception as error:  # noqa: BLE001 - a stranger's text must not stop the others
+            reason = f"Wikidata's statement cannot be used ({type(error).__name__}); {BY_HAND}"
+        else:
+            return HeadCheck(day=today, confirmed=confirmed)
+        imported.rows = [row for row in imported.rows if row["country"] != code]
+        imported.skipped.append((code, reason))
+        return None
+
+    def _compare_office(
+        self, office: str, holders: Sequence[Statement], today: date, imported: Imported
+    ) -> str | None:
+        """Add a new holder's row, or why it is skipped; return the id of a confirmed head."""
+        statement = max(holders, key=_start)
+        code, row = statement["code"], _row(statement, office)
+        decisions = standing_decisions(row.polity, head_statements([row]))
+        problem = next((problem.message for problem in row.problems(today)), None)
+        if fault := _describe_gap(statement) or problem:
+            imported.skipped.append((code, fault))
+            return None
+        rivals = _holder_names(statement, holders) - {statement["personLabel"]}
+        confirmed = _same_head(row) if office == "P6" and not rivals else None
+        if _is_on_record(row, office):
+            if rivals:
+                also = f"Wikidata also has {join_list(sorted(rivals))} in that office"
+                imported.skipped.append((code, f"{also}; if it is true, {BY_HAND}"))
+            return confirmed
+        if fault := _describe_doubt(row, statement, holders):
+            imported.skipped.append((code, f"{fault}; if it is true, {BY_HAND}"))
+            return confirmed
+        update = compare_rows([row], today, FileDraft.open(row.polity))
+        imported.skipped += [(code, problem.message) for problem in update.problems]
+        decision = None if self._offers_discarded else decisions.get(COLUMNS[office][0])
+        if update.changes and decision:
+            imported.skipped.append((code, _describe_decision(statement, decision)))
+        elif update.changes:
+            imported.rows.append(row)
+        return confirmed
+
+    def _query(self, codes: Sequence[str], client: Client) -> QueryResult:
         """Return the statements on ``codes``; after a failure but no refusal, ask the successor."""
         client.progress(f"asking {self.service} who governs {_name(codes)} …")
         query = QUERY.format(codes=" ".join(f'"{code}"' for code in codes))
         try:
-            answer = client.ask_wikimedia(self.service, {"query": query})
-            return _statements(answer, self.service)
+            return client.ask_wikimedia(self.service, {"query": query}, partial(_read, codes))
         except ServiceError as error:
             if error.status in REFUSALS or len(self._services) == 1:
                 raise
@@ -136,34 +214,12 @@ def _name(codes: Sequence[str]) -> str:
     return name_polities([country(code).slug for code in codes])
 
 
-def _compare(
-    code: str, statements: Sequence[Statement], today: date, imported: Imported
-) -> HeadCheck:
-    """Add to ``imported`` what a polity's ``statements`` have new, or why they are skipped."""
-    confirmed = None
-    for property_id in sorted(COLUMNS):
-        holders = [statement for statement in statements if statement["property"] == property_id]
-        if not holders or not (office := _office(code, property_id)):
-            continue
-        statement = max(holders, key=_start)
-        row = _row(statement, office)
-        problem = next((problem.message for problem in row.problems(today)), None)
-        if fault := _describe_gap(statement) or problem:
-            imported.skipped.append((code, fault))
-            continue
-        rivals = _holder_names(statement, holders) - {statement["personLabel"]}
-        if office == "P6" and not rivals:
-            confirmed = _same_head(row)
-        if _is_on_record(row, office):
-            if rivals:
-                also = f"Wikidata also has {join_list(sorted(rivals))} in that office"
-                imported.skipped.append((code, f"{also}; if it is true, {BY_HAND}"))
-            continue
-        if fault := _describe_doubt(row, statement, holders):
-            imported.skipped.append((code, f"{fault}; if it is true, {BY_HAND}"))
-        else:
-            imported.rows.append(row)
-    return HeadCheck(day=today, confirmed=confirmed)
+def _describe_decision(statement: Statement, decision: OfferDecision) -> str:
+    """Say why a ``statement`` is not offered, although the record lacks it."""
+    text = f"Wikidata still has {statement['personLabel']}, which {decision.describe()}"
+    if decision.is_kept:
+        text += " and an editor has since corrected or undone"
+    return f"{text}; {HOW_TO_RECONSIDER}"
 
 
 def _same_head(row: Row) -> str | None:
@@ -176,7 +232,7 @@ def _same_head(row: Row) -> str | None:
 
 def _summarize(asked: Sequence[str], checks: Mapping[str, HeadCheck], today: date) -> str:
     if not checks:
-        return f"Nothing was compared: Wikidata names nobody for {name_polities(asked)}."
+        return f"Nothing was compared for {name_polities(asked)}."
     confirmed = [name for name, check in checks.items() if check.confirmed]
     others = [name for name in asked if name not in confirmed]
     subject = f"only the heads of government and of state, in {name_polities(list(checks))}"
@@ -188,19 +244,47 @@ def _summarize(asked: Sequence[str], checks: Mapping[str, HeadCheck], today: dat
     return " ".join(sentences)
 
 
-def _statements(answer: Any, service: str) -> list[Statement]:
-    try:
-        return [_statement(binding) for binding in answer["results"]["bindings"]]
-    except (KeyError, TypeError, AttributeError):
-        raise unexpected_answer(service) from None
+def _read(codes: Sequence[str], results: Any) -> QueryResult:
+    """Return what the ``results`` of the query say on some polities; each stands or falls alone."""
+    bindings: dict[str, list[Any]] = {}
+    all_bindings = results["results"]["bindings"]
+    for binding in all_bindings:
+        with suppress(*SHAPE_ERRORS):  # it is of no polity
+            bindings.setdefault(binding["code"]["value"], []).append(binding)
+    if all_bindings and not bindings:
+        raise KeyError("code")
+    answer = QueryResult({}, {})
+    for code in bindings.keys() & codes:
+        try:
+            statements = [_statement(binding) for binding in bindings[code]]
+        except SHAPE_ERRORS:
+            answer.faults[code] = "one of Wikidata's statements is malformed"
+            continue
+        if fault := _describe_excess(statements):
+            answer.faults[code] = fault
+        else:
+            answer.statements[code] = statements
+    return answer
 
 
 def _statement(binding: dict[str, dict[str, str]]) -> Statement:
     """Return a result's values as printable text; raise ``KeyError`` if it is no office holder."""
-    statement = {key: printable(cell["value"]) for key, cell in binding.items()}
-    if statement["property"] not in COLUMNS or not {"code", "person"} <= statement.keys():
+    statement = {key: printable(binding[key]["value"]) for key in VARIABLES if key in binding}
+    if statement["property"] not in COLUMNS or "person" not in statement:
         raise KeyError("person")
     return statement
+
+
+def _describe_excess(statements: Sequence[Statement]) -> str | None:
+    """Return which limit the ``statements`` on one polity exceed; None if none."""
+    characters = 0
+    for statement in statements:
+        if len(statement.get("personLabel", "")) > MAX_NAME:
+            return f"Wikidata has a name of more than {MAX_NAME} letters"
+        characters += sum(map(len, statement.values()))
+    if characters > MAX_POLITY_CHARACTERS:
+        return f"Wikidata's statements have more than {MAX_POLITY_CHARACTERS:,} characters"
+    return None
 
 
 def _start(statement: Statement) -> str:

@@ -5,13 +5,12 @@ newest is compared with the last one that a registered editor left.
 """
 
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 from itertools import chain
-from typing import TypeVar
 from urllib.parse import parse_qs, unquote, urlencode, urlsplit
 
 from formateur.editing.table_rows import Cells, Imported, Row
@@ -20,18 +19,18 @@ from formateur.errors import FormateurError, RecordError
 from formateur.formatting import join_list
 from formateur.importers.http import Client
 from formateur.importers.mediawiki import SITE, Revision, Wiki, wikipedia_api
+from formateur.importers.parsing import Limits, ParseError
 from formateur.importers.updates import pending_election
 from formateur.importers.wikitext import ElectionArticle, ResultsTable, SeatContest
-from formateur.processes import call_with_timeout
 from formateur.record.catalog.countries import code_of, country
 from formateur.record.polity import Situation
 from formateur.record.state.chambers import UPPER, house_ids
 
-Parsed = TypeVar("Parsed")
 EXAMPLE = f"{SITE}/wiki/2025_German_federal_election"
 MAX_RESIZE = 0.2  # of the seats; overhang seats have changed the Bundestag by less
 MAX_BONUS = 0.4  # share of seats less share of votes; landslides in districts have reached a third
-PARSE_SECONDS = 20.0
+MAX_PARTIES = 300  # with seats in one chamber
+ARTICLE_LIMITS = Limits(seconds=20, result_bytes=1_000_000)
 OWN_TABLE = "if the result is not in yet, try again later, or type it into a table of your own"
 WHOLE_CHAMBER = (
     "type the seats of the whole chamber into a table with the columns "
@@ -109,8 +108,8 @@ class WikipediaImporter:
             "source_date": newest.day,
         }
         tables = [[*result.rows(common, title)] for result in results]
-        for first, *_ in tables:
-            if problems := [*first.problems(today)]:
+        for row in chain(*tables):
+            if problems := [*row.problems(today)]:
                 raise RecordError(problems)
         doubts, notes = [*_doubts(article, results)], [*_size_changes(results)]
         if newest.is_suspect:
@@ -139,17 +138,15 @@ class WikipediaImporter:
 
 def _fetch_article(wiki: Wiki, revision: Revision | None) -> ElectionArticle:
     """Return the article as a ``revision`` has it; without one, an empty article."""
-    text = wiki.texts([revision])[revision] if revision else ""
-    return parse_with_timeout(ElectionArticle.parse, text)
-
-
-def parse_with_timeout(parse: Callable[[str], Parsed], text: str) -> Parsed:
-    """Read an article in a process that can be ended: unclosed brackets take the parser hours."""
+    if revision is None:
+        return ElectionArticle.parse("")
+    task = partial(ElectionArticle.parse, wiki.texts([revision])[revision])
     try:
-        return call_with_timeout(partial(parse, text), PARSE_SECONDS)
-    except (TimeoutError, RecursionError):
+        return wiki.client.parser.run(task, ARTICLE_LIMITS)
+    except ParseError as error:
         raise FormateurError(
-            "the article's markup is broken; give the permanent link of an earlier revision"
+            f"the article {revision.title!r} is refused: {error}; if its markup is broken, "
+            "give the permanent link of an earlier revision"
         ) from None
 
 
@@ -218,6 +215,8 @@ def _read_chamber(
         )
     if table is None:
         raise FormateurError(f"has no table of seats by party; {OWN_TABLE}")
+    if len(table.parties) > MAX_PARTIES:
+        raise FormateurError(f"lists more than {MAX_PARTIES} parties with seats; {OWN_TABLE}")
     members = table.total if is_whole else size
     if chamber != UPPER:  # any region's table may be nearest to the size of an upper house
         members = table.stated_total or members

@@ -17,7 +17,7 @@ from formateur.record.catalog.cache import cached, files_in
 from formateur.record.catalog.library import LIBRARY, library_polities
 from formateur.record.events import HeadOfStateChange
 from formateur.record.model.schema import Person
-from formateur.storage.polities import base_polity
+from formateur.storage.polity_folder import PolityFolder
 from formateur.storage.succession import person_of, terms
 
 AFTERMATH = timedelta(days=7)  # for which a head's fall is still news
@@ -89,7 +89,8 @@ def library_heads(polity_id: str) -> list[list[str]]:
 
 
 def _list_heads(polity_id: str) -> list[tuple[str, str, str, date, date]]:
-    polity = base_polity(polity_id)
+    # Not `base_polity`, which would keep every polity's replay: too much for a parser's memory.
+    polity = PolityFolder(LIBRARY / polity_id, is_cached=True).polity()
     governing = [
         (term.spells[0].began, person_of(polity, term.spells[0])) for term in terms(polity)
     ]

@@ -8,6 +8,7 @@ import sys
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
+from functools import partial
 from pathlib import Path
 from posixpath import dirname
 from time import time
@@ -16,11 +17,13 @@ from formateur.errors import MAX_NAMES_LISTED, FormateurError
 from formateur.formatting import format_date
 from formateur.importers import printable
 from formateur.importers.http import Client
+from formateur.importers.parsing import Limits, ParseError
 from formateur.record.catalog.release import OVERRIDE, PACKAGED, Release
 from formateur.releases.store import Store
 from formateur.storage.archive import (
     ARCHIVE_NAME,
     MAX_PACKED_BYTES,
+    MAX_UNPACKED_BYTES,
     Archive,
     ArchiveError,
     parse_archive,
@@ -30,6 +33,7 @@ from formateur.storage.signatures import MAX_SIGNATURE_BYTES, SIGNATURE_SUFFIX, 
 
 # Users' files and links name polities, formations and constitutions, so these may not vanish.
 OPTIONAL_FILE = re.compile(r".*(\.csv|\.examples\.yaml|/(constitution|published-\d\d)\.yaml)")
+ARCHIVE_LIMITS = Limits(seconds=60, result_bytes=MAX_UNPACKED_BYTES + 1_000_000)  # with its names
 Progress = Callable[[str, float], None]  # a step, and how much of its stage is then done, of 1
 
 
@@ -74,16 +78,18 @@ def fetch_archive(
         If there is no such file, the address is not secure or gives no answer, the signature is
         missing or does not hold, or as for `parse_archive`.
     """
-    content, signature = (
-        _download(source, client or Client()) if "://" in source else _read_files(source)
-    )
+    client = client or Client()
+    content, signature = _download(source, client) if "://" in source else _read_files(source)
     if signature is None and not allow_unsigned:
         raise ArchiveError(
             f"is not signed: there is no file of its name and {SIGNATURE_SUFFIX} beside it",
             "ask its publisher for that file, or add --unsigned if you trust how it reached you",
         )
     signer = None if signature is None else verify(content, signature, keys)
-    return parse_archive(content), signer
+    try:
+        return client.parser.run(partial(parse_archive, content), ARCHIVE_LIMITS), signer
+    except ParseError as error:
+        raise ArchiveError(f"is refused: {error}") from None
 
 
 def _download(source: str, client: Client) -> tuple[bytes, bytes | None]:

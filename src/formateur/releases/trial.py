@@ -2,9 +2,9 @@
 
 Once installed, a record is read without checks. ``installation.py`` runs this module as a process
 whose ``LIBRARY`` is the new record, and reads one JSON object from each line of its output.
+Each step reads a stranger's files, so it runs within the limits of a `Parser`.
 """
 
-import faulthandler
 import gc
 import json
 import sys
@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import Literal
 
 from formateur.errors import FormateurError
+from formateur.importers.parsing import Limits, ParseError, Parser
 from formateur.record.catalog.countries import (
     PLACES,
     countries,
@@ -44,7 +45,8 @@ from formateur.storage.poll_files import LICENCES, shipped_averages, shipped_pol
 from formateur.voting.scalars import FrozenModel, Text
 from formateur.web.views.polity_page import PolityPage
 
-STEP_SECONDS = 300
+STEP_LIMITS = Limits(seconds=300, result_bytes=1_000_000)
+ANSWER_MEMORY_BYTES = 1_000_000_000  # the forecast of one page may take over 300 MB
 SHARED = ""  # in the place of a polity's id
 Step = tuple[str, Callable[[], Iterator[str] | None]]  # a name, and a function that finds problems
 
@@ -68,34 +70,51 @@ def inspect(old: Path) -> None:
             del changed[name]
             _send(polity=name, lines=[f"{name}: removed, with its whole record"])
     # Each stage relies on what those before it have checked.
-    stages: list[list[Step]] = [
+    checks: list[list[Step]] = [
         [(name, partial(_check_syntax, name)) for name in shared if name.endswith(".yaml")],
         [(f"the files of {name}", partial(_polity_problems, name)) for name in changed],
         [("places and regions", _place_problems)],
         [(f"the polls of {name}", partial(_poll_problems, name)) for name in changed],
         [("what all countries share", _shared_problems)],
+    ]
+    answers: list[list[Step]] = [
         [(f"the answers for {name}", partial(_try, name, changed[name], old)) for name in changed],
         [(f"the tables of {name}", partial(fill_polity, name)) for name in library_polities()],
         [("the tables of the world", fill_shared)],
     ]
-    if all(map(_passes, stages)) and shared:
+    if not _all_pass(checks, Parser()):
+        return
+    if _all_pass(answers, Parser(ANSWER_MEMORY_BYTES)) and shared:
         _send(polity=SHARED, lines=describe_shared(shared))
 
 
-def _passes(steps: Sequence[Step]) -> bool:
+def _all_pass(stages: Sequence[Sequence[Step]], parser: Parser) -> bool:
+    return all(_passes(steps, parser) for steps in stages)
+
+
+def _passes(steps: Sequence[Step], parser: Parser) -> bool:
     problems: list[str] = []
     for number, (name, find_problems) in enumerate(steps, 1):
         _send(step=name, done=number / len(steps))
-        faulthandler.dump_traceback_later(STEP_SECONDS, exit=True)
         try:
-            problems += find_problems() or ()
-        except FormateurError as error:
-            problems += str(error).splitlines()
-        except Exception as error:  # noqa: BLE001 - it would stop a command in the same way
-            problems.append(f"{name} cannot be read ({type(error).__name__}: {error!s:.200})")
+            problems += parser.run(partial(_problems_of, name, find_problems), STEP_LIMITS)
+        except ParseError as error:
+            problems.append(f"the check of {name} did not come to an end: {error}")
     for problem in problems:
         _send(problem=problem.replace(str(LIBRARY), "").lstrip("/\\"))
     return not problems
+
+
+def _problems_of(name: str, find_problems: Callable[[], Iterator[str] | None]) -> list[str]:
+    gc.set_threshold(500_000)  # as the command line does
+    try:
+        return list(find_problems() or ())
+    except FormateurError as error:
+        return str(error).splitlines()
+    except MemoryError:
+        raise  # the parser tries again in a new process
+    except Exception as error:  # noqa: BLE001 - it would stop a command in the same way
+        return [f"{name} cannot be read ({type(error).__name__}: {error!s:.200})"]
 
 
 def _send(**message: object) -> None:
@@ -179,5 +198,4 @@ def _try(polity_id: str, files: Sequence[str], old: Path) -> None:
 if __name__ == "__main__":
     if not LIBRARY.samefile(sys.argv[2]):
         sys.exit("the record to check is not the one in use")
-    gc.set_threshold(500_000)  # as the command line does
     inspect(Path(sys.argv[1]))

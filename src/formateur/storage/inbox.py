@@ -167,6 +167,17 @@ def add_reports(polity_id: str, fetched: Sequence[NewsReport]) -> list[NewsRepor
     return added
 
 
+def replace_links(polity_id: str, new_link: Callable[[str], str]) -> None:
+    """Give each report of a polity the ``new_link`` for its own; errors as for `add_reports`."""
+
+    def replace_all(inbox: Inbox) -> None:
+        for index, report in enumerate(inbox.reports):
+            inbox.reports[index] = report.model_copy(update={"url": new_link(report.url)})
+
+    if any(new_link(report.url) != report.url for report in _read(polity_id).reports):
+        _change(polity_id, replace_all)
+
+
 def dismiss(polity_id: str, item: str, by: Authorship) -> None:
     """Take the ``item`` with an id out of a polity's inbox, with the errors of `add_reports`."""
     _change(polity_id, lambda inbox: inbox.dismissed.setdefault(item, by))

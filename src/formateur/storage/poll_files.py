@@ -1,7 +1,11 @@
-"""Polls in Formateur's own CSV format: those that are shipped, and those that a user imported.
+"""Polls in Formateur's own CSV format: the shipped ones, the fetched ones, and a user's own.
 
 A row has some fixed columns, and then a share in per cent for each list id; an empty cell means
 that the party was not reported. Rows are in order of date, and each carries its credit.
+
+Fetched polls and a user's own have a file each. Where both have a poll of one pollster and day, the
+user's counts. Version 2.1 had only the user's file, and a credit there does not prove that nobody
+has corrected the figures; so all that it holds stays the user's.
 """
 
 import csv
@@ -12,7 +16,7 @@ from io import StringIO
 from pathlib import Path
 
 from formateur.errors import Problem, RecordError
-from formateur.record.catalog.library import LIBRARY, user_poll_file, user_record
+from formateur.record.catalog.library import LIBRARY, fetched_poll_file, user_poll_file, user_record
 from formateur.record.model.polls import ElectoralList, Poll, PollAverage, list_members
 from formateur.record.polity import Polity
 from formateur.storage.files import load_polity
@@ -25,6 +29,10 @@ DAWUM_CREDIT = "Data from dawum.de, Open Database License"
 SWEDISH_POLLS_CREDIT = "Data from SwedishPolls by Måns Magnusson, CC0"
 WIKIPEDIA_CREDIT = "Data from Wikipedia's articles on opinion polling, CC BY-SA 4.0"
 POLLSTERS_CREDIT = "Single polls as their pollsters published them"
+FOLDER_NOTE = (
+    "The files here are your own. Updates rewrite those in 'fetched', so correct nothing there.\n"
+    "The column 'credit' says who compiled each poll.\n"
+)
 SOURCES = {DAWUM_CREDIT: "dawum", SWEDISH_POLLS_CREDIT: "swedishpolls"}
 LICENCES = {
     POLLSTERS_CREDIT: "Name the pollster if you quote one.",
@@ -97,19 +105,32 @@ def shipped_averages(polity_id: str, first: date, last: date) -> list[PollAverag
 
 
 def user_polls(polity_id: str, first: date = date.min, last: date = date.max) -> list[Poll]:
-    """Return the polls that the user has imported, as far as published from ``first`` to ``last``.
+    """Return the user's own and the fetched polls from ``first`` to ``last``, oldest first.
 
     Raises
     ------
     RecordError
-        If the file is damaged, with every line that cannot be read.
+        If a file is damaged, with every line that cannot be read.
 
     Examples
     --------
     >>> user_polls("iraq")
     []
     """
-    polls = _read_polls(user_poll_file(polity_id), first, last)
+    own = own_polls(polity_id, first, last)
+    taken = {poll.key for poll in own}
+    fetched = _read_user_file(fetched_poll_file(polity_id), polity_id, first, last)
+    polls = [*own, *(poll for poll in fetched if poll.key not in taken)]
+    return sorted(polls, key=lambda poll: poll.key)
+
+
+def own_polls(polity_id: str, first: date = date.min, last: date = date.max) -> list[Poll]:
+    """Return those of the `user_polls` that a person has imported from a table of their own."""
+    return _read_user_file(user_poll_file(polity_id), polity_id, first, last)
+
+
+def _read_user_file(path: Path, polity_id: str, first: date, last: date) -> list[Poll]:
+    polls = _read_polls(path, first, last)
     if not (polls and user_record(polity_id).is_file()):
         return polls
     ids = load_polity(polity_id).own_party_ids  # a newer record may have the user's new parties
@@ -124,37 +145,42 @@ def _with_party_ids(poll: Poll, ids: Mapping[str, str]) -> Poll:
     return replace(poll, shares={rename(key): share for key, share in poll.shares.items()})
 
 
-def add_user_polls(polity_id: str, polls: Iterable[Poll]) -> Path:
-    """Add polls to the user's file, atomically and under a lock, and return its path.
+def add_user_polls(polity_id: str, polls: Iterable[Poll], *, are_fetched: bool = False) -> Path:
+    """Add polls to the user's own or to the fetched ones, under a lock; return the file's path.
 
-    A poll replaces that of the same pollster and day. A note on the licences is written beside it.
+    A poll replaces that of the same pollster and day in its own file only. A note on the licences
+    is written too.
 
     Raises
     ------
     RecordError
         If the file is damaged; it is then unchanged.
     """
-    path = user_poll_file(polity_id)
+    path = fetched_poll_file(polity_id) if are_fetched else user_poll_file(polity_id)
+    new = {poll.key: poll for poll in polls}
+
+    def merged_text() -> str:
+        others = [poll for poll in _read_polls(path) if poll.key not in new]
+        return format_polls([*others, *new.values()])
+
     path.parent.mkdir(parents=True, exist_ok=True)
     terms = "".join(f"\n{credit}\n{licence}\n" for credit, licence in LICENCES.items())
-    heading = "The column 'credit' says whose each poll is. Those without one are your own.\n"
-    save(path.with_name("LICENSE.txt"), heading + terms)
-    save(path, lambda: format_polls([*_read_polls(path), *polls]))
+    save(user_poll_file(polity_id).with_name("LICENSE.txt"), FOLDER_NOTE + terms)
+    save(path, merged_text)
     return path
 
 
 def format_polls(polls: Iterable[Poll]) -> str:
-    """Return polls as CSV, oldest first; of those of one pollster and day, only the last given.
+    """Return polls as CSV, oldest first.
 
     Examples
     --------
     >>> format_polls([Poll(date(2025, 2, 1), "Alpha", {"spd": 15.5})]).split()
     ['date,pollster,sample_size,credit,spd', '2025-02-01,Alpha,,,15.5']
     """
-    by_key = {poll.key: poll for poll in polls}
     rows = [
         ((poll.published, poll.pollster, poll.sample_size, poll.credit), poll.shares)
-        for _, poll in sorted(by_key.items())
+        for poll in sorted(polls, key=lambda poll: poll.key)
     ]
     return _format_table(POLL_COLUMNS, rows, decimals=10)
 

@@ -15,6 +15,7 @@ from formateur.record.catalog.library import (
     EXAMPLES,
     HISTORY_FILE,
     LIBRARY,
+    fetched_poll_file,
     is_library_polity,
     library_polities,
     user_checks_file,
@@ -36,6 +37,7 @@ def fingerprint(scope: str, *arguments: object) -> str:
     if scope == LIBRARY_ALONE:
         scope, polities = ALL, ()
     own_files = (*map(user_record, polities), *map(user_poll_file, polities))
+    own_files += tuple(map(fetched_poll_file, polities))
     own_files += tuple(map(user_inbox_file, polities))  # only the server's pages show reports
     if polities:
         own_files += (user_checks_file(),)

@@ -10,9 +10,10 @@ from typing import NamedTuple
 
 from formateur.errors import FormateurError, RecordError
 from formateur.importers.mediawiki import SITE, Revision, Wiki
-from formateur.importers.polls.poll_reader import require_polls, wikitext_tables
+from formateur.importers.parsing import Parser
+from formateur.importers.polls.poll_reader import WikitextPolls
 from formateur.importers.polls.poll_sources import ImportedPolls
-from formateur.importers.polls.poll_table import PollChoices, read_poll_tables
+from formateur.importers.polls.poll_table import PollChoices
 from formateur.importers.wikipedia import WikipediaImporter
 from formateur.record.polity import Polity
 from formateur.storage.polities import library_polity
@@ -28,7 +29,7 @@ class PollArticle(NamedTuple):
     revision: Revision | None = None
     text: str = ""
 
-    def polls(self, today: date, choices: PollChoices) -> ImportedPolls:
+    def polls(self, parser: Parser, today: date, choices: PollChoices) -> ImportedPolls:
         """Return its polls; raise `FormateurError` if it is missing, or as `read_poll_tables`."""
         revision = self.revision
         remedy = (
@@ -36,18 +37,17 @@ class PollArticle(NamedTuple):
             f"another article, run: formateur update {self.polity_id} --from WIKIPEDIA-ADDRESS"
         )
         if revision is None:
-            raise FormateurError(f"Wikipedia has no article {self.title!r}; {remedy}")
+            raise FormateurError(f"Wikipedia gives no article {self.title!r}; {remedy}")
         choices = replace(choices, is_unattended=choices.ask is None)
+        wikitext = WikitextPolls(self.text, self.title, self.polity_id, today, WIKIPEDIA_CREDIT)
         try:
-            tables = wikitext_tables(self.text, self.title, WIKIPEDIA_CREDIT)
-            imported = require_polls(
-                read_poll_tables(tables, self.polity_id, today, choices), self.title
-            )
+            imported = wikitext.read(parser, choices)
         except RecordError as error:  # the user cannot mend this "file"
             problem = f"Wikipedia's article {self.title!r}: {error.problems[0].message}"
             raise FormateurError(f"{problem}; {remedy}") from None
         link = f"{SITE}/w/index.php?oldid={revision.id}"
         imported.notes.insert(0, f"Read: {revision.title}, as of {revision.day}, {link}")
+        imported.is_fetched = True
         imported.is_unreviewed = revision.is_suspect
         return imported
 

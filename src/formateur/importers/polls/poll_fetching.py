@@ -6,18 +6,26 @@ from dataclasses import dataclass, field
 from datetime import date
 
 from formateur.errors import FormateurError, MissingExtraError
-from formateur.formatting import count, format_date
+from formateur.formatting import count, format_date, join_list
 from formateur.importers.http import Client, ServiceError
 from formateur.importers.mediawiki import Wiki, wikipedia_api
+from formateur.importers.offer_decisions import (
+    HOW_TO_RECONSIDER,
+    poll_statements,
+    poll_subject,
+    standing_decisions,
+)
 from formateur.importers.polls.poll_reader import SERVICES, fetch_polls
 from formateur.importers.polls.poll_sources import ImportedPolls
 from formateur.importers.polls.poll_table import PollChoices
 from formateur.importers.polls.poll_updates import PollUpdate, find_doubts, find_poll_updates
 from formateur.record.catalog.countries import name_polities
+from formateur.record.catalog.library import user_poll_file
+from formateur.record.model.polls import Poll
 from formateur.storage.polities import library_polity
-from formateur.storage.poll_files import public_source
+from formateur.storage.poll_files import own_polls, public_source, user_polls
 
-MAX_DOUBTS = 5  # that are named for one polity
+MAX_NAMED = 5  # polls of one polity, in a note
 
 
 def polled_polities(polity_ids: Sequence[str]) -> list[str]:
@@ -41,6 +49,8 @@ class PollFetch:
         An address to ask in place of each source's own.
     keeps_doubted, withheld
         Whether the user insists on doubted polls, and else how many were left out.
+    offers_discarded
+        Whether polls are offered although an editor has discarded them.
     compared
         The ids of the polities for which polls came.
     """
@@ -50,6 +60,7 @@ class PollFetch:
     choices: PollChoices = field(default_factory=PollChoices)
     mirror: str | None = None
     keeps_doubted: bool = False
+    offers_discarded: bool = False
     withheld: int = 0
     updates: list[PollUpdate] = field(default_factory=list)
     compared: list[str] = field(default_factory=list)
@@ -85,18 +96,25 @@ class PollFetch:
         from formateur.importers.polls.poll_articles import fetch_article
 
         article = fetch_article(self._open_wiki([polity_id]), polity_id, address)
-        self.compare(article.polls(self.today, self.choices), [polity_id])
+        self.compare(article.polls(self.client.parser, self.today, self.choices), [polity_id])
 
     def compare(self, imported: ImportedPolls, polity_ids: Sequence[str]) -> None:
         """Add what ``imported`` has new for some polities or, if none is named, for all."""
         self.notes += [*imported.notes, *imported.describe_skipped(polity_ids)]
-        for polity_id in polity_ids or imported.polls:
-            if polity_id in imported.polls:
-                self._withhold_doubted(imported, polity_id)
-                self.compared.append(polity_id)
-            else:
+        for polity_id in polity_ids or sorted(imported.polls):
+            if polity_id not in imported.polls:
                 self.notes.append(f"this source has no polls for {name_polities([polity_id])}")
-        self.updates += find_poll_updates(imported, polity_ids, self.today)
+                continue
+            try:
+                if imported.is_fetched:
+                    self._withhold_overruled(imported, polity_id)
+                    self._withhold_discarded(imported, polity_id)
+                self._withhold_doubted(imported, polity_id)
+                self.updates += find_poll_updates(imported, [polity_id], self.today)
+            except FormateurError as error:  # one of the user's files for this polity is damaged
+                self.errors.append(error)
+            else:
+                self.compared.append(polity_id)
 
     def summary(self) -> str:
         """Say whose polls were compared, and where some are new; empty if none was compared."""
@@ -129,7 +147,8 @@ class PollFetch:
                 unread.remove(article.polity_id)
                 self.client.progress(f"reading the polls of {name_polities([article.polity_id])} …")
                 try:
-                    self.compare(article.polls(self.today, self.choices), [article.polity_id])
+                    imported = article.polls(self.client.parser, self.today, self.choices)
+                    self.compare(imported, [article.polity_id])
                 except FormateurError as error:
                     self.errors.append(error)
         except ServiceError as error:
@@ -139,10 +158,46 @@ class PollFetch:
         kept = f"nothing is changed for {name_polities(polity_ids)}"
         self.errors.append(FormateurError(error.describe(kept)))
 
+    def _withhold_overruled(self, imported: ImportedPolls, polity_id: str) -> None:
+        """Take out the polls that the user has figures of their own for; name those that differ."""
+        own = {poll.key: poll for poll in own_polls(polity_id)}
+        polls = imported.polls[polity_id]
+        imported.polls[polity_id] = [poll for poll in polls if poll.key not in own]
+        differing = [
+            poll for poll in polls if poll.key in own and poll.shares != own[poll.key].shares
+        ]
+        if differing:
+            self.notes.append(
+                f"{name_polities([polity_id])}: your own figures stay for {_name_polls(differing)}"
+                ", where the source has others; to take those, delete yours in "
+                f"{user_poll_file(polity_id)}"
+            )
+
+    def _withhold_discarded(self, imported: ImportedPolls, polity_id: str) -> None:
+        """Take out the new polls that an editor has discarded with just these figures."""
+        polls = imported.polls[polity_id]
+        decisions = standing_decisions(polity_id, poll_statements(polls))
+        if self.offers_discarded or not decisions:
+            return
+        present = {poll.key: poll for poll in user_polls(polity_id)}
+        imported.polls[polity_id] = []
+        discarded = defaultdict(list)
+        for poll in polls:
+            decision = decisions.get(poll_subject(poll))
+            if decision and present.get(poll.key) != poll:
+                discarded[decision.describe()].append(poll)
+            else:
+                imported.polls[polity_id].append(poll)
+        for decided, left_out in discarded.items():
+            self.notes.append(
+                f"left out for {name_polities([polity_id])}: {_name_polls(left_out)}, which "
+                f"{decided}; {HOW_TO_RECONSIDER}"
+            )
+
     def _withhold_doubted(self, imported: ImportedPolls, polity_id: str) -> None:
         """Name a polity's doubted polls; unless the user insists, take them out and count them."""
         doubts = find_doubts(imported, polity_id)
-        self.notes += [f"doubted: {doubt}" for doubt in [*doubts.values()][-MAX_DOUBTS:]]
+        self.notes += [f"doubted: {doubt}" for doubt in [*doubts.values()][-MAX_NAMED:]]
         if self.keeps_doubted or not doubts:
             return
         self.notes.append(
@@ -151,3 +206,11 @@ class PollFetch:
         polls = imported.polls[polity_id]
         imported.polls[polity_id] = [poll for poll in polls if poll.key not in doubts]
         self.withheld += len(doubts)
+
+
+def _name_polls(polls: Sequence[Poll]) -> str:
+    """Name the newest of some ``polls``, which come oldest first, and count the others."""
+    names = [f"{poll.pollster} of {format_date(poll.published)}" for poll in polls[-MAX_NAMED:]]
+    if earlier := polls[:-MAX_NAMED]:
+        names.append(count(len(earlier), "earlier poll"))
+    return join_list(names)

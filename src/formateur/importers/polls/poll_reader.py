@@ -5,15 +5,18 @@ import json
 import re
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
+from functools import partial
 from io import StringIO
 from itertools import islice
 from pathlib import Path
 
+from formateur.errors import FormateurError
 from formateur.importers import MAX_BYTES
-from formateur.importers.http import Client, unexpected_answer
-from formateur.importers.polls.poll_layout import DATE_ROLES, PollTable, read_csv_table, role_of
+from formateur.importers.http import Client, unexpected_answer, unreadable_answer
+from formateur.importers.parsing import Limits, ParseError, Parser
+from formateur.importers.polls.poll_layout import DATE_ROLES, read_csv_table, role_of
 from formateur.importers.polls.poll_sources import (
     DAWUM_COLUMNS,
     SWEDISH_COLUMNS,
@@ -42,6 +45,7 @@ FORMATS = "polls are read from CSV, from Wikipedia's wikitext, and from the JSON
 JSON_START = re.compile(r"\s*(\{(?![{|])|\[(?!\[))")
 WIKITEXT = re.compile(r"^\{[{|]", re.MULTILINE)
 POLL_ARTICLE = re.compile(r"(?i)wikipedia\.org/.*polling")
+POLL_LIMITS = Limits(seconds=60, result_bytes=5_000_000)  # some 40,000 polls
 SERVICES = {
     "dawum": "https://api.dawum.de/",
     "swedishpolls": "https://raw.githubusercontent.com/MansMeg/SwedishPolls/master/Data/Polls.csv",
@@ -57,10 +61,19 @@ def fetch_polls(client: Client, service: str, today: date) -> ImportedPolls:
         If the service cannot be reached, or answers anything else.
     """
     content = client.get(service).content
+    try:
+        imported = client.parser.run(partial(_parse_download, content, today), POLL_LIMITS)
+    except ParseError as error:
+        raise unreadable_answer(service, error) from None
+    if imported is None or not imported.polls:
+        raise unexpected_answer(service)
+    return imported
+
+
+def _parse_download(content: bytes, today: date) -> ImportedPolls | None:
     with suppress(ValueError):
-        if (imported := _parse_public(content, today)) and imported.polls:
-            return imported
-    raise unexpected_answer(service)
+        return _parse_public(content, today)
+    return None
 
 
 def is_poll_source(source: str, places: Sequence[str] = ()) -> bool:
@@ -149,23 +162,70 @@ def read_poll_file(
         choices.require_none()
         return require_polls(imported, str(path))
     if WIKITEXT.search(text := content.decode("utf-8-sig", "replace")):
-        tables = wikitext_tables(text, str(path))
-    else:
-        is_central = polity_id and library_polity(polity_id).file.code in CENTRAL_EUROPE
-        tables = [read_csv_table(path, CENTRAL if is_central else WESTERN)]
+        return WikitextPolls(text, str(path), polity_id, today).read(Parser(), choices)
+    is_central = polity_id and library_polity(polity_id).file.code in CENTRAL_EUROPE
+    tables = [read_csv_table(path, CENTRAL if is_central else WESTERN)]
     return require_polls(read_poll_tables(tables, polity_id, today, choices), str(path))
 
 
-def wikitext_tables(text: str, source: str, credit: str = "") -> list[PollTable]:
-    """Return the tables of polls in an article; raise `RecordError` if it has none."""
-    # Imported here, since a CSV file is read without the parser of wikitext.
-    from formateur.importers.polls.wikitext_polls import wikitext_poll_tables
-    from formateur.importers.wikipedia import parse_with_timeout
+class _UnansweredError(FormateurError):
+    """Carries a question on a table to the process that has the terminal."""
 
-    if not (tables := parse_with_timeout(wikitext_poll_tables, text)):
-        remedy = "for an election's result, give the address of its article"
-        raise file_error(source, f"has no table of national polls with dates and parties; {remedy}")
-    return [replace(table, source=source, credit=credit) for table in tables]
+    def __init__(self, question: str, default: str | None) -> None:
+        super().__init__(question)
+        self.default = default
+
+
+@dataclass(frozen=True)
+class WikitextPolls:
+    """The wikitext of an article on polls, from a ``source`` that messages name."""
+
+    text: str
+    source: str
+    polity_id: str | None
+    today: date
+    credit: str = ""
+
+    def read(self, parser: Parser, choices: PollChoices) -> ImportedPolls:
+        """Return its polls. After each question to the user, the ``parser`` begins again.
+
+        Raises
+        ------
+        RecordError
+            If it has no poll that can be used, or is beyond the `POLL_LIMITS`.
+        FormateurError
+            As `read_poll_tables`.
+        """
+        answers: list[str] = []
+        while True:
+            recall = partial(_next_answer, answers) if choices.ask else None
+            try:
+                return parser.run(partial(self._parse, replace(choices, ask=recall)), POLL_LIMITS)
+            except ParseError as error:
+                raise file_error(self.source, f"is refused: {error}") from None
+            except _UnansweredError as error:
+                assert choices.ask  # noqa: S101 - or nothing would have asked
+                answers.append(choices.ask(str(error), error.default))
+
+    def _parse(self, choices: PollChoices) -> ImportedPolls:
+        # Imported here, since a CSV file is read without the parser of wikitext.
+        from formateur.importers.polls.wikitext_polls import wikitext_poll_tables
+
+        tables = wikitext_poll_tables(self.text)
+        if not tables:
+            remedy = "for an election's result, give the address of its article"
+            problem = f"has no table of national polls with dates and parties; {remedy}"
+            raise file_error(self.source, problem)
+        tables = [replace(table, source=self.source, credit=self.credit) for table in tables]
+        imported = read_poll_tables(tables, self.polity_id, self.today, choices)
+        return require_polls(imported, self.source)
+
+
+def _next_answer(answers: list[str], question: str, default: str | None) -> str:
+    """Take the first of the parser's own copy of the ``answers`` so far."""
+    if not answers:
+        raise _UnansweredError(question, default)
+    return answers.pop(0)
 
 
 def require_polls(imported: ImportedPolls, source: str) -> ImportedPolls:

@@ -12,6 +12,7 @@ from operator import attrgetter
 from textwrap import shorten
 from typing import Any, NamedTuple
 
+from formateur.editing.table_rows import MAX_NAME
 from formateur.formatting import count
 from formateur.importers import printable
 from formateur.polling.list_names import union_id
@@ -70,6 +71,8 @@ class ImportedPolls:
     aliases, new_parties
         By polity, the names that the user has explained and the parties that they have confirmed.
         They are kept if the polls are.
+    is_fetched
+        True for a public source's figures, which never replace a user's own.
     is_curated
         True for a source whose compiler checks the polls, so that none is doubted.
     is_unreviewed
@@ -81,6 +84,7 @@ class ImportedPolls:
     notes: list[str] = field(default_factory=list)
     aliases: dict[str, dict[str, str]] = field(default_factory=dict)
     new_parties: dict[str, dict[str, Party]] = field(default_factory=dict)
+    is_fetched: bool = False
     is_curated: bool = False
     is_unreviewed: bool = False
     doubts: list[str] = field(default_factory=list)
@@ -125,6 +129,12 @@ def require_possible_day(day: date, today: date) -> None:
         raise UnusablePollError("with an impossible year", str(day))
 
 
+def require_short_texts(poll: Poll) -> None:
+    """Raise `UnusablePollError` for a pollster or a credit that is too long to keep."""
+    if max(len(poll.pollster), len(poll.credit)) > MAX_NAME:
+        raise UnusablePollError(f"with a name of more than {MAX_NAME} characters")
+
+
 def parse_dawum(database: Any, today: date) -> ImportedPolls:
     """Return the polls in the JSON of dawum's API. Parties are matched by id, not by name.
 
@@ -144,10 +154,14 @@ def parse_dawum(database: Any, today: date) -> ImportedPolls:
         return _poll(published, pollster, shares, survey.get("Surveyed_Persons"), DAWUM_CREDIT)
 
     try:
-        surveys = sorted(database["Surveys"].items(), key=lambda item: int(item[0]))
-        rows = [(DAWUM_PARLIAMENTS.get(str(row["Parliament_ID"]), ""), row) for _, row in surveys]
+        # In the order of their numbers.
+        surveys = sorted(database["Surveys"].items(), key=lambda item: item[0].zfill(12))
     except (AttributeError, KeyError, TypeError) as error:
         raise ValueError("not the database of dawum.de") from error
+    rows = []
+    for _, survey in surveys:
+        parliament = survey.get("Parliament_ID") if isinstance(survey, dict) else None
+        rows.append((DAWUM_PARLIAMENTS.get(str(parliament), ""), survey))
     return _collect(rows, parse, today)
 
 
@@ -227,7 +241,7 @@ def _collect(
                 )
             polls[polity_id][poll.key] = poll
     ordered = {name: sorted(kept.values(), key=attrgetter("key")) for name, kept in polls.items()}
-    return ImportedPolls(ordered, skipped, is_curated=True)
+    return ImportedPolls(ordered, skipped, is_fetched=True, is_curated=True)
 
 
 def _for_polity(polity_id: str, poll: Poll, today: date) -> Poll:
@@ -235,6 +249,7 @@ def _for_polity(polity_id: str, poll: Poll, today: date) -> Poll:
     if not polity_id:
         raise UnusablePollError("of another election, such as the European one")
     require_possible_day(poll.published, today)
+    require_short_texts(poll)
     parties = library_polity(polity_id).file.parties
     shares = {party: share for party, share in poll.shares.items() if party in parties}
     if "union" in poll.shares:

@@ -28,6 +28,7 @@ from formateur.importers.polls.poll_sources import (
     PARLIAMENTS,
     ImportedPolls,
     require_possible_day,
+    require_short_texts,
 )
 from formateur.polling.list_names import ListNames, describe_shortened
 from formateur.polling.poll_vocabulary import NOT_REPORTED, ColumnRole, parse_sample_size
@@ -311,6 +312,7 @@ class _PolityReader:
             raise UnusablePollError("with an unknown party that may win seats", detail)
         size, credit = parse_sample_size(row[ColumnRole.SAMPLE]), row[ColumnRole.CREDIT]
         poll = Poll(day, row[ColumnRole.POLLSTER], shares, size, credit or row.table.credit)
+        require_short_texts(poll)
         if faults := poll.faults():
             raise UnusablePollError("with impossible figures", faults[0])
         if poll.key in polls:

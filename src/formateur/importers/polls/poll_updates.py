@@ -18,7 +18,13 @@ from formateur.record.model.schema import Party
 from formateur.record.polity import Polity
 from formateur.storage.files import load_polity
 from formateur.storage.party_aliases import save_aliases
-from formateur.storage.poll_files import LICENCES, add_user_polls, shipped_polls, user_polls
+from formateur.storage.poll_files import (
+    LICENCES,
+    add_user_polls,
+    own_polls,
+    shipped_polls,
+    user_polls,
+)
 
 NEIGHBOURS, FEWEST_NEIGHBOURS, NEIGHBOURHOOD = 6, 2, timedelta(days=90)
 # A share is doubted this many points from its neighbours', or this factor times their square root.
@@ -40,6 +46,8 @@ class PollUpdate:
         Today's average without them and with them.
     aliases, new_parties
         What the user has said of the source's names.
+    is_fetched
+        True if they are a public source's, and not from a table of the user's.
     doubts
         What may be wrong with them.
     """
@@ -51,6 +59,7 @@ class PollUpdate:
     after: PollAverage | None
     aliases: Mapping[str, str]
     new_parties: Mapping[str, Party]
+    is_fetched: bool
     doubts: Sequence[str] = ()
 
     def changes(self) -> list[str]:
@@ -77,7 +86,7 @@ class PollUpdate:
             FileDraft.open(self.polity.id).write(lambda draft: draft.add(Addition(parties=parties)))
         if self.aliases:
             save_aliases(self.polity.id, self.aliases)
-        return add_user_polls(self.polity.id, self.polls)
+        return add_user_polls(self.polity.id, self.polls, are_fetched=self.is_fetched)
 
     def _describe(self, average: PollAverage | None) -> str:
         if average is None:
@@ -118,19 +127,27 @@ def find_poll_updates(
     """
     updates = []
     for polity_id in polity_ids or sorted(imported.polls):
-        kept = {poll.key: poll for poll in user_polls(polity_id)}
+        present = user_polls(polity_id)
+        # A person's figures become their own even where a source has the same: that may change.
+        comparable = present if imported.is_fetched else own_polls(polity_id)
+        kept = {poll.key: poll for poll in comparable}
         new = [poll for poll in imported.polls.get(polity_id, ()) if kept.get(poll.key) != poll]
         if not new:
             continue
         polity = load_polity(polity_id)
         election = last_election(polity, today)
-        before = average_with(polity_id, kept.values(), today, election)
-        after = average_with(polity_id, [*kept.values(), *new], today, election)
-        replaced = sum(poll.key in kept for poll in new)
-        names = imported.aliases.get(polity_id, {}), imported.new_parties.get(polity_id, {})
-        updates.append(
-            PollUpdate(polity, tuple(new), replaced, before, after, *names, imported.doubts)
+        update = PollUpdate(
+            polity,
+            tuple(new),
+            replaced=len({poll.key for poll in new} & {poll.key for poll in present}),
+            before=average_with(polity_id, present, today, election),
+            after=average_with(polity_id, [*present, *new], today, election),
+            aliases=imported.aliases.get(polity_id, {}),
+            new_parties=imported.new_parties.get(polity_id, {}),
+            is_fetched=imported.is_fetched,
+            doubts=imported.doubts,
         )
+        updates.append(update)
     return updates
 
 

@@ -169,8 +169,13 @@ def user_record(polity: str) -> Path:
 
 
 def user_poll_file(polity: str) -> Path:
-    """Return the path of the polls that a user has imported for a polity, if it exists."""
+    """Return the path of a user's own polls for a polity, if it exists; no update changes it."""
     return user_folder() / "polls" / f"{polity}.csv"
+
+
+def fetched_poll_file(polity: str) -> Path:
+    """Return the path of the polls that updates have fetched for a polity, if it exists."""
+    return user_folder() / "polls" / "fetched" / f"{polity}.csv"
 
 
 def user_inbox_file(polity: str) -> Path:

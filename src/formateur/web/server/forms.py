@@ -120,6 +120,7 @@ class UpdateRequest(BaseModel):
 
     place: list[Name] = Field([], max_length=MAX_TICKED)
     everywhere: bool = Field(default=False, description="Update all of them.")
+    with_discarded: bool = Field(default=False, description="Offer again what was discarded.")
     contact: str = Field(
         "", max_length=200, description="An address for Wikimedia, if none is kept."
     )

@@ -15,6 +15,7 @@ from formateur.editing.change_log import Author
 from formateur.editing.table_rows import Row
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, RecordError
+from formateur.importers.offer_decisions import head_statements, poll_statements, remember
 from formateur.importers.polls.poll_updates import PollUpdate, credit_lines
 from formateur.importers.updates import Update, compare_rows
 from formateur.record.catalog.library import user_folder
@@ -92,17 +93,22 @@ class Offer(BaseModel):
             If the record has changed so that it no longer fits, or is another change.
         """
         if self.kind == "polls":
-            add_user_polls(self.place, self.polls)
+            add_user_polls(self.place, self.polls, are_fetched=True)
             return
         update = compare_rows(self.rows, today, FileDraft.open(self.place))
-        if not update.changes:
-            if update.problems:
-                raise RecordError(update.problems)
-            return
-        if (update.changes, update.objections) != (self.changes, self.doubts):
-            Offer.of_heads(update).save()
-            raise FormateurError("the record has changed since you saw it; review it again")
-        update.write(author)
+        if update.problems and not update.changes:
+            raise RecordError(update.problems)
+        if update.changes:
+            if (update.changes, update.objections) != (self.changes, self.doubts):
+                Offer.of_heads(update).save()
+                raise FormateurError("the record has changed since you saw it; review it again")
+            update.write(author)
+        remember(self.place, head_statements(self.rows), author, is_kept=True)
+
+    def discard(self, author: Author) -> None:
+        """See that it is not offered again until its source says something else."""
+        statements = {**head_statements(self.rows), **poll_statements(self.polls)}
+        remember(self.place, statements, author, is_kept=False)
 
 
 def updates_folder() -> Path:

@@ -7,6 +7,7 @@ progress into a file, which the page reads. It changes no fact: see ``offers.py`
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date
+from logging import getLogger
 from multiprocessing.process import BaseProcess
 
 from pydantic import BaseModel, ValidationError
@@ -39,6 +40,7 @@ class UpdateRun(BaseModel):
 
     places: list[str]
     started: Authorship
+    with_discarded: bool = False
     progress: str = "starting …"
     results: dict[str, StepResult] = {}
 
@@ -59,9 +61,13 @@ class UpdateRun(BaseModel):
         client = Client(contact, self._show)
         for title, step in STEPS.items():
             try:
-                self.results[title] = step(self.places, client, today)
+                self.results[title] = step(self, client, today)
             except (FormateurError, OSError) as error:
                 self.results[title] = StepResult(problems=[str(error)])
+            except Exception as error:
+                getLogger(__name__).exception("The step %s of an update has failed", title)
+                problem = f"this step has failed ({type(error).__name__}); please report that"
+                self.results[title] = StepResult(problems=[problem])
             self.save()
 
     def _show(self, line: str) -> None:
@@ -69,8 +75,9 @@ class UpdateRun(BaseModel):
         self.save()
 
 
-def _update_heads(places: Sequence[str], client: Client, today: date) -> StepResult:
-    imported = WikidataImporter().read([country_of(place) for place in places], today, client)
+def _update_heads(run: UpdateRun, client: Client, today: date) -> StepResult:
+    importer = WikidataImporter(offers_discarded=run.with_discarded)
+    imported = importer.read([country_of(place) for place in run.places], today, client)
     result = StepResult(summary=imported.summary)
     if imported.failure:
         result.problems.append(imported.failure)
@@ -84,19 +91,19 @@ def _update_heads(places: Sequence[str], client: Client, today: date) -> StepRes
     return result
 
 
-def _update_polls(places: Sequence[str], client: Client, today: date) -> StepResult:
-    polled = polled_polities(places)
-    fetch = PollFetch(client, today)
+def _update_polls(run: UpdateRun, client: Client, today: date) -> StepResult:
+    polled = polled_polities(run.places)
+    fetch = PollFetch(client, today, offers_discarded=run.with_discarded)
     fetch.read_own_sources(polled)
     _replace_offers(fetch.compared, "polls", [Offer.of_polls(new, today) for new in fetch.updates])
     summary = fetch.summary()
-    if others := [place for place in places if place not in polled]:
+    if others := [place for place in run.places if place not in polled]:
         summary += f" No source of polls is known for {name_polities(others)}."
     return StepResult(summary=summary, problems=list(map(str, fetch.errors)), notes=fetch.notes)
 
 
-def _update_news(places: Sequence[str], client: Client, today: date) -> StepResult:
-    fetch = NewsFetch(places, client, today)
+def _update_news(run: UpdateRun, client: Client, today: date) -> StepResult:
+    fetch = NewsFetch(run.places, client, today)
     fetch.read()
     return StepResult(summary=fetch.summary(), problems=fetch.problems, notes=fetch.notes)
 

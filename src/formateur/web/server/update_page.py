@@ -1,5 +1,6 @@
 """The page "Bring it up to date": choose countries, follow the update, and review its changes."""
 
+import re
 from datetime import date
 
 from formateur.editing.change_log import Author
@@ -31,6 +32,7 @@ REMEDIES = {
     "if its polls stand in another article, run": (
         "you can try a poll under “Enter a poll” on its page, or import another article with"
     ),
+    "add --with-discarded": "tick “Offer again what was discarded” below",
     "add --anyway": "run: formateur update --from polls --anyway",
     f" ({CONTACT_VARIABLE})": "",
 }
@@ -45,7 +47,8 @@ def start_update(updater: Updater, form: UpdateRequest, author: Author, today: d
     try:
         if not _valid_contact():
             save_contact(form.contact)
-        updater.start(UpdateRun(places=places, started=author.now()), read_contact() or "", today)
+        run = UpdateRun(places=places, started=author.now(), with_discarded=form.with_discarded)
+        updater.start(run, read_contact() or "", today)
     except (FormateurError, OSError) as error:
         return refusal("Nothing was fetched.", error, UPDATE_PAGE)
     return redirect(page_address(UPDATE_PAGE))
@@ -61,6 +64,8 @@ def review_offers(form: Review, author: Author, today: date) -> Reply:
         try:
             if form.keep:
                 offer.keep(author, today)
+            else:
+                offer.discard(author)
             withdraw_offers([offer.place], offer.kind)
             done += 1
         except (FormateurError, OSError) as error:
@@ -121,4 +126,5 @@ def _reword(line: str) -> str:
     """Return a ``line`` of an update as the page shows it."""
     for remedy, wording in REMEDIES.items():
         line = line.replace(remedy, wording)
-    return line if line.startswith("http") else capitalize(line.strip())
+    begins_with_address = re.match(r"\S+[.:]\S", line)
+    return line if begins_with_address else capitalize(line.strip())
