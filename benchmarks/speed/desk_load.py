@@ -1,25 +1,33 @@
-"""The server's part of ``limits.py``: a greedy reader, a crowd, and a whole desk at work."""
+"""The server's part of ``limits.py``: hostile readers, a crowd, and a whole desk at work.
+
+Run alone, it measures only the readers: python benchmarks/speed/desk_load.py
+"""
 
 import sys
 from collections import Counter
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass, field
-from datetime import date
-from itertools import count
+from datetime import date, timedelta
+from itertools import chain, count, product
 from pathlib import Path
 from random import Random
 from statistics import median, quantiles
+from string import ascii_lowercase, digits
 from tempfile import TemporaryDirectory
+from threading import Event
 from time import monotonic, sleep
 
 import psutil
-from httpx2 import Client, TransportError
+from httpx2 import Client, ReadTimeout, TransportError
 from server_load import as_user, shared
 
 from formateur.record.catalog.library import library_formations, library_polities
 
-AT_ONCE, READERS, SECONDS = 20, 50, 120
+Request = Callable[[Client, int], int]  # from a running number to the status
+
+AT_ONCE, READERS, SECONDS, TABS = 20, 50, 120, 60
 EDITORS = [f"editor{number}" for number in range(5)]
 IN_THE_NEWS = ("germany", "spain", "sweden", "slovakia", "israel", "france")
 
@@ -47,24 +55,96 @@ def write_note(client: Client, place: str, text: str) -> int:
     return client.post("/keep", data=form).status_code
 
 
-def greedy_reader(address: str) -> None:
-    """Time uncached pages alone, and while a colleague has eight costly requests open."""
-    with as_user(address, "rita") as rita, as_user(address, "ben") as ben:
+def keys(number: int) -> str:
+    pairs = product(ascii_lowercase + ascii_lowercase.upper() + digits, repeat=2)
+    return "&".join(
+        f"e-{first}{second}" for (first, second), _ in zip(pairs, range(number), strict=False)
+    )
 
-        def page_seconds(day: int) -> list[float]:
-            answers = [ben.get(f"/{place}-2024-03-0{day}.html") for place in IN_THE_NEWS[:3]]
-            return [answer.raise_for_status().elapsed.total_seconds() for answer in answers]
 
-        ben.get("/austria.html")
+def get(path: str) -> Request:
+    return lambda client, _: client.get(path).status_code
+
+
+def costly(client: Client, number: int) -> int:
+    day = date(2026, 1, 1) + timedelta(number)
+    return client.get(f"/api/v1/polities/iraq/coalitions?date={day}").status_code
+
+
+def hang_up(client: Client, number: int) -> int:
+    """Ask for an uncached page of Iraq, and leave after half a second; 0 stands for that."""
+    with suppress(ReadTimeout):
+        return client.get(
+            f"/iraq-{date(2022, 1, 1) + timedelta(number)}.html", timeout=0.5
+        ).status_code
+    return 0
+
+
+def long_form(client: Client, _: int) -> int:
+    headers = {"Content-Type": "application/x-www-form-urlencoded"}
+    return client.post("/read.html", content=keys(3100), headers=headers).status_code
+
+
+# How many requests the reader keeps open, and what each is.
+ATTACKS: dict[str, tuple[int, Request]] = {
+    "costly requests": (8, costly),
+    "3,100 keys on a page": (12, get(f"/malta.html?{keys(3100)}")),
+    "3,100 keys on the API": (12, get(f"/api/v1/polities/malta/brief?{keys(3100)}")),
+    "3,100 keys in a form": (12, long_form),
+    "599 keys, just within the limit": (12, get(f"/malta.html?{keys(599)}")),
+    "a large cached page": (40, get("/iraq-2021.html")),
+    "hanging up": (1, hang_up),
+}
+
+
+def attack(address: str, request: Request, numbers: Iterator[int], is_over: Event) -> Counter[int]:
+    statuses = Counter[int]()
+    with as_user(address, "rita") as rita:
+        while not is_over.is_set():
+            statuses[request(rita, next(numbers))] += 1
+    return statuses
+
+
+def hostile_readers(process_id: int, address: str) -> None:
+    """Time a colleague's uncached pages alone, and during each of the `ATTACKS`."""
+    days = (date(2024, 3, 1) + timedelta(number) for number in count())
+    with as_user(address, "ben") as ben:
+
+        def page_seconds() -> float:
+            answers = [ben.get(f"/{place}-{next(days)}.html") for place in IN_THE_NEWS[:3] * 3]
+            return median(answer.raise_for_status().elapsed.total_seconds() for answer in answers)
+
+        ben.get("/iraq-2021.html")
         sleep(5)  # until the server has started all its workers
-        alone = page_seconds(1)
-        with ThreadPoolExecutor(8) as pool:
-            for day in range(1, 9):
-                pool.submit(rita.get, f"/api/v1/polities/iraq/coalitions?date=2026-12-0{day}")
-            sleep(0.5)
-            beside = page_seconds(2)
-    worst = max(after / before for before, after in zip(alone, beside, strict=True))
-    print(f"a page beside eight costly requests: at most {worst:.1f} times as long (limit 3)")
+        page_seconds()
+        for name, (at_once, request) in ATTACKS.items():
+            alone, processes = page_seconds(), set(family(process_id))
+            numbers, is_over = count(), Event()
+            with ThreadPoolExecutor(at_once) as pool:
+                threads = [
+                    pool.submit(attack, address, request, numbers, is_over) for _ in range(at_once)
+                ]
+                sleep(2.5)
+                beside = page_seconds()
+                is_over.set()
+            statuses = dict(sum((thread.result() for thread in threads), Counter()))
+            ended = len(processes - set(family(process_id)))
+            print(
+                f"a page beside {name}: {beside:.2f} s, {beside / alone:.1f} times as long "
+                f"(limit 3); statuses {statuses}; workers ended: {ended}"
+            )
+
+
+def many_tabs(address: str) -> None:
+    """Open the pages of many countries at once, as a browser does that restores its tabs."""
+    with as_user(address, "tom") as tom, ThreadPoolExecutor(TABS) as pool:
+
+        def open_tab(place: str) -> list[int]:
+            paths = (f"/{place}.html", "/server.css", "/builder.js", f"/api/version?page={place}")
+            return [tom.get(path).status_code for path in paths]
+
+        tabs = pool.map(open_tab, library_polities()[:TABS])
+        print(f"{TABS} tabs at once: statuses {dict(Counter(chain(*tabs)))}")
 
 
 def one_page(process_id: int, address: str) -> None:
@@ -137,6 +217,13 @@ def whole_desk(process_id: int, address: str, home: Path) -> None:
 
 def measure_desk() -> None:
     with TemporaryDirectory() as home, shared(Path(home), *EDITORS) as (server, address):
-        greedy_reader(address)
+        hostile_readers(server.pid, address)
+        many_tabs(address)
         one_page(server.pid, address)
         whole_desk(server.pid, address, Path(home))
+
+
+if __name__ == "__main__":
+    with TemporaryDirectory() as folder, shared(Path(folder)) as (process, url):
+        hostile_readers(process.pid, url)
+        many_tabs(url)

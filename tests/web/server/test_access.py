@@ -1,7 +1,7 @@
 """Who may read and write, and which configurations are refused. No request here starts any work."""
 
 from dataclasses import replace
-from unittest.mock import Mock
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 from fastapi import FastAPI, Request
@@ -32,7 +32,9 @@ def rights(access: Access, headers: dict[str, str | None], peer: str = "10.0.0.1
         return "write" if request.state.visitor.may_write else "read"
 
     sent = [(name, value) for name, value in headers.items() if value is not None]
-    reply = TestClient(Guard(app, access), client=(peer, 1)).post("/", headers=sent)
+    reply = TestClient(Guard(app, access, refuse=AsyncMock()), client=(peer, 1)).post(
+        "/", headers=sent
+    )
     return "none" if reply.status_code == 403 else reply.json()
 
 

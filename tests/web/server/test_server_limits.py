@@ -1,4 +1,4 @@
-"""The server's work is bounded in size and time, and stops when the client leaves."""
+"""The server's work is bounded in size and time."""
 
 import asyncio
 import os
@@ -11,8 +11,8 @@ from functools import partial
 from pathlib import Path
 from threading import Thread
 from time import monotonic, sleep
-from types import SimpleNamespace
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 import uvicorn
@@ -20,13 +20,18 @@ from fastapi import HTTPException, Request
 from httpx2 import Client
 
 from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
-from formateur.web.server.access import Visitor
+from formateur.record.catalog.library import library_polities
+from formateur.web.server.access import Access, Visitor
 from formateur.web.server.app import MAX_FORM_BYTES, application
+from formateur.web.server.forms import MAX_TICKED
 from formateur.web.server.replies import Reply
+from formateur.web.server.security import Guard
+from formateur.web.server.turns import MAX_OPEN_REQUESTS, MAX_PARAMETERS, Turn, UserLoad
 from formateur.web.server.user_files import UserFiles
-from formateur.web.server.workers import MAX_JOBS, MAX_WORKERS, Workers
+from formateur.web.server.workers import MAX_WORKERS, SharedJob, Workers
 
 ENDLESS = "import os, pathlib, time; pathlib.Path({!r}, str(os.getpid())).touch(); time.sleep(600)"
+TOO_MANY = "&".join(f"e-{number}" for number in range(MAX_PARAMETERS + 1))
 
 
 class EndlessWorkers(Workers):
@@ -44,6 +49,9 @@ class EndlessWorkers(Workers):
         return await super()._in_worker(
             partial(exec, ENDLESS.format(str(self.folder)), {}), **options
         )
+
+    def jobs(self) -> list[SharedJob]:
+        return list(self._jobs)
 
     def alive(self) -> int:
         return sum(is_alive(int(path.name)) for path in self.folder.iterdir())
@@ -106,6 +114,9 @@ def test_an_unknown_address_or_an_overlong_one_starts_no_work(server: Running) -
         "swedn.html": 303,
         "iraq.html?" + "if=a&" * 21: 422,
         "iraq.json?if=" + "a" * 501: 422,
+        f"iraq.html?{TOO_MANY}": 422,
+        f"api/v1/polities/iraq/brief?{TOO_MANY}": 422,
+        f"healthz?{TOO_MANY}": 422,
         "iraq.html?a=" + "a" * 16_000: 414,
     }
     assert {path: server.client.get(path).status_code for path in statuses} == statuses
@@ -123,7 +134,7 @@ def test_scripts_and_styles_have_their_media_type_whatever_the_system_says(
 
 @pytest.mark.skipif(os.name == "nt", reason="signal 0 does not probe a process there")
 @pytest.mark.costly
-def test_busy_workers_block_nothing_else_and_die_when_their_clients_leave(server: Running) -> None:
+def test_busy_workers_block_nothing_else_and_outlive_their_clients(server: Running) -> None:
     with ExitStack() as connections:
         for day in range(MAX_WORKERS + 1):
             connections.enter_context(server.send(f"GET /iraq-2022-02-1{day}.html"))
@@ -131,7 +142,18 @@ def test_busy_workers_block_nothing_else_and_die_when_their_clients_leave(server
         assert server.client.get("/server.css").status_code == 200
         assert server.client.get("/iraq-2021.a").status_code == 404
         assert (server.workers.calls, server.workers.alive()) == (MAX_WORKERS + 1, MAX_WORKERS)
-    wait_until(lambda: server.workers.alive() == 0)
+    wait_until(lambda: not any(job.waiting for job in server.workers.jobs()))
+    sleep(0.5)
+    assert (len(server.workers.jobs()), server.workers.alive()) == (MAX_WORKERS, MAX_WORKERS)
+
+
+@pytest.mark.skipif(os.name == "nt", reason="signal 0 does not probe a process there")
+@pytest.mark.costly
+def test_the_time_limit_ends_a_job_whose_client_has_left(server: Running) -> None:
+    server.workers.time_limit_seconds = 3
+    with server.send("GET /iraq.html"):
+        wait_until(lambda: bool(server.workers.jobs()) and server.workers.jobs()[0].has_begun)
+    wait_until(lambda: not server.workers.jobs() and server.workers.alive() == 0)
 
 
 @pytest.mark.skipif(os.name == "nt", reason="signal 0 does not probe a process there")
@@ -164,14 +186,40 @@ def test_a_chunked_body_is_refused_before_it_ends(server: Running, path: str, li
 @pytest.mark.costly
 def test_scenarios_in_bulk_are_turned_away_and_leave_a_worker_for_pages(server: Running) -> None:
     with ExitStack() as connections:
-        for number in range(MAX_JOBS["scenario"]):
+        for number in range(MAX_OPEN_REQUESTS - 1):
             connections.enter_context(server.send(f"GET /iraq.html?if={number}"))
-        wait_until(lambda: server.workers.calls == MAX_JOBS["scenario"])
-        answer = server.client.get("/iraq.json?if=more")
-        assert (answer.status_code, answer.headers["retry-after"]) == (503, "5")
+        wait_until(lambda: server.workers.calls == MAX_OPEN_REQUESTS - 1)
         wait_until(lambda: server.workers.alive() == MAX_WORKERS - 1)
         connections.enter_context(server.send("GET /iraq.html"))
         wait_until(lambda: server.workers.alive() == MAX_WORKERS)
+        answer = server.client.get("/iraq.json?if=more")
+        assert (answer.status_code, answer.headers["retry-after"]) == (429, "5")
+        assert "300 requests open" in answer.json()["detail"]
+    wait_until(lambda: server.client.get("/server.css").status_code == 200)
+
+
+@pytest.mark.parametrize("path", ["/keep", "/read.html"])
+@pytest.mark.parametrize("has_file", [False, True])
+def test_a_form_with_too_many_fields_is_refused(server: Running, path: str, has_file: bool) -> None:
+    fields = {f"e-{number}": "" for number in range(MAX_PARAMETERS + 1)}
+    answer = server.client.post(path, data=fields, files={"file": b""} if has_file else None)
+    assert (answer.status_code, "600 parameters" in answer.text) == (422, True)
+
+
+def test_the_largest_forms_are_within_the_limit() -> None:
+    assert MAX_PARAMETERS > MAX_TICKED > 2 * len(library_polities())
+
+
+def test_a_stalled_upload_holds_up_no_other_request_but_counts_with_its_bytes(
+    server: Running, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("formateur.web.server.turns.MAX_OPEN_BYTES", 15_000)
+    headers = ("Content-Length: 20000", "Content-Type: application/x-www-form-urlencoded")
+    with server.send("POST /read.html", *headers) as connection:
+        connection.sendall(b"a" * 10_000)
+        assert server.client.get("/server.css").status_code == 200
+        assert server.client.post("/keep", data={"a": "a" * 10_000}).status_code == 429
+    wait_until(lambda: server.client.post("/keep", data={"a": "a" * 10_000}).status_code == 422)
 
 
 @pytest.mark.costly
@@ -200,18 +248,52 @@ def test_a_page_is_worked_out_once_until_its_own_polity_changes(
 
 
 def request_of(visitor: Visitor, path: str = "/") -> Any:
-    state, scope = SimpleNamespace(visitor=visitor), {"path": path, "query_string": b""}
-    return SimpleNamespace(state=state, scope=scope, receive=asyncio.Event().wait)
+    request = Request({"type": "http", "path": path, "query_string": b""})
+    request.state.visitor = visitor
+    request.state.turn = Turn(UserLoad(), request, asyncio.Queue[Any]().get)
+    return request
+
+
+class InProcess(Workers):
+    async def _in_worker(self, task: Callable[[], Any], **_: bool) -> Any:
+        return await task()
+
+
+def test_the_last_of_many_tabs_is_not_refused(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("formateur.web.server.workers.WAIT_LIMIT_SECONDS", 0.02)
+
+    async def answers() -> list[object]:
+        workers, page = InProcess(), partial(asyncio.sleep, 0.002, "page")
+        tabs = [request_of(Visitor("rita"), f"/{number}") for number in range(120)]
+        return await asyncio.gather(*(workers.cached(tab, object, page) for tab in tabs))
+
+    assert asyncio.run(answers()) == ["page"] * 120
+
+
+def test_a_colleague_overtakes_one_users_waiting_requests() -> None:
+    access = Access(address="http://localhost", proxies=("127.0.0.1",))
+    served = []
+
+    async def app(scope: Any, *_: object) -> None:
+        served.append(scope["state"]["visitor"].name)
+
+    async def flood() -> None:
+        guard, requests = Guard(app, access, AsyncMock()), []
+        for name in [b"rita"] * 50 + [b"ben"]:
+            headers = [(b"host", b"localhost"), (b"remote-user", name)]
+            scope = {"type": "http", "method": "GET", "path": "/", "raw_path": b"/"}
+            scope |= {"query_string": b"", "headers": headers, "client": ("127.0.0.1", 1)}
+            requests.append(guard(scope, AsyncMock(), AsyncMock()))
+        await asyncio.gather(*requests)
+
+    asyncio.run(flood())
+    assert (served.index("ben"), len(served)) == (1, 51)
 
 
 @pytest.mark.parametrize("greedy", [Visitor("rita"), Visitor(address="192.0.2.1")])
 @pytest.mark.parametrize("theirs", [["page"], ["scenario"], ["page", "scenario"]])
 @pytest.mark.parametrize("ours", ["page", "scenario"])
 def test_one_user_never_holds_all_workers(greedy: Visitor, theirs: list[Any], ours: Any) -> None:
-    class InProcess(Workers):
-        async def _in_worker(self, task: Callable[[], Any], **_: bool) -> Any:
-            return await task()
-
     async def colleagues_answer() -> str:
         workers = InProcess()
         jobs = []

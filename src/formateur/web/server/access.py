@@ -40,6 +40,11 @@ class Visitor(NamedTuple):
     may_write: bool = False
     address: str = ""
 
+    @property
+    def user(self) -> str:
+        """Whose turns their requests take; empty if users cannot be told apart."""
+        return self.name or self.address
+
 
 @dataclass(frozen=True)
 class Access:

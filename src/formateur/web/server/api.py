@@ -2,6 +2,7 @@
 
 import json
 import re
+from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
@@ -52,6 +53,7 @@ RESPONSES: Responses = {
     422: {"description": "A parameter is unknown or wrong", **PROBLEM},
     403: {"description": "The request comes from another site"},
     414: {"description": "The address is too long"},
+    429: {"description": "You have too many requests open; see Retry-After", **PROBLEM},
     503: {"description": "The server is too busy; see Retry-After", **PROBLEM},
 }
 Place = Annotated[
@@ -66,8 +68,8 @@ Place = Annotated[
 
 async def refuse_repeats(request: Request) -> None:
     """Refuse a second value of a parameter that takes one; the first would be ignored."""
-    for name in request.query_params:
-        if name not in REPEATABLE and len(request.query_params.getlist(name)) > 1:
+    for name, times in Counter(name for name, _ in request.query_params.multi_items()).items():
+        if name not in REPEATABLE and times > 1:
             raise FormateurError(f"the parameter {name!r} is given twice; give it once")
 
 

@@ -88,6 +88,7 @@ REMEDIES = {
 TITLES = {
     HTTPStatus.FORBIDDEN: "Nothing was changed.",
     HTTPStatus.NOT_FOUND: "There is no page at this address.",
+    HTTPStatus.TOO_MANY_REQUESTS: "There is no answer yet.",
     HTTPStatus.BAD_GATEWAY: "Your change may have been saved.",
     HTTPStatus.SERVICE_UNAVAILABLE: "There is no answer yet.",
 }
@@ -120,10 +121,10 @@ class Server:
     ) -> Reply:
         """Return the page of a place, or its twin in JSON."""
         valid_texts, path = self.files.valid_texts, target.file.path
-        sent = request.query_params
-        filled = {
-            key.removeprefix(PREFIX): sent.getlist(key) for key in sent if key.startswith(PREFIX)
-        }
+        filled: dict[str, list[str]] = {}
+        for key, value in request.query_params.multi_items():
+            if key.startswith(PREFIX):
+                filled.setdefault(key.removeprefix(PREFIX), []).append(value)
         may_write = request.state.visitor.may_write
         view = views.PlaceView(target, query, today(), self.url, filled=filled, may_write=may_write)
         scope = target.file.place if target.file.is_overlay else ALL
@@ -462,7 +463,7 @@ def application(files: UserFiles, url: str | None = None, access: Access | None 
     )
     app.state.server = Server(files, url)
     app.add_middleware(GZipMiddleware, compresslevel=5)
-    app.add_middleware(Guard, access=access)
+    app.add_middleware(Guard, access=access, refuse=_refuse)
     app.include_router(api.routes)
     app.include_router(routes)
     app.openapi()["components"]["schemas"].update(api.extra_schemas())

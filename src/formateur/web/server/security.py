@@ -1,20 +1,24 @@
-"""Who may ask, and what the pages may load.
+"""Who may ask and how much, and what the pages may load.
 
 A browser may ask only on behalf of this server's pages; ``access.py`` says who its user is.
 """
 
-from dataclasses import dataclass
+from collections.abc import Awaitable, Callable
+from contextlib import closing
+from dataclasses import dataclass, field
 from logging import getLogger
 from time import monotonic
 from urllib.parse import quote
+from weakref import WeakValueDictionary
 
-from fastapi import Request, status
+from fastapi import HTTPException, Request, Response, status
 from fastapi.responses import PlainTextResponse
 from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from formateur.web.server import LOOPBACK
 from formateur.web.server.access import Access
+from formateur.web.server.turns import Turn, UserLoad, require_few_parameters
 
 MAX_ADDRESS = 16_000  # bytes of path and query
 HEALTH = "/healthz"
@@ -45,10 +49,15 @@ HEADERS = {
 
 @dataclass(frozen=True)
 class Guard:
-    """Middleware that refuses other sites, notes the `Visitor`, sets strict headers, and logs."""
+    """Middleware that refuses other sites, notes the `Visitor`, sets strict headers, and logs.
+
+    Nothing else happens to a request before it has its `Turn`. ``refuse`` words a limit's error.
+    """
 
     app: ASGIApp
     access: Access
+    refuse: Callable[[Request, Exception], Awaitable[Response]]
+    _loads: WeakValueDictionary[str | None, UserLoad] = field(default_factory=WeakValueDictionary)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Answer a request."""
@@ -64,14 +73,33 @@ class Guard:
                 _log(request, message["status"], monotonic() - start)
             await send(message)
 
-        app = self._refusal(request) or self.app
-        await app(scope, receive, send_with_headers)
+        if refusal := self._refusal(request):
+            await refusal(scope, receive, send_with_headers)
+            return
+        try:
+            await self._answer_in_turn(request, receive, send_with_headers)
+        except HTTPException as error:  # of a limit; the application answers its own
+            response = await self.refuse(request, error)
+            await response(scope, receive, send_with_headers)
+
+    async def _answer_in_turn(self, request: Request, receive: Receive, send: Send) -> None:
+        require_few_parameters(request.scope["query_string"].count(b"&"))
+        visitor = request.state.visitor  # None for a monitor
+        load = self._loads.setdefault(visitor and visitor.user, UserLoad())
+        with closing(Turn(load, request, receive)) as turn:
+            request.state.turn = turn
+
+            async def send_out_of_turn(message: Message) -> None:
+                turn.give_up()  # the response is ready, and its client may be slow to read it
+                await send(message)
+
+            await turn.take()
+            await self.app(request.scope, turn.receive, send_out_of_turn)
 
     def _refusal(self, request: Request) -> PlainTextResponse | None:
         scope = request.scope
-        if scope["path"] == HEALTH:  # a monitor asks it directly, and learns nothing else
-            return None
-        if request.state.visitor is None or self._is_foreign(request):
+        is_monitor = scope["path"] == HEALTH  # it asks directly, and learns nothing else
+        if not is_monitor and (request.state.visitor is None or self._is_foreign(request)):
             where = self.access.origin or ("its IP address" if self.access.host else LOOPBACK)
             text = f"Formateur answers only its own pages, at {where}."
             return PlainTextResponse(text, status.HTTP_403_FORBIDDEN)

@@ -1,8 +1,11 @@
-"""Worker processes: few at a time, each killed at a time limit or when its clients have left.
+"""Worker processes: few at a time, each killed at a time limit.
 
 Requests for the same result share one job. Jobs wait in three queues, so that scenarios cannot take
 every worker from the pages, and neither can keep a write waiting. On a shared server each user has
 at most one job running from each queue, so one of the three reading workers is left to the others.
+
+A job that has begun is finished even if its reader has left, since everybody would pay for the
+start of a new worker. ``turns.py`` limits how many jobs a user can have waiting.
 """
 
 import gc
@@ -14,8 +17,6 @@ from contextlib import AsyncExitStack, suppress
 from dataclasses import dataclass, field
 from functools import partial
 from itertools import count
-from mmap import PAGESIZE
-from pathlib import Path
 from typing import Any, Literal, TypeVar, cast
 from weakref import WeakValueDictionary
 
@@ -23,13 +24,14 @@ from anyio import BrokenWorkerProcess, CapacityLimiter
 from anyio.to_process import run_sync
 from fastapi import HTTPException, Request, status
 
+from formateur.processes import resident_bytes
+from formateur.web.server.turns import RETRY_SECONDS
+
 Result = TypeVar("Result")
 Queue = Literal["page", "scenario", "write"]
 
 MAX_WORKERS = 3  # for reading; one more writes
-MAX_JOBS = {"page": 100, "scenario": 16, "write": 32}  # running or waiting
-MAX_JOBS_PER_USER = 8  # in each queue
-TIME_LIMIT_SECONDS, WAIT_LIMIT_SECONDS, RETRY_SECONDS = 120.0, 60.0, 5
+TIME_LIMIT_SECONDS, WAIT_LIMIT_SECONDS = 120.0, 60.0
 WARM_UP_SECONDS = 60  # anyio ends a worker that has been idle for five minutes
 MAX_CACHED = 200  # results
 MAX_WORKER_BYTES = 200_000_000
@@ -49,6 +51,8 @@ class SharedJob:
         started. Until then it will read the newest files, so it serves every such request.
     waiting
         How many requests await it.
+    has_begun
+        Whether it has been given a worker.
     """
 
     queue: Queue
@@ -56,6 +60,7 @@ class SharedJob:
     address: Hashable = None
     key: Hashable = None
     waiting: int = 0
+    has_begun: bool = False
     future: Task[Any] = field(init=False)
 
 
@@ -81,10 +86,10 @@ class Workers:
         Raises
         ------
         HTTPException
-            503 if too much is waiting; 422 if the time is up or the client has left; 502 if a write
-            was cut off.
+            503 if no worker becomes free; 422 if the time is up or the client has left; 502 if a
+            write was cut off.
         """
-        job = SharedJob(queue, _user_of(request))
+        job = SharedJob(queue, request.state.visitor.user)
         self._enqueue(job, partial(self._in_worker, task, is_repeatable=queue != "write"))
         return cast("Result", await self._result_of(job, request))
 
@@ -109,7 +114,7 @@ class Workers:
             will_serve = other.key is None and other.address == address
             if other.key == key or (will_serve and not self._is_held_back(other, request)):
                 return cast("Result", await self._result_of(other, request))
-        job = SharedJob(queue, _user_of(request), address)
+        job = SharedJob(queue, request.state.visitor.user, address)
 
         async def work_out() -> Result:
             job.key = make_key()
@@ -134,58 +139,65 @@ class Workers:
         """
         work = partial(self._in_worker, warm_up, is_repeatable=True)
         while True:
-            turns = [self._take_turn(work, "page", "") for _ in range(MAX_WORKERS)]
+            turns = [self._take_turn(SharedJob("page", ""), work) for _ in range(MAX_WORKERS)]
             await gather(*turns, return_exceptions=True)
             await sleep(WARM_UP_SECONDS)
 
     def _is_held_back(self, job: SharedJob, request: Request) -> bool:
         """Return whether a ``job`` waits for the turn of another user than that of ``request``."""
-        if job.user in ("", _user_of(request)):
+        if job.user in ("", request.state.visitor.user):
             return False
         earlier = self._jobs[: self._jobs.index(job)]
         return any((other.user, other.queue) == (job.user, job.queue) for other in earlier)
 
     def _enqueue(self, job: SharedJob, work: Callable[[], Awaitable[object]]) -> None:
-        users = [other.user for other in self._jobs if other.queue == job.queue]
-        is_greedy = job.user and users.count(job.user) >= MAX_JOBS_PER_USER
-        if is_greedy or len(users) >= MAX_JOBS[job.queue]:
-            raise _busy()
-        job.future = create_task(self._take_turn(work, job.queue, job.user))
+        job.future = create_task(self._take_turn(job, work))
+        job.future.add_done_callback(lambda _: self._forget(job))
         self._jobs.append(job)
 
-    async def _result_of(self, job: SharedJob, request: Request) -> object:
-        """Await a ``job`` for a ``request``; the last request to leave cancels it."""
-        watcher = create_task(_until_disconnect(request))
-        job.waiting += 1
-        try:
-            await wait([job.future, watcher], return_when=FIRST_COMPLETED)
-            if not job.future.done():
-                raise HTTPException(status.HTTP_422_UNPROCESSABLE_CONTENT, "The client has left.")
-            return job.future.result()
-        finally:
-            watcher.cancel()
-            job.waiting -= 1
-            if not job.waiting:
-                job.future.cancel()
-                self._jobs.remove(job)
+    def _forget(self, job: SharedJob) -> None:
+        if job in self._jobs:
+            self._jobs.remove(job)
+        if job.future.done() and not job.future.cancelled():
+            job.future.exception()  # or asyncio would report an error for which nobody has waited
 
-    async def _take_turn(
-        self, work: Callable[[], Awaitable[object]], queue: Queue, user: str
-    ) -> object:
-        needed = self._slots[queue]
-        if user:  # their own turn comes first, so that their waiting jobs stand in nobody's way
-            needed = [self._turns.setdefault((user, queue), Semaphore(1)), *needed]
+    async def _result_of(self, job: SharedJob, request: Request) -> object:
+        """Await a ``job`` for a ``request``; the last to leave cancels it, unless it has begun."""
+        turn = request.state.turn
+        watcher = create_task(turn.until_disconnect())
+        job.waiting += 1
+        async with turn.paused():
+            try:
+                await wait([job.future, watcher], return_when=FIRST_COMPLETED)
+            finally:
+                watcher.cancel()
+                job.waiting -= 1
+                if not job.waiting and not job.has_begun:
+                    job.future.cancel()
+                    self._forget(job)  # at once, so that no other request joins it
+            has_left = not job.future.done()
+        if has_left:
+            raise HTTPException(status.HTTP_422_UNPROCESSABLE_CONTENT, "The client has left.")
+        return job.future.result()
+
+    async def _take_turn(self, job: SharedJob, work: Callable[[], Awaitable[object]]) -> object:
         async with AsyncExitStack() as held:
+            if job.user:
+                # Their own turn comes first, so that their waiting jobs stand in nobody's way.
+                # It has no time limit: the last of many tabs waits long, but only for its reader.
+                own_turn = self._turns.setdefault((job.user, job.queue), Semaphore(1))
+                await held.enter_async_context(own_turn)
             try:
                 async with timeout(WAIT_LIMIT_SECONDS):
-                    for slots in needed:
+                    for slots in self._slots[job.queue]:
                         await held.enter_async_context(slots)
             except TimeoutError:
                 raise _busy() from None
+            job.has_begun = True
             with suppress(TimeoutError):
                 async with timeout(self.time_limit_seconds):
                     return await work()
-        if queue == "write":
+        if job.queue == "write":
             raise _perhaps_saved()
         raise HTTPException(
             status.HTTP_422_UNPROCESSABLE_CONTENT,
@@ -203,11 +215,6 @@ class Workers:
                     _work, task, may_retire, cancellable=True, limiter=self._limiter
                 )
         raise _busy() if is_repeatable else _perhaps_saved()
-
-
-def _user_of(request: Request) -> str:
-    visitor = request.state.visitor
-    return str(visitor.name or visitor.address)
 
 
 def _perhaps_saved() -> HTTPException:
@@ -230,18 +237,6 @@ def _work(task: Callable[[], Result], may_retire: bool) -> Result:
     gc.set_threshold(50_000)  # a page makes many objects, and few cycles
     gc.collect(1)  # but the last page's polity is one, and holds all its answers
     # A worker keeps every polity that it has read, and only a new process gives that memory back.
-    if next(_tasks_done) and may_retire and _resident_bytes() > MAX_WORKER_BYTES:
+    if next(_tasks_done) and may_retire and resident_bytes() > MAX_WORKER_BYTES:
         os._exit(0)
     return task()
-
-
-def _resident_bytes() -> int:
-    """Return the memory that this process has; 0 on other systems than Linux."""
-    with suppress(OSError):
-        return int(Path("/proc/self/statm").read_bytes().split()[1]) * PAGESIZE
-    return 0
-
-
-async def _until_disconnect(request: Request) -> None:
-    while (await request.receive())["type"] != "http.disconnect":
-        pass
