@@ -4,6 +4,7 @@ import gc
 import os
 import tempfile
 from collections.abc import Callable, Iterator
+from copy import deepcopy
 from datetime import datetime
 from shutil import which
 from threading import Thread
@@ -89,7 +90,11 @@ def service(monkeypatch: pytest.MonkeyPatch) -> Iterator[Service]:
 @pytest.fixture
 def parser_in_process(monkeypatch: pytest.MonkeyPatch) -> None:
     """Parse what was fetched here: to start the parser's own process takes longer than the rest."""
-    monkeypatch.setattr("formateur.importers.parsing.Parser.run", lambda _, task, __: task())
+
+    def run_here(_parser: object, task: Callable[[], object], _limits: object) -> object:
+        return deepcopy(task)()  # a child gets a copy too
+
+    monkeypatch.setattr("formateur.importers.parsing.Parser.run", run_here)
 
 
 @pytest.fixture

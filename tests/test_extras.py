@@ -55,7 +55,7 @@ def test_every_core_dependency_is_imported_and_every_import_is_declared() -> Non
     imported = distribution_names([name for module in modules for name in providers[module]])
     core = distribution_names(PROJECT["dependencies"])
     optional = [text for extra in EXTRAS for text in PROJECT["optional-dependencies"][extra]]
-    assert core - imported == {"python-multipart"}  # FastAPI reads forms with it
+    assert core - imported == set()
     parts_of_others = {"cloudpickle", "fluent-syntax", "pydantic-core", "starlette"}
     assert imported - core - distribution_names(optional) <= parts_of_others
 

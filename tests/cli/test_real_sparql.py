@@ -14,7 +14,7 @@ from formateur.storage.confirmations import read_checks
 from real_services import Holder, RateLimit, rate_limited, sparql_engine
 from services import Answer, Service
 
-pytestmark = pytest.mark.past_record
+pytestmark = [pytest.mark.past_record, pytest.mark.usefixtures("parser_in_process")]
 
 Captured = pytest.CaptureFixture[str]
 MERZ = Holder("DEU", "Friedrich Merz", "2025-05-06")

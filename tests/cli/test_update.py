@@ -14,7 +14,7 @@ from formateur.record.catalog.library import user_record
 from formateur.record.polity import Situation
 from services import ITEM, UNKNOWN, Answer, Binding, Service, sparql, statement
 
-pytestmark = pytest.mark.past_record
+pytestmark = [pytest.mark.past_record, pytest.mark.usefixtures("parser_in_process")]
 
 Captured = pytest.CaptureFixture[str]
 SEATS = "country,party,members,seats\nAustria,ÖVP,183,143\nAustria,SPÖ,183,40\n"

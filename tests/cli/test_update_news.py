@@ -22,7 +22,7 @@ from formateur.storage.publication import record_archive
 from formateur.web.site.pages import pages
 from services import Answer, Service
 
-pytestmark = pytest.mark.past_record
+pytestmark = [pytest.mark.past_record, pytest.mark.usefixtures("parser_in_process")]
 
 Captured = pytest.CaptureFixture[str]
 RESIGNS = "[[Prime Minister of Slovakia|Slovak prime minister]] [[Robert Fico]] resigns."

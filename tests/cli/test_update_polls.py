@@ -27,6 +27,8 @@ from formateur.storage.poll_files import (
 from samples import sampled
 from services import Answer, Service, article, revision
 
+pytestmark = pytest.mark.usefixtures("parser_in_process")
+
 Captured = pytest.CaptureFixture[str]
 SWEDISH = """PublYearMonth,Company,M,L,C,KD,S,V,MP,SD,FI,Uncertain,n,PublDate,collectPeriodFrom,collectPeriodTo,approxPeriod,house
 2020-maj,A,21,3,7,6,30,9,4,18,1,NA,900,2020-05-20,2020-05-10,2020-05-19,FALSE,Alpha
