@@ -152,8 +152,8 @@ class NewsFetch:
                 items = self.client.parser.run(read, current_events.DAY_LIMITS)
                 flagged = self._flag(items)
             except ParseError as error:
-                address = current_events.page_address(day)
-                self._page_faults.append(f"“{title}” is skipped: {error}; read {address} yourself")
+                remedy = f"read {current_events.page_address(day)} yourself"
+                self.problems.append(f"{CURRENT_EVENTS}: “{title}” is skipped: {error}; {remedy}")
                 continue
             except FormateurError as error:
                 self._page_faults.append(str(error))

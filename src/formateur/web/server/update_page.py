@@ -32,7 +32,7 @@ REMEDIES = {
     "if its polls stand in another article, run": (
         "you can try a poll under “Enter a poll” on its page, or import another article with"
     ),
-    "add --with-discarded": "tick “Offer again what was discarded” below",
+    "add --with-discarded": "tick “Offer again what was discarded”",
     "add --anyway": "run: formateur update --from polls --anyway",
     f" ({CONTACT_VARIABLE})": "",
 }
