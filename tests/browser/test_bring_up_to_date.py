@@ -67,7 +67,7 @@ def test_two_countries_are_fetched_reviewed_and_kept(page: Page) -> None:
 
     check_layout(page, "Changes to review")
     expect(page.locator("main")).to_contain_text("confirms the head of government in Slovakia")
-    expect(page.locator("main")).to_contain_text("Wikipedia has no article")
+    expect(page.locator("main")).to_contain_text("Wikipedia gives no article")
     expect(page.get_by_label("Your address")).to_have_count(0)
     assert not user_polls("austria")
     page.get_by_role("button", name="Keep the ticked").click()
