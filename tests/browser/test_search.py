@@ -223,12 +223,26 @@ def test_search_works_from_a_disk(browser: Browser) -> None:
         assert search(page, "Sverige")[0] == "sweden.html"
 
 
-def test_search_needs_only_the_keyboard(page: Page) -> None:
+def test_search_needs_only_the_keyboard_and_keeps_the_choice_as_names_arrive(page: Page) -> None:
+    waiting: list[Route] = []
+    page.route("**/names.js", lambda route: waiting.append(route))
     page.keyboard.type("/iraq")
-    second = page.get_by_role("listbox").get_by_role("option").nth(1).get_attribute("href")
+    expect(page.get_by_role("listbox").get_by_role("option").nth(1)).to_contain_text("Kurdistan")
     page.keyboard.press("ArrowDown")
-    with page.expect_request(f"**/{second}"):
+    (request,) = waiting
+    serve(request)
+    page.wait_for_selector("#search-results:not([aria-busy])")
+    with page.expect_request("**/iraqi-kurdistan.html"):
         page.keyboard.press("Enter")
+
+
+def test_a_further_letter_selects_the_first_result_again(page: Page) -> None:
+    search(page, "iraq")
+    page.keyboard.press("ArrowDown")
+    page.keyboard.press("Backspace")
+    page.wait_for_selector("#search-results:not([aria-busy])")
+    options = page.get_by_role("listbox").get_by_role("option")
+    expect(options.first).to_have_attribute("aria-selected", "true")
 
 
 def test_a_slash_in_another_field_is_typed(page: Page) -> None:

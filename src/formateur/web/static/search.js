@@ -48,6 +48,7 @@ const Search = (() => {
   }
 
   function show(results, message = "") {
+    const chosen = selected && list.children[selected].href; // stays while more names arrive
     list.replaceChildren(...results.map((result, index) => {
       const option = Object.assign(link(result), { id: `search-result-${index}`, tabIndex: -1 });
       option.setAttribute("role", "option");
@@ -57,7 +58,7 @@ const Search = (() => {
     isFinal = results[0]?.isFinal;
     field.setAttribute("aria-expanded", !list.hidden);
     status.textContent = results.length ? "" : message;
-    select(0);
+    select(Math.max(0, [...list.children].findIndex(option => option.href === chosen)));
   }
 
   function select(index) {
@@ -73,6 +74,7 @@ const Search = (() => {
       if (document.activeElement !== field || field.value !== text) return;
       show(results, text.trim() && message);
     };
+    select(0);
     list.setAttribute("aria-busy", true);
     if (!isReady) showIfCurrent([], "Loading the names …");
     try {
