@@ -73,7 +73,7 @@ def api(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Backend]:
 def wiki(api: Backend, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[RateLimit]:
     monkeypatch.setenv("FORMATEUR_HOME", str(tmp_path))
     monkeypatch.setattr(http, "MINUTE_SECONDS", MINUTE_SECONDS)
-    for module in ("update_news", "update_polls", "records"):
+    for module in ("update_news", "update_polls", "update_record"):
         monkeypatch.setattr(f"formateur.cli.{module}.today", lambda: TODAY)
     with rate_limited(api, MINUTE_SECONDS) as limit:
         yield limit

@@ -63,7 +63,9 @@ def seats_today() -> dict[str, int]:
 def test_a_result_becomes_an_election_that_cites_the_revision(
     service: Service, capsys: Captured, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("formateur.cli.records.today", lambda: date(2025, 12, 21))  # still news
+    monkeypatch.setattr(
+        "formateur.cli.update_record.today", lambda: date(2025, 12, 21)
+    )  # still news
     assert update(service, PAGE) == 0
     output = " ".join(capsys.readouterr().out.split())
     assert "The brief says: Christian Stocker leads" in output
@@ -362,8 +364,9 @@ class TestNamingParties:
     def test_a_terminal_asks_until_a_party_is_named(
         self, service: Service, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        for module in ("records", "options"):
+        for module in ("update_common", "options"):
             monkeypatch.setattr(f"formateur.cli.{module}.is_interactive", lambda: True)
+        monkeypatch.setenv("FORMATEUR_CONTACT", "desk@example.org")  # or that is asked first
         monkeypatch.setattr("sys.stdin", StringIO("NEOZ\nNEOS\ny\n"))
         service.answers = [article(TITLE, revision(LIZARDS))]
         assert run(["update", "--from", ADDRESS, "--service", service.address]) == 0

@@ -218,6 +218,31 @@ def test_a_no_on_a_terminal_is_remembered_but_not_a_mere_preview(
     assert is_kept()
 
 
+@pytest.mark.usefixtures("sources")
+def test_of_several_heads_only_the_declined_one_stays_away(monkeypatch: pytest.MonkeyPatch) -> None:
+    answer = sparql(statement("AUT", MARIA, "2025-12-20"), statement("IRL", OTTO, "2025-12-20"))
+    monkeypatch.setattr(http, "download", lambda _: Download(str(answer.body).encode(), ""))
+    update = ["update", "Austria", "Ireland", "--anyway"]
+    with monkeypatch.context() as patch:
+        patch.setattr("sys.stdin", StringIO("n\nn\ny\n"))
+        patch.setattr(sys.stdin, "isatty", lambda: True)
+        assert "Keep those of Ireland?" in run_command(update)[2]
+    run_command([*update, "--yes"])
+    assert (head(), OTTO in user_record("ireland").read_text("utf-8")) == (INCUMBENT, True)
+
+
+@pytest.mark.parametrize(
+    "table",
+    ["date,pollster,CDU/CSU,AfD,SPD\n2025-12-10,A,40,30,20", "country,party,seats\nDEU,SPD,630"],
+)
+@pytest.mark.usefixtures("sources")
+def test_nothing_is_offered_again_from_a_table_of_ones_own(table: str, tmp_path: Path) -> None:
+    path = tmp_path / "mine.csv"
+    path.write_text(table, "utf-8")
+    code, _, error = run_command(["update", "Germany", "--from", str(path), "--with-discarded"])
+    assert (code, "--with-discarded goes with Wikidata" in error) == (2, True)
+
+
 # --- the state machine ----------------------------------------------------------------------------
 
 

@@ -299,6 +299,19 @@ def confirm(question: str, *, yes: bool) -> bool:
     return False
 
 
+def confirm_disputed(name: str) -> bool:
+    """Ask whether to write what repeats or contradicts a record; ``--yes`` does not answer that."""
+    if is_interactive():
+        return confirm(f"Write it for {name} all the same?", yes=False)
+    typer.echo(f"nothing is written for {name}; if you are sure, add --anyway", err=True)
+    return False
+
+
+def prompt(question: str, default: str | None) -> str:
+    """Ask a ``question`` on stderr, and return the answer."""
+    return str(typer.prompt(question, default=default, err=True)).strip()
+
+
 def resolve_ambiguity(sentences: Sequence[str], parse: Callable[..., Parsed]) -> Parsed:
     """Return ``parse(*sentences)``; on a terminal, let the user choose among several readings."""
     from formateur.errors import SentenceError

@@ -15,12 +15,14 @@ from formateur.cli.options import (
     complete_place,
     complete_sentence_argument,
     confirm,
+    confirm_disputed,
     is_interactive,
     job_runner,
     load_period,
     print_data,
     print_report,
     print_text,
+    prompt,
     resolve_ambiguity,
 )
 from formateur.cli.review import print_merge_of, records_to_review, review
@@ -38,9 +40,6 @@ from formateur.questions.arguments import (
 if TYPE_CHECKING:
     from formateur.editing.add import Proposal
     from formateur.editing.corrections import PossibleCorrectionError
-    from formateur.editing.table_rows import Imported
-    from formateur.importers import Importer
-    from formateur.importers.updates import Update
 
 NEW_LIST_QUESTION = (
     "Which party does {} succeed, or where does it stand, from 0 (left) to 10 (right)?"
@@ -238,7 +237,7 @@ def add(
     _show_proposal(proposal)
     draft = proposal.draft
     if proposal.objections and not anyway:
-        is_confirmed = _confirm_disputed(draft.name)
+        is_confirmed = confirm_disputed(draft.name)
     else:
         is_confirmed = confirm(f"Write {draft.path}?", yes=yes)
     if not is_confirmed:
@@ -298,7 +297,7 @@ def _propose_asking(
     if not (may_ask and (proposal.unplaced or proposal.in_doubt)):
         return proposal
     for name in proposal.unplaced:
-        answers[name] = _ask(NEW_LIST_QUESTION.format(name), "unknown")
+        answers[name] = prompt(NEW_LIST_QUESTION.format(name), "unknown")
     ended = list(ends)
     for doubt in proposal.in_doubt:
         if typer.confirm(f"In doubt: {doubt.text}. Is it over?", default=False, err=True):
@@ -312,14 +311,6 @@ def _ask_which_is_corrected(doubt: "PossibleCorrectionError") -> str | None:
         if typer.confirm(f"{original.describe()}\nDoes this correct it?", default=None, err=True):
             return original.reference
     return None
-
-
-def _confirm_disputed(name: str) -> bool:
-    """Ask whether to write what repeats or contradicts a record; ``--yes`` does not answer that."""
-    if is_interactive():
-        return confirm(f"Write it for {name} all the same?", yes=False)
-    typer.echo(f"nothing is written for {name}; if you are sure, add --anyway", err=True)
-    return False
 
 
 def update(
@@ -400,18 +391,16 @@ def update(
     yes: Annotated[bool, typer.Option("--yes", help="Accept every change without asking.")] = False,
 ) -> None:
     """Fetch newer facts, see what they change, keep what you accept."""
-    from formateur.cli.update_common import open_client, print_overdue
-    from formateur.cli.update_polls import Consent, update_polls
+    from formateur.cli.update_common import Consent
+    from formateur.cli.update_polls import update_polls
     from formateur.cli.update_populist import is_populist_source, update_populist
-    from formateur.editing.party_matching import match_parties, parse_choices
-    from formateur.importers import choose_importer
+    from formateur.cli.update_record import update_record
+    from formateur.editing.party_matching import parse_choices
     from formateur.importers.polls.poll_reader import is_poll_source
     from formateur.importers.polls.poll_table import PollChoices
-    from formateur.record.catalog.library import polity_id_of
-    from formateur.storage.lookup import resolve_country
 
     countries = tuple(places or ())
-    table_options = {
+    fact_options = {
         "--party": parties,
         "--column": columns,
         "--pollster": pollster,
@@ -421,168 +410,29 @@ def update(
     if source.lower() == "news":
         from formateur.cli.update_news import update_news
 
-        reject_options({**table_options, **trust_options}, "does not go with news; leave it out")
+        reject_options({**fact_options, **trust_options}, "does not go with news; leave it out")
         update_news(countries, feeds or (), service, yes=yes)
         return
     reject_options({"--feed": feeds}, "goes with --from news")
     if is_populist_source(source):
-        others = {"a country": countries, **table_options, **trust_options}
+        others = {"a country": countries, **fact_options, **trust_options}
         reject_options(others, "does not go with The PopuList; leave it out")
         update_populist(source, service, yes=yes)
         return
     if is_release(source):
-        unused = {"a country": countries, "--service": service, **table_options}
+        unused = {"a country": countries, "--service": service, **fact_options}
         reject_options(unused, "does not go with a whole record; leave it out")
         update_release(source, Trust(key, unsigned, anyway), yes=yes)
         return
     reject_options({"--key": key, "--unsigned": unsigned}, "goes with the archive of a record")
-    choices = parse_choices(parties or ())
-    ask = _ask if is_interactive() and not yes else None
+    consent = Consent(anyway=anyway, with_discarded=with_discarded, yes=yes)
+    named_parties = parse_choices(parties or ())
     if columns or pollster or is_poll_source(source, countries):
-        names = PollChoices(choices, parse_choices(columns or (), "--column"), pollster or "", ask)
-        consent = Consent(anyway=anyway, with_discarded=with_discarded, yes=yes)
-        update_polls(countries, source, service, names, consent)
-        return
-    codes = [resolve_country(polity_id_of(place)) for place in countries]
-    importer = choose_importer(source, service, offers_discarded=with_discarded)
-    if importer.is_one_table:
-        reject_options({"--with-discarded": with_discarded}, "goes with Wikidata and with polls")
-    client = open_client(asks_wikimedia=bool(importer.service), yes=yes)
-    imported = match_parties(importer.read(codes, today(), client), choices, today(), ask)
-    is_current = _update_record(importer, imported, anyway=anyway, yes=yes)
-    print_overdue(imported.asked or [row.polity for row in imported.rows])
-    if imported.failure:
-        typer.echo(imported.failure, err=True)
-    if imported.failure or not is_current:
-        raise typer.Exit(1)
-
-
-def _update_record(importer: "Importer", imported: "Imported", *, anyway: bool, yes: bool) -> bool:
-    """Show what imported rows would change, and keep what is accepted; False if all is declined."""
-    from formateur.cli.update_common import print_discarded
-    from formateur.storage.party_aliases import save_aliases
-
-    updates = _show_updates(importer, imported)
-    if imported.summary:
-        print_text(imported.summary)
-    changed = [update for update in updates if update.changes]
-    if not changed:
-        _report_no_change(importer, imported, updates)
-        return True
-    accepted = _accept_updates(changed, anyway=anyway, yes=yes)
-    for update in accepted:
-        update.write()
-        print_text(f"{update.draft.path} written. These events are marked as your own.")
-        if aliases := imported.aliases.get(update.draft.name):
-            save_aliases(update.draft.name, aliases)
-        if not importer.is_one_table:
-            _remember_heads(update, is_kept=True)
-    declined = [update for update in changed if update not in accepted]
-    if declined and is_interactive() and not importer.is_one_table:  # so somebody has said no
-        for update in declined:
-            _remember_heads(update, is_kept=False)
-        print_discarded()
-    return bool(accepted)
-
-
-def _remember_heads(update: "Update", *, is_kept: bool) -> None:
-    from formateur.editing.change_log import AT_COMMAND_LINE
-    from formateur.importers.offer_decisions import head_statements, remember
-
-    remember(update.draft.name, head_statements(update.rows), AT_COMMAND_LINE, is_kept=is_kept)
-
-
-def _report_no_change(importer: "Importer", imported: "Imported", updates: "list[Update]") -> None:
-    """Say that there is nothing to keep; "else" if something was reported as left out."""
-    from formateur.formatting import count
-
-    if not importer.is_one_table:
-        print_text("No new head is proposed.")
-        return
-    is_partial = not importer.service and any(update.omissions for update in updates)
-    verdict = "else differs" if is_partial or imported.skipped else "differs"
-    print_text(f"Nothing {verdict} in {count(len(imported.rows), 'row')}.")
-    if imported.aliases:
-        typer.echo("nothing is written, so no name is remembered", err=True)
-
-
-def _accept_updates(updates: "list[Update]", *, anyway: bool, yes: bool) -> "list[Update]":
-    """Ask which to keep; ``--yes`` does not cover one that the record contradicts."""
-    disputed = [update for update in updates if update.objections and not anyway]
-    accepted = _confirm_each([update for update in updates if update not in disputed], yes=yes)
-    return accepted + [update for update in disputed if _confirm_disputed(update.draft.name)]
-
-
-def _ask(question: str, default: str | None) -> str:
-    return str(typer.prompt(question, default=default, err=True)).strip()
-
-
-def _show_updates(importer: "Importer", imported: "Imported") -> "list[Update]":
-    """Compare what was read with the record; print each change, its effect and any objection."""
-    from formateur.importers.updates import find_updates
-    from formateur.report.answers.brief import compare_briefs
-
-    updates = list(find_updates(imported.rows, today()))
-    if importer.is_one_table:
-        _require_every_row(importer, updates)
-    _report_unread(imported)
-    for update in updates:
-        for problem in update.problems:
-            _report_skipped(update.rows[0]["country"], problem.message)
-        if update.changes:
-            print_text("\n".join([*update.changes, *compare_briefs(*update.situations())]))
-            update.objections += imported.doubts
-        if update.new_parties:
-            print_text(f"New to the record: {'; '.join(update.new_parties)}.")
-        for objection in update.objections:
-            typer.echo(objection, err=True)
-        if not importer.service:  # only in their own table can users correct a cell
-            for omission in update.omissions:
-                typer.echo(omission, err=True)
-    return updates
-
-
-def _require_every_row(importer: "Importer", updates: "list[Update]") -> None:
-    """Raise `RecordError` with the problems of all rows, if there are any."""
-    from formateur.editing.party_matching import HOW_TO_CHOOSE
-    from formateur.errors import RecordError
-
-    problems = [problem for update in updates for problem in update.problems]
-    if not problems:
-        return
-    if importer.service and any(problem.where == "party" for problem in problems):
-        typer.echo(HOW_TO_CHOOSE, err=True)
-    raise RecordError([*dict.fromkeys(problems)])
-
-
-def _report_unread(imported: "Imported") -> None:
-    """Print the importer's notes, and which columns and polities it has left out."""
-    from formateur.editing.table_rows import UNDATED_COLUMNS
-
-    columns = imported.rows[0].cells if imported.rows else {}
-    if undated := [column for column in UNDATED_COLUMNS if column in columns]:
-        typer.echo(f"not kept, because no event takes them: {', '.join(undated)}", err=True)
-    for note in imported.notes:
-        typer.echo(note, err=True)
-    for code, reason in dict.fromkeys(imported.skipped):
-        _report_skipped(code, reason)
-
-
-def _report_skipped(code: str, reason: str) -> None:
-    from formateur.record.catalog.countries import country
-
-    typer.echo(f"skipped for {country(code).name}: {reason}", err=True)
-
-
-def _confirm_each(updates: "list[Update]", *, yes: bool) -> "list[Update]":
-    """Return the updates that the user accepts."""
-    if len(updates) == 1 or yes or not is_interactive():
-        return updates if updates and confirm("Keep it?", yes=yes) else []
-    return [
-        update
-        for update in updates
-        if typer.confirm(f"Keep {update.draft.name}?", default=False, err=True)
-    ]
+        roles = parse_choices(columns or (), "--column")
+        choices = PollChoices(named_parties, roles, pollster or "", consent.ask)
+        update_polls(countries, source, service, choices, consent)
+    else:
+        update_record(countries, source, service, named_parties, consent)
 
 
 def check(

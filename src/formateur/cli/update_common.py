@@ -1,10 +1,12 @@
-"""What the branches of ``update`` share: the contact, progress, and what is still overdue."""
+"""What the branches of ``update`` share: the contact, progress, consent, and what is overdue."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Mapping, Sequence
+from typing import NamedTuple
 
 import typer
 
-from formateur.cli.options import is_interactive, print_text
+from formateur.cli.options import confirm, is_interactive, print_text, prompt
+from formateur.editing.change_log import AT_COMMAND_LINE
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize, format_date
 from formateur.importers.contact import (
@@ -15,9 +17,28 @@ from formateur.importers.contact import (
     save_contact,
 )
 from formateur.importers.http import Client
-from formateur.importers.offer_decisions import HOW_TO_RECONSIDER
-from formateur.questions.arguments import today
+from formateur.importers.offer_decisions import HOW_TO_RECONSIDER, Statements, remember
+from formateur.questions.arguments import reject_options, today
+from formateur.record.catalog.countries import name_polities
 from formateur.report.listings.stale import overdue_items
+
+
+class Consent(NamedTuple):
+    """The options ``--anyway``, ``--with-discarded`` and ``--yes``."""
+
+    anyway: bool
+    with_discarded: bool
+    yes: bool
+
+    @property
+    def ask(self) -> Callable[[str, str | None], str] | None:
+        """What puts a question on a source to the user; None if nobody is to be asked."""
+        return prompt if is_interactive() and not self.yes else None
+
+    def reject_with_discarded(self) -> None:
+        """Raise `FormateurError` if that option is given, for a source of which no "no" is kept."""
+        reason = "goes with Wikidata and with fetched polls; leave it out"
+        reject_options({"--with-discarded": self.with_discarded}, reason)
 
 
 def print_progress(line: str) -> None:
@@ -47,8 +68,27 @@ def _ask_for_contact() -> None:
             typer.echo(str(error), err=True)
 
 
-def print_discarded() -> None:
-    """Say that a "no" is remembered."""
+def choose_polities(polity_ids: Sequence[str], *, yes: bool) -> list[str]:
+    """Return those whose changes the user accepts; who declines several is asked about each."""
+    if not polity_ids:
+        return []
+    if len(polity_ids) == 1 or yes or not is_interactive():
+        return list(polity_ids) if confirm("Keep it?", yes=yes) else []
+    if typer.confirm("Keep them all?", default=False, err=True):
+        return list(polity_ids)
+    chosen = []
+    for polity_id in polity_ids:
+        if typer.confirm(f"Keep those of {name_polities([polity_id])}?", default=False, err=True):
+            chosen.append(polity_id)
+    return chosen
+
+
+def remember_declined(declined: Mapping[str, Statements]) -> None:
+    """Store a "no" to what a source states on each polity, and say so."""
+    if not any(declined.values()) or not is_interactive():  # without a terminal nobody has said no
+        return
+    for polity_id, statements in declined.items():
+        remember(polity_id, statements, AT_COMMAND_LINE, is_kept=False)
     text = "What you declined is not offered again until its source changes"
     typer.echo(f"{text}; {HOW_TO_RECONSIDER}.", err=True)
 

@@ -2,16 +2,20 @@
 
 from collections.abc import Sequence
 from pathlib import Path
-from typing import NamedTuple
 
 import typer
 
-from formateur.cli.options import confirm, is_interactive, print_text
-from formateur.cli.update_common import open_client, print_discarded, print_overdue
-from formateur.editing.change_log import AT_COMMAND_LINE
+from formateur.cli.options import print_text
+from formateur.cli.update_common import (
+    Consent,
+    choose_polities,
+    open_client,
+    print_overdue,
+    remember_declined,
+)
 from formateur.errors import FormateurError
 from formateur.importers import check_service
-from formateur.importers.offer_decisions import poll_statements, remember
+from formateur.importers.offer_decisions import poll_statements
 from formateur.importers.polls.poll_fetching import PollFetch, polled_polities
 from formateur.importers.polls.poll_reader import (
     OWN_SOURCE,
@@ -28,14 +32,6 @@ from formateur.record.catalog.countries import name_polities
 from formateur.record.catalog.library import library_polities, polity_id_of
 from formateur.storage.lookup import find_polity
 from formateur.storage.polities import library_polity
-
-
-class Consent(NamedTuple):
-    """The options ``--anyway``, ``--with-discarded`` and ``--yes``."""
-
-    anyway: bool
-    with_discarded: bool
-    yes: bool
 
 
 def update_polls(
@@ -55,40 +51,28 @@ def update_polls(
         keeps_doubted=consent.anyway,
         offers_discarded=consent.with_discarded,
     )
-    _read(fetch, source, polity_ids)
+    _read(fetch, source, polity_ids, consent)
     if len(fetch.errors) == 1 and not fetch.compared:
         raise fetch.errors[0]
-    for line in (*fetch.notes, *fetch.errors):
-        typer.echo(str(line), err=True)
-    _show(fetch.updates)
-    if summary := fetch.summary():
-        print_text(summary)
-    accepted = _accept(fetch.updates, yes=consent.yes)
-    for update in accepted:
-        print_text(f"{update.write()} written.")
-    declined = [update for update in fetch.updates if update.is_fetched and update not in accepted]
-    if declined and is_interactive():  # so somebody has said no
-        for update in declined:
-            statements = poll_statements(update.polls)
-            remember(update.polity.id, statements, AT_COMMAND_LINE, is_kept=False)
-        print_discarded()
+    _show(fetch)
+    is_any_kept = _keep_accepted(fetch.updates, yes=consent.yes)
     print_overdue(polity_ids or fetch.compared)
     has_new_polls = fetch.updates or fetch.withheld
-    if fetch.errors or (has_new_polls and not accepted):
+    if fetch.errors or (has_new_polls and not is_any_kept):
         raise typer.Exit(1)
 
 
-def _accept(updates: Sequence[PollUpdate], *, yes: bool) -> Sequence[PollUpdate]:
-    """Return the ``updates`` that the user accepts; who declines several is asked about each."""
-    if len(updates) < 2 or yes or not is_interactive():
-        return updates if updates and confirm("Keep it?", yes=yes) else []
-    if typer.confirm("Keep them all?", default=False, err=True):
-        return updates
-    return [
-        update
-        for update in updates
-        if typer.confirm(f"Keep those of {update.polity.name}?", default=False, err=True)
-    ]
+def _keep_accepted(updates: Sequence[PollUpdate], *, yes: bool) -> bool:
+    """Write the ``updates`` that the user accepts, and return whether there is one."""
+    accepted = choose_polities([update.polity.id for update in updates], yes=yes)
+    declined = {}
+    for update in updates:
+        if update.polity.id in accepted:
+            print_text(f"{update.write()} written.")
+        elif update.is_fetched:
+            declined[update.polity.id] = poll_statements(update.polls)
+    remember_declined(declined)
+    return bool(accepted)
 
 
 def _with_source(named: Sequence[str]) -> list[str]:
@@ -108,7 +92,7 @@ def _asks_wikipedia(source: str, polity_ids: Sequence[str]) -> bool:
     return "wikipedia.org/" in source
 
 
-def _read(fetch: PollFetch, source: str, polity_ids: Sequence[str]) -> None:
+def _read(fetch: PollFetch, source: str, polity_ids: Sequence[str], consent: Consent) -> None:
     polity_id = polity_ids[0] if len(polity_ids) == 1 else None
     if source.lower() == OWN_SOURCE:
         fetch.read_own_sources(polity_ids)
@@ -118,17 +102,24 @@ def _read(fetch: PollFetch, source: str, polity_ids: Sequence[str]) -> None:
         reject_options(
             {"--service": fetch.mirror}, "does not go with a file; leave one of them out"
         )
-        fetch.compare(read_poll_file(Path(source), polity_id, today(), fetch.choices), polity_ids)
+        imported = read_poll_file(Path(source), polity_id, today(), fetch.choices)
+        if not imported.is_fetched:
+            consent.reject_with_discarded()
+        fetch.compare(imported, polity_ids)
     elif polity_id:
         fetch.read_article(source, polity_id)
     else:
         raise FormateurError("name the article's country: formateur update COUNTRY --from ADDRESS")
 
 
-def _show(updates: Sequence[PollUpdate]) -> None:
-    for update in updates:
+def _show(fetch: PollFetch) -> None:
+    for line in (*fetch.notes, *fetch.errors):
+        typer.echo(str(line), err=True)
+    for update in fetch.updates:
         print_text("\n".join(update.changes()))
         for doubt in update.doubts:
             print_text(f"  In doubt: {doubt}")
-    for line in credit_lines(updates):
+    for line in credit_lines(fetch.updates):
         print_text(line)
+    if summary := fetch.summary():
+        print_text(summary)
