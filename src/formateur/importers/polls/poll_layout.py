@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from itertools import takewhile
 from pathlib import Path
 from textwrap import shorten
@@ -128,31 +128,51 @@ def poll_rows(table: PollTable, aliases: Mapping[str, str], pollster: str = "") 
     RecordError
         With the columns found, if none has the date or the pollster.
     """
-    roles = {column: role_of(column, aliases) for column in table.columns}
-    chosen: dict[ColumnRole, ColumnName] = {}
-    for column in sorted(roles, key=lambda column: _precedence(column, aliases)):
-        if (role := roles[column]) and role not in (*REPEATABLE_ROLES, ColumnRole.IGNORE):
-            chosen.setdefault(role, column)
-    date_parts = [] if DATE_ROLES & {*chosen} else _date_parts(table)
-    implied = {ColumnRole.POLLSTER: pollster, ColumnRole.DATE: date_parts}
-    _require_roles(table, {*chosen, *filter(implied.get, implied)})
-    rows = []
-    for line, cells in table.rows.items():
-        texts = {column: cell.text for cell in cells for column in cell.columns}
-        fields = {role: texts.get(column, "") for role, column in chosen.items()}
-        if date_parts:
-            fields[ColumnRole.DATE] = "-".join(texts.get(column, "") for column in date_parts)
-        name = fields.get(ColumnRole.POLLSTER, "")
-        if name and "/" in chosen[ColumnRole.POLLSTER].label:  # "Polling firm/Commissioner"
-            name = name.partition("/")[0].strip()
-        figures = [cell for cell in cells if roles[cell.columns[0]] in (None, *REPEATABLE_ROLES)]
-        rows.append(PollRow(table, line, fields | {ColumnRole.POLLSTER: name or pollster}, figures))
-    if ColumnRole.PARTY in chosen:
+    layout = _find_layout(table, aliases)
+    _require_roles(table, layout, pollster)
+    rows = [layout.read_row(table, line, pollster) for line in table.rows]
+    if ColumnRole.PARTY in layout.columns:
         return _widen(rows)
     polls = {*map(_poll_fields, rows)}
-    if ColumnRole.SHARE in chosen and len(rows) > 2 * len(polls):  # a row for each party
+    has_row_for_each_party = ColumnRole.SHARE in layout.columns and len(rows) > 2 * len(polls)
+    if has_row_for_each_party:
         raise _missing_roles(table, [ColumnRole.PARTY])
     return rows
+
+
+@dataclass
+class _TableLayout:
+    """The column for each role, the columns that may hold figures, and those of a split date."""
+
+    columns: dict[ColumnRole, ColumnName] = field(default_factory=dict)
+    figure_columns: set[ColumnName] = field(default_factory=set)
+    date_parts: list[ColumnName] = field(default_factory=list)
+
+    def read_row(self, table: PollTable, line: int, default_pollster: str) -> PollRow:
+        cells = table.rows[line]
+        texts = {column: cell.text for cell in cells for column in cell.columns}
+        fields = {role: texts.get(column, "") for role, column in self.columns.items()}
+        if self.date_parts:
+            fields[ColumnRole.DATE] = "-".join(texts.get(column, "") for column in self.date_parts)
+        name = fields.get(ColumnRole.POLLSTER, "")
+        if name and "/" in self.columns[ColumnRole.POLLSTER].label:  # "Polling firm/Commissioner"
+            name = name.partition("/")[0].strip()
+        fields[ColumnRole.POLLSTER] = name or default_pollster
+        figures = [cell for cell in cells if cell.columns[0] in self.figure_columns]
+        return PollRow(table, line, fields, figures)
+
+
+def _find_layout(table: PollTable, aliases: Mapping[str, str]) -> _TableLayout:
+    layout = _TableLayout()
+    for column in sorted(table.columns, key=lambda column: _precedence(column, aliases)):
+        role = role_of(column, aliases)
+        if role is None or role in REPEATABLE_ROLES:
+            layout.figure_columns.add(column)
+        elif role is not ColumnRole.IGNORE:
+            layout.columns.setdefault(role, column)
+    if DATE_ROLES.isdisjoint(layout.columns):
+        layout.date_parts = _date_parts(table)
+    return layout
 
 
 def _date_parts(table: PollTable) -> list[ColumnName]:
@@ -165,11 +185,12 @@ def _precedence(column: ColumnName, aliases: Mapping[str, str]) -> int:
     return -1 if find_alias(aliases, *column) else match_role(column.label)[1]
 
 
-def _require_roles(table: PollTable, roles: set[ColumnRole]) -> None:
+def _require_roles(table: PollTable, layout: _TableLayout, pollster: str) -> None:
+    roles = set(layout.columns)
     missing = []
-    if not roles & DATE_ROLES:
+    if not roles & DATE_ROLES and not layout.date_parts:
         missing.append(ColumnRole.DATE)
-    if ColumnRole.POLLSTER not in roles:
+    if ColumnRole.POLLSTER not in roles and not pollster:
         missing.append(ColumnRole.POLLSTER)
     if ColumnRole.PARTY in roles and not roles & {ColumnRole.SHARE, ColumnRole.SEATS}:
         missing.append(ColumnRole.SHARE)
