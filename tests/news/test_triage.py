@@ -23,6 +23,13 @@ from formateur.record.catalog.library import read_data
         ("The opposition wins the Senate run-off election in Georgia.", (), None),
         ("The opposition wins the parliamentary election in Georgia.", (), "georgia"),
         ("Voters in New Mexico go to the polls in a general election.", (), None),
+        ("Voters in Mexico go to the polls in a general election.", (), "mexico"),
+        ("Voters in the Niger Delta go to the polls in a general election.", (), None),
+        ("Voters in Niger go to the polls in a general election.", (), "niger"),
+        ("Voters in Benin City go to the polls in a general election.", (), None),
+        ("Voters in Benin go to the polls in a general election.", (), "benin"),
+        ("Georgia's prime minister resigns, the U.S. State Department says.", (), "georgia"),
+        ("Georgia's prime minister Irakli Kobakhidze resigns in Atlanta.", (), "georgia"),
         ("Floods kill three people in the Netherlands.", (), None),
     ],
 )

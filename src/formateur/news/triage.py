@@ -118,7 +118,7 @@ def _choose_country(text: str, topics: Sequence[str], head_countries: set[str]) 
         code = find_country(part)
         if code is None or (code == UNION and head_countries):
             continue
-        if is_about_namesake(code, " ".join([text, *topics])):
+        if code not in head_countries and is_about_namesake(code, " ".join([text, *topics])):
             return None
         return code
     return next(iter(head_countries)) if len(head_countries) == 1 else None
