@@ -2,16 +2,18 @@
 
 import asyncio
 import os
+import re
 import socket
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from functools import partial
+from itertools import product
 from pathlib import Path
 from threading import Thread
 from time import monotonic, sleep
-from typing import Any
+from typing import Any, get_args
 from unittest.mock import AsyncMock
 
 import pytest
@@ -20,13 +22,15 @@ from fastapi import HTTPException, Request
 from httpx2 import Client
 
 from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
-from formateur.record.catalog.library import library_polities
+from formateur.record.catalog.library import RECORD_DATE, library_polities
 from formateur.web.server.access import Access, Visitor
 from formateur.web.server.app import MAX_FORM_BYTES, application
-from formateur.web.server.forms import MAX_TICKED
+from formateur.web.server.forms import MAX_TICKED, UpdateQuery
+from formateur.web.server.offers import Offer, OfferKind
 from formateur.web.server.replies import Reply
 from formateur.web.server.security import Guard
 from formateur.web.server.turns import MAX_OPEN_REQUESTS, MAX_PARAMETERS, Turn, UserLoad
+from formateur.web.server.update_page import update_page
 from formateur.web.server.user_files import UserFiles
 from formateur.web.server.workers import MAX_WORKERS, SharedJob, Workers
 
@@ -206,8 +210,16 @@ def test_a_form_with_too_many_fields_is_refused(server: Running, path: str, has_
     assert (answer.status_code, "600 parameters" in answer.text) == (422, True)
 
 
-def test_the_largest_forms_are_within_the_limit() -> None:
-    assert MAX_PARAMETERS > MAX_TICKED > 2 * len(library_polities())
+def test_the_largest_form_is_within_the_limits(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """An update may find a new head and new polls for every polity."""
+    monkeypatch.setenv("FORMATEUR_HOME", str(tmp_path))
+    for place, kind in product(library_polities(), get_args(OfferKind)):
+        Offer(place=place, kind=kind, day=RECORD_DATE, changes=[], effect=[], doubts=[]).save()
+    page = update_page(UpdateQuery(), RECORD_DATE, may_write=True, is_running=False)
+    fields = max(len(re.findall(r"<\w+ [^>]*\bname=", form)) for form in page.split("<form"))
+    assert 2 * len(library_polities()) < fields <= min(MAX_PARAMETERS, MAX_TICKED)
 
 
 def test_a_stalled_upload_holds_up_no_other_request_but_counts_with_its_bytes(
