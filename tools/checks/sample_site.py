@@ -13,6 +13,7 @@ from formateur.news.reading import read_article
 from formateur.parallel import JobRunner, cpu_count
 from formateur.record.catalog.library import polity_id_of
 from formateur.storage.files import load_period
+from formateur.storage.waits import all_waits
 from formateur.web.addresses import day_page
 from formateur.web.redirects import Redirects
 from formateur.web.site.build import write_pages
@@ -59,6 +60,7 @@ def main(folder: Path) -> None:
     (folder / "reading.html").write_text(report_page(reading, in_site=True), encoding="utf-8")
     use_record(past_record())
     write_pages(folder, (pages(TODAY)[name] for name in OF_PAST_RECORD))
+    all_waits()  # into the cache, or the first page of a test's server would replay every polity
 
 
 if __name__ == "__main__":
