@@ -106,7 +106,10 @@ def attack(address: str, request: Request, numbers: Iterator[int], is_over: Even
 
 
 def hostile_readers(process_id: int, address: str) -> None:
-    """Time a colleague's uncached pages alone, and during each of the `ATTACKS`."""
+    """Time a colleague's uncached pages alone, and during each of the `ATTACKS`.
+
+    The workers that have ended include any that has retired on reaching its limit of memory.
+    """
     days = (date(2024, 3, 1) + timedelta(number) for number in count())
     with as_user(address, "ben") as ben:
 
