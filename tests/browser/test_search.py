@@ -236,7 +236,7 @@ def test_search_needs_only_the_keyboard_and_keeps_the_choice_as_names_arrive(pag
         page.keyboard.press("Enter")
 
 
-def test_a_further_letter_selects_the_first_result_again(page: Page) -> None:
+def test_changing_the_text_selects_the_first_result_again(page: Page) -> None:
     search(page, "iraq")
     page.keyboard.press("ArrowDown")
     page.keyboard.press("Backspace")

@@ -63,9 +63,8 @@ def seats_today() -> dict[str, int]:
 def test_a_result_becomes_an_election_that_cites_the_revision(
     service: Service, capsys: Captured, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(
-        "formateur.cli.update_record.today", lambda: date(2025, 12, 21)
-    )  # still news
+    day_after = date(2025, 12, 21)  # the election is still news
+    monkeypatch.setattr("formateur.cli.update_record.today", lambda: day_after)
     assert update(service, PAGE) == 0
     output = " ".join(capsys.readouterr().out.split())
     assert "The brief says: Christian Stocker leads" in output

@@ -1,12 +1,13 @@
 """What the branches of ``update`` share: the contact, progress, consent, and what is overdue."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 import typer
 
 from formateur.cli.options import confirm, is_interactive, print_text, prompt
 from formateur.editing.change_log import AT_COMMAND_LINE
+from formateur.editing.party_matching import Ask
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize, format_date
 from formateur.importers.contact import (
@@ -31,12 +32,12 @@ class Consent(NamedTuple):
     yes: bool
 
     @property
-    def ask(self) -> Callable[[str, str | None], str] | None:
-        """What puts a question on a source to the user; None if nobody is to be asked."""
+    def ask(self) -> Ask | None:
+        """The prompt for unknown parties and columns; None with ``--yes`` or without a terminal."""
         return prompt if is_interactive() and not self.yes else None
 
     def reject_with_discarded(self) -> None:
-        """Raise `FormateurError` if that option is given, for a source of which no "no" is kept."""
+        """Raise `FormateurError` if it is given; for sources whose offers are not remembered."""
         reason = "goes with Wikidata and with fetched polls; leave it out"
         reject_options({"--with-discarded": self.with_discarded}, reason)
 

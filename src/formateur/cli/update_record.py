@@ -35,9 +35,10 @@ def update_record(
     parties: Mapping[str, str],
     consent: Consent,
 ) -> None:
-    """Import heads or seats for some places, or for all; exit with 1 if some are not kept.
+    """Import heads or seats for some places, or for all.
 
-    ``parties`` says which party a name of the source means.
+    ``parties`` says which party a name of the source means. It exits with 1 if the source fails,
+    or if there are changes and none is kept.
     """
     codes = [resolve_country(polity_id_of(place)) for place in places]
     importer = choose_importer(source, mirror, offers_discarded=consent.with_discarded)
