@@ -150,6 +150,15 @@ def sentence(text: str) -> str:
     return text if text.endswith((".", "?", "!")) else f"{text}."
 
 
+def without_article(name: str) -> str:
+    """Return a name without a leading "the".
+
+    >>> without_article("The Supreme Court")
+    'Supreme Court'
+    """
+    return name.removeprefix("the ").removeprefix("The ")
+
+
 def possessive(name: str) -> str:
     """Return the possessive form of a name.
 

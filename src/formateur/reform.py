@@ -204,7 +204,7 @@ def _with_foreign_votes(situation: Situation, other: Procedure) -> Situation:
     Offices that are filled stay filled. If no vote is pending, ``situation`` itself is returned.
     """
     procedure, state = situation.procedure, situation.state
-    if state.government_since or not situation.track:
+    if not (situation.awaits_government and situation.track):
         return situation
     if not votes_to_government(situation, procedure):
         return situation

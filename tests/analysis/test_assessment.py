@@ -37,7 +37,7 @@ def findings_of(situation: fm.Situation) -> dict[str, dict[str, object]]:
         ("Iraq", "2022-02-07", "vote", "sitting", "defeat"),
         ("Germany", "2020-02-01", "government", "successor", "last_count"),
         ("Germany", "2025-05-06", "government", "successor", "needed_partners"),
-        ("Britain", "1979-03-29", "government", "successor", "crisis"),
+        ("Britain", "1979-03-29", "talks", "successor", "crisis"),
         ("Germany", "2025-05-05", "vote", "sitting", "secret_ballot"),
         ("Greece", "2014-12-28", "vote", "sitting", "dissolution_at_stake"),
         ("Japan", "2025-10-10", "talks", "government", "largest_party"),

@@ -206,7 +206,11 @@ def test_spd_or_fdp_could_each_unblock_germany_on_20_november_2017() -> None:
 
 # ExBulletin, 26 April 2021: Trifonov forms no government and takes no support; Sputnik, 5 May: the mandates come back
 def test_only_itn_could_have_saved_the_bulgarian_parliament_on_4_may_2021() -> None:
-    assert sole_unblockers(government("bulgaria-2021", "2021-05-04")) == {"itn"}
+    analysis = government("bulgaria-2021", "2021-05-04")
+    assert "stefanova" not in analysis.candidates  # she gave the mandate back on 28 April
+    without_itn = analysis.find_routes(without=["itn"]).routes
+    assert without_itn
+    assert all(route.broken for route in without_itn)
 
 
 # The Sofia Globe, 16 May 2023: PP-DB backs no government of GERB; bne IntelliNews, 22 May: the two agree

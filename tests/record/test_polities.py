@@ -218,7 +218,7 @@ def test_the_world_is_covered() -> None:
             "2023-12-05",
             "Mateusz Morawiecki leads a minority government in Poland, with 194",
         ),
-        ("Bangladesh", "2024-09-01", "Muhammad Yunus has been Bangladesh's acting"),
+        ("Bangladesh", "2024-09-01", "Muhammad Yunus leads an interim government"),
         (
             "Japan",
             "1955-06-01",

@@ -17,7 +17,7 @@ from formateur.forecasting.precedents import (
     past_cabinets,
     years_between,
 )
-from formateur.forecasting.survival import Tenure
+from formateur.forecasting.survival import SittingCabinet
 from formateur.record.polity import Polity, Situation
 from formateur.storage.polities import library_polity
 from formateur.storage.succession import polities
@@ -97,7 +97,7 @@ class Spell:
     """
 
     began: date
-    tenure: Tenure
+    tenure: SittingCabinet
     years: float
     has_ended: bool
 
@@ -185,7 +185,7 @@ def spells(polity_id: str) -> tuple[Spell, ...]:
     for cabinet in cabinets:
         if not cabinet.shares or any(map(cabinet.continues, cabinets)):
             continue
-        if tenure := Tenure.of(polity.on(cabinet.began)):
+        if tenure := SittingCabinet.of(polity.on(cabinet.began)):
             changed = day_of_change(cabinet, cabinets)
             years = years_between(cabinet.began, changed or polity.file.as_of)
             results.append(Spell(cabinet.began, tenure, years, has_ended=changed is not None))

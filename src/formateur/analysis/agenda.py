@@ -48,13 +48,13 @@ def agenda_of(situation: Situation, level: Firmness) -> Agenda:
     """Decide what a day is about, by the commitments of at least a ``level`` of firmness."""
     if situation.state.is_dissolved and not is_vote_called(situation):
         return Agenda(Phase.DISSOLUTION, None)
-    if situation.is_counting and not situation.state.government_since:
+    if situation.is_counting and situation.awaits_government:
         return Agenda(Phase.TALKS, None)
     pending = _analyze_pending(situation, level)
     pending = _follow_candidate(pending, level) if pending else None
     if pending and _is_main_business(KeyVote(pending)):
         return Agenda(Phase.VOTE, pending)
-    if situation.state.government_since:
+    if not situation.awaits_government:
         return Agenda(Phase.GOVERNMENT, pending)
     if pending and situation.nominee in filter(None, pending.candidates):
         return Agenda(Phase.TALKS, pending)  # the mandate is theirs, even if they have no name
@@ -68,7 +68,7 @@ def is_vote_called(situation: Situation) -> bool:
 
 
 def _analyze_pending(situation: Situation, level: Firmness) -> Analysis | None:
-    is_over = situation.day > situation.period.ends and situation.state.government_since
+    is_over = situation.day > situation.period.ends and not situation.awaits_government
     if is_over and not is_vote_called(situation):
         return None
     step, goal = next_vote(situation), default_goal(situation)
@@ -122,7 +122,7 @@ def _is_toppled(vote: KeyVote) -> bool:
 def _is_main_business(vote: KeyVote) -> bool:
     """True if a pending vote matters more than the government in office, or than the talks."""
     situation = vote.situation
-    if situation.state.government_since and not (
+    if not situation.awaits_government and not (
         is_vote_called(situation) or _elects_head_of_state(vote) or _is_chair_deadlocked(vote)
     ):
         return False

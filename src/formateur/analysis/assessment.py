@@ -51,6 +51,7 @@ from formateur.analysis.findings.government import (
     find_government,
     find_interim,
     find_last_count,
+    find_last_government,
     find_no_parliament,
     find_unconfirmed_government,
     find_vacant_seats,
@@ -92,7 +93,7 @@ from formateur.analysis.results import Analysis
 from formateur.analysis.stability import CabinetType, Stability, assess_stability
 from formateur.analysis.whip import WhipCount
 from formateur.constitution.decisions import DecisionKind
-from formateur.record.derived.bargaining import Round, running_round
+from formateur.record.derived.bargaining import Round, is_only_fall_known, running_round
 from formateur.record.derived.completeness import is_count_current
 from formateur.record.derived.party_sizes import largest_parties
 from formateur.record.model.commitment_terms import Firmness
@@ -161,7 +162,7 @@ def _assess(situation: Situation, goal: Goal | None, level: Firmness) -> "Assess
 
 def _is_successor_named(situation: Situation) -> bool:
     """True if somebody is forming the next government, so that the two goals are one."""
-    if situation.state.government_since or not situation.nominee:
+    if not situation.awaits_government or not situation.nominee:
         return False
     return bool(votes_to_government(situation, situation.procedure))
 
@@ -226,7 +227,17 @@ class Assessment:
     @property
     def is_forming(self) -> bool:
         """True while a vote or talks are what the day is about."""
-        return self.phase in (Phase.VOTE, Phase.TALKS)
+        return self.phase in (Phase.VOTE, Phase.TALKS) and not self.is_about_fall
+
+    @cached_property
+    def is_about_fall(self) -> bool:
+        """True if a government has ended, and the record has nothing on the search for the next."""
+        return self.phase is Phase.TALKS and is_only_fall_known(self.situation)
+
+    @property
+    def is_about_government(self) -> bool:
+        """True if the day is about the government in office, or about its fall and no more."""
+        return self.phase is Phase.GOVERNMENT or self.is_about_fall
 
     @cached_property
     def vote(self) -> KeyVote | None:
@@ -241,9 +252,9 @@ class Assessment:
     @property
     def cabinet_type(self) -> CabinetType | None:
         """Whether the cabinet has a majority by itself, with outside support, or not at all."""
-        if not self.situation.state.government_since or self.situation.is_led_by_head_of_state:
+        if self.situation.awaits_government or self.situation.is_led_by_head_of_state:
             return None
-        if self.situation.has_suffered(Gravity.FALLEN) or not self.is_count_current:
+        if self.situation.government.acting or not self.is_count_current:
             return None
         return self.stability.cabinet_type if self.stability else None
 
@@ -288,7 +299,7 @@ class Assessment:
             return None
         if self.pending and (special := special_vote(self.pending)):
             return special
-        if situation.state.government_since:
+        if not situation.awaits_government:
             return None
         question = build_question(situation, "government", level=self.level)
         if question is None and not find_chosen_leader(situation):
@@ -312,7 +323,7 @@ class Assessment:
             whip, side = vote.whip, vote.whip.tally.with_partners
         elif vote and vote.analysis.is_secured and vote.analysis.vote.leads and whip.vote.leads:
             return None
-        if self.situation.state.government_since and self.stability and not (vote and vote.person):
+        if not self.situation.awaits_government and self.stability and not (vote and vote.person):
             side = self.stability.supported
         return find_binding_threshold(whip, side)
 
@@ -359,9 +370,11 @@ class Assessment:
     @cached_property
     def goal_vote(self) -> KeyVote | None:
         """The hardest vote to the goal; None if the question is who could topple a government."""
+        if self.is_about_fall and self.asked is None:
+            return None  # whoever were counted would be our guess
         situation, state = self.situation, self.situation.state
         only_acts_remain = situation.track and self.asked is None
-        is_decided = state.government_since or state.dissolution or only_acts_remain
+        is_decided = not situation.awaits_government or state.dissolution or only_acts_remain
         if (self.goal == "successor" and is_decided) or not largest_parties(situation):
             return None
         return KeyVote(self.analysis) if self.analysis else None
@@ -386,6 +399,8 @@ class Assessment:
         crisis = find_crisis(self.situation)
         if crisis and crisis.fate is Fate.COUP:  # no caretaker is left
             return crisis
+        if self.situation.are_steps_unknown and not self.situation.follows_election:
+            return find_last_government(self.situation)
         return find_wait(self.situation)
 
     @cached_property
@@ -393,10 +408,10 @@ class Assessment:
         """The one obstacle or dependency of the day."""
         if self.vote:
             return find_obstacle(self.vote)
-        if self.phase is Phase.TALKS:
+        if self.phase is Phase.TALKS and not self.is_about_fall:
             return find_talks_obstacle(self.situation)
         if isinstance(self.standing, Crisis):
-            return find_interim(self.situation)
+            return find_interim(self.situation) if self.situation.government.acting else None
         if self.phase is Phase.GOVERNMENT and self.stability:
             is_unconfirmed = find_unconfirmed_government(self.situation)
             return None if is_unconfirmed else find_dependency(self.stability)
@@ -415,7 +430,7 @@ class Assessment:
     @cached_property
     def last_count(self) -> Finding | None:
         """The government's seats with their date, if `standing` cannot tell them."""
-        if self.phase is not Phase.GOVERNMENT or isinstance(self.standing, CabinetSupport):
+        if not self.is_about_government or isinstance(self.standing, CabinetSupport):
             return None
         return find_last_count(self.stability) if self.stability else None
 
@@ -495,7 +510,7 @@ class Assessment:
             return self.wait.explain(self.causes)
         if self.asked:
             return self.causes
-        if not is_waiting(self.situation):
+        if self.is_about_fall or not is_waiting(self.situation):
             return self._explain_government()
         return *main_disputes(self.disputes), *self.causes  # over an office, beside a government
 
@@ -533,7 +548,7 @@ class Assessment:
     @cached_property
     def options(self) -> tuple[Combination, ...]:
         """The combinations that the record names, for a pending office and for a government."""
-        if not largest_parties(self.situation):
+        if self.is_about_fall or not largest_parties(self.situation):
             return ()
         return find_options(self.situation, self.pending, self.level)
 

@@ -156,7 +156,7 @@ def why_not_counted(situation: Situation, kind: DecisionKind) -> str | None:
     if decision is None:
         return "no-rules"
     seats = situation.composition().parties
-    is_caretaker = situation.government.acting or not situation.state.government_since
+    is_caretaker = situation.awaits_government
     has_cabinet = cabinet.parties and not situation.has_suffered(Gravity.GONE)
     reasons = {
         "no-such-vote": not decision.paths,

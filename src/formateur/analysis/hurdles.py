@@ -97,7 +97,7 @@ def find_binding_threshold(whip: WhipCount, side: int) -> BindingThreshold | Non
         return None
     if (
         reason == "special_majority"
-        and situation.state.government_since
+        and not situation.awaits_government
         and side >= threshold.needed
     ):
         return None

@@ -105,7 +105,7 @@ def _government_options(
     if any(talks.has_deal for talks in rounds):
         return alive
     options.sort(key=lambda option: option.is_over)
-    if situation.state.government_since:
+    if not situation.awaits_government:
         return options
     for standing in _standing_groups(analysis):
         is_displaced = is_under_way or any(option.is_enough for option in alive)

@@ -32,19 +32,17 @@ def status_of(situation: Situation, vote: Analysis | None) -> Status:
         return Status.FORMED
     if situation.state.election_day == situation.day:
         return Status.ELECTED
-    if situation.ballots_today:
+    if situation.votes_today:
         return Status.VOTED
     return _ongoing_status(situation, vote)
 
 
 def _ongoing_status(situation: Situation, vote: Analysis | None) -> Status:
-    """Return the status of a day without an election, a ballot or a new government."""
+    """Return the status of a day without an election, a vote or a new government."""
     if situation.state.is_dissolved:
         return Status.DISSOLVED
     if vote and called_vote(situation):
         return Status.CALLED
     # Once the record is over, a speaker who was still to be elected has long been.
     is_pending = situation.track and situation.day <= situation.period.ends
-    if situation.state.government_since and not is_pending:
-        return Status.IN_OFFICE
-    return Status.WAITING
+    return Status.WAITING if situation.awaits_government or is_pending else Status.IN_OFFICE

@@ -425,7 +425,7 @@ class WhipCount:
         """
         situation = self.analysis.situation
         person = named_person(situation, self.candidate)
-        if person is None or not self.vote.leads or situation.state.government_since:
+        if person is None or not self.vote.leads or not situation.awaits_government:
             return None
         party = party_of(situation, person)
         backers = parties_in(self.count.positions_of(Position.FOR))

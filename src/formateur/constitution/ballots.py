@@ -352,6 +352,18 @@ def is_motion_open(state: State, open_condition: str) -> bool:
             return state.government_since is not None
 
 
+def after_defeat(state: State, context: Context, kind: str) -> State | None:
+    """Return the state if the government loses a motion of ``censure`` or ``confidence``.
+
+    None if the rules have no such motion, or it cannot be moved in this state.
+    """
+    outcome = BallotOutcome.PASSED if kind == "censure" else BallotOutcome.FAILED
+    for name, motion in context.procedure.motions.items():
+        if motion.kind == kind and is_motion_open(state, motion.open):
+            return apply_motion(state, context, name, outcome, None)
+    return None
+
+
 def apply_motion(
     state: State, context: Context, motion_id: str, outcome: BallotOutcome, elected: str | None
 ) -> State:
@@ -381,6 +393,9 @@ def apply_motion(
             context.day, motion_id
         )
     state = state.mark_milestone(motion_id, context.day)
+    end = procedure.ends.get(target or "")
+    if end and end.end == "government" and state.government_since and not elected:
+        return state  # the government in office has won, and is not formed anew by that
     if motion.constructive and elected and procedure.leading_office:
         state = state.with_holder(procedure.leading_office, elected)
     if deadline := motion.restarts_deadline:

@@ -37,12 +37,18 @@ def is_formality(procedure: Procedure, step: str) -> bool:
     return fills not in (None, procedure.leading_office, procedure.head_of_state_office)
 
 
+def is_appointment(procedure: Procedure, step: str) -> bool:
+    """True for an act by which somebody is appointed or sworn in."""
+    verb = verb_phrase(procedure, step, "NAME")
+    return bool(procedure.steps[step].act) and verb.startswith(("appoint", "swear"))
+
+
 def vote_after_oath(procedure: Procedure) -> str | None:
     """Return the vote of confidence that a government must win once appointed, as in Italy."""
     is_appointed = False
     for name in procedure.path_to_government(procedure.first_step_after_fall)[:-1]:
         step = procedure.steps[name]
-        if step.act and verb_phrase(procedure, name, "NAME").startswith(("appoint", "swear")):
+        if is_appointment(procedure, name):
             is_appointed = True
         elif is_appointed and step.ballots and purpose_of(procedure, name) == "confidence":
             return name

@@ -243,6 +243,22 @@ def install_government(
     )
 
 
+def resume_government(state: State, context: Context, since: date) -> State:
+    """Return the state in which the head stays after all, with the government of ``since``."""
+    office, head = context.procedure.leading_office, state.heads[-1].who
+    if office and head:
+        state = state.with_holder(office, head)
+    return replace(
+        state.close_government_tracks(context.procedure, None),
+        government_since=since,
+        formation_start=None,
+        first_milestones={},
+        latest_milestones={},
+        mandate=None,
+        owed=(),
+    )
+
+
 def dissolve(state: State, context: Context, election: date | None) -> State:
     """Return the state after the chamber is dissolved, with all tracks closed.
 

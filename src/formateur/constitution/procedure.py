@@ -15,6 +15,7 @@ from typing import Annotated, Any, Literal, Union
 from pydantic import Discriminator, Field, Tag, ValidationInfo, field_validator, model_validator
 
 from formateur.constitution.decisions import (
+    DECISION_KINDS,
     Decision,
     DecisionKind,
     DissolutionPower,
@@ -385,6 +386,23 @@ class Procedure(FrozenModel):
     def motions_of_kind(self, kind: MotionKind) -> list[str]:
         """Return the keys (``motions.ID``) of the motions of a kind, in the order of the file."""
         return [motion_key(name) for name, motion in self.motions.items() if motion.kind == kind]
+
+    def decided_by(self, motion_id: str, *, is_passed: bool) -> list[DecisionKind]:
+        """Return the kinds of decision that the vote on a motion settles.
+
+        A bill is settled when any chamber rejects it, or the last one of a path passes it.
+        """
+        motion = self.motions.get(motion_id)
+        decided: list[DecisionKind] = []
+        for kind in DECISION_KINDS:
+            if motion and motion.kind == kind:
+                decided.append(kind)
+            elif decision := self.decision(kind):
+                for path in decision.paths:
+                    deciding = path.passes[-1:] if is_passed else path.passes
+                    if motion_id in deciding:
+                        decided.append(kind)
+        return decided
 
     def decision(self, kind: DecisionKind) -> Decision | None:
         """Return the rules for a kind of decision, or None if they are not on record.

@@ -18,7 +18,7 @@ from formateur.voting.chamber import Composition
 
 # More consecutive skipped steps than this means that the procedure loops for ever.
 MAX_HOPS = 100
-UNRECORDED_CAUSE = "not on record"  # of a formation, whose first day is then not known either
+UNRECORDED_CAUSE = "not on record"  # of a formation that no step began, so that no deadline starts
 
 
 @dataclass(frozen=True, slots=True)

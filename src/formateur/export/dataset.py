@@ -51,6 +51,10 @@ IDENTIFIERS = ("parlgov", "partyfacts", "wikidata")
 NOT_ACTORS = frozenset(
     {"step", "ballot", "ballots", "office", "id", "applies", "annuls", "community", "sets"}
 )
+RULE_COLUMNS = (  # of a ballot
+    "step", "ballot", "quorum", "computed", "recorded", "agrees", "documented_conflict",
+    "arithmetic", "article",
+)  # fmt: skip
 
 
 def _strings_in(value: Any) -> Iterator[str]:
@@ -278,26 +282,32 @@ def _own_provenance(entry: Entry, sources: tuple[str, ...], situation: Situation
 
 
 def _ballots(situation: Situation) -> Iterator[Row]:
-    """Yield every recorded ballot and inquorate sitting, with its outcome by that day's rule."""
-    for number, ballot in enumerate(situation.ballots, 1):
-        data = ballot_row(ballot)
-        cells = {name: cell for name, cell in ballot.tally if name not in ("votes", "groups")}
+    """Yield every recorded vote and inquorate sitting, with its outcome by that day's rule."""
+    for number, vote in enumerate(situation.votes, 1):
+        ballot = vote.ballot
+        by_rule = ballot_row(ballot) if ballot else {"recorded": vote.outcome}
+        cells = {name: cell for name, cell in vote.tally if name not in ("votes", "groups")}
+        chamber = ballot.composition.whole if ballot else None
         yield {
             "number": number,
-            **{key: data[key] for key in data if key not in ("tally", "present", "sources")},
+            "date": iso_date(vote.day),
+            **{column: by_rule.get(column) for column in RULE_COLUMNS},
             **{name: cell.used if cell else None for name, cell in cells.items()},
-            "held": ballot.held,
-            "candidate": ballot.candidate,
-            "elected": ballot.elected,
-            "members": ballot.composition.whole.members,
-            "seated": ballot.composition.whole.seated,
-            **_provenance(ballot.entry),
+            "held": ballot.held if ballot else True,
+            "candidate": ballot.candidate if ballot else vote.person,
+            "elected": ballot.elected if ballot else None,
+            "members": chamber.members if chamber else None,
+            "seated": chamber.seated if chamber else None,
+            **_provenance(vote.entry),
         }
 
 
 def _votes(situation: Situation) -> Iterator[Row]:
     """Yield the votes for each candidate at each contested ballot."""
-    for number, ballot in enumerate(situation.ballots, 1):
+    for number, vote in enumerate(situation.votes, 1):
+        ballot = vote.ballot
+        if ballot is None:
+            continue
         for candidate, figure in ballot.tally.votes.items():
             yield {
                 "number": number,
@@ -526,7 +536,7 @@ def _formation_row(period: Period, end: Situation) -> Row:
         "begins": iso_date(period.begins),
         "ends": iso_date(period.ends),
         "grade": period.file.grade,
-        "governed": end.state.government_since is not None,
+        "governed": not end.awaits_government,
         "days": max((wait["days"] for wait in ended), default=None),
     }
 

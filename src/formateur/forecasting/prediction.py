@@ -37,7 +37,7 @@ from formateur.forecasting.simulation import (
     horizon,
     without_fringe,
 )
-from formateur.forecasting.survival import BANDS, LAST_STRETCH_YEARS, Tenure
+from formateur.forecasting.survival import BANDS, LAST_STRETCH_YEARS, SittingCabinet
 from formateur.forecasting.talk_stages import named_leaders
 from formateur.forecasting.talks import TalksForecast
 from formateur.forecasting.track_record import track_record
@@ -185,7 +185,7 @@ class Prediction:
         # After the last failed mandate only a caretaker and an election are left.
         leads = situation.procedure.leads_to_government
         is_over = state.tracks and not any(leads.get(track.step, True) for track in state.tracks)
-        if state.government_since or state.is_dissolved or is_over:
+        if not situation.awaits_government or state.is_dissolved or is_over:
             return False
         if self.next_election and (self.next_election - situation.day).days <= IMMINENT_DAYS:
             return bool(formateur(situation) or running_round(situation))
@@ -388,12 +388,12 @@ class Prediction:
         if election and election < self.today:
             return Unavailable.ELECTION_PASSED
         talks = running_round(situation)
-        if talks and situation.state.government_since and assess(situation).options:
+        if talks and not situation.awaits_government and assess(situation).options:
             return Unavailable.IN_TALKS
         is_near = election and years_between(situation.day, election) < LAST_STRETCH_YEARS
         if is_near or situation.state.is_dissolved:
             return Unavailable.ELECTION_NEAR
-        if (tenure := Tenure.of(situation)) is None:
+        if (tenure := SittingCabinet.of(situation)) is None:
             return Unavailable.NO_CABINET
         if tenure.remaining_years < LAST_STRETCH_YEARS:
             return Unavailable.ELECTION_NEAR

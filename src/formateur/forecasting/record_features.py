@@ -49,7 +49,7 @@ PRIOR = {
 
 def formateur(situation: Situation) -> str | None:
     """Return who holds the mandate to form a government, or is to be voted on as its head."""
-    if situation.state.government_since or situation.state.is_dissolved:
+    if not situation.awaits_government or situation.state.is_dissolved:
         return None
     procedure = situation.procedure
     called = (
@@ -88,7 +88,7 @@ def _leaders_of_talks(situation: Situation) -> tuple[str, ...]:
 def new_head(situation: Situation) -> str | None:
     """Return who has already got the leading office in this formation, and lacks only a cabinet."""
     state, office = situation.state, situation.procedure.leading_office
-    is_filled = office in state.filled and not state.government_since
+    is_filled = office in state.filled and situation.awaits_government
     head = state.holders.get(office or "") if is_filled else None
     return None if has_given_up(head, situation) else head
 

@@ -25,7 +25,7 @@ BANDS = (0.6, 0.8)  # the chances that divide the three bands
 
 
 @dataclass(frozen=True, slots=True)
-class Tenure:
+class SittingCabinet:
     """A cabinet in office on a day.
 
     Attributes
@@ -41,7 +41,7 @@ class Tenure:
     remaining_years: float
 
     @classmethod
-    def of(cls, situation: Situation) -> "Tenure | None":
+    def of(cls, situation: Situation) -> "SittingCabinet | None":
         """Return the sitting cabinet's tenure; None for a caretaker, or without seated parties."""
         cabinet, election = situation.cabinet, situation.state.election_day
         opportunity = Opportunity.of(situation)
@@ -78,9 +78,9 @@ class Tenure:
             precedents.term_years - years_between(election, situation.day),
         )
 
-    def aged_by(self, years: float) -> "Tenure":
+    def aged_by(self, years: float) -> "SittingCabinet":
         """Return the same cabinet some years later."""
-        return Tenure(self.traits, self.age_years + years, self.remaining_years - years)
+        return SittingCabinet(self.traits, self.age_years + years, self.remaining_years - years)
 
     @property
     def features(self) -> dict[str, float]:

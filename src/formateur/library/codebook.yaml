@@ -265,7 +265,7 @@ tables:
       overlay:
       unchecked:
   ballots:
-    row: a ballot that was held, or a sitting at which none was
+    row: a ballot that was held, or a sitting at which none was; the columns on its step and rule are empty where those are not on record
     key: [formation, number]
     refers: {formations: {formation: formation}}
     columns:

@@ -309,7 +309,7 @@ tables:
       unchecked:
       is_assumed:
   ballots:
-    row: a ballot, or a sitting that lacked its quorum
+    row: a vote on an office or a government, or a sitting that lacked its quorum
     key: [formation, number]
     refers: {countries: {country: country}}
     columns:
@@ -321,7 +321,7 @@ tables:
       eu:
       formation: "the formation, such as iraq-2021; outside one, the range of days"
       number: {integer: "its place among the formation's rows of this table, from 1"}
-      day: {date: the day of the sitting}
+      day: {date: "the day of the sitting; for a new government's undated vote, its first day"}
       vote: what it was on
       ballot: "which ballot of that vote, by its id in the rules"
       candidate: "who was elected, was put to the vote, or had most votes"

@@ -89,7 +89,7 @@ def _find_vote(text: ParsedText, situation: Situation, day: date) -> "_Vote | No
             analysis = None
         return _Vote(text, situation, ballot.step, ballot.rule, ballot, analysis)
     analysis = analyze(situation, "sitting")
-    if analysis and (called_vote(situation) or not situation.state.government_since):
+    if analysis and (called_vote(situation) or situation.awaits_government):
         vote = analysis.question.votes[0]
         rule = analysis.question.procedure.rule(vote.step, vote.ballots[0])
         return _Vote(text, situation, vote.step, rule, None, analysis)

@@ -182,7 +182,7 @@ class Reading:
     def is_record_behind(self) -> bool:
         """True if the report may tell of a ballot that the record does not have yet."""
         period, situation = self.subject.period, self.situation
-        if situation.state.government_since and not (period.file.as_of or situation.sittings):
+        if not situation.awaits_government and not (period.file.as_of or situation.sittings):
             return self.day > period.ends + NEWS_AGE  # the formation is over
         return self.day > period.ends
 

@@ -19,8 +19,12 @@ from formateur.formatting import (
 )
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Fact, Holding
 from formateur.record.model.commitments import POLITY, Backs
-from formateur.record.model.event import Entry
+from formateur.record.model.event import Entry, entries_by_name
+from formateur.record.model.fates import Gravity
 from formateur.record.polity import Situation
+from formateur.record.state.held_votes import HeldVote
+
+MAX_EVENTS_LISTED = 10
 
 # The Greens, independents, former members of Azm; not Shas.
 PLURAL = re.compile(r"^[a-z](?:(?! of | for ).)*[^sA-Z]s$|^former members |^individuals with ")
@@ -224,6 +228,50 @@ def describe_entry(entry: Entry, situation: Situation) -> str:
         source.describe() if source else "unchecked",
     )
     return f"On record for {format_date(entry.day)}: {what} ({cited})."
+
+
+def describe_vote(vote: HeldVote, situation: Situation) -> str:
+    """Return what a ``vote`` was on, such as "the motion of no confidence"."""
+    if vote.ballot:
+        return step_label(situation.procedure_on(vote.day), vote.ballot.step)
+    if vote.matter:
+        label = f"the vote on {vote.matter}"
+    elif vote.purpose == "office":
+        label = "the election of the head of government"
+    elif vote.purpose == "censure":
+        label = "the motion of no confidence"
+    else:
+        label = "the vote of confidence"
+    places = {"upper": " in the upper house", "both": " in a joint sitting"}
+    return label + places.get(vote.chamber or "", "")
+
+
+def describe_skipped(before: Situation, after: Situation) -> list[str]:
+    """Say what some added or assumed events have passed over; nothing if they skipped no step.
+
+    ``before`` and ``after`` are the situations without and with them.
+    """
+    steps = dict.fromkeys(after.gap.skipped[len(before.gap.skipped) :])
+    skipped = [step_label(after.procedure, step) for step in steps]
+    has_ended = after.awaits_government or after.government.head != before.government.head
+    has_moved = bool(steps) or after.gap.last_step == after.day
+    is_unexplained = has_moved and after.setback in (None, before.setback)
+    was_in_sight = before.awaits_government or before.has_suffered(Gravity.THREATENED)
+    if has_ended and is_unexplained and not was_in_sight:
+        skipped.insert(0, "the end of the government in office")
+    elif before.formateur not in (None, after.formateur, after.government.head) and after.formateur:
+        skipped.insert(0, f"the end of {possessive(before.name(before.formateur))} attempt")
+    return [f"This passes over {join_list(skipped)}."] if skipped else []
+
+
+def list_events_to_name(situation: Situation) -> str:
+    """List the latest events that another can refer to, each after its name, for an error."""
+    entries = [entry for entry in situation.valid_entries if not entry.is_note]
+    named = list(entries_by_name(entries).items())[-MAX_EVENTS_LISTED:]
+    if not named:
+        return "since the last election or formation there is none to refer to"
+    lines = [f"{name}  {describe_event(entry, situation)}" for name, entry in reversed(named)]
+    return "\n  ".join(["name one by its id, or its day and kind, such as the latest:", *lines])
 
 
 def describe_last_step(situation: Situation) -> str:

@@ -44,6 +44,7 @@ from formateur.record.model.yaml_document import Document
 from formateur.record.state.blocs import Bloc, SeatClaim, count_members
 from formateur.record.state.chambers import UPPER, build_composition
 from formateur.record.state.gaps import NO_GAP, RecordGap
+from formateur.record.state.held_votes import HeldVote
 from formateur.record.state.party_names import PartyNames
 from formateur.record.state.situation_parts import (
     ActiveCommitment,
@@ -59,6 +60,7 @@ from formateur.record.state.situation_parts import (
     Withdrawal,
     steps_deciding_on,
 )
+from formateur.record.state.tenure import Tenure
 from formateur.voting.chamber import Composition
 from formateur.voting.scalars import Source, parse_date
 
@@ -511,7 +513,7 @@ def named_period(record: Polity | Period | None) -> Period:
 class Situation:
     """The state of a polity at the end of a day, from the events that were public by then.
 
-    Get one from `Polity.on` or `Formation.on`. Annulled events stay in ``entries`` and ``ballots``,
+    Get one from `Polity.on` or `Formation.on`. Annulled events stay in ``entries`` and ``votes``,
     marked as such, and have no effect on any other attribute.
 
     Attributes
@@ -546,8 +548,12 @@ class Situation:
         The ruling that suspends somebody, by person id.
     sittings
         Those called for ``day`` or later, and not yet held.
-    ballots
-        The ballots and inquorate sittings of this period so far, oldest first.
+    votes
+        The votes and inquorate sittings of this period so far, oldest first, however they are
+        written: each with its ``day``, ``purpose``, ``outcome``, ``tally`` and ``entry``.
+    tenure
+        How the government holds office: with ``full powers``, as a ``stand-in``, newly
+        ``appointed`` with a step to go, ``outgoing``, or with its head's office ``vacant``.
     contests
         The challenges that are still before a court.
     cabinet, incoming
@@ -612,7 +618,8 @@ class Situation:
     barred: Mapping[tuple[str, str], Entry] = field(repr=False)
     suspended: Mapping[str, Entry] = field(repr=False)
     sittings: tuple[Sitting, ...] = field(repr=False)
-    ballots: tuple[RecordedBallot, ...] = field(repr=False)
+    votes: tuple[HeldVote, ...] = field(repr=False)
+    tenure: Tenure = field(repr=False)
     contests: tuple[Entry, ...] = field(repr=False)
     cabinet: Cabinet = field(repr=False)
     incoming: Cabinet = field(repr=False)
@@ -666,6 +673,32 @@ class Situation:
         return self.state.government_track(self.procedure) or next(iter(self.state.tracks), None)
 
     @property
+    def awaits_government(self) -> bool:
+        """True from an election or a fall until the next government has its powers.
+
+        Examples
+        --------
+        >>> import formateur as fm
+        >>> kosovo = fm.load("Kosovo")
+        >>> kosovo.on("2020-03-24").awaits_government, kosovo.on("2020-03-25").awaits_government
+        (False, True)
+        """
+        return self.tenure.awaits_government
+
+    @cached_property
+    def ballots(self) -> tuple[RecordedBallot, ...]:
+        """Those of the ``votes`` whose rule is on record, each with that rule and its chamber."""
+        return tuple(vote.ballot for vote in self.votes if vote.ballot)
+
+    @property
+    def votes_today(self) -> list[HeldVote]:
+        """The ``votes`` of ``day`` itself, in order.
+
+        :meta private:
+        """
+        return [vote for vote in self.votes if vote.day == self.day]
+
+    @property
     def ballots_today(self) -> list[RecordedBallot]:
         """The ballots and inquorate sittings of ``day`` itself, in order."""
         return [ballot for ballot in self.ballots if ballot.day == self.day]
@@ -676,7 +709,7 @@ class Situation:
 
         :meta private:
         """
-        if self.state.government_since or self.state.tracks or not self.ballots:
+        if not self.awaits_government or self.state.tracks or not self.ballots:
             return None
         last, office = self.ballots[-1], self.procedure.leading_office or ""
         if office not in self.state.filled or not getattr(last.entry.what, "awaits_oath", False):
@@ -754,7 +787,7 @@ class Situation:
     def state_name(self) -> str:
         """The polity's name as it stands in a sentence, or its predecessor's: the Soviet Union."""
         entry, predecessor = self.basis.get(Subject.GOVERNMENT), None
-        if entry and self.state.government_since:
+        if entry and not self.follows_election:
             predecessor = getattr(entry.what, "state", None)
         return predecessor or self.polity.file.former_name_on(self.day) or self.procedure.country
 
@@ -766,14 +799,33 @@ class Situation:
     @property
     def are_steps_unknown(self) -> bool:
         """True if a government is awaited, and the steps towards it are not on record."""
-        state = self.state
-        is_idle = not (state.government_since or state.tracks or state.dissolution)
+        is_idle = self.awaits_government and not (self.state.tracks or self.state.dissolution)
         return is_idle and not self.period.is_day_by_day
+
+    @property
+    def follows_election(self) -> bool:
+        """True if a government is awaited after an election, and not after a fall.
+
+        :meta private:
+        """
+        election = self.state.election_day
+        is_since_election = election is not None and self.state.formation_start == election
+        return self.awaits_government and is_since_election
 
     @property
     def may_skip_steps(self) -> bool:
         """True if a user may record an outcome on this day without the steps that lead to it."""
-        return may_skip_steps(self.period, self.day, self.state, self.setback)
+        return may_skip_steps(self.period, self.day, self.tenure)
+
+    def open_for_assumptions(self) -> "Situation":
+        """Return it so that assumed events may skip steps, if no later day is on record.
+
+        :meta private:
+        """
+        if self.is_past or not self.period.file.as_of or self.gap.assumed_from <= self.day:
+            return self
+        period = replace(self.period, gap=replace(self.period.gap, assumed_from=self.day))
+        return replace(self, period=period, gap=replace(self.gap, assumed_from=self.day))
 
     @property
     def missed_election(self) -> date | None:
@@ -933,7 +985,7 @@ class Situation:
 
         :meta private:
         """
-        if self.procedure.joint_office is None or not self.state.government_since:
+        if self.procedure.joint_office is None or self.awaits_government:
             return ()
         largest: dict[str | None, str] = {}
         for party in sorted(self.parties_of(self.cabinet.parties), key=self.seats_of, reverse=True):
@@ -946,7 +998,7 @@ class Situation:
         That is the incoming one, unless they belong only to the one in office.
         """
         incoming, sitting = self.incoming, self.cabinet
-        if not incoming.parties or (self.state.government_since and incoming.agreed):
+        if not incoming.parties or (incoming.agreed and not self.awaits_government):
             return sitting
         parties = set(self.parties_of(actors))
         in_office = parties.intersection(self.parties_of(sitting.parties + sitting.support))
@@ -1147,7 +1199,7 @@ class Situation:
 
 def _government_of(situation: Situation) -> Government:
     """Return who governs in ``situation``, since when, and whether only as a caretaker."""
-    if situation.has_suffered(Gravity.GONE):
+    if situation.tenure is Tenure.VACANT:
         return Government(None, None, None, acting=True, cabinet=situation.cabinet)
     state = situation.state
     last = state.heads[-1] if state.heads else HeadOfGovernment(None)
@@ -1157,14 +1209,8 @@ def _government_of(situation: Situation) -> Government:
         if not who or tenure.who != who:
             break
         since = tenure.since
-    # A head who was appointed in this formation is no caretaker, even while a vote is to come.
-    is_appointed = (
-        last.since is not None
-        and last.since >= (state.formation_start or last.since)
-        and not last.acting
-    )
-    is_outgoing = state.government_since is None and not is_appointed
-    is_acting = is_outgoing or situation.has_suffered(Gravity.FALLEN)
+    is_suspended = situation.tenure is Tenure.STAND_IN and situation.has_suffered(Gravity.FALLEN)
+    is_acting = situation.tenure is Tenure.OUTGOING or is_suspended
     return Government(who, since, last.since, is_acting, situation.cabinet)
 
 
@@ -1219,16 +1265,15 @@ def awaited_election(situation: Situation) -> AwaitedElection | None:
     return None
 
 
-def may_skip_steps(period: Period, day: date, state: State, setback: Setback | None) -> bool:
-    """Return whether a user may record an outcome on ``day`` without the steps that lead to it.
+def may_skip_steps(period: Period, day: date, tenure: Tenure) -> bool:
+    """Return whether an added or assumed outcome of ``day`` needs none of the steps before it.
 
-    They may in the gap of ``period``. If it is not followed day by day, they also may while
-    ``state`` has no government, or after a ``setback`` that has brought the government down.
+    That holds after the record of ``period`` ends. If it is not followed day by day, it also holds
+    while a government is awaited, as the ``tenure`` says.
     """
-    if day in period.gap:
+    if period.gap.follows_record(day):
         return True
-    has_fallen = setback is not None and setback.is_fall
-    return not period.is_day_by_day and (has_fallen or not state.government_since)
+    return tenure.awaits_government and not period.is_day_by_day
 
 
 def require_situation(value: object) -> None:

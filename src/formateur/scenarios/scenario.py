@@ -1,6 +1,7 @@
 """Scenarios: the situation if something were said or done, or if the rules or seats were different.
 
-Assumed events are applied like an overlay and validated like recorded ones. No file is written.
+A scenario is an addition that is not saved. Its events are applied and validated like those of a
+user's file, so on or after the record's last day an outcome needs none of the steps before it.
 
 On 5 May 2025 the CDU, the CSU and the SPD have agreed to act as one, and each has pledged to vote
 for Merz. Suppose that the SPD does not:
@@ -42,7 +43,12 @@ from formateur.polling.electoral_law import chamber_size, electoral_system_of, k
 from formateur.polling.seat_allocation import seats_from_poll
 from formateur.polling.typed_poll import PartyFigures, is_typed_poll, parse_poll
 from formateur.record.derived.dissent import unbound_parties
-from formateur.record.descriptions import describe_authors, describe_event, describe_terms
+from formateur.record.descriptions import (
+    describe_authors,
+    describe_event,
+    describe_skipped,
+    describe_terms,
+)
 from formateur.record.events import Commit, Ruling
 from formateur.record.model.commitment_terms import Commitment, Firmness
 from formateur.record.model.commitments import Together
@@ -65,6 +71,7 @@ from formateur.syntax.normalization import (
     split_clauses,
     strip_question,
 )
+from formateur.syntax.oaths import complete_government
 from formateur.syntax.parser import (
     ASSUMPTION,
     ParsedSentence,
@@ -115,7 +122,7 @@ class Scenario:
     assumptions
         Each assumption as it was understood, in its canonical wording.
     notes
-        Caveats, such as how a poll was turned into seats.
+        Caveats, such as which steps were passed over, or how a poll was turned into seats.
     broken
         The commitments on record that the assumptions give up or contradict. Those that only some
         rebels break stay in force for the other members.
@@ -178,7 +185,8 @@ def assume(
     >>> [str(fm.analyze(side, "sitting").verdict) for side in (scenario.before, scenario.after)]
     ['cannot', 'can']
     """
-    scenario = Scenario(situation, situation)
+    opened = situation.open_for_assumptions()
+    scenario = Scenario(situation, opened)
     for rule_id in without:
         rule = describe_revocable_rules(situation).get(rule_id, rule_id)
         scenario = _assume_removed(scenario, rule_id, format_sentence(f"{rule} falls"))
@@ -200,7 +208,7 @@ def assume(
     scenario = _assume_commitments(scenario, commitments)
     if not scenario.assumptions:
         raise FormateurError("say what to assume, such as 'SPD leaves the cabinet'")
-    return scenario
+    return replace(scenario, after=situation) if scenario.after is opened else scenario
 
 
 def _normalize(text: str, today: date) -> str:
@@ -216,12 +224,24 @@ def _normalize(text: str, today: date) -> str:
 
 
 def _split_sentences(text: str, situation: Situation) -> list[str]:
-    """Split a text into sentences; a note, a poll or a commitment in force is not split."""
-    parts = [part.strip() for part in SENTENCE_BOUNDARY.split(text) if part.strip()]
+    """Split a text into sentences; a name, a note, a poll or a commitment in force is not split."""
+    names = [person.name for person in situation.period.known_people.values()]
+    parts, start = [], 0
+    for stop in SENTENCE_BOUNDARY.finditer(text):
+        if not any(_is_within(name, text, stop.start()) for name in names):  # "Philip J. Pierre"
+            parts.append(text[start : stop.start()])
+            start = stop.end()
+    parts = [part.strip() for part in (*parts, text[start:]) if part.strip()]
     is_whole = parts[1:] and (
         text.startswith("Note") or is_typed_poll(text) or find_restated(text, situation)
     )
     return [text] if is_whole else parts
+
+
+def _is_within(name: str, text: str, position: int) -> bool:
+    """True if the character of ``text`` at a ``position`` belongs to a mention of ``name``."""
+    mentions = re.finditer(re.escape(name), text)
+    return any(mention.start() <= position < mention.end() - 1 for mention in mentions)
 
 
 def _assume_commitments(scenario: Scenario, commitments: Sequence[Commitment]) -> Scenario:
@@ -452,6 +472,8 @@ def _assume_events(scenario: Scenario, parsed: ParsedSentence, text: str) -> Sce
     ``text`` is the sentence to quote if the events are impossible.
     """
     situation = _advance_to_vote(parsed, scenario.after)
+    if situation.may_skip_steps and not situation.is_past:
+        parsed = complete_government(parsed, situation)
     events = _make_way_for(parsed, situation) + list(parsed.events)
     after = _apply_events(add_people(situation, parsed.people), events)
     _require_valid_events(text, situation, after)
@@ -459,11 +481,12 @@ def _assume_events(scenario: Scenario, parsed: ParsedSentence, text: str) -> Sce
     # Commitments also end when their vote has been held, and those are not broken.
     if all(COMMITMENT_BREAKERS & event.keys() for event in parsed.events):
         broken += _ended_commitments(situation, after)
+    notes = [*parsed.notes, *describe_skipped(situation, after), *_note_vacancies(situation, after)]
     return replace(
         scenario,
         after=after,
         assumptions=(*scenario.assumptions, parsed.describe(situation)),
-        notes=(*scenario.notes, *parsed.notes, *_note_vacancies(situation, after)),
+        notes=(*scenario.notes, *notes),
         broken=_add_broken(scenario, broken),
     )
 

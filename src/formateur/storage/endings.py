@@ -112,8 +112,12 @@ def _concerns(act: Ending, cabinet: CabinetSpell, last_day: date) -> bool:
 @lru_cache(4)  # the pages of all its days share them
 def _acts(polity: Polity) -> list[Ending]:
     """Return every act of a polity that may end a cabinet or save it, in order."""
-    causes = ((entry, _cause_of(entry, polity)) for entry in polity.log)
-    acts = [Ending(cause, entry) for entry, cause in causes if cause]
+    annulled = _annulled_names(polity.log)
+    acts = []
+    for entry in polity.log:
+        cause = _cause_of(entry, polity)
+        if cause and not any(map(entry.has_name, annulled)):
+            acts.append(Ending(cause, entry))
     return sorted([*acts, *_procedural_acts(polity)], key=lambda act: act.entry.order)
 
 
@@ -126,11 +130,17 @@ def _procedural_acts(polity: Polity) -> Iterator[Ending]:
         if not (days.is_day_by_day or any(entry.day in days for entry in steps)):
             continue
         period = polity.period(days.id)
-        annulled = {entry.what.annulled_id for entry in period.entries}
+        annulled = _annulled_names(period.entries)
         for entry in period.entries:
             cause = _cause_of(entry, polity) or _cause_in(entry, period.constitution.base)
-            if cause and entry.id not in annulled and (not entry.origin or entry in steps):
+            if cause is None or any(map(entry.has_name, annulled)):
+                continue
+            if not entry.origin or entry in steps:
                 yield Ending(cause, entry)
+
+
+def _annulled_names(entries: Sequence[Entry]) -> list[str]:
+    return [name for entry in entries if (name := entry.what.annulled_id)]
 
 
 def _cause_of(entry: Entry, polity: Polity) -> str | None:

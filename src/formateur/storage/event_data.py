@@ -10,8 +10,9 @@ from pydantic import ValidationError
 
 from formateur.errors import SentenceError, UnknownNameError
 from formateur.formatting import make_id
+from formateur.record.descriptions import list_events_to_name
 from formateur.record.model.commitments import KINDS as COMMITMENTS
-from formateur.record.model.event import Event
+from formateur.record.model.event import Event, find_named
 from formateur.record.polity import Situation
 from formateur.storage.formats.schema_errors import schema_violations
 from formateur.voting.references import ReferenceKind, find_references
@@ -77,7 +78,7 @@ def checked_event_data(data: Mapping[str, Any], situation: Situation) -> Data:
     Raises
     ------
     FormateurError
-        If a field is wrong, or it names a party or step that does not exist.
+        If a field is wrong, or it names a party, step or event that does not exist.
     """
     fields = {"date": situation.day, "unchecked": True, **data}
     if isinstance(terms := data.get("commits"), Mapping):
@@ -90,6 +91,8 @@ def checked_event_data(data: Mapping[str, Any], situation: Situation) -> Data:
             is_new = name in situation.period.known_parties
         if kind is ReferenceKind.PARTY and name not in situation.parties and not is_new:
             raise UnknownNameError("party", name, situation.parties)
+        if kind is ReferenceKind.EVENT and not find_named(name, situation.entries):
+            raise UnknownNameError("event", name, (), list_events_to_name(situation))
         if (
             kind in (ReferenceKind.STEP, ReferenceKind.VOTE)
             and name not in situation.procedure.elements

@@ -89,7 +89,7 @@ def _interpret_cabinet_entry(sentence: TokenizedSentence, slots: Data) -> Interp
     }
     nominees = named.intersection(situation.nominees_in_question())
     # The government of a nominee who has named no cabinet is not the outgoing one.
-    is_awaited = not situation.state.government_since and not situation.incoming.parties
+    is_awaited = situation.awaits_government and not situation.incoming.parties
     if sentence.is_assumption and is_awaited and slots["do"] == "join" and nominees:
         yield from _interpret_change_of_sides(
             sentence, {"parties": slots["parties"], "who": min(nominees)}
@@ -117,7 +117,7 @@ def _interpret_change_of_sides(sentence: TokenizedSentence, slots: Data) -> Inte
     situation, person = sentence.situation, slots["who"]
     if person not in situation.period.people:
         return
-    if situation.state.government_since and person == situation.government.head:
+    if not situation.awaits_government and person == situation.government.head:
         yield {"cabinet": {"parties": slots["parties"], "do": "join"}}
     else:
         candidacy = {"candidate": [person], **infer_office([person], situation)}
@@ -194,7 +194,7 @@ def _interpret_outside_support(sentence: TokenizedSentence, slots: Data) -> Inte
 def ask_which_government(parties: list[str], sentence: TokenizedSentence) -> None:
     """Raise `SentenceError` if support may be for the outgoing government, or for a candidate's."""
     situation = sentence.situation
-    if situation.state.government_since or situation.incoming.parties or situation.formateur:
+    if not situation.awaits_government or situation.incoming.parties or situation.formateur:
         return
     rival = situation.candidate_of(situation.parties)
     if rival is None or rival == situation.government.head:
@@ -225,7 +225,7 @@ def outside_support(parties: list[str], situation: Situation) -> list[Data]:
 
 def _seeks_new_term(head: str, situation: Situation) -> bool:
     """True if the outgoing head of government is backed for the next, and no rival is nominated."""
-    if situation.state.government_since or {*situation.nominees_in_question()} - {head}:
+    if not situation.awaits_government or {*situation.nominees_in_question()} - {head}:
         return False
     pledges = (active.commitment for active in situation.commitments.values())
     return any(isinstance(terms, Backs) and head in terms.backs.candidate for terms in pledges)

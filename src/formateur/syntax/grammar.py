@@ -139,6 +139,15 @@ class TokenizedSentence:
         self.stems = (*(token.stem for token in self.tokens), "")
         self._slot_cache: dict[tuple[str, int], list[Match]] = {}
 
+    @property
+    def may_skip_steps(self) -> bool:
+        """True if it may tell an outcome whose earlier steps are not on record.
+
+        An assumption on a past day may not, as it is to change only what it names.
+        """
+        is_counterfactual = self.is_assumption and self.situation.is_past
+        return self.situation.may_skip_steps and not is_counterfactual
+
     def skip_fillers(self, position: int) -> int:
         """Return the first position from this one on that holds no filler, such as an article."""
         while self.words[position] in FILLERS:

@@ -596,7 +596,7 @@ def match_government_qualifier(sentence: TokenizedSentence, position: int) -> It
     """Match the words that say whose government is meant, such as "Dutch" or "SPD-led"."""
     situation = sentence.situation
     cabinet_parties: set[str] = set()  # during a formation, any party's government may be meant
-    if situation.state.government_since:
+    if not situation.awaits_government:
         cabinet_parties.update(situation.parties_of(situation.cabinet.parties))
     matches = sentence.match("{:country} | {:head} [led] | {of:actors} [led]", position)
     return [

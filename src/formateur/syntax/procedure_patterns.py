@@ -13,6 +13,7 @@ from formateur.record.descriptions import describe_office
 from formateur.record.events import Act
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import steps_deciding_on
+from formateur.record.state.tenure import Tenure
 from formateur.syntax.commitment_patterns import infer_office
 from formateur.syntax.grammar import Data, Interpretations, TokenizedSentence, sentence_pattern
 from formateur.syntax.name_slots import name_with_party, person_name
@@ -22,7 +23,6 @@ from formateur.syntax.step_slots import (
     describe_procedure_state,
     earliest_steps,
     enterable_milestones,
-    may_skip,
     next_voting_steps,
     require_pending,
     voting_steps,
@@ -72,7 +72,7 @@ def interpret_candidate_withdrawal(sentence: TokenizedSentence, slots: Data) -> 
     if candidate not in sentence.situation.period.people:
         return
     track = sentence.situation.track
-    if track and track.nominee == candidate and may_skip(sentence):  # so the mandate ends too
+    if track and track.nominee == candidate and sentence.may_skip_steps:  # so the mandate ends too
         ending = {"whom": candidate, "outcome": "returned", "why": slots.get("why")}
         yield from interpret_mandate_outcome(sentence, ending)
         return
@@ -110,7 +110,7 @@ def _interpret_step_action(sentence: TokenizedSentence, slots: Data) -> Interpre
     elif choice == "resigns" and sentence.match_slot("person", 0):
         return  # the person who resigns is not the head of government
     acts = [name for name in steps if name in procedure.steps and not procedure.steps[name].ballots]
-    if choice and not whom and may_skip(sentence):
+    if choice and not whom and sentence.may_skip_steps:
         # "Resigns" and "dissolves" have a meaning of their own, unless this very choice is due.
         acts = [*filter(situation.state.track_at, acts)]
     for step in require_pending(acts, sentence):
@@ -206,7 +206,7 @@ def interpret_mandate_grant(sentence: TokenizedSentence, slots: Data) -> Interpr
     is_only_asked = slots.pop("is_only_asked", False) or bool({"try", "seek"} & {*sentence.stems})
     role = slots.pop("role", None) or _role_in(sentence)
     steps = _steps_for_role(role, sentence)
-    if steps and (may_skip(sentence) or not sentence.situation.are_steps_unknown):
+    if steps and (sentence.may_skip_steps or not sentence.situation.are_steps_unknown):
         yield from _nomination_events(steps, sentence, slots)
         return
     if role == "formateur" and not is_only_asked:
@@ -233,7 +233,7 @@ def _steps_for_role(role: str, sentence: TokenizedSentence) -> list[str]:
         if step.fills or verb_phrase(procedure, name, "NAME").startswith("appoint"):
             continue
         is_spent = step.mandates and state.next_mandate(procedure, name) is None
-        if is_spent and may_skip(sentence) and not state.government_since:
+        if is_spent and sentence.may_skip_steps and sentence.situation.awaits_government:
             continue  # whoever is asked now holds none of the law's mandates
         asking.append(name)
         if (step.optional or step.mandates) and procedure.is_before_mandate(step.then):
@@ -241,7 +241,7 @@ def _steps_for_role(role: str, sentence: TokenizedSentence) -> list[str]:
     if role == "informateur":
         return exploring
     forming = [name for name in asking if name not in exploring]
-    return forming if forming and may_skip(sentence) else asking
+    return forming if forming and sentence.may_skip_steps else asking
 
 
 def _ask_if_appointed(sentence: TokenizedSentence, whom: str) -> None:
@@ -328,7 +328,7 @@ def _interpret_appointment(sentence: TokenizedSentence, slots: Data) -> Interpre
     if whom is None:
         raise ModelError("nobody is named to lead it; say: 'NAME is sworn in as prime minister'")
     sworn = slots.pop("oath", None)
-    is_awaited = situation.government.acting or situation.state.dissolution
+    is_awaited = situation.awaits_government or situation.state.dissolution
     status = _interim_status(sentence)
     if sworn == "interim" and not status:
         return
@@ -369,7 +369,7 @@ def _regular_appointment(
         ]
     # In some countries the nominee is sworn in before the vote, and no step provides for that.
     awaits_vote = is_sworn and not steps and situation.nominee == whom
-    is_in_office = situation.state.government_since and situation.government.head == whom
+    is_in_office = not situation.awaits_government and situation.government.head == whom
     if not (awaits_vote or is_in_office or _is_direct_succession(sentence)):
         require_pending(steps or voting_steps_for_office(office, procedure), sentence)
         yield from _nomination_events(steps, sentence, slots)
@@ -383,7 +383,7 @@ def _office_events(office: str, sentence: TokenizedSentence, slots: Data) -> lis
     """Return the events that give ``office`` to the person in ``slots``, outside any step."""
     situation, whom = sentence.situation, slots["whom"]
     events: list[Data] = []
-    if situation.state.government_since and situation.state.holders.get(office) == whom:
+    if not situation.awaits_government and situation.state.holders.get(office) == whom:
         # They hold the office already, so this is news and no more.
         title = describe_office(office, situation)
         events.append({"minister": {"who": whom, "title": title, "appointed": True}})
@@ -401,11 +401,8 @@ def _skips_to_office(person: str, sentence: TokenizedSentence) -> bool:
     It does where steps may be skipped, unless they already lead a regular government.
     """
     situation = sentence.situation
-    government = situation.government
-    is_in_office = situation.state.government_since and not (
-        government.acting or situation.cabinet.status
-    )
-    return may_skip(sentence) and not (is_in_office and government.head == person)
+    is_in_office = situation.tenure is Tenure.FULL_POWERS and not situation.cabinet.status
+    return sentence.may_skip_steps and not (is_in_office and situation.government.head == person)
 
 
 @sentence_pattern(
@@ -495,7 +492,7 @@ def interpret_mandate_outcome(sentence: TokenizedSentence, slots: Data) -> Inter
     step = _granting_step(holder, situation)
     names_other = slots.get("whom", holder) != holder
     is_unrecorded = "whom" in slots and (names_other or step is None)
-    if is_unrecorded and slots["outcome"] != "extended" and may_skip(sentence):
+    if is_unrecorded and slots["outcome"] != "extended" and sentence.may_skip_steps:
         # A user may report the end of a mandate without having reported that it was given.
         steps = earliest_steps(_steps_for_role("formateur", sentence), sentence)
         for name in steps:
@@ -621,7 +618,7 @@ def _interpret_vote_on_candidate(sentence: TokenizedSentence, slots: Data) -> In
     """Yield the call of the vote on a candidate, or on a head of government in office."""
     situation, person = sentence.situation, slots["candidate"]
     office = slots.pop("office", None) or infer_office([person], situation).get("office")
-    is_head = situation.state.government_since and person == situation.government.head
+    is_head = not situation.awaits_government and person == situation.government.head
     steps = confidence_votes(sentence) if is_head and not office else []
     steps = steps or ballot_steps_for(office or situation.procedure.leading_office, sentence)
     if is_head and not (steps or office):
@@ -756,7 +753,7 @@ def _interpret_election_to_office(sentence: TokenizedSentence, slots: Data) -> I
         yield from _election_without_ballot(slots["who"], office, sentence)
         return
     steps = ballot_steps_for(office, sentence) if office else next_voting_steps(sentence)
-    if not (steps or office) and may_skip(sentence):
+    if not (steps or office) and sentence.may_skip_steps:
         steps = voting_steps_for_office(procedure.leading_office, procedure)
     elections = [
         name for name in steps if procedure.elements[name].votes_on not in ("rejection", "motion")
@@ -768,13 +765,13 @@ def _is_won_without_ballot(office: str | None, sentence: TokenizedSentence, slot
     """Return whether the record has no step at which to enter an election to ``office``."""
     situation, procedure = sentence.situation, sentence.situation.procedure
     if office == procedure.leading_office:
-        if may_skip(sentence) and voting_steps_for_office(office, procedure):
+        if sentence.may_skip_steps and voting_steps_for_office(office, procedure):
             return False
         return _is_direct_succession(sentence)
     if not office or situation.period.is_day_by_day or situation.state.tracks:
         return False
     has_tally = "ayes" in slots or "counts" in slots  # which only a ballot can keep
-    return not (has_tally and may_skip(sentence))
+    return not (has_tally and sentence.may_skip_steps)
 
 
 def _election_without_ballot(

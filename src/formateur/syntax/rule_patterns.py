@@ -253,7 +253,7 @@ def assumed_deadline(situation: Situation) -> date | None:
     """
     deadline = situation.procedure.deadlines.get(ASSUMED_DEADLINE)
     began = situation.state.formation_start
-    is_waiting = began == situation.state.election_day and not situation.state.government_since
+    is_waiting = began == situation.state.election_day and situation.awaits_government
     return deadline.lasts.after(began) if deadline and began and is_waiting else None
 
 

@@ -65,18 +65,13 @@ def require_pending(steps: Iterable[str], sentence: TokenizedSentence) -> list[s
     ]
     if pending or not candidates:
         return earliest_steps(pending, sentence)
-    if may_skip(sentence):
+    if sentence.may_skip_steps:
         return earliest_steps(candidates, sentence)[:1]
     first = step_label(situation.procedure, earliest_steps(candidates, sentence)[0])
     message = f"it has not come to {first}: {describe_procedure_state(situation)}"
     is_added = sentence.lenient and not sentence.is_assumption
     quoted = describe_last_step(situation) if is_added else ""
     raise ModelError(f"{message}. {quoted}" if quoted else message)
-
-
-def may_skip(sentence: TokenizedSentence) -> bool:
-    """True if a sentence may report an outcome whose earlier steps are not on record."""
-    return sentence.situation.may_skip_steps and not sentence.is_assumption
 
 
 def describe_procedure_state(situation: Situation) -> str:
@@ -138,7 +133,7 @@ def ballot_steps_for(office: str | None, sentence: TokenizedSentence) -> list[st
     """
     procedure = sentence.situation.procedure
     steps = voting_steps_for_office(office, procedure)
-    if office != procedure.leading_office or not may_skip(sentence):
+    if office != procedure.leading_office or not sentence.may_skip_steps:
         return steps
     for name in voting_steps(procedure):
         step = procedure.steps[name]
@@ -172,9 +167,9 @@ def confidence_votes(sentence: TokenizedSentence) -> list[str]:
     confidence motion that a sitting government can ask for.
     """
     procedure = sentence.situation.procedure
-    if may_skip(sentence) and (first := awaited_first_vote(sentence.situation)):
+    if sentence.may_skip_steps and (first := awaited_first_vote(sentence.situation)):
         return [first]
-    if not sentence.situation.state.government_since and (
+    if sentence.situation.awaits_government and (
         investitures := voting_steps_for_office(procedure.leading_office, procedure)
     ):
         return earliest_steps(investitures, sentence)

@@ -141,7 +141,7 @@ def motion_in_question(motion: DecisionKind, sentence: TokenizedSentence) -> Dec
         If there can be no such vote.
     """
     situation = sentence.situation
-    is_forming = not situation.state.government_since
+    is_forming = situation.awaits_government
     if is_forming and motion == "censure":
         raise ModelError("no government is in office that could be censured")
     if is_forming and motion == "confidence" and next_voting_steps(sentence):
@@ -169,7 +169,7 @@ def _interpret_vote_on_nominee(sentence: TokenizedSentence, slots: Data) -> Inte
     """Yield the commitment for "PARTY abstains" or "votes no", about whoever is up for the vote."""
     situation, kind, step = sentence.situation, slots.pop("kind"), slots.pop("step", None)
     nominees = situation.nominees_in_question(step)
-    is_governed = bool(situation.state.government_since)
+    is_governed = not situation.awaits_government
     is_general = "members" in slots["voters"] or (is_governed and not nominees)
     if kind == "abstains" and is_general and not step:
         yield from interpret_commitment("votes", sentence, {**slots, "votes": "abstain"})
@@ -182,7 +182,7 @@ def _interpret_vote_on_nominee(sentence: TokenizedSentence, slots: Data) -> Inte
 
 
 def _describe_missing_question(situation: Situation) -> str:
-    if situation.state.government_since:
+    if not situation.awaits_government:
         return "say on what: 'votes against the government', 'votes for censure', 'for the budget'"
     return (
         "nobody has been put to the vote yet; say on whom: 'abstains on NAME', 'votes against NAME'"

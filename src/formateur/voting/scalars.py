@@ -53,6 +53,7 @@ ShortOrLong = Annotated[
 
 ID_PATTERN = re.compile(r"[a-z][a-z0-9_]*")
 FILE_ID_PATTERN = re.compile(r"[a-z][a-z0-9_-]*")
+EVENT_NAME_PATTERN = re.compile(r"(?:\d{4}-\d\d-\d\d-)?[a-z][a-z0-9_-]*")
 
 
 def _short_repr(value: object) -> str:
@@ -172,6 +173,10 @@ Text = Annotated[
 ]
 Id = Annotated[str, _id_parser(ID_PATTERN, "'_'"), _id_schema(ID_PATTERN)]
 FileId = Annotated[str, _id_parser(FILE_ID_PATTERN, "'_' or '-'"), _id_schema(FILE_ID_PATTERN)]
+# An event's id, or its day and kind: 2022-04-03-dissolves.
+EventName = Annotated[
+    str, _id_parser(EVENT_NAME_PATTERN, "'_' or '-'"), _id_schema(EVENT_NAME_PATTERN)
+]
 
 
 # Wide enough for modern parliaments, and narrow enough that date arithmetic cannot overflow.

@@ -77,9 +77,9 @@ def test_an_election_that_is_stayed_or_set_has_no_legal_limit(day: str) -> None:
 
 def test_a_motion_and_its_sitting_end_with_its_withdrawal() -> None:
     call = "calls: {step: motions.censure, sitting: 2024-03-20}"
-    assert [*pending_motions(arcadia(MOTION, call).entries)] == ["motions.censure"]
+    assert [*pending_motions(arcadia(MOTION, call))] == ["motions.censure"]
     after = arcadia(MOTION, call, WITHDRAWAL)
-    assert not pending_motions(after.entries)
+    assert not pending_motions(after)
     assert not after.sittings
 
 

@@ -70,7 +70,7 @@ def find_divided_bloc(situation: Situation) -> DividedBloc | None:
             continue
         candidate = dissent.candidates[0]
         seats = sum(map(situation.lower_seats_of, dissent.parties))
-        if situation.state.government_since or situation.disqualifying_entry(candidate, office):
+        if not situation.awaits_government or situation.disqualifying_entry(candidate, office):
             continue
         parties = tuple(sort_by_size(situation, dissent.parties))
         grounds = {active.commitment.id: active for active in dissent.parties.values()}

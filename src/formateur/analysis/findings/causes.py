@@ -32,7 +32,7 @@ from formateur.analysis.findings.finding import (
     statements_of,
 )
 from formateur.analysis.findings.government import (
-    find_crisis,
+    find_grave_crisis,
     find_power_sharing,
     find_uncounted_chambers,
     find_unknown_side,
@@ -61,7 +61,6 @@ from formateur.record.derived.completeness import has_uncounted_exit
 from formateur.record.derived.party_sizes import largest_parties
 from formateur.record.model.commitments import NeverWith, NotRelyingOn
 from formateur.record.model.event import Subject
-from formateur.record.model.fates import Gravity
 from formateur.record.polity import Situation
 from formateur.voting.tally import Action
 
@@ -306,11 +305,15 @@ def find_threat(situation: Situation, goal: Goal, stability: Stability | None) -
         return OfficeNotAtStake(
             goal.office, goal.office in state.filled, state.holders.get(goal.office)
         )
-    if situation.has_suffered(Gravity.FALLEN) and (crisis := find_crisis(situation)):
+    crisis = find_grave_crisis(situation)
+    if crisis and (situation.government.acting or not state.dissolution):
         return crisis
     if sharing := find_power_sharing(situation):
         return sharing
-    if reason := _why_uncounted(situation):
+    reason = _why_uncounted(situation)
+    if reason == "no-vote" and situation.are_steps_unknown:
+        return NotOnRecord("talks")
+    if reason:
         return find_stayed_dissolution(situation) or NothingToCount(reason)
     if uncounted := find_uncounted_chambers(situation):
         return uncounted
@@ -340,14 +343,14 @@ def _why_uncounted(situation: Situation) -> str | None:
         return "dissolved"
     if situation.is_led_by_head_of_state:
         return "one-party" if situation.polity.file.system == "one-party" else "ruled"
-    if state.government_since and not procedure.motions_of_kind("censure"):
+    if not situation.awaits_government and not procedure.motions_of_kind("censure"):
         has_fixed_term = procedure.has_direct_election or procedure.decision("impeachment")
         return "no-censure" if has_fixed_term else "no-rules"
     if not largest_parties(situation):
         return "no-seats"
     if has_uncounted_exit(situation):
         return "uncounted-exit"
-    return None if state.government_since else "no-vote"
+    return "no-vote" if situation.awaits_government else None
 
 
 def _source_of_threat(stability: Stability) -> tuple[str, Parties]:

@@ -27,10 +27,11 @@ from formateur.record import events
 from formateur.record.derived.bargaining import ends_proposal, is_dispute_current
 from formateur.record.model.commitment_terms import Firmness
 from formateur.record.model.event import Entry, EventBody
-from formateur.record.model.fates import Fate, Gravity
+from formateur.record.model.fates import Fate
 from formateur.record.polity import Situation
 from formateur.record.replay.contradictions import QUALIFIERS
 from formateur.record.state.situation_parts import DisputeSpan, RecordedBallot
+from formateur.record.state.tenure import Tenure
 
 SILENT_DAYS = 45  # without an event, after which an answer says so
 NEWS_DAYS = 14  # for which marked news helps to explain a wait
@@ -49,7 +50,7 @@ def is_waiting(situation: Situation) -> bool:
     """True while a government is awaited, or parliament has an office to fill."""
     if situation.state.is_dissolved:
         return False
-    if situation.state.government_since is None:
+    if situation.awaits_government:
         return True
     return awaited_office(situation) is not None and situation.day <= situation.period.ends
 
@@ -104,8 +105,6 @@ def find_disputes(situation: Situation) -> tuple[OpenDispute, ...]:
     spans = [span for span in reversed(situation.disputes) if span.until is None]
     if not is_waiting(situation):
         since = situation.day - timedelta(days=SILENT_DAYS)
-        if situation.setback and situation.has_suffered(Gravity.FALLEN):  # a successor is awaited
-            since = min(since, situation.setback.entry.day)
         spans = [span for span in spans if span.entry.day >= since]
     office = awaited_office(situation)
     spans.sort(key=lambda span: (span.dispute.secondary, span.dispute.office != office))
@@ -404,7 +403,14 @@ def find_added_pledge(situation: Situation) -> AddedPledge | None:
     is_plain = pledge.basis == "stated" and not any(getattr(pledge, key) for key in QUALIFIERS)
     if not is_plain or pledge.level < Firmness.PLEDGE:
         return None
-    return AddedPledge(pledge.id, entry.day, evidence=(entry,))
+    # Parties that say the same together are on record with a pledge each.
+    terms = pledge.model_dump(exclude={"id", "by"})
+    alike = []
+    for other in situation.commitments.values():
+        is_same = other.commitment.model_dump(exclude={"id", "by"}) == terms
+        if is_same and other.entry.day == entry.day and other.entry.what.ref:
+            alike.append(other.entry)
+    return AddedPledge(pledge.id, entry.day, evidence=tuple(reversed(alike)))
 
 
 class LatestNews(Finding):
@@ -439,7 +445,7 @@ class Prerequisite(Finding):
 def find_prerequisite(situation: Situation) -> Prerequisite | None:
     """Return the office that the law puts before the mandate, while its election is pending."""
     procedure, office = situation.procedure, awaited_office(situation)
-    if office is None or office == procedure.leading_office or situation.state.government_since:
+    if office is None or office == procedure.leading_office or not situation.awaits_government:
         return None
     if is_deputy_step(office, procedure) or len(situation.state.tracks) > 1:
         return None  # on another track, mandates may be given meanwhile
@@ -464,7 +470,7 @@ class AppointedHead(Finding):
 def find_appointed_head(situation: Situation) -> AppointedHead | None:
     """Return the head of government who is in office already, until a lost vote or a deal."""
     head, day = situation.government.head, situation.government.appointed
-    if situation.state.government_since or situation.government.acting or not (head and day):
+    if situation.tenure is not Tenure.APPOINTED or not (head and day):
         return None
     for entry in _latest_first(situation):
         match entry.what:
@@ -499,9 +505,7 @@ def find_awaited_step(situation: Situation) -> AwaitedStep | None:
 
 def find_sitting_on_vacancy(situation: Situation) -> AwaitedStep | None:
     """Return the sitting that is called to fill an office while a government is in place."""
-    is_called = (
-        situation.state.government_since and is_waiting(situation) and called_vote(situation)
-    )
+    is_called = not situation.awaits_government and is_waiting(situation) and called_vote(situation)
     return find_awaited_step(situation) if is_called else None
 
 

@@ -240,12 +240,11 @@ class FallenGovernment(Finding):
 
 def lost_confidence(situation: Situation) -> RecordedBallot | None:
     """Return this parliament's last vote, if the caretaker lost it and nobody is named since."""
-    government = situation.government
-    if not (situation.ballots and government.acting):
+    if not (situation.votes and situation.government.acting and situation.votes[-1].is_defeat):
         return None
-    last = situation.ballots[-1]
-    if not last.entry.what.is_lost_vote(situation.procedure):
-        return None
+    last = situation.votes[-1].ballot
+    if last is None:
+        return None  # `find_crisis` tells one whose rule is not on record
     if last.day < (situation.state.election_day or date.min):
         return None
     later = takewhile(lambda entry: entry.key != last.entry.key, reversed(situation.valid_entries))

@@ -38,7 +38,7 @@ def find_largest_bloc(situation: Situation) -> LargestBloc | None:
     sizes, state, chamber = situation.procedure.sizes, situation.state, situation.composition()
     if "blocs" not in sizes.of or not largest_parties(situation):
         return None
-    if state.government_since or any(map(any, state.mandate_uses.values())):
+    if not situation.awaits_government or any(map(any, state.mandate_uses.values())):
         return None
     claims = _claims(situation)
     blocs = tuple(sort_by_size(situation, claims) or rank_blocs(situation)[:1])
@@ -208,7 +208,7 @@ def find_customs(situation: Situation) -> OfficeCustoms | None:
     if shares and track and track.nominee and situation.state.mandate:
         return OfficeCustoms((shares.id,))  # the offices are settled, and the cabinet is next
     procedure, offices = situation.procedure, {awaited_office(situation)}
-    if situation.state.government_since is None:
+    if situation.awaits_government:
         path = procedure.path_to_government(situation.stage)[:-1]
         principal = (name for name in path if not is_deputy_step(name, procedure))
         offices |= {procedure.leading_office, *(procedure.steps[name].fills for name in principal)}

@@ -20,13 +20,12 @@ from formateur.analysis.findings.finding import (
     events_behind,
     statements_of,
 )
-from formateur.analysis.findings.negotiations import Caretaker
+from formateur.analysis.findings.negotiations import Caretaker, find_wait
 from formateur.analysis.stability import (
     CabinetType,
     Stability,
     assess_stability,
 )
-from formateur.constitution.consequences import purpose_of
 from formateur.constitution.decisions import DissolutionPower
 from formateur.constitution.steps import Motion
 from formateur.record.derived.completeness import (
@@ -38,7 +37,7 @@ from formateur.record.derived.completeness import (
 )
 from formateur.record.derived.first_vote import awaited_first_vote
 from formateur.record.derived.party_sizes import is_chamber_pending
-from formateur.record.events import ConfidenceVote, GovernmentChange, HeldBallot
+from formateur.record.events import GovernmentChange
 from formateur.record.model.event import Subject
 from formateur.record.model.fates import Fate, Gravity
 from formateur.record.polity import Situation
@@ -100,7 +99,7 @@ def find_government(situation: Situation, stability: Stability | None) -> Findin
     """Return who governs, with their seats if these can be counted."""
     government = situation.government
     evidence = events_behind(situation, Subject.GOVERNMENT, Subject.CABINET)
-    if situation.has_suffered(Gravity.FALLEN) and (crisis := find_crisis(situation)):
+    if crisis := find_grave_crisis(situation):
         return crisis
     if ruler := _find_ruler(situation):
         return ruler
@@ -122,6 +121,13 @@ def find_government(situation: Situation, stability: Stability | None) -> Findin
         has_sitting_majority=stability.has_sitting_majority,
         evidence=evidence,
     )
+
+
+def find_last_government(situation: Situation) -> Finding:
+    """Return how the last government ended or who stands in, if no step since is on record."""
+    if find_grave_crisis(situation) or situation.cabinet.status:
+        return find_government(situation, None)
+    return find_wait(situation)
 
 
 def has_countable_cabinet(situation: Situation) -> bool:
@@ -155,7 +161,8 @@ def _origin_of_cabinet(situation: Situation) -> str:
     if entry.what.fate:
         return "remained"
     # Under the same head and parliament, a source's new cabinet may be only a reshuffle.
-    is_new = entry.day == situation.government.since or situation.state.formation_start
+    is_after_wait = (situation.state.formation_start or date.max) <= entry.day
+    is_new = entry.day == situation.government.since or is_after_wait
     return "formed" if is_new and isinstance(entry.what, GovernmentChange) else "seen"
 
 
@@ -192,7 +199,7 @@ def is_leaving(situation: Situation) -> bool:
     if is_chamber_pending(situation):
         return True
     setback = situation.setback
-    if setback is None or situation.state.government_since is None:
+    if setback is None or situation.awaits_government:
         return False
     return setback.fate is not Fate.IMPEACHED and situation.has_suffered(Gravity.THREATENED)
 
@@ -223,18 +230,24 @@ def find_crisis(situation: Situation) -> Crisis | None:
     setback, state = situation.setback, situation.state
     if setback is None:
         return None
-    if setback.entry.event.kind == "ballot" and state.government_since is None:
+    if setback.entry.event.kind == "ballot" and situation.awaits_government:
         return None  # `find_fall` tells it
     age_days = (situation.day - setback.entry.day).days
     if age_days > RECENT_DAYS and _is_overtaken(setback, situation):
         return None
-    if state.government_since is None and setback.entry.day < (state.election_day or date.min):
+    if situation.follows_election and setback.entry.day < (state.election_day or date.min):
         return None
     return Crisis(setback.fate, setback.head, setback.entry.day, evidence=(setback.entry,))
 
 
+def find_grave_crisis(situation: Situation) -> Crisis | None:
+    """Return the cabinet's fall, or a lost vote that has left it in office for now."""
+    crisis = find_crisis(situation)
+    return crisis if crisis and crisis.fate.gravity >= Gravity.FALLEN else None
+
+
 def _is_overtaken(setback: Setback, situation: Situation) -> bool:
-    if situation.state.tracks and situation.state.government_since is None:
+    if situation.state.tracks and situation.awaits_government:
         return True
     is_stale = (situation.day - setback.entry.day).days > STALE_DAYS
     if setback.fate is Fate.PARTNER_LEFT:
@@ -252,13 +265,12 @@ def powers_after_defeat(situation: Situation) -> list[DissolutionPower]:
         return []
     if setback.entry.day < (situation.state.election_day or date.min):
         return []
-    lost: str | None = None
-    match setback.entry.what:
-        case HeldBallot(step=step):
-            lost = purpose_of(procedure, step)
-        case ConfidenceVote(motion=motion, matter=None):
-            lost = motion
-    return [power for power in procedure.dissolution.values() if lost in power.after_losing]
+    lost = [vote for vote in situation.votes if vote.entry.key == setback.entry.key]
+    if not lost or lost[0].matter:
+        return []
+    return [
+        power for power in procedure.dissolution.values() if lost[0].purpose in power.after_losing
+    ]
 
 
 class VacantSeats(Finding):
@@ -431,8 +443,7 @@ def find_dependency(stability: Stability) -> Finding | None:
         return uncounted
     if not depends_on_parliament(situation):
         return None
-    censure = situation.procedure.motions_of_kind("censure")
-    if any(ballot.step in censure for ballot in situation.ballots_today):
+    if any(vote.purpose == "censure" for vote in situation.votes_today):
         return None  # the vote has shown more than the positions do
     if unknown := find_unknown_side(stability):
         return unknown

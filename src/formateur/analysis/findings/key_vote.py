@@ -152,7 +152,7 @@ class KeyVote:
         A ballot has totals and no parties, so it is in no row of the count.
         """
         situation = self.situation
-        if not (situation.ballots and self.person) or situation.state.government_since:
+        if not (situation.ballots and self.person) or not situation.awaits_government:
             return None
         ballot = situation.ballots[-1]
         if ballot.recorded != "passed" or self.person != (ballot.elected or ballot.candidate):

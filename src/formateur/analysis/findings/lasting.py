@@ -35,9 +35,10 @@ def find_stayed_dissolution(situation: Situation) -> LastingFact | None:
     dissolution = situation.state.dissolution
     if dissolution is None:
         return None
-    decrees = [entry.id for entry in situation.valid_entries if entry.day == dissolution.since]
+    decrees = [entry for entry in situation.valid_entries if entry.day == dissolution.since]
     for entry in _stays(situation):
-        if isinstance(entry.what, events.Ruling) and entry.what.event in decrees:
+        stayed = getattr(entry.what, "event", None)
+        if stayed and any(decree.has_name(stayed) for decree in decrees):
             return LastingFact(entry.event.kind, evidence=(entry,))
     return None
 
@@ -89,7 +90,7 @@ def _motions(situation: Situation) -> Iterator[Entry]:
     if situation.setback and situation.has_suffered(Gravity.FALLEN):
         since = situation.setback.entry.day + timedelta(days=1)
     called = {sitting.step for sitting in situation.sittings}
-    for step, entry in pending_motions(situation.valid_entries).items():
+    for step, entry in pending_motions(situation).items():
         if (
             isinstance(entry.what, events.Announcement)
             and entry.day >= since

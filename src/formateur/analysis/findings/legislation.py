@@ -194,11 +194,7 @@ def find_suppliers_by_seats(vote: KeyVote | None, stability: Stability | None) -
         ):
             return None
         return Suppliers(count.composition.chamber, count.shortfall, count.swing_parties, ())
-    if (
-        stability is None
-        or stability.has_majority
-        or not stability.situation.state.government_since
-    ):
+    if stability is None or stability.has_majority or stability.situation.awaits_government:
         return None
     situation, missing = stability.situation, stability.majority - stability.supported
     refused = {*recent_leavers(situation), *refusals_to_rely(majority_question(situation))}
@@ -246,7 +242,7 @@ def _find_other_path(outlook: DecisionOutlook) -> OtherPath | None:
 
 def find_upper_house_minority(situation: Situation) -> SecondChamber | None:
     """Return a second chamber that votes on bills, if the government lacks the votes there."""
-    if situation.is_presidential or not situation.state.government_since:
+    if situation.is_presidential or situation.awaits_government:
         return None  # a president's second chamber is told whatever its count
     upper = _upper_house(situation)
     if upper is None or not depends_on_parliament(situation):

@@ -233,7 +233,7 @@ def find_chosen_leader(situation: Situation) -> ChosenLeader | None:
     if person := named_person(situation, situation.head_elect):
         return ChosenLeader(person, evidence=(situation.ballots[-1].entry,))
     won = [ballot for ballot in situation.ballots if ballot.recorded == "passed"]
-    if not won or office not in state.filled or state.government_since:
+    if not won or office not in state.filled or not situation.awaits_government:
         return None
     step = situation.procedure.steps.get(won[-1].step)
     if step is None or step.fills != office or won[-1].day < (state.formation_start or date.min):
@@ -263,7 +263,7 @@ def find_provisional_count(situation: Situation) -> ProvisionalCount | None:
     # Once a government has come of it, the result is final even if no event says so.
     if entry.day < situation.period.begins or situation.abolition:
         return None
-    if situation.state.government_since and not entry.what.continues:
+    if not situation.awaits_government and not entry.what.continues:
         return None
     for later in situation.valid_entries:
         is_final = _is_count(later) or later.what.step_taken in CERTIFICATIONS
@@ -325,7 +325,7 @@ def find_talks(situation: Situation) -> CoalitionTalks | None:
 
 def find_parallel_talks(situation: Situation) -> CoalitionTalks | None:
     """Return other talks on a government that have come as far as those of `find_talks`."""
-    if situation.state.government_since or situation.state.dissolution:
+    if not situation.awaits_government or situation.state.dissolution:
         return None
     if find_rival_claims(situation):
         return None  # these tell both camps
@@ -361,7 +361,7 @@ def find_deal_of_day(situation: Situation) -> CoalitionTalks | None:
 
 def find_rival_deal(situation: Situation) -> CoalitionTalks | None:
     """Return the deal of parties that mean to replace the government in office."""
-    is_governed = situation.state.government_since and not situation.state.dissolution
+    is_governed = not situation.awaits_government and not situation.state.dissolution
     talks = find_talks(situation) if is_governed and situation.incoming.agreed else None
     return talks if talks and talks.stage == "agreed" else None
 
@@ -382,7 +382,8 @@ def find_broken_pledges(situation: Situation) -> BrokenPledges | None:
     if not deals or (situation.day - deals[-1].day).days > RECENT_DAYS:
         return None
     lapses = [lapse for lapse in situation.lapses if lapse.cause.key == deals[-1].key]
-    broken = [lapse for lapse in lapses if _is_breach(lapse.part, situation)]
+    stated = [lapse for lapse in lapses if not lapse.was.is_from_deal]
+    broken = [lapse for lapse in stated if _is_breach(lapse.part, situation)]
     if not broken:
         return None
     evidence = (deals[-1], *(lapse.was.latest for lapse in broken))
@@ -455,7 +456,7 @@ class OutgoingCoalition(Finding):
 def find_outgoing_coalition(situation: Situation) -> OutgoingCoalition | None:
     """Return that the last coalition has won a majority, unless talks or a winner say more."""
     state, chamber = situation.state, situation.composition()
-    if state.government_since or state.dissolution or state.formation_start != state.election_day:
+    if state.dissolution or not situation.follows_election:
         return None
     if situation.period.is_day_by_day or situation.nominee or rounds_of_talks(situation):
         return None
@@ -474,7 +475,7 @@ def find_outgoing_coalition(situation: Situation) -> OutgoingCoalition | None:
 def find_winning_alliance(situation: Situation) -> ElectionLead | None:
     """Return an election's result if an alliance came first, until there is a government."""
     state = situation.state
-    if state.government_since or state.formation_start not in (None, state.election_day):
+    if not situation.awaits_government or state.formation_start not in (None, state.election_day):
         return None
     result = find_election_lead(situation)
     return result if result and result.alliance else None

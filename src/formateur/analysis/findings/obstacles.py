@@ -269,7 +269,7 @@ class PivotalParty(Finding):
     by_abstaining: bool
 
 
-def _find_pivot(vote: KeyVote) -> PivotalParty | None:
+def _find_pivot(vote: KeyVote) -> Finding | None:
     count = vote.count
     if vote.analysis.is_blocked:
         return None
@@ -281,6 +281,9 @@ def _find_pivot(vote: KeyVote) -> PivotalParty | None:
     )
     if not 0 < len(merge_blocs(vote.situation, needed)) <= MAX_PIVOTS:
         return None
+    stated = [position for position in vote.opponents if position.grounds]
+    if stated and not vote.has_allies:  # the others' refusal is the news, and not who is left
+        return Opponents(parties_in(stated), evidence=statements_of(stated))
     return PivotalParty(needed, count.passes_if(needed, Action.ABSTAINS))
 
 

@@ -149,7 +149,7 @@ class WaitReasons:
         fall = find_fall(situation) or find_crisis(situation)
         if fall is None or (situation.day - fall.day).days > RECENT_DAYS:
             return None
-        if self._is_vote_near or self._has_votes or situation.state.government_since:
+        if self._is_vote_near or self._has_votes or not situation.awaits_government:
             return None
         holders = mandate_holders(situation)
         return fall if all(has_given_up(holder, situation) for holder in holders) else None
@@ -197,7 +197,7 @@ class WaitReasons:
         For want of any reason that is told for a week, and for longer before a dated dispute.
         """
         situation, change = self.situation, find_candidate_change(self.situation)
-        if change is None or situation.state.government_since or self._is_vote_near:
+        if change is None or not situation.awaits_government or self._is_vote_near:
             return reasons
         entry = change.evidence[0]
         if is_known_candidacy(entry, situation):
@@ -230,7 +230,7 @@ class WaitReasons:
             has_moved_on = (disputes[-1].since - attempt.day).days > RECENT_DAYS
             if has_moved_on:
                 stuck = _found(*disputes, attempt)
-        if self.situation.state.government_since:
+        if not self.situation.awaits_government:
             return stuck
         if self._is_vote_near:
             return _found(*stuck, find_deal_of_day(self.situation))

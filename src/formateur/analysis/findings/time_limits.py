@@ -20,18 +20,15 @@ from formateur.analysis.findings.government import find_unconfirmed_government
 from formateur.analysis.findings.stakes import is_procedure_disputed
 from formateur.analysis.formation_rules import has_formation_deadline
 from formateur.constitution import engine
-from formateur.constitution.ballots import apply_motion, is_motion_open
+from formateur.constitution.ballots import after_defeat
 from formateur.constitution.consequences import Sanction, dissolution_at, is_formality, sanction_of
 from formateur.constitution.deadlines import StartedDeadline, has_moved_on, started_deadlines
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.state import UNRECORDED_CAUSE, Context, State, enter
 from formateur.constitution.steps import FALL, FIRST_SITTING, RESULTS, Consequence, Deadline
-from formateur.record.events import ConfidenceVote
 from formateur.record.model.event import Entry, Subject
-from formateur.record.model.fates import Fate, Gravity
+from formateur.record.model.fates import INVESTITURE_DAYS, Fate, Gravity
 from formateur.record.polity import Situation
-from formateur.record.replay.skipping import INVESTITURE_DAYS
-from formateur.voting.evaluation import BallotOutcome
 
 OVERDUE_DAYS = 60  # after which a deadline that was missed without penalty is no news
 CONVENING_DAYS = 60  # after an election; a first sitting that is not on record is then past
@@ -148,7 +145,9 @@ def _undated_limits(situation: Situation) -> Iterator[TimeLimit]:
     """Yield the deadlines on the way to a government whose start the record may lack."""
     procedure, state = situation.procedure, _implied_state(situation)
     track = state.government_track(procedure)
-    if track is None or state.government_since or situation.state.dissolution:
+    if track is None or situation.state.dissolution:
+        return
+    if not (situation.awaits_government or find_unconfirmed_government(situation)):
         return
     started = {deadline.id for deadline in started_deadlines(state, procedure)}
     ahead = {*procedure.path_to_government(track.step), *(other.step for other in state.tracks)}
@@ -166,7 +165,7 @@ def _undated_limits(situation: Situation) -> Iterator[TimeLimit]:
 
 def _may_await_first_sitting(state: State, situation: Situation) -> bool:
     """Return whether a new parliament has yet to meet, as far as ``state`` shows."""
-    if not (state.election_day and _follows_election(state)):
+    if not (state.election_day and situation.follows_election):
         return False
     if FIRST_SITTING in state.first_milestones or situation.days_since_election > CONVENING_DAYS:
         return False
@@ -178,9 +177,10 @@ def _may_have_started(rule: Deadline, situation: Situation) -> bool:
     procedure, state = situation.procedure, situation.state
     starts = {rule.from_ or "", *rule.or_from}
     office = f"vacancy of {procedure.leading_office}"
-    if UNRECORDED_CAUSE in state.first_milestones and starts & {FALL, office}:
+    is_cause_unknown = UNRECORDED_CAUSE in state.first_milestones and bool(state.tracks)
+    if is_cause_unknown and starts & {FALL, office}:
         return True
-    is_after_election = _follows_election(state)
+    is_after_election = situation.follows_election
     if is_after_election and starts & {RESULTS, FIRST_SITTING} & procedure.milestones.keys():
         return True
     if not situation.gap.has_skipped_steps:
@@ -201,18 +201,14 @@ def _context(situation: Situation, day: date) -> Context:
     return Context(day, situation.procedure, chambers)
 
 
-def _follows_election(state: State) -> bool:
-    return not state.government_since and state.formation_start == state.election_day
-
-
 def _implied_state(situation: Situation) -> State:
     """Return the state with the clocks that an election, a fall or an oath on record starts."""
     state, setback = situation.state, situation.setback
-    if state.election_day and _follows_election(state):
+    if state.election_day and situation.follows_election:
         return _after_election(situation, state.election_day)
     if state.tracks or state.dissolution:
         return state
-    if setback and setback.gravity is Gravity.FALLEN:
+    if setback and setback.fate.gravity is Gravity.FALLEN and setback.entry.event.kind != "ballot":
         return _after_fall(situation, setback.entry)
     if unconfirmed := find_unconfirmed_government(situation):
         return _after_oath(situation, unconfirmed.step, unconfirmed.evidence[0].day)
@@ -238,24 +234,18 @@ def _after_election(situation: Situation, day: date) -> State:
 def _after_fall(situation: Situation, fall: Entry) -> State:
     """Return the state after the event ``fall``, and after a lost vote that led to it."""
     procedure, state = situation.procedure, situation.state
-    if not (state.government_since and procedure.leading_office):
+    is_followed = situation.awaits_government and not situation.are_steps_unknown
+    if is_followed or not procedure.leading_office:
         return state
     if (fall.day - (situation.government.since or date.min)).days <= INVESTITURE_DAYS:
         return state  # it may be a failed attempt, after which other periods run
-    for entry in situation.valid_entries:
-        is_recent = 0 <= (fall.day - entry.day).days <= INVESTITURE_DAYS
-        if is_recent and isinstance(entry.what, ConfidenceVote) and entry.what.fate:
-            state = _after_lost_vote(state, entry.what, _context(situation, entry.day))
+    state = engine.resume_government(state, _context(situation, fall.day), fall.day)  # as it was
+    for vote in situation.votes:
+        is_recent = 0 <= (fall.day - vote.day).days <= INVESTITURE_DAYS
+        if is_recent and vote.is_defeat and not (vote.ballot or vote.matter or vote.annulled):
+            state = after_defeat(state, _context(situation, vote.day), vote.purpose) or state
     if fall.what.fate is Fate.RESIGNED and not fall.event.observed:
         return engine.apply_vacancy(state, _context(situation, fall.day), procedure.leading_office)
-    return state
-
-
-def _after_lost_vote(state: State, vote: ConfidenceVote, context: Context) -> State:
-    outcome = BallotOutcome.PASSED if vote.motion == "censure" else BallotOutcome.FAILED
-    for name, motion in context.procedure.motions.items():
-        if motion.kind == vote.motion and not vote.matter and is_motion_open(state, motion.open):
-            return apply_motion(state, context, name, outcome, None)
     return state
 
 

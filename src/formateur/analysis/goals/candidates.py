@@ -18,9 +18,11 @@ from dataclasses import dataclass
 from formateur.analysis.goals.pending_votes import Vote, called_vote
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.steps import GOVERNMENT_VOTES, Step
+from formateur.record.derived.bargaining import failed_candidates
 from formateur.record.derived.party_sizes import sort_by_size
 from formateur.record.events import Act
 from formateur.record.model.commitment_terms import Candidacy, Commitment, Holding
+from formateur.record.model.event import is_earlier
 from formateur.record.polity import Situation
 
 
@@ -62,7 +64,8 @@ def sitting_candidates(
     if vote.step in procedure.steps:
         named += situation.nominees_at(vote.step)
         if not named and office == leading:
-            named += _nominated_leaders(situation, procedure, (vote,))
+            nominated = _nominated_leaders(situation, procedure, (vote,))
+            named += _without_failed_mandates(nominated, situation)
     named += _backed_people(commitments, office, leading)
     eligible = _eligible(situation, office, named)
     return eligible or unnamed_candidates(situation, procedure, office, leading, commitments)
@@ -93,6 +96,7 @@ def path_candidates(
             named.append(sitting.candidate)
     if is_head:
         named += _nominated_leaders(situation, procedure, votes)
+        named = _without_failed_mandates(named, situation)
         named += mandate_holders(situation)
     named += _backed_people(commitments, office, leading)
 
@@ -108,13 +112,27 @@ def eligible_leaders(
     situation: Situation, procedure: Procedure, leading: str, commitments: Iterable[Commitment]
 ) -> tuple[str, ...]:
     """Return everybody whom the record names and who can still win the ``leading`` office."""
-    named = list(mandate_holders(situation))
-    named += _nominated_leaders(situation, procedure, ())
+    nominated = list(_nominated_leaders(situation, procedure, ()))
     for name, step in procedure.steps.items():
         if step.fills == leading:
-            named += situation.nominees_at(name)
+            nominated += situation.nominees_at(name)
+    named = [*mandate_holders(situation), *_without_failed_mandates(nominated, situation)]
     named += _backed_people(commitments, leading, leading)
     return _eligible(situation, leading, named)
+
+
+def _without_failed_mandates(named: Iterable[str], situation: Situation) -> list[str]:
+    """Return those ``named`` who have not given up a mandate since they were last put forward.
+
+    They are not out of the race, and so are a candidate for as long as a party backs them.
+    """
+    failed = failed_candidates(situation)
+    given_up = {who: entry for who, entry in failed.items() if isinstance(entry.what, Act)}
+    for people in situation.candidates.values():
+        for person, entry in people.items():
+            if person in given_up and is_earlier(given_up[person], entry, situation.entries):
+                del given_up[person]
+    return [person for person in named if person not in given_up]
 
 
 def _holder(situation: Situation, office: str) -> Candidate:

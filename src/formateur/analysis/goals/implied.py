@@ -62,7 +62,7 @@ def _sole_nominator(situation: Situation, candidate: Candidate) -> str | None:
 def incoming_parties(situation: Situation, leader: Candidate) -> frozenset[str]:
     """Return the cabinet and support parties of a leader's agreed or appointed government."""
     cabinet, holder = situation.incoming, None
-    if not cabinet.parties or (cabinet.agreed and situation.state.government_since):
+    if not cabinet.parties or (cabinet.agreed and not situation.awaits_government):
         if situation.government.acting:
             return frozenset()
         cabinet = situation.cabinet

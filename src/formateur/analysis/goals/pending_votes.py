@@ -20,6 +20,7 @@ from typing import Literal
 from formateur.constitution.consequences import dissolution_at
 from formateur.constitution.decisions import Decision, DecisionKind, Path
 from formateur.constitution.procedure import Procedure
+from formateur.constitution.step_text import is_deputy_step
 from formateur.constitution.steps import (
     GOVERNMENT_VOTES,
     NO_CONSEQUENCE,
@@ -125,7 +126,9 @@ def next_vote(situation: Situation) -> str | None:
     for _ in range(MAX_STEPS):
         if current not in procedure.steps:
             return None
-        if procedure.steps[current].kind == "ballots":
+        # After the record's end a deputy speaker may have been elected, as few reports tell that.
+        may_be_over = situation.day in situation.gap and is_deputy_step(current, procedure)
+        if procedure.steps[current].kind == "ballots" and not may_be_over:
             return current
         aside = ("exhausted", "otherwise", "deadline", "mandates")
         current = next(

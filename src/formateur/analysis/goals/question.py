@@ -206,7 +206,7 @@ class Question:
     @property
     def replaces_government(self) -> bool:
         """True if it is about a successor to a government that is in office."""
-        return self.goal.kind == "successor" and self.situation.state.government_since is not None
+        return self.goal.kind == "successor" and not self.situation.awaits_government
 
     @property
     def office(self) -> str | None:
@@ -447,7 +447,7 @@ def build_question(
     is_sitting = goal.kind == "sitting"
     called_for = day if is_sitting and called_vote(situation) else None
     binding = [commitment for commitment in in_force if commitment.sitting in (None, called_for)]
-    if is_sitting and votes[0].topic and situation.state.government_since:
+    if is_sitting and votes[0].topic and not situation.awaits_government:
         return _government_question(situation, goal, votes, binding, day)
     promises = () if is_sitting else tuple(_sitting_promises(situation, procedure, in_force))
     if goal.kind == "successor":

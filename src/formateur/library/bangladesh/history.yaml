@@ -116,11 +116,11 @@ events:
     resigns: {who: hasina}
     sources: [wikipedia-events-2024-08-05]
   - date: 2024-08-08
-    government: {head: yunus, how: acting, status: acting}
+    government: {head: yunus, status: caretaker}
     note: Yunus formed an interim government. Sheikh Hasina had fled the country on 5 August 2024 after weeks of protests, and parliament had been dissolved.
     sources: [cia-world-factbook-2024, cia-world-factbook-2024-09-26]
     read_in: {cia-world-factbook-2024-09-26: [date, head, status]}
-    unchecked: [how, note]
+    unchecked: [note]
   - date: 2026-02-12
     election: {}
     sources: [wikipedia-bangladeshi-general-election-2026]

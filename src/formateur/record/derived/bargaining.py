@@ -255,6 +255,8 @@ def _is_superseded(old: Round, new: Round) -> bool:
     event, earlier = new.entry.what, old.entry.what
     if old.is_over or new.is_over:
         return False
+    if isinstance(event, Agreement) and event.parallel and old.status is RoundStatus.AGREED:
+        return False
     if isinstance(event, Talks) and event.parallel:
         return new.is_running and not old.is_running and old.members <= new.members
     if new.is_running:
@@ -331,6 +333,11 @@ def are_talks_unknown(situation: Situation) -> bool:
     if not situation.are_steps_unknown:
         return False
     return not (situation.incoming.parties or rounds_of_talks(situation))
+
+
+def is_only_fall_known(situation: Situation) -> bool:
+    """True if a government has ended between elections, and no talks on the next are on record."""
+    return are_talks_unknown(situation) and not situation.follows_election
 
 
 def is_turn(event: EventBody, situation: Situation) -> bool:

@@ -122,7 +122,7 @@ def _last_seen(situation: Situation, subject: Subject) -> LastSeen:
         if has_uncounted_exit(situation):
             return LastSeen(is_current=False, day=event.day)
         return _as_of(situation, event.day)
-    if subject is Subject.CABINET and situation.state.government_since:
+    if subject is Subject.CABINET and not situation.follows_election:
         return _as_of(situation, situation.cabinet.since)
     if subject is Subject.GOVERNMENT and _is_succession_undated(situation):
         entry = situation.basis.get(subject)
@@ -137,9 +137,10 @@ def _as_of(situation: Situation, day: date | None) -> LastSeen:
 
 def has_uncounted_exit(situation: Situation) -> bool:
     """True if a group whose seats are not on record has left the government since its count."""
-    count, formed = _last_count(situation), situation.state.government_since
-    if count is None or formed is None:
+    count = _last_count(situation)
+    if count is None or situation.follows_election:
         return False
+    formed = situation.government.appointed or date.min
     later = (entry.what for entry in situation.valid_entries if entry.day > max(count.day, formed))
     return any(isinstance(event, CabinetChange) and event.group for event in later)
 

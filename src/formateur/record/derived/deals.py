@@ -69,7 +69,7 @@ def standing_deals(situation: Situation) -> list[Entry]:
         if entry.event.terms:
             deals.append(entry)
     shared = _sitting_portfolios_entry(situation)
-    if shared and (state.government_since or shared.day >= start):
+    if shared and (not situation.awaits_government or shared.day >= start):
         deals.append(shared)
     return deals
 

@@ -1,12 +1,11 @@
 """Whether a government that is sworn in must still win its first vote, as in Italy or Poland."""
 
-from formateur.constitution.consequences import purpose_of, vote_after_oath
+from formateur.constitution.consequences import vote_after_oath
 from formateur.constitution.procedure import Procedure
-from formateur.record.events import ConfidenceVote, GovernmentChange, HeldBallot
+from formateur.record.events import GovernmentChange
 from formateur.record.model.event import Entry, Subject
-from formateur.record.model.fates import Gravity
+from formateur.record.model.fates import INVESTITURE_DAYS
 from formateur.record.polity import Situation
-from formateur.record.replay.skipping import INVESTITURE_DAYS
 from formateur.voting.scalars import Duration
 
 
@@ -22,9 +21,7 @@ def awaited_first_vote(situation: Situation) -> str | None:
     entry = situation.basis.get(Subject.GOVERNMENT)
     if entry is None or (situation.day - entry.day).days > INVESTITURE_DAYS:
         return None
-    if situation.cabinet.status or situation.government.acting:
-        return None
-    if situation.state.dissolution or situation.has_suffered(Gravity.FALLEN):
+    if situation.cabinet.status or situation.government.acting or situation.state.dissolution:
         return None
     step = vote_after_oath(situation.procedure)
     if step is None or not _awaits_vote(entry, situation) or _has_won_vote(entry, situation):
@@ -42,7 +39,7 @@ def _awaits_vote(oath: Entry, situation: Situation) -> bool:
         return False
     if government.vote:
         return bool(government.vote.date and situation.day < government.vote.date)
-    if oath.day in situation.gap:
+    if situation.gap.follows_record(oath.day):
         return government.how is None
     if situation.period.is_day_by_day or oath.day < situation.period.begins:
         return False  # a followed formation has its votes
@@ -68,15 +65,11 @@ def _period_for_vote(procedure: Procedure) -> Duration | None:
 
 def _has_won_vote(oath: Entry, situation: Situation) -> bool:
     """Return whether parliament has confirmed or elected the government of the event ``oath``."""
-    procedure, start = situation.procedure, situation.state.formation_start or oath.day
-    for entry in situation.valid_entries:
-        vote = entry.what
-        if entry.day < start:
+    start = situation.state.formation_start or oath.day
+    for vote in situation.votes:
+        if vote.day < start or vote.annulled or not vote.is_decided or vote.is_defeat:
             continue
-        if isinstance(vote, ConfidenceVote) and vote.outcome == "won":
+        is_elected = vote.outcome == "passed" and vote.person == situation.government.head
+        if is_elected or vote.purpose in ("confidence", "censure"):
             return True
-        if isinstance(vote, HeldBallot) and vote.outcome == "passed":
-            is_elected = vote.elected is not None and vote.elected == situation.government.head
-            if is_elected or purpose_of(procedure, vote.step) == "confidence":
-                return True
     return False

@@ -86,7 +86,7 @@ def header_of(situation: Situation, *, with_commitments: bool = True) -> Data:
     people = {situation.government.head, *_ids(references, PEOPLE)}
     cited = _ids(references, [ReferenceKind.SOURCE]) | _profile_sources(parties | blocs)
     seats = situation.basis.get(Subject.SEATS)
-    is_just_elected = state.government_since is None and state.election_day == situation.day
+    is_just_elected = situation.follows_election and state.election_day == situation.day
     header = {
         "election": state.election_day,
         "begins": None if is_just_elected else situation.day,
@@ -165,7 +165,8 @@ def _government_data(situation: Situation) -> Data:
         "opposition": [*filter(situation.seats_of, cabinet.opposition)],
         "unknown": [*filter(situation.seats_of, cabinet.unknown)],
         "status": cabinet.status,
-        "outgoing": situation.state.government_since is None,
+        "outgoing": situation.awaits_government,
+        "outgoing_since": situation.state.formation_start if situation.awaits_government else None,
     }
     return _without_empty(data)
 

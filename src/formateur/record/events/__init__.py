@@ -28,7 +28,7 @@ from formateur.record.events.governments import (
     Scheduled,
     Talks,
 )
-from formateur.record.events.tenure import (
+from formateur.record.events.setbacks import (
     ConfidenceVote,
     Notice,
     Resignation,

@@ -22,16 +22,21 @@ from formateur.record.model.commitment_terms import (
     Candidacy,
     Commitment,
     FactOrPhrase,
-    Promise,
 )
 from formateur.record.model.commitments import Backs, Together
 from formateur.record.model.event import Entry, EventBody, Subject, kind
 from formateur.record.model.fates import Fate
 from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
-from formateur.record.replay.lapses import Coalition, parties_behind
-from formateur.record.replay.skipping import follow_fall
+from formateur.record.replay.lapses import (
+    Coalition,
+    broken_by,
+    parties_behind,
+    replaced_deals,
+    ties_of,
+)
 from formateur.record.state.situation_parts import ActiveCommitment, Cabinet
+from formateur.record.state.tenure import Tenure
 from formateur.voting.references import (
     PersonId,
 )
@@ -98,19 +103,17 @@ class CabinetChange(EventBody):
             self._change_standing(entry, builder)
             if self.do == "leave":
                 _vacate_joint_office(parties, situation, builder)
-        head, in_force = cabinet.under or situation.government.head, builder.commitments.items()
-        if self.do in ("leave", "withdraw"):
-            builder.commitments = {
-                commitment_id: active
-                for commitment_id, active in in_force
-                if not ties_to_government(active.commitment, parties, head, situation)
-            }
+        if self.fate:
+            head, pledges = cabinet.under or situation.government.head, builder.commitments.values()
+            builder.end_pledges(ties_of(parties, head, pledges, situation), entry)
         elif cabinet is situation.incoming:
             # Support may be unasked for, and so breaks only the supporters' own pledges.
             authors = parties if self.do == "support" else ()
-            builder.end_broken_pledges(builder.coalition_of(changed), entry, authors)
+            builder.end_pledges(broken_by(builder.coalition_of(changed), entry, authors), entry)
             if changed.agreed and changed.under:
                 _commit(_backing(entry, parties, changed.under, situation), entry, builder)
+        if self.do == "form":
+            self._complete_formation(builder)
 
     def _moving_parties(self, cabinet: Cabinet, situation: Situation) -> tuple[str, ...]:
         """Return the parties that change sides: of a bloc, those that can; raise if none can."""
@@ -127,21 +130,21 @@ class CabinetChange(EventBody):
 
     def cabinet_in(self, situation: Situation) -> Cabinet:
         """Return the cabinet that it changes; nobody joins one whose successor is named."""
-        is_awaited = situation.incoming.parties and not situation.state.government_since
+        is_awaited = situation.incoming.parties and situation.awaits_government
         if is_awaited and not self.fate:
             return situation.incoming
         return situation.cabinet_for(self.parties)
 
-    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
-        self.apply(entry, builder)
+    def _complete_formation(self, builder: StateBuilder) -> None:
+        """End the formation if its head is appointed, and had only to name the cabinet."""
         situation = builder.situation()
-        if self.do == "form" and situation.stage and not situation.government.acting:
-            # Where no vote is to come, naming the cabinet is all that its head still had to do.
-            path = situation.procedure.path_to_government(situation.stage)[:-1]
-            if path and not any(situation.procedure.steps[name].ballots for name in path):
-                context, head = builder.context(entry.day), situation.government.head
-                builder.state = engine.install_government(builder.state, context, head)
-                builder.incoming = situation.cabinet_for(self.parties)
+        if situation.tenure is not Tenure.APPOINTED or situation.stage is None:
+            return
+        path = situation.procedure.path_to_government(situation.stage)[:-1]
+        if path and not any(situation.procedure.steps[name].ballots for name in path):
+            context, head = builder.context(situation.day), situation.government.head
+            builder.state = engine.install_government(builder.state, context, head)
+            builder.incoming = situation.cabinet_for(self.parties)
 
     def _change_standing(self, entry: Entry, builder: StateBuilder) -> None:
         """Record an exit as a setback; any other change of the parties supersedes that."""
@@ -253,21 +256,6 @@ def _describe_membership(party: str, cabinet: Cabinet, situation: Situation) -> 
     return text
 
 
-def ties_to_government(
-    commitment: Commitment, leaving: Iterable[str], head: str | None, situation: Situation
-) -> bool:
-    """True if a commitment ties parties to the government that they leave; it ends with that."""
-    bound, departing = {*situation.parties_of(commitment.authors)}, {*leaving}
-    if isinstance(commitment, Together):
-        return bool(bound & departing and bound - departing)
-    is_for_head = isinstance(commitment.subject, Candidacy) and head in commitment.subject.candidate
-    return (
-        bound <= departing
-        and is_for_head
-        and any(isinstance(clause, Promise) for clause in commitment.clauses())
-    )
-
-
 @kind
 class Departure(EventBody):
     """A minister goes, or is appointed; the party stays where it is."""
@@ -323,16 +311,22 @@ class Agreement(EventBody):
     """On what condition it binds."""
     unless: FactOrPhrase | None = None
     """What would free those who sign."""
+    parallel: Bool = False
+    """true: an earlier deal of some of its parties stands beside it; otherwise this replaces it."""
 
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
+        builder.seek_government()
         cabinet = Cabinet(
             self.parties, self.support, self.under, since=entry.day, agreed=True, lapses=self.until
         )
+        if self.parallel:
+            cabinet = _with_earlier_deal(cabinet, builder.incoming)
         coalition = builder.coalition_of(cabinet)
         builder.deal = None if self.when else entry
         if not self.when:
-            builder.end_broken_pledges(coalition, entry)
-            _end_older_deals(coalition, entry, builder)
+            builder.end_pledges(broken_by(coalition, entry), entry)
+            if not self.parallel:
+                builder.end_pledges(replaced_deals(builder.coalition_of(cabinet), entry), entry)
             builder.end_disputes(
                 lambda span: (
                     builder.is_earlier(span.entry, entry) and coalition.ends_dispute(span.dispute)
@@ -342,13 +336,9 @@ class Agreement(EventBody):
         if self._is_for_next_government(coalition):  # an agreement unseats nobody
             builder.incoming = cabinet
 
-    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
-        follow_fall(builder)
-        self.apply(entry, builder)
-
     def _is_for_next_government(self, coalition: Coalition) -> bool:
         situation = coalition.situation
-        if not situation.state.government_since or situation.government.acting:
+        if situation.awaits_government:
             return True
         if self.under:
             return self.under != situation.government.head
@@ -392,13 +382,15 @@ def _commit(commitments: Iterable[Commitment], entry: Entry, builder: StateBuild
         builder.commitments[commitment.id] = ActiveCommitment(commitment, entry)
 
 
-def _end_older_deals(coalition: Coalition, entry: Entry, builder: StateBuilder) -> None:
-    """End each earlier deal that ties a party of the ``coalition`` to one outside it."""
-    for active in list(builder.commitments.values()):
-        if isinstance(active.entry.what, Agreement) and builder.is_earlier(active.entry, entry):
-            tied = set(coalition.situation.parties_of(active.commitment.authors))
-            if tied & coalition.inside and tied - coalition.inside:
-                builder.lapse(active, entry)
+def _with_earlier_deal(new: Cabinet, earlier: Cabinet) -> Cabinet:
+    """Return the one cabinet that two deals agree on; the ``new`` one if they have rival heads."""
+    has_rival_head = new.under and earlier.under and new.under != earlier.under
+    if not earlier.agreed or has_rival_head:
+        return new
+    parties = tuple(dict.fromkeys(earlier.parties + new.parties))
+    outside = dict.fromkeys(earlier.support + new.support)
+    support = tuple(party for party in outside if party not in parties)
+    return replace(new, parties=parties, support=support, under=new.under or earlier.under)
 
 
 @kind

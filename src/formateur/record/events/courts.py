@@ -10,9 +10,9 @@ from formateur.constitution.procedure import Amendment
 from formateur.constitution.step_text import step_label
 from formateur.constitution.steps import FIRST_SITTING, RESULTS
 from formateur.errors import ProcedureError, suggest
-from formateur.formatting import format_date
+from formateur.formatting import format_date, without_article
 from formateur.record.descriptions import describe_office
-from formateur.record.model.event import Entry, EventBody, kind
+from formateur.record.model.event import Entry, EventBody, find_named, kind
 from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
 from formateur.voting.references import (
@@ -21,7 +21,7 @@ from formateur.voting.references import (
     ReferenceKind,
     StepId,
 )
-from formateur.voting.scalars import Day, FileId, Id, Text
+from formateur.voting.scalars import Day, EventName, FileId, Id, Text
 
 if TYPE_CHECKING:
     from formateur.record.replay.inspection import Inspection
@@ -69,8 +69,8 @@ class Ruling(EventBody):
     cite: Text | None = None
     applies: Annotated[FileId, ReferenceKind.AMENDMENT] | None = None
     """The amendment that it brings into force."""
-    annuls: Annotated[FileId, ReferenceKind.EVENT] | None = None
-    """The event that it takes back."""
+    annuls: Annotated[EventName, ReferenceKind.EVENT] | None = None
+    """The event that it takes back: its id, or its day and kind, as 2022-04-03-dissolves."""
     bars: PersonId | None = None
     """The person who may not be elected."""
     suspends: PersonId | None = None
@@ -82,11 +82,11 @@ class Ruling(EventBody):
     sets: dict[Text, Any] = {}
     """What it changes for this formation only: {president.quorum: …}."""
     dismisses: Text | None = None
-    """The challenge that fails, by the id of its event."""
+    """The challenge that fails, by the id of its event, or its day and kind."""
     stays: Text | None = None
     """What it suspends until judgment, in words: the decree dissolving parliament."""
-    event: Annotated[FileId, ReferenceKind.EVENT] | None = None
-    """The event that is stayed, if it is on record."""
+    event: Annotated[EventName, ReferenceKind.EVENT] | None = None
+    """The event that is stayed, if it is on record; named as for annuls."""
     until: Day | None = None
     """The last day of the stay."""
     says: Text | None = None
@@ -108,8 +108,8 @@ class Ruling(EventBody):
         return self.annuls
 
     def check(self, inspection: "Inspection") -> None:
-        if self.annuls in inspection.events:
-            self._check_annulled_event(inspection, inspection.events[self.annuls])
+        if self.annuls and (annulled := find_named(self.annuls, inspection.period.entries)):
+            self._check_annulled_event(inspection, annulled)
         if self.sets:
             self._check_procedure(inspection)
 
@@ -201,7 +201,7 @@ class Ruling(EventBody):
             builder.rulings.append(self._rule(entry, self.sets))
         elif self.dismisses:
             builder.contests = [
-                contest for contest in builder.contests if contest.id != self.dismisses
+                contest for contest in builder.contests if not contest.has_name(self.dismisses)
             ]
         elif self.annuls:
             for annulled in builder.annul(self.annuls):
@@ -231,7 +231,7 @@ class Ruling(EventBody):
             return f"{self.by} rules{cite}: {self._describe_effect(situation)}"
         office = f" as {describe_office(self.office, situation)}" if self.office else ""
         return (
-            f"the {self.by.removeprefix('the ')} {verb} "
+            f"the {without_article(self.by)} {verb} "
             f"{situation.name(getattr(self, verb))}{office}{cite}"
         )
 
@@ -249,12 +249,12 @@ class Ruling(EventBody):
             )
             return (amendment.says if amendment else None) or self.applies
         if self.annuls:
-            days = {entry.id: entry.day for entry in reversed(situation.entries)}
-            annulled_day = days[self.annuls]
             more = f"; {self.says}" if self.says else ""
-            return f"what was done on {format_date(annulled_day)} is annulled{more}"
+            return f"{self._describe_annulled(situation)} is annulled{more}"
         if self.dismisses:
-            dismissed = (entry.what for entry in situation.entries if entry.id == self.dismisses)
+            dismissed = (
+                entry.what for entry in situation.entries if entry.has_name(self.dismisses)
+            )
             suits = (
                 _describe_challenge(event)
                 for event in dismissed
@@ -262,6 +262,14 @@ class Ruling(EventBody):
             )
             return f"dismissed: {next(suits, self.dismisses)}"
         return self.says or "the rules change"
+
+    def _describe_annulled(self, situation: Situation) -> str:
+        annulled = find_named(self.annuls or "", situation.entries)
+        if annulled is None:
+            return f"the event {self.annuls}"
+        if annulled.event.kind == "dissolves":
+            return f"the dissolution of {format_date(annulled.day)}"
+        return f"what was done on {format_date(annulled.day)}"
 
 
 def _describe_challenge(contest: LegalChallenge) -> str:

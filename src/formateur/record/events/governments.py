@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Annotated, Literal, Union
 from pydantic import Discriminator, Tag, model_validator
 
 from formateur.constitution import engine
-from formateur.constitution.state import HeadOfGovernment, State
+from formateur.constitution.state import HeadOfGovernment
 from formateur.formatting import format_date, title_in_sentence
 from formateur.record.descriptions import (
     conjugate,
@@ -16,23 +16,23 @@ from formateur.record.descriptions import (
     describe_person,
     with_reason,
 )
-from formateur.record.events.cabinet import Agreement, CabinetChange, ties_to_government
+from formateur.record.events.cabinet import CabinetChange
 from formateur.record.model.commitment_terms import Actors
-from formateur.record.model.commitments import Opposition
 from formateur.record.model.event import Entry, EventBody, Subject, kind
 from formateur.record.model.fates import Gravity
 from formateur.record.model.portfolios import Portfolios
 from formateur.record.model.schema import INTERIM_STATUSES, CabinetStatus
 from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
-from formateur.record.replay.lapses import parties_behind
+from formateur.record.replay.lapses import parties_behind, signed_by, ties_of
 from formateur.record.replay.skipping import (
-    begin_unseen_formation,
-    follow_fall,
     require_election,
+    skip_formation,
     skip_to_government,
 )
+from formateur.record.state.held_votes import HeldVote, tally_of
 from formateur.record.state.situation_parts import Cabinet, Setback
+from formateur.record.state.tenure import Tenure
 from formateur.voting.references import ActorId, OfficeId, PartyId, PersonId, SomebodyId
 from formateur.voting.scalars import Bool, Day, FrozenModel, Id, Int, Text, TextValue, parse_date
 
@@ -65,6 +65,17 @@ class InvestitureVote(FrozenModel):
     abstaining: Int | None = None
     why: Text | None = None
     """Why the votes in favour are far from the government's seats, if they are."""
+
+    def as_held(self, entry: Entry, government: "GovernmentChange") -> HeldVote:
+        """Return it as the vote that the ``government`` of ``entry`` has won."""
+        return HeldVote(
+            entry,
+            self.date or entry.day,
+            "office" if government.how == "elected" else "confidence",
+            "passed",
+            tally_of(self.in_favour, self.against, self.abstaining),
+            person=government.head,
+        )
 
 
 @kind
@@ -136,84 +147,114 @@ class GovernmentChange(EventBody):
                 inspection.add("portfolios", *path, message=message)
 
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
-        state, incumbent = builder.state, builder.state.heads[-1]
-        cabinet = Cabinet(self.cabinet, self.support, self.head, self.status, entry.day)
-        if self._is_head_appointed(state):
+        if self._follows_fall(builder):
+            builder.begin_formation()
+        cabinet, deal = self._cabinet(entry, builder), self._standing_deal(builder)
+        builder.setback = builder.setback and self._remainder_of(builder.setback, entry)
+        if self._is_head_appointed(builder):
             if not self.cabinet:
                 cabinet = replace(builder.cabinet, status=self.status)
-            if _is_only_elected(builder):  # now the day on which they took office is known
-                heads = (*state.heads[:-1], replace(incumbent, since=entry.day))
-                builder.state = replace(state, heads=heads, government_since=entry.day)
+            _date_by_oath(entry.day, builder)
         else:
-            if incumbent.who != self.head and (self.since or entry.event.observed):
-                # The head came before this day, so an earlier tenure precedes this government's.
-                since = self.since if isinstance(self.since, dt.date) else None
-                state = replace(state, heads=(*state.heads, HeadOfGovernment(self.head, since)))
-            is_interim = self.status in INTERIM_STATUSES
-            builder.state = engine.install_government(
-                state, builder.context(entry.day), self.head, acting=is_interim
-            )
-        builder.outgoing, builder.cabinet, builder.incoming = builder.cabinet, cabinet, Cabinet()
-        if builder.setback and not self._prolongs(builder.setback, entry):
-            builder.setback = None
+            self._install_head(entry, builder)
+        builder.outgoing, builder.cabinet, builder.incoming = builder.cabinet, cabinet, deal
+        if self.vote:
+            builder.record_vote(self.vote.as_held(entry, self))
 
-    def _is_head_appointed(self, state: State) -> bool:
-        """Return whether ``head`` has come into office in the latest formation of ``state``."""
-        incumbent = state.heads[-1]
+    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
+        if self.status:  # an interim government or a junta comes by no steps, so none are skipped
+            self.apply(entry, builder)
+            return
+        require_election(builder)
+        if self._comes_without_steps(builder):
+            skip_formation(builder)
+        if builder.tenure.awaits_government:
+            skip_to_government(builder)
+        self.apply(entry, builder)
+        if builder.tenure is Tenure.APPOINTED:  # steps were to follow the appointment of its head
+            context = builder.context(entry.day)
+            builder.state = engine.install_government(builder.state, context, self.head)
+
+    def _comes_without_steps(self, builder: StateBuilder) -> bool:
+        """True for a new head whom parliament must have had a hand in, if no step says so."""
+        if self.head == builder.state.heads[-1].who or self.how == "resumed":
+            return False
+        if builder.state.tracks or builder.situation().head_elect:
+            return False
+        return _is_formed_in_parliament(builder)
+
+    def _follows_fall(self, builder: StateBuilder) -> bool:
+        """True for an interim head who shows that the government has ended.
+
+        That is its own head as caretaker, or anybody once its end was in sight. Another may only
+        stand in for one who is ill or on leave.
+        """
+        if self.status not in INTERIM_STATUSES or not _is_formed_in_parliament(builder):
+            return False
+        if builder.tenure is not Tenure.FULL_POWERS:
+            return False
+        if builder.setback and builder.setback.gravity >= Gravity.THREATENED:
+            return True
+        return self.status == "caretaker" and self.head == builder.state.heads[-1].who
+
+    def _is_head_appointed(self, builder: StateBuilder) -> bool:
+        """Return whether ``head`` has come into office in the latest formation."""
+        state, incumbent = builder.state, builder.state.heads[-1]
         if self.head is None or incumbent.who != self.head or incumbent.acting:
             return False
         if incumbent.since is None or state.formation_start is None:
             return False
-        return incumbent.since >= state.formation_start
+        is_pending = state.government_since or state.tracks
+        return bool(is_pending) and incumbent.since >= state.formation_start
 
-    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
-        if self.status:  # an interim government or a junta comes by no steps, so none are skipped
-            self._apply_interim(entry, builder)
-            return
-        require_election(builder)
-        named, rival = self._named_cabinet(builder), self._rival_deal(builder)
-        if not builder.state.government_since:
-            skip_to_government(builder)
-        if self.head != builder.state.heads[0].who:  # who opposed the last need not oppose this one
-            start = builder.state.formation_start or entry.day
-            builder.commitments = {
-                name: active
-                for name, active in builder.commitments.items()
-                if not (isinstance(active.commitment, Opposition) and active.latest.day < start)
-            }
-        self.apply(entry, builder)
-        builder.incoming = rival
-        # Where this event names no parties, those that were named beforehand are taken.
-        parties = builder.cabinet.parties or named.parties
-        support = builder.cabinet.support or tuple(p for p in named.support if p not in parties)
-        builder.cabinet = replace(builder.cabinet, parties=parties, support=support)
-        if not builder.state.government_since:  # its head was appointed, and steps were to follow
-            context = builder.context(entry.day)
-            builder.state = engine.install_government(builder.state, context, self.head)
+    def _install_head(self, entry: Entry, builder: StateBuilder) -> None:
+        """Put ``head`` into office, which ends a formation unless the next is still awaited."""
+        state, context = builder.state, builder.context(entry.day)
+        if state.heads[-1].who != self.head and (self.since or entry.event.observed):
+            # The head came before this day, so an earlier tenure precedes this government's.
+            since = self.since if isinstance(self.since, dt.date) else None
+            state = replace(state, heads=(*state.heads, HeadOfGovernment(self.head, since)))
+        has_fallen = builder.setback is not None and builder.setback.needs_successor
+        is_interim = has_fallen or self.status in INTERIM_STATUSES
+        ends_wait = is_interim and not has_fallen and self._ends_wait(builder)
+        builder.state = engine.install_government(state, context, self.head, acting=is_interim)
+        if ends_wait:
+            builder.state = engine.resume_government(builder.state, context, entry.day)
 
-    def _apply_interim(self, entry: Entry, builder: StateBuilder) -> None:
-        """Install a user's irregular government. Under an interim one, the next is awaited."""
+    def _ends_wait(self, builder: StateBuilder) -> bool:
+        """True for an interim head after a fall, beside whom nobody is known to seek a government.
+
+        That holds for the head of a new caretaker cabinet, such as Czechia's of 2009, and for
+        whoever takes over from a president.
+        """
         situation = builder.situation()
-        is_parliamentary = situation.polity.file.system == "parliamentary"
-        if self.status == "junta" or not (
-            is_parliamentary or situation.procedure.formation_motions
-        ):
-            self.apply(entry, builder)
-            return
-        # An acting head may only stand in for one who is ill or on leave.
-        if self.status == "caretaker" or situation.has_suffered(Gravity.THREATENED):
-            begin_unseen_formation(builder)
-        self.apply(entry, builder)
-        if situation.incoming.agreed:
-            builder.incoming = situation.incoming
+        if not situation.awaits_government or situation.follows_election:
+            return False
+        if situation.state.government_track(situation.procedure) or situation.incoming.parties:
+            return False
+        is_new_cabinet = self.status == "caretaker" and self.head != situation.state.heads[-1].who
+        return is_new_cabinet or not _is_formed_in_parliament(builder)
 
-    def _rival_deal(self, builder: StateBuilder) -> Cabinet:
-        """Return a majority's deal in which this government has no part, as in Poland in 2023."""
+    def _cabinet(self, entry: Entry, builder: StateBuilder) -> Cabinet:
+        """Return its cabinet. Where it names no parties, those named beforehand are taken."""
+        named = Cabinet() if self.status else self._named_cabinet(builder)
+        parties = self.cabinet or named.parties
+        support = self.support or tuple(party for party in named.support if party not in parties)
+        return Cabinet(parties, support, self.head, self.status, entry.day)
+
+    def _standing_deal(self, builder: StateBuilder) -> Cabinet:
+        """Return the deal on the next government, if that outlasts this one's taking office.
+
+        Any deal outlasts an interim head; a majority's also its rival, as in Poland in 2023.
+        """
+        if not builder.incoming.agreed or self.status == "junta":
+            return Cabinet()
+        if self.status:
+            return builder.incoming
         deal = builder.coalition_of(builder.incoming)
         own = parties_behind([self.head or "", *self.cabinet, *self.support], deal.situation)
         is_rival = own and own.isdisjoint(deal.members) and deal.leader != self.head
-        is_standing = builder.incoming.agreed and deal.has_majority
-        return builder.incoming if is_rival and is_standing else Cabinet()
+        return builder.incoming if is_rival and deal.has_majority else Cabinet()
 
     def _named_cabinet(self, builder: StateBuilder) -> Cabinet:
         """Return the parties that were named for this government while it was being formed.
@@ -224,7 +265,7 @@ class GovernmentChange(EventBody):
         state = builder.state
         if builder.incoming.parties and builder.incoming.under == self.head:
             return builder.incoming
-        if state.government_since or state.heads[-1].who != self.head:
+        if not builder.tenure.awaits_government or state.heads[-1].who != self.head:
             return Cabinet()
         start = state.formation_start or dt.date.max
         offered: set[str] = set()
@@ -235,15 +276,18 @@ class GovernmentChange(EventBody):
             support=tuple(party for party in builder.cabinet.support if party in offered)
         )
 
-    def _prolongs(self, setback: Setback, entry: Entry) -> bool:
-        """Return whether the last cabinet's ``setback`` still holds after ``entry``, this event.
+    def _remainder_of(self, setback: Setback, entry: Entry) -> Setback | None:
+        """Return the last cabinet's ``setback`` if it still holds after ``entry``, this event.
 
-        It does if a fallen cabinet has no known successor, or if the same head merely stays on.
+        It does if that cabinet has no known successor, or if the same head merely stays on.
         """
         if not (self.head or self.cabinet or self.status):
-            return setback.is_fall
+            if setback.gravity < Gravity.THREATENED:
+                return None
+            return setback._replace(gravity=max(setback.gravity, Gravity.FALLEN))
         is_same = self.head == setback.head and setback.gravity < Gravity.GONE
-        return is_same and (self.status in INTERIM_STATUSES or entry.event.observed)
+        stays_on = is_same and (self.status in INTERIM_STATUSES or entry.event.observed)
+        return setback if stays_on else None
 
     def describe(self, situation: Situation) -> str:
         if not (self.head or self.cabinet):
@@ -271,14 +315,22 @@ class GovernmentChange(EventBody):
         return text
 
 
-def _is_only_elected(builder: StateBuilder) -> bool:
-    """Return whether the government's first day is merely that of a ballot which a user added."""
-    state = builder.state
-    if Subject.GOVERNMENT in builder.basis or state.government_since != state.heads[-1].since:
+def _is_formed_in_parliament(builder: StateBuilder) -> bool:
+    """False where a leader who goes has a successor by law, or by the will of a ruler."""
+    if builder.situation().is_led_by_head_of_state:
         return False
-    return any(
-        held.entry.overlay and held.day == state.government_since for held in builder.ballots
-    )
+    is_parliamentary = builder.period.polity.file.system in ("parliamentary", "semi-presidential")
+    return is_parliamentary or bool(builder.procedure_on(builder.day).formation_motions)
+
+
+def _date_by_oath(day: dt.date, builder: StateBuilder) -> None:
+    """Let a government begin on the ``day`` of its oath, if only a user's ballot has dated it."""
+    state, head = builder.state, builder.state.heads[-1]
+    if Subject.GOVERNMENT in builder.basis or state.government_since != head.since:
+        return
+    if any(held.entry.overlay and held.day == head.since for held in builder.ballots):
+        heads = (*state.heads[:-1], replace(head, since=day))
+        builder.state = replace(state, heads=heads, government_since=day)
 
 
 @kind
@@ -372,6 +424,7 @@ class Talks(EventBody):
             inspection.add("support", message="names one of the 'parties'; name each party once")
 
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
+        builder.seek_government()
         if self.do == "end":
             self._end_backing(entry, builder)
             self._end_deal(entry, builder)
@@ -385,12 +438,10 @@ class Talks(EventBody):
             if not isinstance(talks, Talks) or talks.do != "conclude" or not talks.under:
                 continue
             partners = leaving - parties_behind([talks.under], situation)
-            for active in list(builder.commitments.values()):
-                is_part_of_deal = active.latest.day == earlier.day
-                if is_part_of_deal and ties_to_government(
-                    active.commitment, partners, talks.under, situation
-                ):
-                    builder.lapse(active, entry)
+            of_deal = [
+                item for item in builder.commitments.values() if item.latest.day == earlier.day
+            ]
+            builder.end_pledges(ties_of(partners, talks.under, of_deal, situation), entry)
 
     def _end_deal(self, entry: Entry, builder: StateBuilder) -> None:
         """End the deal on the next government, if it is its own parties that break off."""
@@ -401,14 +452,7 @@ class Talks(EventBody):
         if not leaving <= deal.members or leaving.isdisjoint(deal.inside):
             return
         builder.incoming = Cabinet()
-        for active in deal.situation.commitments.values():
-            is_signed = isinstance(active.entry.what, Agreement | CabinetChange)
-            if is_signed and deal.members >= set(deal.situation.parties_of(active.commitment.by)):
-                builder.lapse(active, entry)
-
-    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
-        follow_fall(builder)
-        self.apply(entry, builder)
+        builder.end_pledges(signed_by(deal), entry)
 
     def describe(self, situation: Situation) -> str:
         talks = f"{self.stage} talks" if self.stage else "talks"
@@ -550,7 +594,7 @@ class CompleteRecord(EventBody):
             raise ValueError("can only be true; if something is missing, leave this event out")
         return self
 
-    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
+    def apply(self, entry: Entry, builder: StateBuilder) -> None:
         require_election(builder)
         builder.gap = builder.gap.closed_on(entry.day)
 

@@ -17,9 +17,7 @@ from formateur.record.replay.builder import StateBuilder
 from formateur.record.replay.skipping import (
     allow_mandate,
     at_step,
-    begin_unseen_formation,
     confirms_government,
-    follow_fall,
     give_mandate,
     require_election,
 )
@@ -159,24 +157,21 @@ class Act(EventBody):
             builder.incoming = Cabinet(self.cabinet, self.support, self.whom, since=entry.day)
         context = builder.context(entry.day)
         self._reopen_mandate(builder)
+        if self.fails_mandate(context.procedure) and (holder := self._holder(builder)):
+            builder.cancel_votes_on(holder)
         if self.step:
             act = engine.PerformedAct(
                 self.step, self.whom, self.choice, self.names or None, self.outcome, self.until
             )
             builder.state = engine.apply_act(builder.state, context, act)
         elif self.role == "formateur" and self.outcome is None:
-            follow_fall(builder)
+            builder.seek_government()
             builder.state = engine.set_formateur(builder.state, context, self.whom)
         elif self.ends_mandate(context.procedure) and builder.situation().formateur == self.whom:
             builder.state = engine.set_formateur(builder.state, context, None)
 
-    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
-        self._reopen_mandate(builder)
-        holder = self.whom or builder.situation().formateur
-        self._apply_at_any_step(entry, builder)
-        has_failed = self.ends_mandate(builder.procedure_on(entry.day))
-        if holder and has_failed and self.ending != "completed":
-            builder.end_candidacy(holder, entry)
+    def _holder(self, builder: StateBuilder) -> str | None:
+        return self.whom or builder.situation().formateur
 
     def _replace_failed_colleague(self, builder: StateBuilder) -> None:
         """End the candidacy of whoever of the new nominee's party has just been voted down."""
@@ -187,18 +182,20 @@ class Act(EventBody):
         if old is None or new is None or old == new:
             return
         if lost.candidate and new.party and old.party == new.party:
-            builder.end_candidacy(lost.candidate, lost.entry)
+            builder.withdrawn[lost.candidate, None] = lost.entry
+            builder.cancel_votes_on(lost.candidate)
 
     def _reopen_mandate(self, builder: StateBuilder) -> None:
         """Let a mandate be handed back even though its time has run out."""
         if self.outcome in ("returned", "lapsed"):
             builder.state = builder.deadline_watch.reopen_mandate(builder.state, self.step)
 
-    def _apply_at_any_step(self, entry: Entry, builder: StateBuilder) -> None:
+    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
+        self._reopen_mandate(builder)
         procedure = builder.procedure_on(entry.day)
         if self.role:
             require_election(builder, is_dissolved=builder.state.is_dissolved)
-            begin_unseen_formation(builder)
+            builder.begin_formation()
         if self.step not in procedure.steps or self._is_about_running_mandate(
             builder.state, procedure
         ):
@@ -305,13 +302,11 @@ class PutForward(Candidature):
             inspection.add("candidate", message=f"{why[0]}, and cannot be elected", warning=True)
 
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
+        if self.is_for_government(builder.procedure_on(entry.day)):
+            builder.seek_government()
         builder.candidates.setdefault(self.step or "", {})[self.candidate] = entry
         for step in (self.step, None):
             builder.withdrawn.pop((self.candidate, step), None)
-
-    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
-        follow_fall(builder)
-        self.apply(entry, builder)
 
     def describe(self, situation: Situation) -> str:
         by = f" by {describe_names(self.by, situation)}" if self.by else ""
@@ -344,10 +339,7 @@ class Withdrawn(Candidature):
         for step, people in builder.candidates.items():
             if self.step in (None, step):
                 people.pop(self.candidate, None)
-
-    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
-        self.apply(entry, builder)
-        builder.end_candidacy(self.candidate, entry)
+        builder.cancel_votes_on(self.candidate)  # although a report seldom says so
 
     def describe(self, situation: Situation) -> str:
         return with_reason(f"{situation.name(self.candidate)} no longer stands", self.why)

@@ -14,8 +14,6 @@ from formateur.formatting import count, format_date, join_list
 from formateur.record.catalog.library import is_library_polity
 from formateur.record.descriptions import conjugate, describe_part
 from formateur.record.events.cabinet import CabinetChange, SideStated
-from formateur.record.model.commitment_terms import Candidacy
-from formateur.record.model.commitments import Together
 from formateur.record.model.event import Entry, EventBody, Subject, kind
 from formateur.record.model.schema import (
     FormerName,
@@ -31,6 +29,7 @@ from formateur.record.model.schema import (
 )
 from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
+from formateur.record.replay.lapses import of_last_parliament, unity_of
 from formateur.record.state.blocs import Bloc
 from formateur.record.state.chambers import (
     UPPER,
@@ -287,23 +286,13 @@ class Election(SeatList):
         builder.settle_dates("election", entry.day)  # those with a title
         if self.continues:
             builder.state = replace(builder.state, election_day=entry.day, dissolution=None)
-        else:
-            builder.state = engine.apply_election(builder.state, builder.context(entry.day))
-
-    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
-        """Also end the old chamber's deal, and its pledges on candidates; the campaign's stay."""
-        dissolution = builder.state.dissolution
-        self.apply(entry, builder)
-        if self.continues:
             return
+        dissolution = builder.state.dissolution
+        campaign = dissolution.since if dissolution else entry.day
+        pledges, procedure = builder.commitments.values(), builder.procedure_on(entry.day)
+        builder.end_pledges(of_last_parliament(campaign, pledges, procedure), entry)
         builder.incoming = Cabinet()
-        for active in list(builder.commitments.values()):
-            pledge = active.commitment
-            is_for_next = dissolution and active.latest.day >= dissolution.since
-            if is_for_next or pledge.lasts in ("next parliament", "standing"):
-                continue
-            if isinstance(pledge.subject, Candidacy) or active.entry.event.kind == "agreement":
-                builder.lapse(active, entry)
+        builder.state = engine.apply_election(builder.state, builder.context(entry.day))
 
     def take_effect_on(self, day: date, entry: Entry, builder: StateBuilder) -> None:
         counted = builder.basis.get(Subject.SEATS)
@@ -419,7 +408,7 @@ class SeatsHeld(SeatList):
         held = {party: sum(split_of(seats).values()) for party, seats in self.seats.items()}
         governing = [party for party in before.parties if before.side_of(party)]
         has_lost = any(held.get(party, 0) < before.lower_seats_of(party) for party in governing)
-        if not (has_lost and before.state.government_since):
+        if not has_lost or before.follows_election:
             return ()
         parties = {**before.period.known_parties, **before.parties}
         stated = {*before.cabinet.opposition, *before.cabinet.unknown}
@@ -561,20 +550,12 @@ class BlocChange(EventBody):
         elif self.leaves:
             members = _without_members(bloc.members, named)
             builder.blocs[bloc.id] = replace(bloc, members=members, entry=entry)
-            self._end_unity(bloc.members.keys() - members.keys(), entry, builder)
+            leaving = bloc.members.keys() - members.keys()
+            builder.end_pledges(unity_of(bloc.id, leaving, builder.commitments.values()), entry)
         elif self.registers:
             builder.blocs[bloc.id] = replace(bloc, registered=entry.day)
         elif self.ends:
             del builder.blocs[bloc.id]
-
-    def _end_unity(self, leavers: set[str], entry: Entry, builder: StateBuilder) -> None:
-        """Free ``leavers`` from the bloc's pledge to act as one; it binds the others still."""
-        for active in list(builder.commitments.values()):
-            pledge = active.commitment
-            if isinstance(pledge, Together) and pledge.by == (self.bloc,):
-                loyal = tuple(party for party in pledge.together if party not in leavers)
-                rest = pledge.model_copy(update={"together": loyal})
-                builder.narrow(active, rest if len(loyal) > 1 else None)
 
     def describe(self, situation: Situation) -> str:
         name = self._name(situation)

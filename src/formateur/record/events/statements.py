@@ -32,8 +32,7 @@ from formateur.record.model.commitments import (
 from formateur.record.model.event import Entry, EventBody, kind
 from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
-from formateur.record.replay.contradictions import supersedes
-from formateur.record.replay.lapses import ended_part, without_targets
+from formateur.record.replay.lapses import ended_part, superseded_by, without_targets
 from formateur.record.state.chambers import build_composition
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.references import (
@@ -84,11 +83,11 @@ class Commit(EventBody):
         """End what its authors had said to the contrary."""
         if entry.index < 0:  # those of a header were all in force together
             return
-        procedure = builder.procedure_on(entry.day)
-        for active in list(builder.commitments.values()):
-            is_replaced = supersedes(self.terms, active.commitment, procedure)
-            if is_replaced and builder.is_earlier(active.latest, entry):
-                builder.lapse(active, entry)
+        endings = superseded_by(
+            self.terms, builder.commitments.values(), builder.procedure_on(entry.day)
+        )
+        earlier = [ending for ending in endings if builder.is_earlier(ending.active.latest, entry)]
+        builder.end_pledges(earlier, entry)
 
     def describe(self, situation: Situation) -> str:
         return _describe_version("made", self.terms, situation)

@@ -1,6 +1,5 @@
 """Votes: a sitting is called, a ballot is held, or too few come and none is."""
 
-from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING, Annotated, Literal
@@ -28,7 +27,8 @@ from formateur.record.model.fates import Fate
 from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.replay.skipping import at_step, confirms_government, require_election
-from formateur.record.state.situation_parts import RecordedBallot, Sitting
+from formateur.record.state.held_votes import HeldVote
+from formateur.record.state.situation_parts import RecordedBallot, Sitting, steps_deciding_on
 from formateur.voting.chamber import RecordedTally
 from formateur.voting.evaluation import BallotOutcome, evaluate_condition
 from formateur.voting.references import (
@@ -81,6 +81,10 @@ class HeldBallot(Tally, EventBody):
         """Return that the cabinet in office has lost a vote; a failed investiture is no fall."""
         is_investiture = self.step in procedure.steps and self.outcome == "failed"
         return Fate.LOST_VOTE if self.is_lost_vote(procedure) and not is_investiture else None
+
+    def leaves_powers(self, builder: StateBuilder) -> bool:
+        """True if the procedure has begun no formation: Scholz kept his powers in December 2024."""
+        return builder.state.government_since is not None
 
     def check(self, inspection: "Inspection") -> None:
         element = inspection.procedure.elements.get(self.step)
@@ -145,6 +149,11 @@ class HeldBallot(Tally, EventBody):
             check_motion_open(builder.state, context, motion)
             builder.close_sitting(self.step, entry.day)
             self._record(entry, builder, None)
+            if self.outcome in ("passed", "failed"):
+                is_passed = self.outcome == "passed"
+                builder.end_votes_on(
+                    context.procedure.decided_by(motion, is_passed=is_passed), entry
+                )
             builder.state = apply_motion(
                 builder.state, context, motion, BallotOutcome(self.outcome), self.elected
             )
@@ -177,6 +186,9 @@ class HeldBallot(Tally, EventBody):
         before = builder.state
         builder.state = apply_ballot(before, context, decided)
         builder.record_setback(entry)
+        is_concluded = builder.state.attempts != before.attempts
+        if is_concluded and _is_on_government(context.procedure, self.step):
+            builder.end_votes_on((None, "confidence"), entry)
         if self.awaits_oath and builder.state.government_since and not before.government_since:
             builder.await_oath(before)
         if decided.outcome is BallotOutcome.PASSED:
@@ -195,6 +207,7 @@ class HeldBallot(Tally, EventBody):
         if is_won and confirms_government(builder, self.step, person):
             # The government is in office already, so the vote is recorded and moves no track.
             self._record(entry, builder, step.ballots[self._round(entry, builder, 0)].id)
+            builder.end_votes_on(("confidence",), entry)
             builder.close_sitting(self.step, entry.day)
             return
         with at_step(builder, self.step, person):
@@ -229,7 +242,7 @@ class HeldBallot(Tally, EventBody):
         return due
 
     def _record(self, entry: Entry, builder: StateBuilder, ballot: str | None) -> RecordedBallot:
-        """Add this vote to the builder's ballots, as the round ``ballot``, and return it."""
+        """Add this vote to the builder's votes, as the round ``ballot``, and return it."""
         context = builder.context(entry.day)
         recorded = RecordedBallot(
             entry,
@@ -242,7 +255,7 @@ class HeldBallot(Tally, EventBody):
             candidate=self.candidate,
             elected=self.elected,
         )
-        builder.ballots.append(recorded)
+        _record_ballot(recorded, builder)
         return recorded
 
     def _candidates_by_votes(self) -> tuple[str, ...]:
@@ -299,9 +312,32 @@ class HeldBallot(Tally, EventBody):
         return ", ".join(parts)
 
 
+def _is_on_government(procedure: Procedure, step: str) -> bool:
+    """True if the vote at a step or on a motion decides who governs."""
+    if purpose_of(procedure, step) in ("confidence", "censure"):
+        return True
+    return step in steps_deciding_on(procedure, procedure.leading_office)
+
+
+def _record_ballot(ballot: RecordedBallot, builder: StateBuilder) -> None:
+    procedure = builder.procedure_on(ballot.day)
+    builder.record_vote(
+        HeldVote(
+            ballot.entry,
+            ballot.day,
+            purpose_of(procedure, ballot.step),
+            ballot.recorded,
+            ballot.tally,
+            ballot,
+            person=ballot.elected or ballot.candidate,
+            is_on_government=_is_on_government(procedure, ballot.step),
+        )
+    )
+
+
 @kind
 class Call(EventBody):
-    """A sitting called, or a call cancelled."""
+    """A sitting called, or a call cancelled. A new day for a vote replaces the old one."""
 
     KEY = "calls"
 
@@ -322,13 +358,14 @@ class Call(EventBody):
             inspection.add("sitting", message=message)
 
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
-        kept = [
-            sitting
-            for sitting in builder.sittings
-            if not (sitting.step == self.step and sitting.day == self.sitting)
-        ]
-        called = Sitting(self.step, self.sitting, entry, self.candidate)
-        builder.sittings = kept if self.cancels else [*kept, called]
+        if self.cancels:
+            builder.sittings = [
+                sitting
+                for sitting in builder.sittings
+                if not (sitting.step == self.step and sitting.day == self.sitting)
+            ]
+        else:
+            builder.call_sitting(Sitting(self.step, self.sitting, entry, self.candidate))
         builder.clear_withdrawal(self.candidate, self.step, entry.day)
 
     def describe(self, situation: Situation) -> str:
@@ -352,7 +389,7 @@ class Announcement(EventBody):
     """withdrawn by its movers, or dismissed by the chair or a court."""
 
     def check(self, inspection: "Inspection") -> None:
-        pending = pending_motions(inspection.builder.applied)
+        pending = pending_motions(inspection.builder.situation())
         if self.ends and self.step not in pending:
             problem = f"{self.step} is not pending on {inspection.day}, so it cannot be {self.ends}"
             remedy = "correct the step or the date, or add the event that announces it"
@@ -362,27 +399,29 @@ class Announcement(EventBody):
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
         if self.ends:
             builder.close_sitting(self.step, date.max)
+            motion = self.step.removeprefix(MOTION_PREFIX)
+            decided = builder.procedure_on(entry.day).decided_by(motion, is_passed=False)
+            builder.end_votes_on(decided, entry)
 
     def describe(self, situation: Situation) -> str:
         return f"{step_label(situation.procedure, self.step)} is {self.ends or 'announced'}"
 
 
-def pending_motions(entries: Iterable[Entry]) -> dict[str, Entry]:
+def pending_motions(situation: Situation) -> dict[str, Entry]:
     """Return by step the event that announced or called each motion that is still undecided.
 
     A motion ends by its vote, withdrawal or dismissal, and with the government or the parliament.
     """
     pending: dict[str, Entry] = {}
-    for entry in entries:
-        if entry.annulled:
-            continue
+    without_rule = {vote.entry.key for vote in situation.votes if vote.ballot is None}
+    for entry in situation.valid_entries:
         match event := entry.what:
             case Announcement(ends=None) | Call(cancels=False):
                 if event.step.startswith(MOTION_PREFIX):
                     pending.setdefault(event.step, entry)
             case Announcement() | HeldBallot():
                 pending.pop(event.step, None)
-            case _ if entry.event.kind == "confidence_vote" and getattr(event, "outcome", None):
+            case _ if entry.key in without_rule:
                 pending.clear()
             case _ if entry.event.kind in ("election", "dissolves", "government"):
                 pending.clear()
@@ -431,18 +470,17 @@ class LostSitting(EventBody):
         context = builder.context(entry.day)
         builder.close_sitting(self.step, entry.day)
         if self.postponed_to:
-            builder.sittings.append(Sitting(self.step, self.postponed_to, entry))
+            builder.call_sitting(Sitting(self.step, self.postponed_to, entry))
         step, track = context.procedure.steps.get(self.step), builder.state.track_at(self.step)
         if step and step.kind == "ballots" and track:
             ballot = step.ballots[track.ballot_index(step)].id
             rule = context.procedure.rule(self.step, ballot)
             composition = context.composition_for(self.step)
             tally = Tally(present=self.present)
-            builder.ballots.append(
-                RecordedBallot(
-                    entry, self.step, ballot, "no_quorum", rule, composition, tally, held=False
-                )
+            lost = RecordedBallot(
+                entry, self.step, ballot, "no_quorum", rule, composition, tally, held=False
             )
+            _record_ballot(lost, builder)
         builder.state = apply_inquorate_sitting(builder.state, context, self.step)
 
     def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:

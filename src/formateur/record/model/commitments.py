@@ -424,6 +424,13 @@ class Votes(Commitment):
     motion: DecisionKind | None = None
     """The motion that is voted on; if not given, whatever is in question."""
 
+    @property
+    def is_for_government(self) -> bool:
+        """False if a party that keeps it denies a government its vote to stay in office."""
+        if self.motion == "censure":
+            return self.votes == "against"
+        return self.votes == "for" or self.motion not in (None, "confidence")
+
     def _wordings(self) -> tuple[str, ...]:
         if self.motion is None:
             return VOTES_ON_ANYTHING[self.votes]

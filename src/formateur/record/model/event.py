@@ -8,6 +8,7 @@ and the pages follow from that. Its sentence pattern belongs in ``syntax/``.
 import datetime as dt
 import json
 import re
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from enum import Enum, IntEnum, StrEnum
@@ -146,6 +147,10 @@ class EventBody(FrozenModel):
         """Return its `fate`, also where only the rules tell it, as for a ballot on a motion."""
         return self.fate
 
+    def leaves_powers(self, builder: Any) -> bool:  # noqa: ARG002 - for subclasses
+        """True for a lost vote after which the government of a ``StateBuilder`` has not fallen."""
+        return False
+
     def is_lost_vote(self, procedure: Procedure) -> bool:  # noqa: ARG002 - for subclasses
         """True if a government has lost a vote on itself, whether it is in office or only named."""
         return self.fate is Fate.LOST_VOTE
@@ -183,7 +188,7 @@ class EventBody(FrozenModel):
         """Apply the event's effect to a ``StateBuilder``; by default it has none."""
 
     def apply_after_gap(self, entry: "Entry", builder: Any) -> None:
-        """Apply a user's event where the steps before it may be missing from the record."""
+        """Skip the unrecorded steps before an added or assumed event, and then `apply` it."""
         self.apply(entry, builder)
 
     def subjects_on(self, day: dt.date) -> tuple[Subject, ...]:  # noqa: ARG002 - for subclasses
@@ -622,6 +627,17 @@ class Entry:
         """Its id, or that of the commitment it makes; empty if it has none."""
         return self.event.id or self.what.ref
 
+    @property
+    def dated_name(self) -> str:
+        """Its day and kind, such as ``2022-04-03-dissolves``."""
+        return f"{self.day}-{self.event.kind}"
+
+    def has_name(self, name: str) -> bool:
+        """True if ``name`` is its `id`, its `dated_name`, or its whole `Event.reference`."""
+        if name in (self.id, self.dated_name):
+            return bool(name)
+        return name.startswith(f"{self.day}-") and name == self.event.reference
+
     @cached_property
     def references(self) -> tuple[Reference, ...]:
         """The ids that its event names; every replay asks for them.
@@ -660,6 +676,31 @@ def is_earlier(entry: Entry, other: Entry, log: Iterable[Entry]) -> bool:
         return entry.day < other.day
     keys = [item.key for item in log]
     return entry.key not in keys[keys.index(other.key) :]
+
+
+def find_named(name: str, entries: Iterable[Entry]) -> Entry | None:
+    """Return the one of ``entries`` that has a ``name``; None if none has, or several."""
+    named = [entry for entry in entries if entry.has_name(name)]
+    return named[0] if len(named) == 1 or (named and named[0].id == name) else None
+
+
+def entries_by_name(entries: Iterable[Entry]) -> dict[str, Entry]:
+    """Return ``entries`` by the name with which another event refers to each.
+
+    That is its id; or its day and kind, such as ``2022-04-03-dissolves``; or, if another has the
+    same day and kind, its whole `Event.reference`.
+    """
+    entries = list(entries)
+    alike = Counter(entry.dated_name for entry in entries)
+    named = {}
+    for entry in entries:
+        if entry.id:
+            named[entry.id] = entry
+        elif alike[entry.dated_name] == 1:
+            named[entry.dated_name] = entry
+        else:
+            named[entry.event.reference] = entry
+    return named
 
 
 def earliest_source_date(names: Iterable[str], sources: Mapping[str, Source]) -> dt.date | None:

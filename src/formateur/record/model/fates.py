@@ -3,6 +3,8 @@
 from enum import IntEnum, StrEnum
 
 COUP_DAYS = 7  # a cabinet or a parliament that ends so soon after a coup fell by it
+INVESTITURE_DAYS = 45  # in which a government that is sworn in may still await its vote
+VACANCY_DAYS = 365  # a longer time with nobody in office is a gap in the record
 
 
 class Gravity(IntEnum):

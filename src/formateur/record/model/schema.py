@@ -320,6 +320,8 @@ class InOffice(FrozenModel):
     """acting (stands in), caretaker (also a non-partisan interim cabinet) or junta."""
     outgoing: Bool = False
     """true if it only stays until the next one is formed."""
+    outgoing_since: Day | None = None
+    """The day of the fall or the election since which it does."""
 
 
 class HeadOfState(FrozenModel):

@@ -22,18 +22,25 @@ of government has changed, and puts the incoming cabinet into office:
 An event that the constitution does not allow is listed in ``forbidden``, and the replay goes on.
 """
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
 from formateur.constitution import engine
 from formateur.constitution.deadlines import StartedDeadline
+from formateur.constitution.decisions import DECISION_KINDS
 from formateur.constitution.procedure import Amendment, Procedure
-from formateur.constitution.state import Context, Dissolution, HeadOfGovernment, State
+from formateur.constitution.state import (
+    UNRECORDED_CAUSE,
+    Context,
+    Dissolution,
+    HeadOfGovernment,
+    State,
+)
 from formateur.errors import ModelError, ProcedureError
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.event import Entry, Rank, Subject, is_earlier
-from formateur.record.model.fates import COUP_DAYS, Gravity
+from formateur.record.model.fates import COUP_DAYS, VACANCY_DAYS, Gravity
 from formateur.record.model.schema import (
     INTERIM_STATUSES,
     FormationFile,
@@ -42,10 +49,12 @@ from formateur.record.model.schema import (
     split_of,
 )
 from formateur.record.polity import Period, Situation, may_skip_steps
+from formateur.record.replay import lapses
 from formateur.record.replay.deadline_watch import DeadlineWatch, is_met_late
-from formateur.record.replay.lapses import Coalition, ended_part
+from formateur.record.replay.lapses import Coalition, PledgeEnd, ended_part
 from formateur.record.state.blocs import Bloc, SeatClaim, count_members
 from formateur.record.state.chambers import UPPER, build_composition, without_first_chamber
+from formateur.record.state.held_votes import HeldVote, add_vote
 from formateur.record.state.situation_parts import (
     ActiveCommitment,
     Cabinet,
@@ -58,6 +67,7 @@ from formateur.record.state.situation_parts import (
     Withdrawal,
     steps_deciding_on,
 )
+from formateur.record.state.tenure import Tenure, tenure_of
 from formateur.voting.chamber import Composition
 from formateur.voting.references import ReferenceKind
 from formateur.voting.tally import Figure
@@ -70,7 +80,7 @@ KEPT_ON_ANNULMENT = frozenset(
         "entries",
         "position",
         "applied",
-        "ballots",
+        "votes",
         "forbidden",
         "commitment_versions",
     }
@@ -93,11 +103,11 @@ class StateBuilder:
     known
         Events that became public after this day are left out.
     without
-        The ids of annulled events, which are skipped, each with the day of the ruling.
+        The annulled events, which are skipped, by `Entry.key`; each with the day of the ruling.
     """
 
     def __init__(
-        self, period: Period, known: date, without: Mapping[str, date] | None = None
+        self, period: Period, known: date, without: Mapping[tuple[str, int], date] | None = None
     ) -> None:
         self.period, self.known, self.without = period, known, without
         file = period.file
@@ -123,7 +133,7 @@ class StateBuilder:
         self.barred: dict[tuple[str, str], Entry] = {}
         self.suspended: dict[str, Entry] = {}
         self.sittings: list[Sitting] = []
-        self.ballots: list[RecordedBallot] = []
+        self.votes: list[HeldVote] = []
         self.contests: list[Entry] = []
         self.disputes: list[DisputeSpan] = []
         self.applied: list[Entry] = []
@@ -180,20 +190,20 @@ class StateBuilder:
     def apply(self, entry: Entry) -> None:
         """Apply the next event. One that is not allowed is added to ``forbidden``."""
         self.position += 1
-        if entry.id in (self.without or ()):
+        if entry.key in (self.without or ()):
             return
         self.applied.append(entry)
         overdue = self._admit_late_step(entry)
         before, cabinet, leader = self.state, self.cabinet, self.leader_of(self.incoming)
+        tenure = self.tenure
         is_from_formation = not entry.origin
-        is_from_overlay = entry.overlay in self.period.overlays  # a scenario's event is not
         # A formation's file declares its own parties, except those that a list of seats brings in.
         if not is_from_formation or entry.event.kind in ("count", "election"):
             self.introduce_parties(entry)
         if is_from_formation or entry.event.kind == "government":
             self._drop_reached_dates(entry.day)
         try:
-            if is_from_overlay and may_skip_steps(self.period, self.day, self.state, self.setback):
+            if entry.overlay and may_skip_steps(self.period, self.day, tenure):
                 entry.what.apply_after_gap(entry, self)
             else:
                 entry.what.apply(entry, self)
@@ -202,19 +212,38 @@ class StateBuilder:
             self.forbid(entry, str(error), getattr(error, "cite", None))
         if Subject.GOVERNMENT not in entry.what.SUBJECTS:  # those events set the cabinet themselves
             self._take_office(before)
-        if is_from_overlay and entry.event.kind != "cabinet":
+        if entry.overlay and entry.event.kind != "cabinet":
             self._keep_reappointed_cabinet(before, cabinet)
+        if self.setback and self.setback.needs_successor:
+            self.begin_formation()
+        self._end_pledges_with_government(entry, before, tenure)
         if self.cabinet is not cabinet:
             self._end_pledges_on_entry(entry, before, cabinet)
         if self.deal and self.incoming.agreed and self.leader_of(self.incoming) != leader:
             # Only now is it known whom the deal was for.
-            self.end_broken_pledges(self.coalition_of(self.incoming), self.deal)
+            coalition = self.coalition_of(self.incoming)
+            self.end_pledges(lapses.broken_by(coalition, self.deal), self.deal)
         if self.state.dissolution and entry.what.is_coup:
             self._abolish_dissolved_chamber()
         self._note_lateness(entry, overdue)
         self._end_nominations(before)
         self._end_alliances(before)
         self.end_disputes(lambda span: _has_lapsed(span, before, self.state, self.cabinet))
+
+    @property
+    def tenure(self) -> Tenure:
+        """How the government holds office now."""
+        return tenure_of(self.state, self.cabinet, self.setback)
+
+    def begin_formation(self) -> None:
+        """Note that the next government is awaited, if no step of the procedure has done so."""
+        if self.state.government_since:
+            self.state = self.state.begin_formation(self.day, UNRECORDED_CAUSE)
+
+    def seek_government(self) -> None:
+        """Let talks, a deal or a candidate begin a formation, if somebody only stands in."""
+        if self.tenure is Tenure.STAND_IN:
+            self.begin_formation()
 
     def _end_alliances(self, before: State) -> None:
         """End the electoral alliances if a government has just taken office."""
@@ -367,7 +396,33 @@ class StateBuilder:
         coalition = Coalition(situation, self.cabinet.parties, leader=head, is_in_office=True)
         has_newcomer = bool(coalition.inside.difference(situation.parties_of(outgoing.parties)))
         if has_newcomer or _is_fresh_start(before, self.state):
-            self.end_broken_pledges(coalition, entry)
+            self.end_pledges(lapses.broken_by(coalition, entry), entry)
+
+    def _end_pledges_with_government(self, entry: Entry, before: State, tenure: Tenure) -> None:
+        """End the pledges about a government that ``entry`` has ended.
+
+        ``before`` and ``tenure`` are the state and the tenure before that event.
+        """
+        old, new = before.heads[-1], self.state.heads[-1]
+        has_new_head = new.who != old.who and not (new.acting or old.acting)
+        has_fallen = self.tenure in (Tenure.OUTGOING, Tenure.VACANT)
+        was_outgoing = tenure in (Tenure.OUTGOING, Tenure.VACANT)
+        pledges = self.commitments.values()
+        if not was_outgoing and (has_fallen or has_new_head):
+            self.end_pledges(lapses.votes_on((None, *DECISION_KINDS), pledges), entry)
+            formed = before.government_since if before.formation_start else old.since
+            # A head who resigns on the day of their election never took office.
+            if formed and formed < self.day:
+                procedure = self.procedure_on(self.day)
+                promises = lapses.of_last_formation(formed, old.who, self.day, pledges, procedure)
+                self.end_pledges(promises, entry)
+        elif was_outgoing and not has_fallen:
+            # Those that name no motion were about whoever would come, and not about the caretaker.
+            self.end_pledges(lapses.votes_on(DECISION_KINDS, pledges), entry)
+        is_formed = self.tenure is Tenure.FULL_POWERS and _is_fresh_start(before, self.state)
+        if is_formed and new.who != before.heads[0].who:
+            start = self.state.formation_start or self.day
+            self.end_pledges(lapses.opposition_before(start, pledges), entry)
 
     def leader_of(self, cabinet: Cabinet) -> str | None:
         """Return `Situation.leader_of` a ``cabinet``; an empty one needs no situation."""
@@ -379,28 +434,12 @@ class StateBuilder:
             self.situation(), cabinet.parties, cabinet.support, self.leader_of(cabinet)
         )
 
-    def end_broken_pledges(
-        self, coalition: Coalition, cause: Entry, authors: Iterable[str] = ()
-    ) -> None:
-        """End what a ``coalition`` breaks of the pledges that were made before the event ``cause``.
-
-        Only those of the ``authors`` end, by default all its parties. The pledges of rebels stay,
-        as do those on a condition that may not hold, and those of a bloc that has split over it.
-        """
-        situation, bound = coalition.situation, set(authors) or coalition.members
-        for active in situation.commitments.values():
-            pledge = active.commitment
-            may_not_bind = pledge.when and not coalition.meets(pledge.when)
-            if pledge.members or may_not_bind or not self.is_earlier(active.latest, cause):
-                continue
-            if bound.issuperset(situation.parties_of(pledge.by)):
-                self.lapse(active, cause, coalition.remainder_of(pledge))
-
-    def lapse(self, active: ActiveCommitment, cause: Entry, rest: Commitment | None = None) -> None:
-        """Cut a commitment down to a ``rest``, or end it, because of the later event ``cause``."""
-        if rest != active.commitment and is_in_force(active, self.day):
-            self.lapses.append(Lapse(active, ended_part(active.commitment, rest), cause))
-            self.narrow(active, rest)
+    def end_pledges(self, endings: Iterable[PledgeEnd], cause: Entry) -> None:
+        """Make the ``endings`` that ``lapses.py`` has found for the event ``cause``."""
+        for active, rest in list(endings):
+            if rest != active.commitment and active.is_in_force(self.day):
+                self.lapses.append(Lapse(active, ended_part(active.commitment, rest), cause))
+                self.narrow(active, rest)
 
     def narrow(self, active: ActiveCommitment, rest: Commitment | None) -> None:
         """Keep only a ``rest`` of a commitment in force, with its old date; None ends it."""
@@ -477,10 +516,27 @@ class StateBuilder:
             self.day = max(self.day, until)
         if self.incoming.lapses and self.incoming.lapses < self.day:
             self.incoming = Cabinet()
+        self._end_unrecorded_vacancy()
         # An elected chamber may have been waiting for its first sitting.
         election = self.basis.get(Subject.ELECTION)
         if election and self.basis.get(Subject.SEATS) is not election:
             election.what.take_effect_on(day, election, self)
+
+    def _end_unrecorded_vacancy(self) -> None:
+        """End a wait in which for too long nobody has held office, and no step has been pending.
+
+        Somebody has governed meanwhile, and the record does not say who.
+        """
+        state, start = self.state, self.state.formation_start
+        if state.government_since or start is None or start == state.election_day:
+            return
+        if state.tracks or state.dissolution:
+            return
+        is_empty = self.tenure is Tenure.VACANT or state.heads[-1].who is None
+        if is_empty and (self.day - start).days > VACANCY_DAYS:
+            state = replace(state, heads=(*state.heads, HeadOfGovernment(None)))
+            self.state = engine.resume_government(state, self.context(self.day), start)
+            self.setback = None
 
     # --- what events use
 
@@ -508,12 +564,42 @@ class StateBuilder:
         if fate is None:
             return
         gravity = fate.gravity
-        # After a ballot the procedure says who has fallen: Scholz kept his powers in December 2024.
-        if entry.event.kind == "ballot" and self.state.government_since:
+        if entry.what.leaves_powers(self):
             gravity = Gravity.THREATENED
-        if self.setback is None or gravity >= self.setback.gravity:
+        # A defeat that leaves a government its powers is still graver than an offer to resign.
+        old = self.setback
+        if old is None or (gravity, fate.gravity) >= (old.gravity, old.fate.gravity):
             head = getattr(entry.what, "who", None) or self.state.heads[-1].who
             self.setback = Setback(fate, entry, head, gravity)
+
+    @property
+    def ballots(self) -> list[RecordedBallot]:
+        """Those of the ``votes`` whose rule is on record."""
+        return [vote.ballot for vote in self.votes if vote.ballot]
+
+    def record_vote(self, vote: HeldVote) -> None:
+        """Add a ``vote``, unless another notation already has it."""
+        self.votes = add_vote(self.votes, vote)
+
+    def end_votes_on(self, motions: Collection[str | None], cause: Entry) -> None:
+        """End the ``votes`` pledged on some kinds of motion, as the event ``cause`` ends it."""
+        self.end_pledges(lapses.votes_on(motions, self.commitments.values()), cause)
+
+    def call_sitting(self, called: Sitting) -> None:
+        """Add a sitting, in the place of those that were called before for the same vote."""
+        self.sittings = [sitting for sitting in self.sittings if not self._moves(called, sitting)]
+        self.sittings.append(called)
+
+    def _moves(self, new: Sitting, old: Sitting) -> bool:
+        """True if the call of a ``new`` sitting gives an ``old`` one another day, or repeats it."""
+        if new.step != old.step:
+            return False
+        if new.day == old.day:
+            return True
+        is_on_rival = new.candidate and old.candidate and new.candidate != old.candidate
+        # One whose day has passed may have been held. The library calls several rounds at once.
+        is_ahead = old.day >= self.day and self.is_earlier(old.entry, new.entry)
+        return is_ahead and not is_on_rival
 
     def close_sitting(self, step: str, day: date) -> None:
         """Remove the sittings that were called for a step on or before ``day``."""
@@ -530,12 +616,8 @@ class StateBuilder:
         self.sittings = [sitting for sitting in self.sittings if sitting.step not in motions]
         self.schedule.pop(("confidence vote", None), None)
 
-    def end_candidacy(self, person: str, entry: Entry) -> None:
-        """Take a ``person`` who has given up out of the race until they are named again.
-
-        A vote that was called on them falls too, although a report seldom says so.
-        """
-        self.withdrawn[person, None] = entry
+    def cancel_votes_on(self, person: str) -> None:
+        """Drop the sittings that were called to vote on a ``person``."""
         self.sittings = [sitting for sitting in self.sittings if sitting.candidate != person]
 
     def clear_withdrawal(self, who: str | None, step: str, day: date) -> None:
@@ -550,7 +632,7 @@ class StateBuilder:
         }
 
     def annul(self, name: str) -> list[Entry]:
-        """Mark the event with an id as annulled, and return the entries that have this id.
+        """Mark the event with a ``name`` as annulled, and return the entries that have this name.
 
         The state is rebuilt by a second ``StateBuilder`` that skips all annulled events.
         """
@@ -564,13 +646,13 @@ class StateBuilder:
                 {key: value for key, value in vars(rebuilt).items() if key not in KEPT_ON_ANNULMENT}
             )
             self.applied = [
-                replace(entry, annulled=annulled.get(entry.id)) for entry in self.applied
+                replace(entry, annulled=annulled.get(entry.key)) for entry in self.applied
             ]
-            self.ballots = [
-                replace(ballot, entry=replace(ballot.entry, annulled=annulled.get(ballot.entry.id)))
-                for ballot in self.ballots
+            self.votes = [
+                vote.with_entry(replace(vote.entry, annulled=annulled.get(vote.entry.key)))
+                for vote in self.votes
             ]
-        return [entry for entry in reached if entry.id == name]
+        return [entry for entry in reached if entry.has_name(name)]
 
     # --- the situation
 
@@ -599,14 +681,16 @@ class StateBuilder:
             commitments={
                 name: active
                 for name, active in self.commitments.items()
-                if is_in_force(active, self.day)
+                if active.is_in_force(self.day)
             },
             candidates={step: dict(people) for step, people in self.candidates.items()},
             withdrawn=dict(self.withdrawn),
             barred=dict(self.barred),
             suspended=dict(self.suspended),
             sittings=tuple(sitting for sitting in self.sittings if sitting.day >= self.day),
-            ballots=tuple(self.ballots),
+            # A government's event may give the day of a vote that is still to come.
+            votes=tuple(vote for vote in self.votes if vote.day <= self.day),
+            tenure=self.tenure,
             contests=tuple(self.contests),
             cabinet=self.cabinet,
             incoming=self.incoming,
@@ -646,11 +730,12 @@ def _opening_state(period: Period, context: Context) -> State:
         return state
     if opens_with_election or (government and government.outgoing):
         # The steps towards the next government are not on record, so none is taken as pending.
+        since = government.outgoing_since if government else None
         state = State(
             holders=state.holders,
             heads=state.heads,
             election_day=file.election,
-            formation_start=file.election if opens_with_election else None,
+            formation_start=file.election if opens_with_election else since,
         )
     if dissolved := file.dissolved:
         state = replace(state, dissolution=Dissolution("", dissolved.since, dissolved.election))
@@ -725,19 +810,30 @@ def _has_lapsed(span: DisputeSpan, before: State, state: State, cabinet: Cabinet
         is_new_holder = state.holders.get(office) not in (None, before.holders.get(office))
         return is_new_holder or office in state.filled - before.filled
     is_formed = state.government_since not in (None, before.government_since)
-    return is_formed and cabinet.status not in INTERIM_STATUSES
+    # One that begins as a government falls and is replaced, all on one day, is over just that.
+    is_over_change = span.entry.day == before.formation_start == state.government_since
+    return is_formed and not is_over_change and cabinet.status not in INTERIM_STATUSES
 
 
-def is_in_force(active: ActiveCommitment, today: date) -> bool:
-    """Return whether neither a commitment's sitting nor its last day has passed."""
-    ends = [day for day in (active.commitment.until, active.commitment.sitting) if day]
-    return not ends or min(ends) >= today
+def _annulment_dates(entries: Sequence[Entry]) -> dict[tuple[str, int], date]:
+    """Return the day of annulment by `Entry.key`; an annulled ruling annuls nothing."""
+    days: dict[tuple[str, int], date] = {}
+    for position in reversed(range(len(entries))):
+        ruling = entries[position]
+        name = ruling.what.annulled_id
+        if name is None or ruling.key in days:
+            continue
+        for annulled in _annulled_by(name, entries[:position]):
+            days[annulled.key] = ruling.day
+    return days
 
 
-def _annulment_dates(entries: Iterable[Entry]) -> dict[str, date]:
-    """Return the day of annulment by event id; an annulled ruling annuls nothing."""
-    annulment_days: dict[str, date] = {}
-    for entry in reversed([*entries]):
-        if (annulled_id := entry.what.annulled_id) and entry.id not in annulment_days:
-            annulment_days[annulled_id] = entry.day
-    return annulment_days
+def _annulled_by(name: str, earlier: Sequence[Entry]) -> Iterator[Entry]:
+    """Yield the event with a ``name``; after a dissolution, also each day set for its election."""
+    is_dissolution = False
+    for entry in earlier:
+        if entry.has_name(name):
+            is_dissolution = entry.event.kind == "dissolves"
+            yield entry
+        elif is_dissolution and entry.what.polling_day:
+            yield entry

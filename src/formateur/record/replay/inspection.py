@@ -19,7 +19,7 @@ from formateur.record.model.commitment_terms import Candidacy, Holding
 from formateur.record.model.event import Entry
 from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Period
-from formateur.record.replay.builder import StateBuilder, is_in_force
+from formateur.record.replay.builder import StateBuilder
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.references import (
     Reference,
@@ -193,7 +193,7 @@ class Inspection:
             if entry.day >= self.day
         }
         for name, active in self.builder.commitments.items():
-            has_ended = not is_in_force(active, self.day)
+            has_ended = not active.is_in_force(self.day)
             if (
                 has_ended
                 or active.entry.day >= self.day

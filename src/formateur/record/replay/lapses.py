@@ -1,6 +1,19 @@
-"""Which pledges and disputes a signed deal, or entry into a cabinet, ends.
+"""Everything that ends a pledge, other than its author's word or its own last day.
 
-A report says who has signed. It never adds that a pledge is dropped, so the replay works that out.
+A report says who has signed, or how a vote went. It never adds that a pledge is over, so the replay
+works that out. Each function here yields a `PledgeEnd` for all that one kind of turn ends.
+`StateBuilder.end_pledges` notes it as a `Lapse`, which a preview tells.
+
+=========================  =====================================================================
+a deal, or a cabinet       what its parties had said to the contrary; their older deals
+a newer pledge             what its authors had said to the contrary
+an exit, or failed talks   what tied the parties to each other
+a decided motion           the ``votes`` on it. Other kinds outlast a failed ballot
+the end of a government    the ``votes`` on it, and what was promised when it was formed
+a new government           pledges to vote against the last
+an election                deals, and pledges on a leader or speaker, but not the campaign's
+=========================  =====================================================================
+
 Suppose that Isamaa has ruled out governing with the Reform Party or EKRE, and signs with the first:
 
 >>> import formateur as fm
@@ -9,16 +22,20 @@ Suppose that Isamaa has ruled out governing with the Reform Party or EKRE, and s
 >>> deal.remainder_of(pledge).never_with
 ('ekre',)
 
-Talks end nothing, since parties often talk to those whom they go on to refuse. Nor does a vote: a
-ballot has totals, and no votes by party. ``editing/doubts.py`` asks the editor about such cases.
+Talks that begin end nothing, since parties often talk to those whom they go on to refuse. Nor does
+a lost sitting end a boycott. ``editing/doubts.py`` asks the editor about such cases.
 """
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
+from datetime import date
 from functools import cached_property
+from typing import Any, NamedTuple
 
-from formateur.record.model.commitment_terms import Candidacy, Commitment, Fact, Holding
+from formateur.constitution.procedure import Procedure
+from formateur.record.model.commitment_terms import Candidacy, Commitment, Fact, Holding, Promise
 from formateur.record.model.commitments import (
+    Attends,
     Backs,
     Demands,
     NeverWith,
@@ -26,9 +43,28 @@ from formateur.record.model.commitments import (
     OnlyWith,
     Opposition,
     Refuses,
+    StaysAway,
+    Together,
+    Votes,
 )
 from formateur.record.model.dispute_terms import DisputeTerms
+from formateur.record.model.event import Entry, is_earlier
+from formateur.record.model.fates import INVESTITURE_DAYS
 from formateur.record.polity import Situation
+from formateur.record.replay.contradictions import supersedes
+from formateur.record.state.situation_parts import ActiveCommitment
+
+Pledges = Iterable[ActiveCommitment]
+
+
+class PledgeEnd(NamedTuple):
+    """A pledge that ends, and the ``rest`` of it that stays in force, if any."""
+
+    active: ActiveCommitment
+    rest: Commitment | None = None
+
+
+# --- deals and cabinets ---------------------------------------------------------------------------
 
 
 @dataclass(frozen=True)
@@ -92,6 +128,8 @@ class Coalition:
             case Refuses() if self._is_on_leader(pledge.refuses):
                 return without_targets(pledge, filter(self._is_leader, pledge.targets))
             case Backs() | Demands() if self._wants_rival(pledge):
+                return None
+            case Votes() if self.is_in_office and not pledge.is_for_government:
                 return None
         return pledge
 
@@ -164,6 +202,159 @@ class Coalition:
         return False
 
 
+def broken_by(
+    coalition: Coalition, cause: Entry, authors: Iterable[str] = ()
+) -> Iterator[PledgeEnd]:
+    """Yield what a ``coalition`` breaks of the pledges that were made before the event ``cause``.
+
+    Only those of the ``authors`` end, by default all its parties. The pledges of rebels stay, as do
+    those on a condition that may not hold, and those of a bloc that has split over it.
+    """
+    situation, bound = coalition.situation, set(authors) or coalition.members
+    for active in situation.commitments.values():
+        pledge = active.commitment
+        may_not_bind = pledge.when and not coalition.meets(pledge.when)
+        if pledge.members or may_not_bind:
+            continue
+        if not is_earlier(active.latest, cause, situation.entries):
+            continue
+        if bound.issuperset(situation.parties_of(pledge.by)):
+            yield PledgeEnd(active, coalition.remainder_of(pledge))
+        elif isinstance(pledge, Votes) and coalition.remainder_of(pledge) is None:
+            # Several may have said it together, and each speaks for itself.
+            others = tuple(name for name in pledge.by if not bound >= {*situation.members_of(name)})
+            yield PledgeEnd(active, pledge.model_copy(update={"by": others}))
+
+
+def replaced_deals(coalition: Coalition, cause: Entry) -> Iterator[PledgeEnd]:
+    """Yield all that was agreed in each earlier deal whose place the deal ``cause`` takes.
+
+    That is any deal that a party of its ``coalition`` had signed.
+    """
+    situation = coalition.situation
+    for active in situation.commitments.values():
+        if not (active.is_from_deal and is_earlier(active.entry, cause, situation.entries)):
+            continue
+        deal: Any = active.entry.what  # an `Agreement`, whose module stands above this one
+        if coalition.members.intersection(situation.parties_of(deal.parties + deal.support)):
+            yield PledgeEnd(active)
+
+
+# --- a newer word ---------------------------------------------------------------------------------
+
+
+def superseded_by(new: Commitment, earlier: Pledges, procedure: Procedure) -> Iterator[PledgeEnd]:
+    """Yield what the authors of a ``new`` pledge had said to the contrary in ``earlier`` ones."""
+    for active in earlier:
+        if supersedes(new, active.commitment, procedure):
+            yield PledgeEnd(active)
+
+
+# --- parties that part ----------------------------------------------------------------------------
+
+
+def ties_of(
+    leaving: Collection[str], head: str | None, pledges: Pledges, situation: Situation
+) -> Iterator[PledgeEnd]:
+    """Yield the ``pledges`` that tie the ``leaving`` parties to the government of ``head``."""
+    for active in pledges:
+        pledge = active.commitment
+        bound = set(situation.parties_of(pledge.authors))
+        if isinstance(pledge, Together):
+            if bound.intersection(leaving) and bound.difference(leaving):
+                yield PledgeEnd(active)
+            continue
+        is_for_head = isinstance(pledge.subject, Candidacy) and head in pledge.subject.candidate
+        is_promise = any(isinstance(clause, Promise) for clause in pledge.clauses())
+        if bound.issubset(leaving) and is_for_head and is_promise:
+            yield PledgeEnd(active)
+
+
+def signed_by(deal: Coalition) -> Iterator[PledgeEnd]:
+    """Yield what the parties of a ``deal`` that has broken up had agreed, also by joining it."""
+    for active in deal.situation.commitments.values():
+        is_signed = active.entry.event.kind in ("agreement", "cabinet")
+        if is_signed and deal.members >= set(deal.situation.parties_of(active.commitment.by)):
+            yield PledgeEnd(active)
+
+
+def unity_of(bloc: str, leaving: Collection[str], pledges: Pledges) -> Iterator[PledgeEnd]:
+    """Yield a bloc's pledges to act as one, which still bind those who are not ``leaving``."""
+    for active in pledges:
+        pledge = active.commitment
+        if isinstance(pledge, Together) and pledge.by == (bloc,):
+            loyal = tuple(party for party in pledge.together if party not in leaving)
+            rest = pledge.model_copy(update={"together": loyal})
+            yield PledgeEnd(active, rest if len(loyal) > 1 else None)
+
+
+# --- the object of a pledge is gone ---------------------------------------------------------------
+
+
+def votes_on(motions: Collection[str | None], pledges: Pledges) -> Iterator[PledgeEnd]:
+    """Yield the ``votes`` on some kinds of motion; None stands for those that name no motion."""
+    for active in pledges:
+        if isinstance(active.commitment, Votes) and active.commitment.motion in motions:
+            yield PledgeEnd(active)
+
+
+def of_last_formation(
+    formed: date, head: str | None, today: date, pledges: Pledges, procedure: Procedure
+) -> Iterator[PledgeEnd]:
+    """Yield what was promised until the government of ``head``, which ends ``today``, was formed.
+
+    Refusals stay. If it ends in its first weeks, so does what was promised to its rivals: Thuringia
+    came back to Ramelow after Kemmerich's three days in 2020.
+    """
+    has_lasted = (today - formed).days > INVESTITURE_DAYS
+    for active in pledges:
+        pledge = active.commitment
+        if active.latest.day > formed or pledge.lasts == "standing":
+            continue
+        if _is_promise_on_government(pledge, procedure) and (has_lasted or head in pledge.targets):
+            yield PledgeEnd(active)
+
+
+def _is_promise_on_government(pledge: Commitment, procedure: Procedure) -> bool:
+    """True if it promises a candidate to lead a vote, or says who comes to the vote on one."""
+    if isinstance(pledge, StaysAway | Attends):
+        return bool(procedure.leads_to_government.get(pledge.subject))
+    if isinstance(pledge, Refuses) or not isinstance(pledge.subject, Candidacy):
+        return False
+    return procedure.is_on_government(pledge.subject.office)
+
+
+def opposition_before(start: date, pledges: Pledges) -> Iterator[PledgeEnd]:
+    """Yield the pledges to vote against a government, made before the ``start`` of a new head's."""
+    for active in pledges:
+        pledge = active.commitment
+        is_against = isinstance(pledge, Opposition) and pledge.opposition == "against"
+        if is_against and active.latest.day < start:
+            yield PledgeEnd(active)
+
+
+def of_last_parliament(
+    campaign: date, pledges: Pledges, procedure: Procedure
+) -> Iterator[PledgeEnd]:
+    """Yield the deals, and the pledges on candidates, from before a ``campaign``.
+
+    Those on a mere head of state stay, whose term does not end with the parliament's.
+    """
+    for active in pledges:
+        pledge = active.commitment
+        if active.latest.day >= campaign or pledge.lasts in ("next parliament", "standing"):
+            continue
+        if active.is_from_deal:
+            yield PledgeEnd(active)
+        elif isinstance(pledge.subject, Candidacy):
+            office = pledge.subject.office
+            if procedure.is_on_government(office) or office != procedure.head_of_state_office:
+                yield PledgeEnd(active)
+
+
+# --- parts of a pledge ----------------------------------------------------------------------------
+
+
 def parties_behind(names: Iterable[str], situation: Situation) -> set[str]:
     """Return the parties of some parties, blocs and people; an independent person has none."""
     parties: set[str] = set()
@@ -197,5 +388,8 @@ def without_targets(pledge: Commitment, names: Iterable[str]) -> Commitment | No
 
 
 def ended_part(pledge: Commitment, remainder: Commitment | None) -> Commitment:
-    """Return ``pledge`` with only those targets that its ``remainder`` has lost, if it lost any."""
+    """Return ``pledge`` with only the targets or authors that its ``remainder`` has lost."""
+    if remainder and remainder.by != pledge.by:
+        freed = tuple(name for name in pledge.by if name not in remainder.by)
+        return pledge.model_copy(update={"by": freed})
     return without_targets(pledge, remainder.targets if remainder else ()) or pledge

@@ -13,14 +13,16 @@ from contextlib import contextmanager
 from dataclasses import replace
 from datetime import date
 
+from formateur.constitution.consequences import is_appointment, is_formality
 from formateur.constitution.procedure import Procedure, shortest_paths
-from formateur.constitution.state import UNRECORDED_CAUSE, RunningMandate, State, Track
+from formateur.constitution.state import RunningMandate, State, Track
+from formateur.constitution.steps import FIRST_SITTING, GOVERNMENT_VOTES
 from formateur.errors import ProcedureError
 from formateur.formatting import format_date
+from formateur.record.model.fates import INVESTITURE_DAYS
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.state.situation_parts import Cabinet
-
-INVESTITURE_DAYS = 45  # in which a government that is sworn in may still await its vote
+from formateur.record.state.tenure import Tenure
 
 
 @contextmanager
@@ -39,10 +41,11 @@ def at_step(builder: StateBuilder, name: str, person: str | None) -> Iterator[No
     nominee = person if is_about_head else None
     is_skipping = track is None or bool(nominee and track.nominee not in (None, nominee))
     if is_skipping:
-        builder.state = _jump(builder.state, procedure, Track(name, builder.day, nominee=nominee))
+        _jump(builder, Track(name, builder.day, nominee=nominee))
         builder.sittings = [call for call in builder.sittings if call.day >= builder.day]
     # A deal that the user has entered is as recent as this event, and stands beside it.
-    is_own_deal = builder.incoming.agreed and (builder.incoming.since or date.min) in builder.gap
+    signed = builder.incoming.since or date.min
+    is_own_deal = builder.incoming.agreed and builder.gap.follows_record(signed)
     if (
         is_skipping
         and nominee
@@ -61,7 +64,8 @@ def at_step(builder: StateBuilder, name: str, person: str | None) -> Iterator[No
 def require_election(builder: StateBuilder, *, is_dissolved: bool = False) -> None:
     """Raise `ProcedureError` if an election was due and is not on record, or ``is_dissolved``."""
     situation = builder.situation()
-    if (day := situation.missed_election) and not situation.is_presidential:
+    is_assumed = builder.day >= builder.gap.assumed_from  # then nothing has happened unseen
+    if (day := situation.missed_election) and not (situation.is_presidential or is_assumed):
         raise ProcedureError(
             f"the election that was due by {format_date(day)} has no result on record; "
             "record that first, or its new date"
@@ -70,27 +74,21 @@ def require_election(builder: StateBuilder, *, is_dissolved: bool = False) -> No
         raise ProcedureError("parliament is dissolved; record the election first")
 
 
-def begin_unseen_formation(builder: StateBuilder) -> None:
-    """Note that a new government is sought, although no step on record has ended the last."""
-    if builder.state.government_since:
-        builder.state = builder.state.begin_formation(builder.day, UNRECORDED_CAUSE)
-
-
-def follow_fall(builder: StateBuilder) -> None:
-    """Let talks, a deal or a candidate begin the formation, after a fall that no rule covers."""
-    has_fallen = builder.setback and builder.setback.is_fall
-    if has_fallen or builder.cabinet.status == "acting":
-        begin_unseen_formation(builder)
-
-
 def confirms_government(builder: StateBuilder, name: str, person: str | None) -> bool:
-    """True if a step belongs to the government that has just taken office, and not to the next."""
-    state, head = builder.state, builder.state.heads[-1]
-    if not (state.government_since and head.since) or head.acting or builder.setback:
+    """True if a step that succeeds belongs to the government in office, and not to the next.
+
+    A vote on a government or its ministers always does. Any other step does in its first weeks.
+    """
+    head, procedure = builder.state.heads[-1], builder.procedure_on(builder.day)
+    if builder.tenure.awaits_government or person not in (None, head.who):
         return False
-    is_new = (builder.day - head.since).days <= INVESTITURE_DAYS
-    is_theirs = person in (None, head.who)
-    return is_new and is_theirs and _is_main(builder.procedure_on(builder.day), name)
+    if not _is_main(procedure, name):
+        return False
+    if procedure.steps[name].votes_on in GOVERNMENT_VOTES:
+        return True
+    if builder.tenure is not Tenure.FULL_POWERS or builder.setback or head.since is None:
+        return False
+    return (builder.day - head.since).days <= INVESTITURE_DAYS
 
 
 def allow_mandate(builder: StateBuilder, name: str) -> None:
@@ -128,6 +126,25 @@ def skip_to_government(builder: StateBuilder) -> None:
     tracks = tuple(track for track in state.tracks if track.step not in side_steps)
     builder.state, builder.sittings = replace(state, tracks=tracks), []
     builder.gap = builder.gap.with_step(builder.day, is_skipping=len(skipped) > 1)
+    for path in paths:
+        builder.gap = builder.gap.with_skipped(_steps_before_oath(procedure, path))
+
+
+def skip_formation(builder: StateBuilder) -> None:
+    """Pass over all the steps to a new head of government, none of which is pending."""
+    procedure = builder.procedure_on(builder.day)
+    path = procedure.path_to_government(procedure.first_step_after_fall)[:-1]
+    builder.gap = builder.gap.with_skipped(_steps_before_oath(procedure, path))
+
+
+def _steps_before_oath(procedure: Procedure, path: Iterable[str]) -> Iterator[str]:
+    """Yield the steps of a ``path`` up to the taking of office itself; a vote may follow that."""
+    for name in path:
+        step = procedure.steps[name]
+        is_last_act = step.act and step.then in procedure.ends
+        if is_last_act or (_is_main(procedure, name) and is_appointment(procedure, name)):
+            return
+        yield name
 
 
 def _is_main(procedure: Procedure, name: str) -> bool:
@@ -136,13 +153,19 @@ def _is_main(procedure: Procedure, name: str) -> bool:
     return procedure.leads_to_government[name] and not is_side_office
 
 
-def _jump(state: State, procedure: Procedure, track: Track) -> State:
+def _jump(builder: StateBuilder, track: Track) -> None:
     """Put a track in the place of the one that could have reached its step, if there is one."""
+    procedure = builder.procedure_on(builder.day)
     is_main = _is_main(procedure, track.step)
-    if is_main and state.government_since:
-        state = state.begin_formation(track.since, UNRECORDED_CAUSE)
+    if is_main:
+        builder.begin_formation()
+    state = builder.state
     pending = [other.step for other in state.tracks]
     path = shortest_paths(procedure.successors, *pending).get(track.step, ())
+    builder.gap = builder.gap.with_skipped(_steps_before(track.step, state, procedure))
+    if _is_after_first_sitting(track.step, state, procedure):
+        state = state.mark_milestone(FIRST_SITTING, builder.day)
+        builder.gap = builder.gap.with_skipped([FIRST_SITTING])
     state = _forget_holders(state, procedure, path[:-1])
     if path and (origin := state.track_at(path[0])):
         state = state.close_track(origin)
@@ -150,9 +173,29 @@ def _jump(state: State, procedure: Procedure, track: Track) -> State:
         state = replace(state.close_government_tracks(procedure, None), mandate=None, owed=())
         state = replace(state, filled=state.filled - {procedure.leading_office})
     entered = {name: day for name, day in state.entered.items() if name not in path}
-    return replace(
+    builder.state = replace(
         state, tracks=(*state.tracks, track), entered=entered | {track.step: track.since}
     )
+
+
+def _steps_before(name: str, state: State, procedure: Procedure) -> list[str]:
+    """Return the steps that would have come between a ``state`` and the step ``name``."""
+    starts = [track.step for track in state.tracks]
+    if not starts and state.formation_start == state.election_day:
+        starts = list(procedure.start_steps("election"))
+    starts = starts or [procedure.first_step_after_fall]
+    if set(starts).intersection(procedure.path_to_government(name)):
+        return []  # it goes back, so the running attempt has ended where it stood
+    path = shortest_paths(procedure.successors, *starts).get(name, ())
+    return [step for step in path[:-1] if step in procedure.steps]
+
+
+def _is_after_first_sitting(name: str, state: State, procedure: Procedure) -> bool:
+    """True for a new parliament's vote on its speaker, if its first sitting is not on record."""
+    if FIRST_SITTING not in (*procedure.steps, *procedure.milestones):
+        return False
+    is_new = state.election_day is not None and state.formation_start == state.election_day
+    return is_new and is_formality(procedure, name) and FIRST_SITTING not in state.first_milestones
 
 
 def _forget_holders(state: State, procedure: Procedure, skipped: Iterable[str]) -> State:

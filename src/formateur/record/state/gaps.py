@@ -1,5 +1,6 @@
 """The gap: the days after the library's record ends, of which only a user's events are known."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import Self
@@ -21,6 +22,11 @@ class RecordGap:
         True if one of these was not the step that was pending.
     earlier
         Other such stretches, each as its ``after`` and ``until``.
+    assumed_from
+        The first day of a scenario that goes on from the record. It may skip steps too, but
+        nothing happens in it unseen, so it hides no deadline.
+    skipped
+        The ids of the steps that were passed over, in order.
 
     Examples
     --------
@@ -34,9 +40,15 @@ class RecordGap:
     last_step: date | None = None
     has_skipped_steps: bool = False
     earlier: tuple[tuple[date, date], ...] = ()
+    assumed_from: date = date.max
+    skipped: tuple[str, ...] = ()
 
     def __contains__(self, day: date) -> bool:
         return self.after < day <= self.until
+
+    def follows_record(self, day: date) -> bool:
+        """True if an event of ``day`` is added or assumed after all that the record has."""
+        return day in self or day >= self.assumed_from
 
     def has_begun_by(self, day: date) -> bool:
         """True if the record is incomplete on a day."""
@@ -51,13 +63,17 @@ class RecordGap:
 
     def with_step(self, day: date, *, is_skipping: bool) -> Self:
         """Return the gap after a user's step; before the gap, what follows it is unseen too."""
-        unfollowed = () if day in self else ((day - timedelta(days=1), date.max),)
+        unfollowed = () if self.follows_record(day) else ((day - timedelta(days=1), date.max),)
         return replace(
             self,
             last_step=day,
             has_skipped_steps=self.has_skipped_steps or is_skipping,
             earlier=self.earlier + unfollowed,
         )
+
+    def with_skipped(self, steps: Iterable[str]) -> Self:
+        """Return the gap after some more ``steps`` were passed over."""
+        return replace(self, skipped=(*self.skipped, *steps))
 
     def closed_on(self, day: date) -> Self:
         """Return the gap once a user has said that nothing else happened until a day.

@@ -39,6 +39,16 @@ class ActiveCommitment:
         """The event that gave it its present terms."""
         return self.changed or self.entry
 
+    @property
+    def is_from_deal(self) -> bool:
+        """True if nobody made it by itself, and it only says what a signed agreement means."""
+        return self.entry.event.kind == "agreement"
+
+    def is_in_force(self, today: date) -> bool:
+        """Return whether neither its sitting nor its last day has passed."""
+        ends = [day for day in (self.commitment.until, self.commitment.sitting) if day]
+        return not ends or min(ends) >= today
+
 
 @dataclass(frozen=True, slots=True)
 class Lapse:
@@ -218,6 +228,11 @@ class Setback(NamedTuple):
     def is_fall(self) -> bool:
         """True if the cabinet has lost its powers, or its head."""
         return self.gravity >= Gravity.FALLEN
+
+    @property
+    def needs_successor(self) -> bool:
+        """True after a fall, unless the head is only suspended and may yet return."""
+        return self.is_fall and self.fate is not Fate.SUSPENDED
 
 
 @dataclass(frozen=True, slots=True)

@@ -184,7 +184,7 @@ def background_sentences(outlook: Outlook) -> Iterator[Sentence]:
         ]
         drafts += _incumbent(outlook.assessment)
         yield from outlook.compose_after_lead(drafts)
-    elif outlook.assessment.phase is Phase.GOVERNMENT:
+    elif outlook.assessment.is_about_government:
         yield from outlook.compose_after_lead(_tenure(outlook))
     context = outlook.compose_after_lead(_context(outlook))
     yield from context
@@ -259,7 +259,7 @@ def _tenure(outlook: Outlook) -> Iterator[Draft]:
 def _incumbent(assessment: Assessment) -> Iterator[Draft]:
     """Say who governs, if the lead is about another office that parliament cannot fill."""
     situation, names = assessment.situation, Names(assessment.situation)
-    if assessment.wait and names.head and situation.state.government_since:
+    if assessment.wait and names.head and not situation.awaits_government:
         yield draft("brief-meanwhile", who=names.head, office=names.office()).resting_on(
             head_evidence(situation)
         )
@@ -292,7 +292,7 @@ def describe_outcome(situation: Situation) -> Sentence | None:
     It is hindsight, and so no part of any report.
     """
     period, elected = situation.period, situation.state.election_day
-    if situation.state.government_since or elected is None:
+    if not situation.awaits_government or elected is None:
         return None
     from formateur.storage.waits import awaited_cabinet  # most briefs do not get this far
 

@@ -149,7 +149,7 @@ def _describe_formation(situation: Situation, seats: list[Sentence]) -> list[Sen
     assessment = outlook.assessment
     if situation.is_presidential and (cause := NothingToCount("no-censure")) in assessment.causes:
         return [*seats, word_cause(cause, CauseWords(situation))]
-    if situation.state.government_since or not largest_parties(situation):
+    if not situation.awaits_government or not largest_parties(situation):
         return seats
     if assessment.vote and assessment.vote.analysis.vote.leads and outlook.headline_count:
         hurdle = word_hurdle(assessment, [assessment.standing])

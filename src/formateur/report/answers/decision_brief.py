@@ -76,7 +76,7 @@ def _name_government(situation: Situation) -> str:
     names = Names(situation)
     if names.head is None:
         return phrase("decision-government-unnamed", country=names.country)
-    is_caretaker = situation.government.acting or not situation.state.government_since
+    is_caretaker = situation.awaits_government
     return phrase("decision-government", head=names.head, is_caretaker=is_caretaker)
 
 

@@ -59,7 +59,7 @@ def plan_government(prediction: Prediction, *, full: bool, has_remedy: bool) -> 
 def describe_election_ahead(prediction: Prediction) -> list[Draft]:
     """Say that an election comes in place of a government, and when; nothing if none does."""
     situation, day = prediction.situation, prediction.next_election
-    if situation.state.government_since or prediction.is_forming or situation.abolition:
+    if not situation.awaits_government or prediction.is_forming or situation.abolition:
         return []
     if day and day < prediction.today:
         return []
@@ -136,7 +136,7 @@ def _plan_without_polls(
         plan.caveats.append(compose_line(situation, no_polls))
         return plan
     on_election.append(no_polls)
-    if is_at_risk or (situation.state.government_since and reason is not prediction.survival):
+    if is_at_risk or (not situation.awaits_government and reason is not prediction.survival):
         plan.news.append(no_survival)
     return plan
 

@@ -31,7 +31,7 @@ def add_posts(plan: ForecastPlan, situation: Situation) -> None:
         rows = [{"pick": number, "id": party} for number, party in enumerate(order.picks, 1)]
         _add_passage(plan, situation, [describe_picks(order, situation)])
         plan.tables.append(Table("", rows, {}, topic="picks"))
-    elif custom and situation.state.government_since is None:
+    elif custom and situation.awaits_government:
         _add_passage(plan, situation, [word_finding(OfficeCustoms((custom.id,)), Words(situation))])
     elif talks and talks.status in NEGOTIATING:
         _add_expected_posts(plan, situation, talks)

@@ -462,9 +462,9 @@ class Difference:
             yield say_change(
                 "scenario-chosen", who=names.person(chosen.person), office=names.office()
             )
-        elif new.state.government_since and not old.state.government_since:
+        elif not new.awaits_government and old.awaits_government:
             yield say_change("scenario-formed", country=names.country, who=names.head)
-        elif old.state.government_since and not new.state.government_since:
+        elif not old.awaits_government and new.awaits_government:
             yield say_change("scenario-falls", government=government)
         elif new.has_suffered(Gravity.FALLEN) and not old.has_suffered(Gravity.FALLEN):
             if not old.government.acting:  # else it has fallen already
@@ -472,7 +472,7 @@ class Difference:
         elif new.cabinet != old.cabinet and not new.cabinet.parties:
             key = "scenario-no-party" if old.cabinet.parties else "scenario-no-cabinet"
             yield say_change(key, government=government)
-        elif self._is_majority_shaken or (new.state.government_since and not self.shifts):
+        elif self._is_majority_shaken or (not new.awaits_government and not self.shifts):
             yield from self._support_changes()
         for office, holder in new.state.holders.items():
             if office != new.procedure.leading_office and holder != old.state.holders.get(office):
@@ -532,7 +532,7 @@ class Difference:
 
     def _survival_changes(self, *, is_first: bool) -> Iterator[Sentence]:
         """Say how a vote of no confidence would go, if another cabinet or seats change that."""
-        if not self.new.state.government_since or called_vote(self.new):
+        if self.new.awaits_government or called_vote(self.new):
             return
         if self.shifts or not self._is_majority_shaken:
             return
@@ -555,7 +555,7 @@ class Difference:
 
     def _motion_shifts(self) -> list[VoteShift]:
         """Return the motions on which votes are assumed; else that of censure, if it has moved."""
-        if not self.new.state.government_since:
+        if self.new.awaits_government:
             return []
         named = self._named_motions
         if self._is_majority_shaken and not self.commitments:
@@ -581,7 +581,7 @@ class Difference:
                 and shift.after.analysis is self.analyses[1]
             )
             changes += describe_shift(shift, is_verdict_told=is_won_later)
-        if self.shifts and self.new.state.government_since and not self._is_majority_shaken:
+        if self.shifts and not self.new.awaits_government and not self._is_majority_shaken:
             # What becomes of the government's majority comes before the lesser figures.
             changes[2:2] = self._support_changes(phrase("why-government", who=None))
         return changes
@@ -635,7 +635,7 @@ class Difference:
 
     def _leader_shifts(self, targets: set[str]) -> Iterator[VoteShift]:
         """Yield the vote on a government under each candidate or target, where it has moved."""
-        if self.new.state.government_since:
+        if not self.new.awaits_government:
             return
         analyses = dict(analyses_by_leader(self.new))
         for target in sorted(targets & self.new.period.people.keys()):
@@ -664,20 +664,19 @@ class ProcedureDifference:
         yield from self._candidate_changes()
 
     def _confidence_changes(self, events: list[EventBody]) -> Iterator[Sentence]:
-        outcomes = [event.outcome for event in events if isinstance(event, ConfidenceVote)]
-        if None in outcomes:
+        if any(isinstance(event, ConfidenceVote) and not event.outcome for event in events):
             yield say_change("scenario-no-confidence-rule")
-        if "won" in outcomes:
-            yield say_change("scenario-stays", government=name_government(self.names))
 
     def _ballot_changes(self) -> Iterator[Sentence]:
         """Say that a vote would leave the government in office, or be held again."""
         old, new, procedure = self.old, self.new, self.new.procedure
         is_unmoved = new.government == old.government and not (new.track or new.state.dissolution)
-        for ballot in new.ballots[len(old.ballots) :]:
-            if is_unmoved and new.state.government_since and ballot.step not in procedure.steps:
+        for vote in new.votes[len(old.votes) :]:
+            ballot = vote.ballot
+            is_motion = ballot is None or ballot.step not in procedure.steps
+            if is_unmoved and is_motion and not new.awaits_government:
                 yield say_change("scenario-stays", government=name_government(self.names))
-            elif ballot.recorded != "passed" and new.stage and new.stage == old.stage:
+            elif ballot and vote.outcome != "passed" and new.stage and new.stage == old.stage:
                 yield say_change("scenario-repeated", vote=step_label(procedure, ballot.step))
 
     def _step_changes(self) -> Iterator[Sentence]:
@@ -697,7 +696,7 @@ class ProcedureDifference:
         new = self.new
         if (last := assumed_deadline(new)) and not new.state.dissolution:
             yield say_change("scenario-deadline", date=self.names.day(last), is_past=last < new.day)
-        if is_constructive(new) and not is_constructive(self.old) and new.state.government_since:
+        if is_constructive(new) and not is_constructive(self.old) and not new.awaits_government:
             yield say_change("scenario-constructive", government=name_government(self.names))
 
     def _candidate_changes(self) -> Iterator[Sentence]:

@@ -76,9 +76,12 @@ def _is_overtaken(item: News, later: Sequence[News]) -> bool:
 
 
 def _is_undone(item: News, situation: Situation) -> bool:
-    """True for an earlier day's exit, acting head or routine resignation that holds no longer."""
-    if item.draft.entries[0].day == situation.day:
+    """True for an earlier day's act that holds no longer: annulled, or an exit that is undone."""
+    entry = item.draft.entries[0]
+    if entry.day == situation.day:
         return False
+    if any(other.annulled and other.key == entry.key for other in situation.entries):
+        return True
     match item.event:
         case events.CabinetChange(do="leave", group=None, parties=parties):
             return all(situation.side_of(party) == "cabinet" for party in parties)

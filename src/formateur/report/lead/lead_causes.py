@@ -47,11 +47,11 @@ from formateur.report.wording.fact_evidence import (
 from formateur.report.wording.naming import Names
 
 SILENCE_MESSAGES = {
-    "talks": "why-no-talks",
     "positions": "why-silent",
     "boycott": "why-attendance",
     "candidate": "why-no-leader",
 }
+MAX_IN_REASON = MAX_NAMED + 1  # parties that are named
 WITH_OUTCOME = (  # the messages that also have a form with the reason alone
     "why-boycott",
     "why-boycott-short",
@@ -151,7 +151,7 @@ class CauseWords(Words):
 
     def several(self, parties: Iterable[str]) -> Name:
         """Name the largest of some parties, one more than a brief does."""
-        return self.parties(parties, limit=MAX_NAMED + 1)
+        return self.parties(parties, limit=MAX_IN_REASON)
 
     def on_goal(self, finding: Finding, key: str, /, **arguments: Argument) -> Sentence:
         """Return a message on a finding, with the count and the arguments for the goal."""
@@ -203,7 +203,7 @@ def _boycott(boycott: Boycott, words: CauseWords) -> Sentence:
     return words.on_goal(
         boycott,
         "why-boycott" if is_enough else "why-boycott-short",
-        parties=words.several(boycott.authors),
+        parties=words.authors(boycott.authors, boycott, MAX_IN_REASON),
         missing=boycott.shortfall if is_enough else 1 - boycott.shortfall,
         required=boycott.quorum,
     )
@@ -222,7 +222,7 @@ def _blocking(blocking: BlockingCoalition, words: CauseWords) -> Sentence:
     return words.on_goal(
         blocking,
         "why-opposed",
-        parties=words.several(blocking.parties),
+        parties=words.authors(blocking.parties, blocking, MAX_IN_REASON),
         is_inferred=blocking.is_inferred,
         later=step_label(situation.procedure, later) if later else None,
         seats=blocking.seats,
@@ -252,6 +252,8 @@ def _open_race(race: OpenRace, words: CauseWords) -> Sentence:
 
 @word_cause.register
 def _silence(silence: NotOnRecord, words: CauseWords) -> Sentence:
+    if silence.subject == "talks":  # there may be no vote to count
+        return say_note(words.message("why-no-talks"), ())
     return words.on_goal(silence, SILENCE_MESSAGES[silence.subject])
 
 
@@ -315,13 +317,13 @@ def _winning(winning: WinningCoalition, words: CauseWords) -> Sentence:
             winning,
             "why-plurality",
             is_likely=winning.is_presumed,
-            parties=words.several(winning.parties),
+            parties=words.authors(winning.parties, winning, MAX_IN_REASON),
         )
     return words.on_goal(
         winning,
         "why-secured-alone" if winning.is_alone else "why-secured",
         is_likely=winning.is_presumed,
-        parties=words.several(winning.parties),
+        parties=words.authors(winning.parties, winning, MAX_IN_REASON),
         tolerating=words.several(winning.tolerating) or None,
     )
 
@@ -359,7 +361,7 @@ def _defeat(defeat: Defeat, words: CauseWords) -> Sentence:
         words.message(f"why-failed-{defeat.cause}"),
         evidence,
         vote=vote,
-        parties=CauseWords(words.situation.eve).several(defeat.parties),
+        parties=CauseWords(words.situation.eve).authors(defeat.parties, defeat, MAX_IN_REASON),
         missing=defeat.shortfall,
         required=defeat.required,
         is_secret=defeat.is_secret,

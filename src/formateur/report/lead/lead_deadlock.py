@@ -155,7 +155,8 @@ def _latest(latest: LatestNews, words: Words) -> Draft:
 @word_finding.register
 def _added_pledge(pledge: AddedPledge, words: Words) -> Draft:
     terms = words.situation.commitments[pledge.commitment].commitment
-    subject = describe_subject(terms, words) | {"who": name_authors([terms], words)}
+    alike = [words.situation.commitments[entry.what.ref].commitment for entry in pledge.evidence]
+    subject = describe_subject(terms, words) | {"who": name_authors(alike, words)}
     day = words.date_of(pledge.evidence[0])
     return _reported("pledge-stated", pledge, **subject).amend(
         date=day, conditions="", first=None, months=0

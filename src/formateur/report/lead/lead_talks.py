@@ -221,7 +221,7 @@ def _outgoing(outgoing: OutgoingCoalition, words: Words) -> Draft:
 
 @word_finding.register
 def _formateur(formateur: Formateur, words: Words) -> Draft:
-    is_successor = bool(words.situation.state.government_since)
+    is_successor = not words.situation.awaits_government
     return draft(
         "talks-led-by", who=words.person(formateur.person), is_successor=is_successor
     ).resting_on(

@@ -50,7 +50,7 @@ from formateur.record.derived.provenance import deal_event, naming_event
 from formateur.record.descriptions import describe_conditions
 from formateur.record.model.event import Aspect
 from formateur.record.state.situation_parts import RecordedBallot
-from formateur.report.document.messages import format_month, join, sum_evidence
+from formateur.report.document.messages import format_month, sum_evidence
 from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.parts.news import ballot_news
 from formateur.report.wording.drafts import Draft, draft
@@ -60,6 +60,7 @@ from formateur.report.wording.fact_evidence import (
     seat_evidence,
     step_evidence,
 )
+from formateur.report.wording.naming import MAX_PARTIES
 
 PARTY_MESSAGES = {  # for findings that only name some parties
     PresumedSupport: "obstacle-presumed",
@@ -74,7 +75,7 @@ def _parties(
     finding: PresumedSupport | MotionBackers | Absence | AnnouncedOpposition, words: Words
 ) -> Draft:
     return words.on_pledges(
-        PARTY_MESSAGES[type(finding)], finding, parties=words.few(finding.parties)
+        PARTY_MESSAGES[type(finding)], finding, parties=words.authors(finding.parties, finding)
     )
 
 
@@ -244,7 +245,7 @@ def _boycott(boycott: Boycott, words: Words) -> Draft:
     message = words.on_pledges(
         "obstacle-boycott",
         boycott,
-        parties=words.few(boycott.parties),
+        parties=words.authors(boycott.parties, boycott),
         who=None,
         is_mentioned=boycott.threatens_quorum,
         denied=None,
@@ -263,7 +264,7 @@ def _boycott(boycott: Boycott, words: Words) -> Draft:
 
 @word_finding.register
 def _old_boycott(boycott: OldBoycott, words: Words) -> Draft:
-    parties, month = words.few(boycott.parties), format_month(boycott.last_seen)
+    parties, month = words.authors(boycott.parties, boycott), format_month(boycott.last_seen)
     return draft(
         "obstacle-old-boycott",
         *boycott.evidence,
@@ -283,7 +284,7 @@ def _needed_allies(allies: NeededAllies, words: Words) -> Draft:
     return words.on_vote(
         "obstacle-toleration" if allies.by_abstaining else "obstacle-allies",
         allies,
-        parties=words.parties(allies.parties),
+        parties=words.authors(allies.parties, allies, MAX_PARTIES),
         number=len(allies.parties),
         is_many=len(allies.parties) > MAX_NAMED + 1,
     )
@@ -365,7 +366,7 @@ def _undeclared(undeclared: UndeclaredParties, words: Words) -> Draft:
 @word_finding.register
 def _opponents(opponents: Opponents, words: Words) -> Draft:
     largest = merge_blocs(words.situation, opponents.parties)
-    parties, is_all = join(map(words.party, largest[:MAX_NAMED])), len(largest) <= MAX_NAMED
+    parties, is_all = words.authors(largest[:MAX_NAMED], opponents), len(largest) <= MAX_NAMED
     return words.on_vote("obstacle-opposed", opponents, parties=parties, is_all=is_all)
 
 
@@ -375,9 +376,9 @@ def _front_runners(runners: FrontRunners, words: Words) -> Draft:
         "obstacle-field",
         *runners.evidence,
         who=words.known_person(runners.candidate),
-        parties=words.few(runners.parties),
+        parties=words.authors(runners.parties, runners),
         rival=words.known_person(runners.rival),
-        rival_parties=words.few(runners.rival_parties),
+        rival_parties=words.authors(runners.rival_parties, runners),
     ).resting_on(() if runners.evidence else words.counted(runners))
 
 
@@ -389,7 +390,7 @@ def _announced_boycott(boycott: AnnouncedBoycott, words: Words) -> Draft:
     return draft(
         "obstacle-boycott-was",
         *boycott.evidence,
-        parties=words.few(boycott.parties),
+        parties=words.authors(boycott.parties, boycott),
         seats=boycott.seats,
         claimed=boycott.claimed,
         others=words.few(boycott.others) or None,

@@ -1,5 +1,6 @@
 """From a finding to its sentence. The modules beside this one register a wording for each kind."""
 
+from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cached_property, singledispatch
@@ -13,12 +14,13 @@ from formateur.analysis.formation_rules import is_path_read
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.later_ballots import analyze_later_ballot
 from formateur.report.document.evidence import Evidence
-from formateur.report.document.messages import Argument, Name
+from formateur.report.document.messages import Argument, Name, join
 from formateur.report.parts.news import vote_arguments
 from formateur.report.wording.count_evidence import threshold_arguments, vote_evidence
 from formateur.report.wording.drafts import Draft, draft
 from formateur.report.wording.fact_evidence import event_evidence
 from formateur.report.wording.naming import Names
+from formateur.report.wording.pledges import name_members
 
 
 @dataclass(frozen=True)
@@ -30,6 +32,20 @@ class Words(Names):
     def few(self, parties: Iterable[str]) -> Name:
         """Name the largest of some parties, and count the others."""
         return self.parties(parties, limit=MAX_NAMED)
+
+    def authors(self, parties: Iterable[str], finding: Finding, limit: int = MAX_NAMED) -> Name:
+        """Name ``parties`` for what a ``finding`` has them pledge; rebels by their number."""
+        rebels, whole = Counter[str](), set[str]()
+        for entry in finding.evidence:
+            pledge = self.situation.commitment_versions.get(entry.key)
+            if pledge and pledge.members:
+                rebels[pledge.by[0]] += pledge.members
+            elif pledge:
+                whole.update(self.situation.parties_of(pledge.authors))
+        parties = list(parties)
+        parts = [party for party in parties if party in rebels and party not in whole]
+        names = self.party_names((party for party in parties if party not in parts), limit=limit)
+        return join([*names, *(name_members(rebels[party], party, self) for party in parts)])
 
     def counted(self, finding: Finding) -> Evidence:
         """Return the count of the vote, with the pledges of a finding before the others.

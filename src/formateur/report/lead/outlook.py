@@ -285,8 +285,8 @@ class Outlook:
     def _closing(self) -> list[Draft]:
         """Return the sentences on what is to come, and on outside pressure."""
         closing = [item.draft for item in self.ahead]
-        is_governed = self.assessment.phase is Phase.GOVERNMENT
-        if not is_governed and (election := lead_dates.other_election(self.situation)):
+        election = lead_dates.other_election(self.situation)
+        if election and not self.assessment.is_about_government:
             closing.append(election)
         if pressure := lead_dates.outside_pressure(self.situation):
             closing.append(pressure)
@@ -357,7 +357,7 @@ class Outlook:
     def _awaits_speaker(self) -> bool:
         """True if a formation is held up at a formality for which no day has been set."""
         vote = self.assessment.vote
-        if vote is None or not self._awaits_undated_vote or self.situation.state.government_since:
+        if vote is None or not self._awaits_undated_vote or not self.situation.awaits_government:
             return False
         return is_formality(self.situation.procedure, vote.step)
 
@@ -423,7 +423,7 @@ class Outlook:
         standing, obstacle = self.assessment.standing, self.assessment.obstacle
         recent = [self._recent_news.draft] if self._recent_news else []
         is_standing_told = self._is_in_news(standing)
-        if is_standing_told and self.assessment.phase is Phase.GOVERNMENT:
+        if is_standing_told and self.assessment.is_about_government:
             if isinstance(standing, Crisis) and obstacle and not self._is_in_news(obstacle):
                 return [self._word(obstacle)]
             return []
@@ -521,7 +521,7 @@ class Outlook:
         votes += [entry for entry in situation.entries if entry.event.kind == "elected"]
         has_own_vote = any(entry.overlay for entry in votes)
         # The reader asked about a day after the record ends, so its last day is no longer news.
-        if situation.requested_day and situation.state.government_since and not has_own_vote:
+        if situation.requested_day and not situation.awaits_government and not has_own_vote:
             return []
         today = select_news(situation)
         main = _main_news(today, situation)
@@ -538,7 +538,7 @@ class Outlook:
         """The main news of the last week if today has none; under a government, only a ruling."""
         if self._news:
             return None
-        if self.assessment.phase is Phase.GOVERNMENT:
+        if self.assessment.is_about_government:
             return _recent_ruling(self.situation)
         if self.assessment.vote and not self._awaits_undated_vote:
             return _recent_collapse(self.situation)

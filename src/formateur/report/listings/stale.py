@@ -66,7 +66,7 @@ def _undismissed(latest: Situation, today: date) -> list[PassedDate]:
 def open_formations(latest: Situation, today: date) -> Tasks:
     """Yield the last day on record, if a government was still awaited then."""
     day = unconfirmed_since(latest) or latest.day
-    if not latest.state.government_since and day < today:
+    if latest.awaits_government and day < today:
         yield day, phrase("stale-open")
 
 

@@ -35,15 +35,8 @@ def comparable_parliaments() -> list[Wait]:
 
 def is_awaiting_government(situation: Situation) -> bool:
     """True if the first government after an election is waited for, as far as the record goes."""
-    state = situation.state
-    dissolved = state.is_dissolved
-    after_election = state.election_day is not None and state.formation_start == state.election_day
-    return (
-        after_election
-        and not state.government_since
-        and not dissolved
-        and situation.day <= situation.period.ends
-    )
+    is_on_record = situation.day <= situation.period.ends
+    return situation.follows_election and not situation.state.is_dissolved and is_on_record
 
 
 def longest_wait(situation: Situation) -> Sentence | None:

@@ -89,7 +89,7 @@ def options_section(assessment: Assessment, limit: int = MAX_OPTIONS) -> Routes 
         combination_table("options", shown[:limit], hurdle=assessment.hurdle) if shown else None
     )
     situation = assessment.situation
-    is_awaited = assessment.wait and not situation.state.government_since
+    is_awaited = assessment.wait and situation.awaits_government
     is_new = any(option.origin.status != "outgoing" for option in shown)
     is_new = is_new or find_chosen_leader(situation) is not None
     if is_awaited and largest_parties(situation) and not is_new:
@@ -114,7 +114,7 @@ def combination_table(
     steps = {item.analysis.question.votes[item.count.vote].step for item in combinations}
     if hurdle and (hurdle.reason == "second_chamber" or steps == {hurdle.step}):
         hurdle = None  # it is the rule of these rows
-    if last.analysis.situation.state.government_since:
+    if not last.analysis.situation.awaits_government:
         hurdle = None  # a successor need not wait for it
     usual_rule = _usual_rule(combinations)
     routes = [item.route for item in combinations if item.route]

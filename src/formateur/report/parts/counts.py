@@ -299,7 +299,7 @@ def _party_seats(
     largest = situation.parties[max(seats, key=seats.__getitem__)]
     # These have a row of their own, whose label says it.
     marked = [position for position in own if position.basis is not Basis.PRESUMED]
-    sides = side_events(situation, seats) if own and situation.state.government_since else []
+    sides = side_events(situation, seats) if own and not situation.awaits_government else []
     is_side_inferred = not grounds and any(entry.event.basis == "inferred" for entry in sides)
     return PartySeats(
         actor,

@@ -35,7 +35,7 @@ from formateur.analysis.results import Analysis
 from formateur.constitution.consequences import VotePurpose, is_formality, purpose_of
 from formateur.constitution.step_text import acting_body, is_deputy_step, step_label, verb_phrase
 from formateur.constitution.steps import Step
-from formateur.formatting import past_tense, title_in_sentence
+from formateur.formatting import past_tense, title_in_sentence, without_article
 from formateur.record import events
 from formateur.record.derived.bargaining import ends_proposal
 from formateur.record.derived.party_sizes import sort_by_size
@@ -44,8 +44,8 @@ from formateur.record.events import ConfidenceVote, Resignation
 from formateur.record.events.disputes import stance_of
 from formateur.record.events.votes import Announcement
 from formateur.record.model.dispute_terms import DisputeTerms
-from formateur.record.model.event import Aspect, Entry, EventBody
-from formateur.record.model.fates import Fate, Gravity
+from formateur.record.model.event import Aspect, Entry, EventBody, find_named
+from formateur.record.model.fates import Fate
 from formateur.record.model.schema import split_of
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import RecordedBallot
@@ -213,7 +213,7 @@ def recent_rulings(
 
 def court_name(court: str) -> Name:
     """Return the name of ``court``, with the short form that is used at a second mention."""
-    return Name(court.removeprefix("the "), short=phrase("news-court"))
+    return Name(without_article(court), short=phrase("news-court"))
 
 
 def day_before(situation: Situation) -> Situation:
@@ -687,7 +687,7 @@ class EventReader:
     def _ruling(self, ruling: events.Ruling) -> Iterator[News]:
         names, court = self.names, court_name(ruling.by)
         rules = {rule.id: rule.says for rule in self.procedure.amendments}
-        annulled = [entry.day for entry in self.situation.entries if entry.id == ruling.annuls]
+        annulled = find_named(ruling.annuls or "", self.situation.entries)
         if person := ruling.bars or ruling.suspends or ruling.restores:
             yield _news(
                 Weight.PROCEDURE if ruling.restores else Weight.MANDATE,
@@ -706,8 +706,9 @@ class EventReader:
         elif ruling.stays:
             until = self._day(ruling.until)
             yield _news(Weight.PROCEDURE, "stay", court=court, what=ruling.stays, until=until)
-        elif ruling.annuls and annulled and not ruling.says:
-            yield _news(Weight.PROCEDURE, "annulment", court=court, day=names.day(annulled[0]))
+        elif annulled and not ruling.says:
+            day, what = names.day(annulled.day), annulled.event.kind
+            yield _news(Weight.PROCEDURE, "annulment", court=court, day=day, what=what)
         elif says := rules.get(ruling.applies or "") or ruling.says:
             yield _news(Weight.PROCEDURE, "ruling", court=court, says=says.rstrip("."))
 
@@ -765,8 +766,7 @@ class EventReader:
 
     def _is_in_race(self, event: events.PutForward | events.Withdrawn) -> bool:
         """True if ``event`` is about who leads a government that is awaited."""
-        is_awaited = self.situation.government.acting or not self.situation.state.government_since
-        return is_awaited and event.is_for_government(self.procedure)
+        return self.situation.awaits_government and event.is_for_government(self.procedure)
 
     def _cabinet(self, event: EventBody) -> Iterator[News]:
         """Yield the news in a change of government or cabinet, an agreement, or talks."""
@@ -1045,7 +1045,7 @@ def _is_restated(event: events.GovernmentChange, situation: Situation, eve: Situ
     today = [entry.what for entry in situation.valid_entries if entry.day == situation.day]
     if not event.status:
         has_resigned = any(isinstance(other, Resignation) for other in today)
-        if eve.has_suffered(Gravity.FALLEN) or has_resigned or not eve.state.government_since:
+        if has_resigned or eve.awaits_government or eve.government.acting:
             return False
     if eve.state.formation_start and not eve.cabinet.since:  # no dated cabinet precedes it
         return False

@@ -38,7 +38,7 @@ from formateur.constitution.step_text import (
     verb_phrase,
 )
 from formateur.constitution.steps import WITHOUT_LIMIT, End, Motion, Step, motion_key
-from formateur.record.model.fates import Fate, Gravity
+from formateur.record.model.fates import Fate
 from formateur.record.polity import Situation
 from formateur.report.document.messages import join, phrase, say, say_note
 from formateur.report.document.sections import Passage, Sentence, Tag
@@ -84,7 +84,7 @@ def next_steps_section(
     The last resort is to dissolve parliament, with an election within 90 days (s. 11).
     """
     step = step or next_vote(situation)
-    if step and situation.state.government_since and is_formality(situation.procedure, step):
+    if step and not situation.awaits_government and is_formality(situation.procedure, step):
         step = None
     sentences = list(_describe_deadlines(situation))
     sentences += [_describe_power(situation, power) for power in powers_after_defeat(situation)]
@@ -97,14 +97,14 @@ def _describe_stage(situation: Situation, step: str | None, *, is_safe: bool) ->
     procedure = situation.procedure
     if situation.state.dissolution:
         yield from _describe_early_election(situation)
-    elif step in procedure.steps or (situation.track and not situation.state.government_since):
+    elif step in procedure.steps or (situation.track and situation.awaits_government):
         yield from _describe_formation(situation, step, is_safe=is_safe)
     elif chosen := find_chosen_leader(situation):
         who = Names(situation).person(chosen.person)
         yield say("law-appointment", event_evidence(situation, *chosen.evidence), who=who)
-    elif situation.are_steps_unknown:
+    elif situation.are_steps_unknown and situation.follows_election:
         yield from _describe_succession(situation, "election")
-    elif situation.has_suffered(Gravity.FALLEN) and procedure.motions_of_kind("censure"):
+    elif situation.government.acting and procedure.motions_of_kind("censure"):
         yield from _describe_succession(situation, "fallen")
         yield from _describe_powers(situation)
     elif unconfirmed := find_unconfirmed_government(situation):

@@ -122,7 +122,8 @@ def _votes(situation: Situation) -> Iterator[UpcomingDate]:
         subject = f"{sitting.step} {sitting.day}"
         yield UpcomingDate(sitting.day, "vote", subject, message, situation, is_fixed=True)
     votes = [entry for entry in situation.valid_entries if isinstance(entry.what, ConfidenceVote)]
-    if votes and (day := getattr(votes[-1].what, "sitting", None)):
+    day = getattr(votes[-1].what, "sitting", None) if votes else None
+    if day and not situation.awaits_government:  # else the government has gone before it
         message = draft("next-confidence-vote", votes[-1])
         yield UpcomingDate(day, "confidence vote", "", message, situation, is_fixed=True)
 
@@ -221,6 +222,9 @@ def _word_deadline(deadline: StartedDeadline, situation: Situation) -> Draft:
         )
         who, extension = names.known_person(mandate.nominee), format_period(period)
         return draft("next-mandate", who=who, extension=extension, **arguments)
+    # A start that was passed over is dated by the step after it, and so may have been earlier.
+    rule = procedure.all_deadlines.get(deadline.id)
+    arguments["is_latest"] = rule is not None and rule.from_ in situation.gap.skipped
     arguments["extender"] = None
     for entry in situation.valid_entries:
         if isinstance(entry.what, DeadlineSet) and entry.what.target == deadline.id:

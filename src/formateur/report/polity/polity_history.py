@@ -6,13 +6,13 @@ from datetime import date
 from itertools import islice, zip_longest
 
 from formateur.analysis.goals.candidates import party_of
-from formateur.constitution.step_text import step_label
 from formateur.formatting import capitalize, title_in_sentence
+from formateur.record.descriptions import describe_vote
 from formateur.record.model.event import Aspect, all_published_before
 from formateur.record.model.fates import Fate
 from formateur.record.model.schema import Person
 from formateur.record.polity import Period, Situation
-from formateur.record.state.situation_parts import RecordedBallot
+from formateur.record.state.held_votes import HeldVote
 from formateur.report.document.messages import (
     as_heading,
     format_day,
@@ -51,7 +51,7 @@ def history_sections(
     }
     for topic, dated in lines.items():
         yield Chronology(topic, phrase("page-title", topic=topic), tuple(dated))
-    ballots = [_ballot(ballot, situation) for ballot in reversed(situation.ballots)]
+    ballots = [_vote(vote, situation) for vote in reversed(situation.votes)]
     tables = (
         ("ballots", ballots, ("vote", "result")),
         ("seat_changes", [*_seat_changes(situation)], ("party", "before", "seats", "change")),
@@ -100,31 +100,34 @@ def _visits(situation: Situation) -> Iterator[DatedLine]:
         yield DatedLine(day, format_day(day), (compose_line(situation, visit.amend(date=None)),))
 
 
-def _ballot(ballot: RecordedBallot, situation: Situation) -> Row:
-    """Return a ballot with the number that decided it: those present, against, or in favour."""
-    count, person = ballot_count(ballot, situation), ballot.elected or ballot.candidate
+def _vote(held: HeldVote, situation: Situation) -> Row:
+    """Return a vote with the number that decided it: those present, against, or in favour."""
+    count = ballot_count(held.ballot, situation) if held.ballot else None
     threshold = count.threshold if count else None
-    counts = "present" if ballot.recorded == "no_quorum" else "in_favour"
+    counts = "present" if held.outcome == "no_quorum" else "in_favour"
     counts = threshold.counts if threshold else counts
-    sides = {"in_favour": "for", "present": "attends", "against": "against"}
-    rows = [row.seats for row in count.rows if row.side == sides[counts]] if count else []
-    number = rows[0] if rows else None
+    number = None
+    if count:
+        side = {"in_favour": "for", "present": "attends", "against": "against"}[counts]
+        number = next((row.seats for row in count.rows if row.side == side), None)
+    elif held.ballot is None and held.tally.in_favour:
+        number = held.tally.in_favour.used
     vote = phrase(
         "page-ballot",
-        date=format_day(ballot.day),
-        vote=as_heading(step_label(situation.procedure, ballot.step)),
-        who=situation.name(person) if person else None,
+        date=format_day(held.day),
+        vote=as_heading(describe_vote(held, situation)),
+        who=situation.name(held.person) if held.person else None,
     )
-    result = phrase("page-result", outcome=ballot.recorded, number=number, counts=counts)
+    result = phrase("page-result", outcome=held.outcome, number=number, counts=counts)
     return {
-        "date": ballot.day,
+        "date": held.day,
         "vote": vote,
-        "outcome": ballot.recorded,
+        "outcome": held.outcome,
         "number": number,
         "counts": counts,
         "line": threshold.seats if threshold else None,
-        "members": ballot.composition.whole.members,
-        "result": statement(result, "page-result", event_evidence(situation, ballot.entry)),
+        "members": held.ballot.composition.whole.members if held.ballot else None,
+        "result": statement(result, "page-result", event_evidence(situation, held.entry)),
     }
 
 

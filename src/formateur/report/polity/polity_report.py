@@ -117,7 +117,7 @@ def _other_chambers(outlook: Outlook) -> Iterator[SeatCount]:
 def _chamber_counts(outlook: Outlook, chambers: list[str]) -> list[SeatCount]:
     """Return the counts that could show some chambers, the most fitting first."""
     phase, analysis = outlook.assessment.phase, outlook.assessment.pending
-    if phase is Phase.GOVERNMENT:
+    if outlook.assessment.is_about_government:
         return _government_counts(outlook.situation, chambers)
     if analysis and phase is Phase.VOTE and not outlook.lost_ballot:
         return [vote_count(WhipCount(analysis, count)) for count in analysis.counts]
@@ -152,7 +152,7 @@ def _procedure(outlook: Outlook, explanation: Report) -> Iterator[Section]:
     """Yield the sections on procedure: steps, thresholds, other rules, and the next dates."""
     situation = outlook.situation
     # In a formation that is over, nobody asks what a budget would have needed.
-    is_relevant = situation.state.government_since or not situation.is_past
+    is_relevant = not situation.awaits_government or not situation.is_past
     thresholds = threshold_table(situation) if is_relevant else None
     tables = [table for table in (step_table(situation), thresholds) if table]
     # The lead gives the day of a vote that is called, and the next date besides.

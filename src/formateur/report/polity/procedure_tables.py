@@ -50,7 +50,7 @@ def step_table(situation: Situation) -> Table | None:
     procedure = situation.procedure
     if situation.has_only_leader or not situation.composition().parties:
         return None
-    if situation.track and not situation.state.government_since:
+    if situation.track and situation.awaits_government:
         heading, rows = phrase("page-title", topic="steps"), [*_progress(situation)]
     else:
         heading, rows = _describe_kind(procedure), [*_rules(situation)]
@@ -175,7 +175,7 @@ def _thresholds(situation: Situation, kind: DecisionKind) -> list[Row]:
     if not questions:
         return []
     analysis, path = Analysis.of(questions[0]), questions[0].path
-    is_counted = situation.state.government_since and not why_not_counted(situation, kind)
+    is_counted = not situation.awaits_government and not why_not_counted(situation, kind)
     votes = sorted((ChamberVote(analysis, count) for count in analysis.counts), key=_hardness)
     rows: dict[str, Row] = {}
     for vote in votes:

@@ -113,7 +113,7 @@ class EventLineWriter(EventReader):
 
     @property
     def _has_fallen(self) -> bool:
-        return bool(self.eve.state.government_since and not self.situation.state.government_since)
+        return bool(not self.eve.awaits_government and self.situation.awaits_government)
 
     def lines(self) -> list[EventLine]:
         """Return the lines in the order of their events, with what they changed in the count."""
@@ -400,7 +400,7 @@ class EventLineWriter(EventReader):
         before, after = self.before, self.situation
         if before is None or after.ballots_today or after.state.election_day == after.day:
             return None
-        if before.state.government_since and after.state.government_since:
+        if not before.awaits_government and not after.awaits_government:
             return _compare("government", government_count(before), government_count(after))
         then, now = analyze(before, "sitting"), analyze(after, "sitting")
         if not (then and now) or then.question.votes != now.question.votes:

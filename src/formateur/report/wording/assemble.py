@@ -112,7 +112,7 @@ def build_report(
 
 def _constructive_rule(analysis: Analysis | None, said: list[Section]) -> list[Sentence]:
     """Say that the motion which ``analysis`` counts must elect a successor, unless ``said``."""
-    if analysis is None or not analysis.situation.state.government_since:
+    if analysis is None or analysis.situation.awaits_government:
         return []
     for vote in analysis.question.votes:
         motion = analysis.question.procedure.elements.get(vote.step)
@@ -307,7 +307,7 @@ def _describe_record(
     """Say of when the seats are, and which of the facts shown are the user's own."""
     is_governed = any(count.topic == "government" for count in counts)
     shown = {Subject.SEATS: is_counted, Subject.CABINET: is_governed}
-    shown[Subject.GOVERNMENT] = bool(situation.state.government_since) and not is_counted
+    shown[Subject.GOVERNMENT] = not situation.awaits_government and not is_counted
     basis = {key: entry for key, entry in situation.basis.items() if shown.get(key)}
     if (seats := basis.get(Subject.SEATS)) and not seats.is_own:
         yield say_note(
@@ -319,7 +319,7 @@ def _describe_record(
             is_won=isinstance(seats.what, Election),
             date=Names(situation).day(seats.day),
         )
-    if is_counted and situation.state.government_since and not is_count_current(situation):
+    if is_counted and not situation.follows_election and not is_count_current(situation):
         yield say_note("record-incomplete")
     overlays = situation.period.own_overlays
     if own := {key: entry for key, entry in basis.items() if entry.overlay in overlays}:
@@ -342,9 +342,9 @@ def _describe_gaps(situation: Situation) -> Iterator[Sentence]:
     elif not situation.composition().parties:
         if polity.file.chambers and not (situation.is_counting or situation.abolition):
             yield say_note("record-no-seats")
-    elif situation.are_steps_unknown:
+    elif situation.are_steps_unknown and situation.follows_election:
         yield say_note("record-not-followed")
-    elif situation.state.government_since and is_partisan and not is_known:
+    elif not situation.awaits_government and is_partisan and not is_known:
         yield say_note("record-no-cabinet")
 
 

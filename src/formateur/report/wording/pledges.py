@@ -189,7 +189,7 @@ def _statement_obstacle(group: list[ActiveCommitment], names: Names) -> Obstacle
         who=who,
         first=first,
         date=last,
-        months=months if months >= OLD_MONTHS and not situation.state.government_since else 0,
+        months=months if months >= OLD_MONTHS and situation.awaits_government else 0,
         years=months // 12 if months > 24 else 0,
         conditions=conditions.removeprefix(","),
         **subject,

@@ -87,7 +87,7 @@ def _has_seats(situation: Situation) -> bool:
     if has_uncounted_exit(situation) or situation.has_suffered(Gravity.GONE):
         return False
     appointed = situation.government.appointed or date.min
-    return bool(state.government_since) or appointed >= (state.election_day or date.min)
+    return not situation.awaits_government or appointed >= (state.election_day or date.min)
 
 
 def _party_cells(situation: Situation) -> Cells:

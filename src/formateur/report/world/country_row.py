@@ -12,8 +12,8 @@ from formateur.forecasting.prediction import Prediction
 from formateur.forecasting.survival import band_of
 from formateur.record.derived.completeness import unconfirmed_since
 from formateur.record.events import EarlyElection
-from formateur.record.model.schema import INTERIM_STATUSES
 from formateur.record.polity import Situation
+from formateur.record.state.tenure import Tenure
 from formateur.report.document.evidence import is_any_unchecked
 from formateur.report.document.messages import phrase
 from formateur.report.parts.upcoming import upcoming_dates
@@ -53,9 +53,9 @@ def state_of(situation: Situation) -> str:
     state, horizon = situation.state, situation.day + SOON
     if state.is_dissolved:
         return "election"
-    if not state.government_since and (state.formation_start or not situation.cabinet.status):
+    if situation.awaits_government:
         return "forming"
-    if situation.cabinet.status in INTERIM_STATUSES or situation.government.acting:
+    if situation.tenure is Tenure.STAND_IN:
         return "caretaker"
     elections = (due for due in upcoming_dates(situation) if due.kind == "election")
     if any(due.is_fixed and due.day <= horizon for due in elections):
@@ -107,7 +107,7 @@ def _days_waited(situation: Situation) -> int | None:
 
 def _risk_cells(situation: Situation) -> Cells:
     """Return the band in which ``forecast`` puts the cabinet, or else why it gives none."""
-    if not situation.state.government_since or is_leaving(situation):
+    if situation.awaits_government or is_leaving(situation):
         return {"risk": NOT_APPLICABLE, "why_no_risk": phrase("compare-no-risk", reason="outgoing")}
     prediction = Prediction(situation)
     chance = prediction.unavailable or prediction.untested or prediction.survival
@@ -138,7 +138,7 @@ def _government_cells(situation: Situation, state: str) -> Cells:
         "caretaker": situation.government.acting or state == "caretaker",
     }
     counted = ("type", "seats", "cabinet_seats", "members", "seat_share", "margin", "largest_in")
-    if not situation.state.government_since:
+    if situation.awaits_government:
         return cells | dict.fromkeys(("cabinet_type", *counted), NOT_APPLICABLE)
     if state == "uncounted":
         return cells | dict.fromkeys(counted)

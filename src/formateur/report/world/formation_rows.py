@@ -3,14 +3,14 @@
 from collections.abc import Iterator
 from datetime import date, timedelta
 
-from formateur.constitution.step_text import step_label
 from formateur.record.derived.patron_acts import PatronAct, patron_acts
-from formateur.record.descriptions import describe_terms
+from formateur.record.descriptions import describe_terms, describe_vote
 from formateur.record.events import Lift
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.event import COMMITMENTS, Entry
 from formateur.record.polity import Period, Polity, Situation
 from formateur.record.replay.builder import StateBuilder
+from formateur.record.state.held_votes import HeldVote
 from formateur.record.state.situation_parts import ActiveCommitment, RecordedBallot
 from formateur.report.world.history_rows import library_key
 from formateur.report.world.rows import ENVOY_NAMES, NOT_APPLICABLE, Cells, WorldRow
@@ -19,7 +19,7 @@ from formateur.voting.evaluation import quotas_of
 from formateur.voting.scalars import Source
 from formateur.voting.tally import Figure
 
-KINDS_WITH_ROWS = (*COMMITMENTS, "ballot", "lost_sitting", "contact")
+KINDS_WITH_ROWS = (*COMMITMENTS, "ballot", "lost_sitting", "confidence_vote", "contact")
 
 
 def formation_rows(polity: Polity) -> dict[str, list[WorldRow]]:
@@ -37,8 +37,8 @@ def formation_rows(polity: Polity) -> dict[str, list[WorldRow]]:
         builder = StateBuilder(period, max(period.known, period.ends))
         found = {"patrons": [_patron_cells(act, period) for act in patron_acts(period)]}
         found["pledges"] = _replay_pledges(builder, period)
-        last = builder.situation()
-        found["ballots"] = [_ballot_cells(ballot, last) for ballot in last.ballots]
+        last = builder.apply_until(max(builder.day, period.ends)).situation()
+        found["ballots"] = [_vote_cells(vote, last) for vote in last.votes]
         for table, rows in found.items():
             for number, cells in enumerate(rows, 1):
                 day = cells["day"] or period.begins
@@ -48,8 +48,11 @@ def formation_rows(polity: Polity) -> dict[str, list[WorldRow]]:
 
 
 def _periods_with_rows(polity: Polity) -> Iterator[Period]:
-    """Yield the formations, and each other period with a pledge, ballot or visit."""
-    days = [entry.day for entry in polity.log if entry.event.kind in KINDS_WITH_ROWS]
+    """Yield the formations, and each other period with a pledge, vote or visit."""
+    days = []
+    for entry in polity.log:
+        if entry.event.kind in KINDS_WITH_ROWS or getattr(entry.what, "vote", None):
+            days.append(entry.day)
     for span in polity.ranges:
         if span.is_day_by_day or any(day in span for day in days):
             yield polity.period(span.id)
@@ -193,27 +196,35 @@ def _pledge_cells(terms: Commitment, situation: Situation) -> Cells:
 # --- ballots --------------------------------------------------------------------------------------
 
 
-def _ballot_cells(ballot: RecordedBallot, situation: Situation) -> Cells:
-    tally, quotas = ballot.tally, quotas_of(ballot.rule, ballot.composition)
+def _vote_cells(vote: HeldVote, situation: Situation) -> Cells:
+    """Return the cells of a ``vote``; those on its rule are unknown unless that is on record."""
+    tally = vote.tally
     ranked = sorted(tally.votes, key=lambda person: -(tally.votes[person].used or 0))
-    person = ballot.elected or ballot.candidate or next(iter(ranked), None)
-    procedure = situation.procedure_on(ballot.day)
-    is_fixed = quotas.in_favour and not quotas.at_full_attendance
+    person = vote.person or next(iter(ranked), None)
     return {
-        "vote": step_label(procedure, ballot.step).removeprefix("the "),
-        "ballot": ballot.ballot,
+        "vote": describe_vote(vote, situation).removeprefix("the "),
         "candidate": situation.name(person) if person else NOT_APPLICABLE,
         "in_favour": _number(tally.votes.get(person or "") or tally.in_favour),
         "against": _number(tally.against),
         "abstaining": _number(tally.abstaining),
-        "present": _number(ballot.present),
+        "present": _number(tally.present),
+        "recorded": vote.outcome,
+        "annulled": bool(vote.annulled),
+        **(_rule_cells(vote.ballot) if vote.ballot else {}),
+        **_event_cells(vote.entry, situation.period),
+        "day": vote.day,
+    }
+
+
+def _rule_cells(ballot: RecordedBallot) -> Cells:
+    quotas = quotas_of(ballot.rule, ballot.composition)
+    is_fixed = quotas.in_favour and not quotas.at_full_attendance
+    return {
+        "ballot": ballot.ballot,
         "needed": quotas.in_favour if is_fixed else NOT_APPLICABLE,
         "quorum": ballot.quorum or NOT_APPLICABLE,
         "members": ballot.composition.whole.members,
-        "recorded": ballot.recorded,
-        "annulled": bool(ballot.annulled),
         "article": ballot.cite,
-        **_event_cells(ballot.entry, situation.period),
     }
 
 

@@ -65,7 +65,7 @@ def _parties_of_one_name(situation: Situation) -> Iterator[str]:
 
 
 def _missing_government(situation: Situation) -> Iterator[str]:
-    if situation.state.government_since:
+    if not situation.awaits_government:
         return
     polity = situation.polity
     ends = [days.begins for days in polity.ranges if days.is_day_by_day]

@@ -5,6 +5,8 @@ from difflib import SequenceMatcher
 
 from formateur.constitution.steps import MOTION_PREFIX
 from formateur.errors import nearest, suggest
+from formateur.record.descriptions import list_events_to_name
+from formateur.record.model.event import find_named
 from formateur.record.model.schema import LOWER
 from formateur.record.replay.inspection import Inspection
 from formateur.record.state.chambers import UPPER, seat_keys
@@ -69,6 +71,8 @@ def _describe_problem(
         return message
     if name in valid_names or (kind is ReferenceKind.MET and not ID_PATTERN.fullmatch(name)):
         return None
+    if kind is ReferenceKind.EVENT:
+        return _describe_unknown_event(name, inspection)
     valid_names = dict.fromkeys(valid_names)  # a party may be listed for several reasons
     match kind:
         case ReferenceKind.PERSON | ReferenceKind.VOTED_FOR | ReferenceKind.HOLDER:
@@ -124,6 +128,15 @@ def _valid_names(mention: Reference, inspection: Inspection, overlay: str) -> Co
         ReferenceKind.SOURCE: record.sources,
     }
     return names_by_kind[mention.kind]
+
+
+def _describe_unknown_event(name: str, inspection: Inspection) -> str | None:
+    """Return an error message unless a ``name`` that is no id is the day and kind of one event."""
+    if find_named(name, inspection.period.entries):
+        return None
+    if similar := nearest(name, inspection.events):
+        return f"unknown event {name!r}; did you mean {similar!r}?"
+    return f"unknown event {name!r}; {list_events_to_name(inspection.builder.situation())}"
 
 
 def _describe_anachronism(name: str, inspection: Inspection) -> str | None:

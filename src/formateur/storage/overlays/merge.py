@@ -409,6 +409,8 @@ class OverlayMerge:
         # The file's later events must now refer to the twin, and to its new parties.
         if written_id and twin.id:
             renaming.events[written_id] = twin.id
+        if own.event.kind == twin.event.kind:
+            renaming.events[own.dated_name] = twin.id or twin.dated_name
         for party, same in same_parties(own.what, twin.what, self.identities.are_named_alike):
             if party not in self.base.file.parties and self.identities.may_be_same(party, same):
                 renaming.identify_party(party, same)

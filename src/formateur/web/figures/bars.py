@@ -90,7 +90,9 @@ def route_bar(route: RouteItem, page_colors: Mapping[str, ThemeColor]) -> SeatBa
 
 def ballot_bar(row: Row) -> SeatBar:
     """Return how a ballot went, from its row in the table ``ballots``."""
-    pieces = [Piece("", row["number"])] if row["number"] else []
     tone = "go" if row["outcome"] == "passed" else "stop"
     title = plain_note(row["vote"])
+    if row["members"] is None:  # the chamber of that day is not on record, so there is no scale
+        return SeatBar(title, (), 1, None, "", [row["result"]], tone)
+    pieces = [Piece("", row["number"])] if row["number"] else []
     return SeatBar(title, pieces, row["members"], row["line"], "", [row["result"]], tone)

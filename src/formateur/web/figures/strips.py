@@ -92,7 +92,7 @@ def day_strip(situation: Situation) -> DayStrip | None:
 
 
 def _marks(situation: Situation, days: Sequence[date]) -> Iterator[DayMark]:
-    tones = {held.day: "go" if held.recorded == "passed" else "stop" for held in situation.ballots}
+    tones = {held.day: "go" if held.outcome == "passed" else "stop" for held in situation.votes}
     for day in days:
         place = (day - days[0]) / (situation.day - days[0])
         yield DayMark(day, day_page(place_of(situation.period), day), place, tones.get(day, ""))

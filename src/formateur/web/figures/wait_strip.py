@@ -78,8 +78,8 @@ class WaitStrip:
 
     def _decisive_rows(self) -> Iterator[Row]:
         """Yield the ballot that mattered on each day; of those with figures, if there are any."""
-        held = self.situation.ballots
-        rows = dict(zip((ballot.entry.key for ballot in held), self.ballots[::-1], strict=True))
+        held, votes = self.situation.ballots, self.situation.votes
+        rows = dict(zip((vote.entry.key for vote in votes), self.ballots[::-1], strict=True))
         for day in sorted({ballot.day for ballot in held if ballot.day >= self.start})[::-1]:
             of_day = [ballot for ballot in held if ballot.day == day]
             last = decisive_ballot(of_day, self.situation.procedure)
@@ -134,10 +134,10 @@ class WaitStrip:
 
 def wait_strip(situation: Situation, ballots: Sequence[Row]) -> WaitStrip | None:
     """Return the strip of a wait that lasts, or ends that day; None if it would show nothing."""
-    state, start = situation.state, situation.state.formation_start
+    start = situation.state.formation_start
     if not (is_waiting(situation) or situation.is_formed_today):
         return None
-    if state.government_since and situation.track and not situation.is_formed_today:
+    if situation.track and not (situation.awaits_government or situation.is_formed_today):
         start = min([situation.track.since, *(item.day for item in failures_in_a_row(situation))])
     if start is None or (situation.day - start).days < MIN_DAYS:
         return None

@@ -298,7 +298,7 @@ class EventForm:
             return str(upper_house_size(situation) or "")
         if name == "members" and elected_chamber(situation).parties:
             return str(elected_chamber(situation).whole.members)
-        return "censure" if name == "on" and situation.state.government_since else None
+        return "censure" if name == "on" and not situation.awaits_government else None
 
     def _record_choices(self, name: str) -> Mapping[str, str]:
         if name in PERSON_FIELDS:

@@ -185,12 +185,11 @@ class PolityPage:
     @property
     def dateline(self) -> str:
         """The day, and how long after the election it is while there is no government."""
-        situation, state = self.situation, self.situation.state
+        situation = self.situation
         day = format_day(situation.day)
         if self.is_latest:
             return phrase("page-as-of", date=day)
-        is_waiting = state.election_day and not state.government_since
-        days = situation.days_since_election if is_waiting else None
+        days = situation.days_since_election if situation.follows_election else None
         return phrase("page-dateline", weekday=f"{situation.day:%A}", date=day, days=days)
 
     @property

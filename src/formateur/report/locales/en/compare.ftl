@@ -6,7 +6,7 @@ compare-title = { $table ->
     [elections] Elections
     [patrons] Outside powers in the formations
     [pledges] Pledges in the formations
-    [ballots] Ballots in the formations
+    [ballots] Votes on governments and offices
    *[countries] Governments
 }{ $where ->
     [none] { " " }of the world
@@ -105,7 +105,7 @@ compare-definition = { $table ->
     [elections] A row is an election of the first chamber; the wait runs until a government takes office that is no caretaker or emergency cabinet, and is not voted down within 30 days.
     [patrons] A row is an aim that a source gives an outside power, or a visit or call by its envoy, in a formation that is followed day by day. An outcome is what followed, and need not be its effect.
     [pledges] A row is a public commitment of a party or bloc, or a change of one. Nearly all are from the formations that are followed day by day: take no rates from them.
-    [ballots] A row is a ballot, or a sitting that lacked its quorum. Nearly all are from the formations that are followed day by day: take no rates from them.
+    [ballots] A row is a vote, or a sitting that lacked its quorum. Outside the formations that are followed day by day, most that a government won are missing: take no rates from them.
     [formations] A row is the longest wait of a formation that is followed day by day. These were chosen, mostly for their length: take no rates from them.
    *[countries] A row is a country, a region with its own government, or the EU, as of the day shown.
 }

@@ -170,7 +170,10 @@ news-motion-ended = { $vote }{ news-in-country } was { $ends ->
    *[dismissed] thrown out without a vote
 }{ common-on-date }.
 news-attempts = { $parliament } failed to { $task }{ common-on-date }, at attempt number { $number }.
-news-annulment = The { $court }{ news-in-country } annulled{ common-on-date } the decision of { $day }.
+news-annulment = The { $court }{ news-in-country } annulled{ common-on-date } { $what ->
+    [dissolves] the dissolution of parliament of { $day }
+   *[other] the decision of { $day }
+}.
 news-act = { $opens ->
     [yes] In { $country }, { $actor }
    *[no] { $actor }

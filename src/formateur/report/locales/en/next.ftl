@@ -140,7 +140,10 @@ next-deadline = { $date ->
     }
    *[other] The deadline for { $task } { $has_passed ->
         [yes] was { $date }{ common-cite }; whether it was met is not on record.
-       *[no] is { $date }{ common-cite }{ next-penalty }
+       *[no] is { $date }{ $is_latest ->
+            [yes] { " " }at the latest
+           *[no] { "" }
+        }{ common-cite }{ next-penalty }
     }
 }
 next-overdue = The deadline for { $task } passed{ common-on-date }{ common-cite }{ $consequence ->

@@ -1,22 +1,24 @@
 """How a government ended, or survived. These events need no constitution.
 
-They change its standing until the next cabinet. Only one that names the ``offices`` that fall
-vacant also begins the procedure to fill them.
+They change its standing until the next cabinet, and after a fall that cabinet is awaited. Only one
+that names the ``offices`` that fall vacant also opens the steps to fill them.
 """
 
 from typing import TYPE_CHECKING, Literal, Self
 
 from pydantic import model_validator
 
+from formateur.constitution import engine
+from formateur.constitution.ballots import after_defeat
 from formateur.formatting import format_date, join_list, title_in_sentence
 from formateur.record.descriptions import describe_office, describe_person
 from formateur.record.events.governments import GovernmentChange
 from formateur.record.events.offices import OfficeChange
-from formateur.record.model.commitment_terms import Candidacy
 from formateur.record.model.event import Entry, EventBody, Subject, kind
 from formateur.record.model.fates import Fate, Gravity
 from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
+from formateur.record.state.held_votes import HeldVote, tally_of
 from formateur.voting.references import OfficeId, PersonId
 from formateur.voting.scalars import Bool, Day, Int, Text
 
@@ -162,6 +164,44 @@ class ConfidenceVote(TenureEvent):
         """Its fall, if it lost."""
         return Fate.LOST_VOTE if self.outcome == "lost" else None
 
+    def leaves_powers(self, builder: StateBuilder) -> bool:
+        """True if the same defeat as a ``ballot`` would be no fall: on a bill, or in Germany."""
+        if self.matter:
+            return True
+        after = after_defeat(builder.state, builder.context(builder.day), self.motion)
+        return self.motion == "confidence" and bool(after and after.government_since)
+
+    def apply(self, entry: Entry, builder: StateBuilder) -> None:
+        if self.outcome:
+            is_on_government = self.concerns(builder.state.heads[-1].who)
+            builder.record_vote(self._as_held(entry, is_on_government=is_on_government))
+            builder.settle_dates("confidence vote", entry.day)
+            builder.end_votes_on(self._motions_decided(), entry)
+        super().apply(entry, builder)
+
+    def _motions_decided(self) -> tuple[str, ...]:
+        if self.matter is None:
+            return (self.motion,)
+        return ("confidence", "budget" if "budget" in self.matter else "bill")
+
+    def _as_held(self, entry: Entry, *, is_on_government: bool) -> HeldVote:
+        """Return it as a vote on its motion, as a ballot is."""
+        in_favour, against = self.for_government, self.against_government
+        has_passed = self.outcome == "won"
+        if self.motion == "censure":
+            in_favour, against, has_passed = against, in_favour, not has_passed
+        return HeldVote(
+            entry,
+            entry.day,
+            self.motion,
+            "passed" if has_passed else "failed",
+            tally_of(in_favour, against, self.abstaining),
+            person=self.who,
+            matter=self.matter,
+            chamber=self.chamber,
+            is_on_government=is_on_government,
+        )
+
     def check(self, inspection: "Inspection") -> None:
         super().check(inspection)
         votes = (self.for_government or 0) + (self.against_government or 0) + (self.abstaining or 0)
@@ -225,20 +265,6 @@ class OfficeExit(TenureEvent, OfficeChange):
             TenureEvent.apply(self, entry, builder)
         OfficeChange.apply(self, entry, builder)
 
-    def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
-        if (
-            builder.procedure_on(entry.day).leading_office in self.offices
-            and builder.state.government_since
-        ):
-            # What was promised to a candidate in the last formation says nothing of the next.
-            builder.commitments = {
-                name: active
-                for name, active in builder.commitments.items()
-                if active.latest.day > builder.state.government_since
-                or not isinstance(active.commitment.subject, Candidacy)
-            }
-        self.apply(entry, builder)
-
 
 @kind
 class Resignation(OfficeExit):
@@ -293,10 +319,18 @@ class TenureChange(OfficeExit):
 
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
         if self.fate is None and self.concerns(builder.state.heads[-1].who):
-            builder.setback = None
+            _restore_government(builder)
         super().apply(entry, builder)
 
     def describe(self, situation: Situation) -> str:
         who = self._subject(situation) if self.who else "the head of government"
         text = f"{who} {TENURE_VERBS[self.change]}"
         return f"{text} by {self.by}" if self.by else text
+
+
+def _restore_government(builder: StateBuilder) -> None:
+    """Undo the cabinet's setback, and end the wait that began with it."""
+    setback, builder.setback = builder.setback, None
+    if setback and setback.needs_successor and not builder.situation().follows_election:
+        since = builder.cabinet.since or builder.opened
+        builder.state = engine.resume_government(builder.state, builder.context(builder.day), since)
