@@ -34,7 +34,9 @@ def fill(form: Locator, name: str, value: Any) -> None:
         control.fill(str(value))
 
 
-def add(page: Page, day: str, event: dict[str, Any], audited: set[str], over: str = "") -> None:
+def add(
+    page: Page, day: str, event: dict[str, Any], audited: set[str], over: str = "", answer: str = ""
+) -> None:
     form = page.locator("#server-add")
     form.get_by_text("Add what happened").click()
     with page.expect_navigation():
@@ -45,6 +47,9 @@ def add(page: Page, day: str, event: dict[str, Any], audited: set[str], over: st
     form.get_by_label("Day", exact=True).fill(day)
     with page.expect_navigation():
         form.get_by_role("button", name="See the effect").click()
+    if answer:
+        with page.expect_navigation():
+            page.locator("#server-doubt").get_by_role("link", name=answer).click()
     assert form.locator(".server-wrong").all_inner_texts() == []
     if event["kind"] not in audited:  # each form once
         assert Axe().run(page, context="#server-tools").violations_count == 0
@@ -116,7 +121,8 @@ def test_a_tick_ends_a_dispute_and_the_oath_offers_the_deal(
         page.set_default_timeout(60_000)
         page.goto(f"{site}sweden.html")
         add(page, "2019-01-20", dispute, {"dispute"})
-        add(page, "2019-01-22", {"kind": "deal", "parties": parties}, set(), over="over tolls")
+        deal = {"kind": "deal", "parties": parties}  # after the January agreement on record
+        add(page, "2019-01-22", deal, set(), over="over tolls", answer="Yes, it replaces that")
         page.goto(f"{site}sweden.html?form=government")
         expect(page.locator("[name=e-cabinet]:checked")).to_have_count(len(parties))
     assert "settles: tolls" in (tmp_path / "records" / "sweden.yaml").read_text(encoding="utf-8")

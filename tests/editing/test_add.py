@@ -4,13 +4,16 @@ import datetime as dt
 import os
 import re
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from difflib import ndiff
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from formateur.editing.add import Proposal, propose_event
+from formateur.editing.change_log import StaleEditError
 from formateur.errors import FormateurError, RecordError
 from formateur.record.catalog.library import LIBRARY
 from formateur.storage.files import load, load_period
@@ -227,6 +230,15 @@ def test_every_problem_is_reported_and_nothing_written(sweden: Path) -> None:
     assert sweden.read_bytes() == before
 
 
+def write_after_previews(target: dict[str, Any], sentence: str) -> Proposal:
+    """Preview an event again and again, until no other writer has come in between."""
+    while True:
+        proposal = propose(sentence=sentence, source=URL, **target)
+        with suppress(StaleEditError):
+            proposal.write()
+            return proposal
+
+
 @pytest.mark.parametrize("writers", sampled([2, 8], quick=[2]))
 @pytest.mark.costly
 def test_concurrent_writers_lose_no_event(writers: int, sweden: Path, tmp_path: Path) -> None:
@@ -234,50 +246,33 @@ def test_concurrent_writers_lose_no_event(writers: int, sweden: Path, tmp_path: 
         {"name": str(sweden)},
         {"name": "sweden-2018", "overlay": tmp_path / "mine.yaml"},
     ):
-        proposals = [
-            propose(sentence=f"2018-12-13: Note: walk {number}", source=URL, **target)
-            for number in range(writers)
-        ]
-        with ThreadPoolExecutor(len(proposals)) as pool:
-            list(pool.map(Proposal.write, proposals))
+        sentences = [f"2018-12-13: Note: walk {number}" for number in range(writers)]
+        with ThreadPoolExecutor(writers) as pool:
+            proposals = list(pool.map(partial(write_after_previews, target), sentences))
         text = proposals[0].draft.path.read_text(encoding="utf-8")
         assert sorted(re.findall("incident: walk (.)", text)) == [*map(str, range(writers))]
     assert sorted(child.name for child in tmp_path.iterdir()) == ["mine.yaml", "sweden-2018.yaml"]
 
 
 @pytest.mark.costly
-def test_chained_proposals_are_written_after_a_concurrent_change(sweden: Path) -> None:
+def test_nothing_is_written_if_the_file_has_changed_since_the_preview(sweden: Path) -> None:
     first = propose(str(sweden), "2018-12-13: Note: first", URL)
     second = propose(str(sweden), "2018-12-13: Note: second", URL, previous=first)
     propose(str(sweden), "2018-12-13: Note: other", URL).write()
-    second.write()
-    assert re.findall("incident: (.*)", sweden.read_text(encoding="utf-8"))[-3:] == [
-        "other",
-        "first",
-        "second",
-    ]
-
-
-@pytest.mark.costly
-def test_an_event_that_no_longer_fits_is_refused_and_the_file_kept(sweden: Path) -> None:
-    mine, other = (
-        propose(str(sweden), "2018-12-13: Note: x", URL, {"id": "walk"}) for _ in range(2)
-    )
-    other.write()
     before = sweden.read_bytes()
-    with pytest.raises(RecordError, match="the id 'walk' appears twice"):
-        mine.write()
+    for proposal in (first, second):
+        with pytest.raises(StaleEditError, match="has changed since you saw it.*Other"):
+            proposal.write()
     assert sweden.read_bytes() == before
     assert [child.name for child in sweden.parent.iterdir()] == [sweden.name]
 
 
 @pytest.mark.costly
-def test_an_event_that_somebody_added_meanwhile_is_not_doubled(sweden: Path) -> None:
-    mine, other = (propose(str(sweden), "2018-12-13: Note: x", URL) for _ in range(2))
-    other.write()
-    with pytest.raises(FormateurError, match="it was added meanwhile"):
-        mine.write()
-    assert sweden.read_text(encoding="utf-8").count("incident: x") == 1
+def test_a_new_preview_tells_what_somebody_added_meanwhile(sweden: Path) -> None:
+    propose(str(sweden), "2018-12-13: Note: x", URL, {"id": "walk"}).write()
+    assert propose(str(sweden), "2018-12-13: Note: x", URL).objections
+    with pytest.raises(RecordError, match="the id 'walk' appears twice"):
+        propose(str(sweden), "2018-12-13: Note: y", URL, {"id": "walk"})
 
 
 def test_a_stale_temporary_file_is_replaced(tmp_path: Path) -> None:

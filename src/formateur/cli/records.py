@@ -197,7 +197,7 @@ def add(
 ) -> None:
     """Add an event to your own file, after seeing what it changes."""
     from formateur.editing.add import propose_event
-    from formateur.editing.corrections import PossibleCorrectionError
+    from formateur.editing.change_log import StaleEditError
     from formateur.editing.party_matching import parse_choices
     from formateur.errors import FormateurError
     from formateur.storage.lookup import find_period
@@ -227,13 +227,38 @@ def add(
     answers = parse_choices(new_lists or (), "--new-list")
     may_ask = is_interactive() and not yes
     propose = partial(_propose_asking, propose_text, answers, may_ask=may_ask, ends=ends or [])
+    while True:  # until the file is still as it was previewed
+        proposal = _propose_or_ask(propose, sentence, replaces, is_new=anyway, may_ask=may_ask)
+        try:
+            _confirm_and_write(proposal, anyway=anyway, yes=yes)
+        except StaleEditError as error:
+            typer.echo(f"{error} Here is a new preview.", err=True)
+        else:
+            return
+
+
+def _propose_or_ask(
+    propose: "Callable[..., Proposal]",
+    sentence: str,
+    replaces: str | None,
+    *,
+    is_new: bool,
+    may_ask: bool,
+) -> "Proposal":
+    """Return the proposal for ``sentence``; if it is like an event, ask if it replaces that."""
+    from formateur.editing.corrections import PossibleCorrectionError
+
     try:
-        proposal = resolve_ambiguity([sentence], partial(propose, replaces=replaces, is_new=anyway))
+        return resolve_ambiguity([sentence], partial(propose, replaces=replaces, is_new=is_new))
     except PossibleCorrectionError as doubt:
         if not may_ask:
             raise
         replaces = _ask_which_is_corrected(doubt)
-        proposal = resolve_ambiguity([sentence], partial(propose, replaces=replaces, is_new=True))
+    return resolve_ambiguity([sentence], partial(propose, replaces=replaces, is_new=True))
+
+
+def _confirm_and_write(proposal: "Proposal", *, anyway: bool, yes: bool) -> None:
+    """Show ``proposal``, and write it once that is confirmed; otherwise exit with 1."""
     _show_proposal(proposal)
     draft = proposal.draft
     if proposal.objections and not anyway:
@@ -307,8 +332,11 @@ def _propose_asking(
 
 def _ask_which_is_corrected(doubt: "PossibleCorrectionError") -> str | None:
     """Return the reference of the event that a new one corrects; None if it is a further one."""
+    question = "Does this correct it?"
+    if doubt.is_deal:
+        question = "Does this replace it? If not, it stands beside it."
     for original in doubt.originals:
-        if typer.confirm(f"{original.describe()}\nDoes this correct it?", default=None, err=True):
+        if typer.confirm(f"{original.describe()}\n{question}", default=None, err=True):
             return original.reference
     return None
 

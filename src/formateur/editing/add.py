@@ -9,20 +9,21 @@ from itertools import chain
 from pathlib import Path
 from typing import Any
 
-from formateur.editing.change_log import AT_COMMAND_LINE, Author, StaleEditError
+from formateur.editing.change_log import AT_COMMAND_LINE, Author
 from formateur.editing.corrections import (
     Original,
     PossibleCorrectionError,
     as_correction,
     find_original,
+    is_later_deal,
     is_recount,
+    overlapping_deals,
     similar_originals,
     situation_before,
 )
 from formateur.editing.doubts import Doubt, find_doubts
 from formateur.editing.elections import complete_election, place_new_lists, unplaced_lists
 from formateur.editing.file_entries import explicit_entry
-from formateur.editing.oaths import complete_government
 from formateur.editing.typed_events import ElectionResult, RecordEvent, TypedEvent
 from formateur.editing.writing import (
     Addition,
@@ -42,9 +43,10 @@ from formateur.record.descriptions import (
 )
 from formateur.record.model.event import KINDS
 from formateur.record.polity import Situation
-from formateur.record.state.situation_parts import decides_on
+from formateur.record.state.situation_parts import Lapse, decides_on
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import validate_event
+from formateur.syntax.oaths import complete_government
 from formateur.syntax.parser import (
     ParsedSentence,
     build_event,
@@ -66,8 +68,6 @@ class Proposal:
     ----------
     draft
         The file with the event.
-    repeat_on
-        Makes the same proposal on another draft of that file.
     situation_before, situation_after
         The situation at the end of the event's day, without and with the event.
     understood
@@ -87,7 +87,6 @@ class Proposal:
     """
 
     draft: FileDraft
-    repeat_on: Callable[[FileDraft], "Proposal"]
     situation_before: Situation
     situation_after: Situation
     understood: str
@@ -98,23 +97,8 @@ class Proposal:
     in_doubt: tuple[Doubt, ...] = ()
 
     def write(self, author: Author = AT_COMMAND_LINE) -> None:
-        """Add the event to the file as it is now; see `FileDraft.write`.
-
-        Raises
-        ------
-        FormateurError
-            If it no longer fits the record, or somebody else has added it meanwhile.
-        """
-
-        def add_event(draft: FileDraft) -> FileDraft:
-            if draft.old_text == self.draft.old_text:
-                return self.draft
-            proposal = self.repeat_on(draft)
-            if len(proposal.objections) > len(self.objections):
-                raise StaleEditError(f"it was added meanwhile. {proposal.objections[0]}")
-            return proposal.draft
-
-        self.draft.write(add_event, author, "corrected" if self.original else "added")
+        """Add the event to the file; see `FileDraft.write_previewed` for the errors."""
+        self.draft.write_previewed(author, "corrected" if self.original else "added")
 
 
 def propose_event(
@@ -154,9 +138,11 @@ def propose_event(
         An unwritten proposal for the same file to build on, so that several events are written at
         once.
     replaces
-        The event that it corrects, as `find_original` takes it.
+        The event that it corrects, as `find_original` takes it. An earlier deal on other terms
+        keeps its days.
     is_new
-        The user has said that it corrects none of the similar events on record.
+        The user has said that it corrects none of the similar events on record. A deal then stands
+        beside the earlier ones of its parties.
     new_lists
         For an election given as text, the answers that `place_new_lists` takes. A typed election
         has them in its own field of this name, because scenarios need them too.
@@ -181,14 +167,10 @@ def propose_event(
     if isinstance(sentence, ElectionResult):
         answered_lists += sentence.new_lists or ()
     first_draft = previous.draft if previous else FileDraft.open(name, overlay)
-    # In full, so that it cannot come to mean what a colleague writes meanwhile.
-    reference = find_original(first_draft, replaces).reference if replaces else None
 
-    def repeat_on(draft: FileDraft) -> Proposal:
-        return propose_on(previous.repeat_on(draft).draft if previous else draft, day, sentence)
-
-    def propose_on(draft: FileDraft, day: date, sentence: str | TypedEvent) -> Proposal:
-        original = find_original(draft, reference) if reference else None
+    def propose_on(
+        draft: FileDraft, day: date, sentence: str | TypedEvent, original: Original | None
+    ) -> Proposal:
         before = situation_before(draft, original, day) if original else draft.on(day)
         if original:
             before = _without_misspelt(sentence, before, draft, original)
@@ -197,6 +179,8 @@ def propose_event(
         is_complete = isinstance(sentence, RecordEvent)
         if not (original or is_complete):
             parsed = complete_government(parsed, before)
+        if not replaces:
+            parsed = _beside_earlier_deal(draft, parsed, before, is_new=is_new)
         source_id, new_source = _resolve_source(draft.sources_on(day), day, source)
         # Merging may have renamed or left out what the file has.
         taken = [item.get("commits", item).get("id") for item in draft.written if not original]
@@ -210,8 +194,10 @@ def propose_event(
             is_repeat = bool(_duplicates(parsed, {}, before))  # that corrects nothing
             _refuse_possible_correction(draft, parsed, day, is_new=is_new or is_repeat)
         elif is_recount(original, build_event(parsed.events[0], day)):
-            recount = propose_on(draft, original.event.day, sentence)
+            recount = propose_on(draft, original.event.day, sentence, original)
             return replace(recount, hints=(*recount.hints, SAME_POLLING_DAY))
+        elif is_later_deal(original, build_event(parsed.events[0], day)):
+            return propose_on(draft, day, sentence, None)  # the replay ends the earlier one
         else:
             addition, notes = as_correction(addition, original, before, is_complete=is_complete)
             parsed = _as_written(parsed, addition)
@@ -223,7 +209,6 @@ def propose_event(
         duplicates = () if original else _duplicates(parsed, given_keys, before)
         return Proposal(
             checked.draft,
-            repeat_on,
             checked.before,
             checked.after,
             parsed.describe(before),
@@ -239,7 +224,8 @@ def propose_event(
             tuple(doubt for doubt in doubts if doubt.id not in ends),
         )
 
-    return _propose_or_suggest(partial(propose_on, first_draft, day), sentence)
+    corrected = find_original(first_draft, replaces) if replaces else None
+    return _propose_or_suggest(partial(propose_on, first_draft, day, original=corrected), sentence)
 
 
 def _propose_or_suggest(
@@ -281,17 +267,31 @@ def _check_with_endings(
 
 
 def _ending_hints(checked: CheckedAddition) -> Iterator[str]:
-    """Name the pledges that an addition ends by itself, and the disputes that end with it."""
+    """Name the pledges, the called sittings and the disputes that an addition ends by itself."""
     before, after = checked.before, checked.after
     known = [lapse.part for lapse in before.lapses]
+    hints = []
     for lapse in after.lapses:
-        if lapse.part not in known and lapse.was.entry.event.kind != "agreement":
-            pledge = describe_commitment(lapse.part, after)
-            yield f"It ends a pledge of {format_date(lapse.was.latest.day)}: {pledge}."
+        if lapse.part not in known:
+            hints.append(_describe_lapse(lapse, after))
+    yield from dict.fromkeys(hints)
+    for sitting in before.sittings:
+        is_called = any(other.step == sitting.step for other in after.sittings)
+        if is_called and sitting not in after.sittings and sitting.day > after.day:
+            yield f"It replaces the sitting that was called for {format_date(sitting.day)}."
     still_open = [span.dispute for span in after.disputes if not span.until]
     for span in before.disputes:
         if not span.until and span.dispute not in still_open:
             yield f"It ends the dispute over {span.dispute.about}."
+
+
+def _describe_lapse(lapse: Lapse, after: Situation) -> str:
+    """Say that a pledge ends; all that a deal had meant gets the same sentence."""
+    day = format_date(lapse.was.latest.day)
+    if not lapse.was.is_from_deal:
+        return f"It ends a pledge of {day}: {describe_commitment(lapse.part, after)}."
+    is_partial = any(active.entry == lapse.was.entry for active in after.commitments.values())
+    return f"It ends {'a part of ' if is_partial else ''}the deal of {day}."
 
 
 def _unanswered_lists(
@@ -326,7 +326,7 @@ def _awaiting_oath(parsed: ParsedSentence, situation: Situation) -> ParsedSenten
 def _office_hints(parsed: ParsedSentence, checked: CheckedAddition) -> Iterator[str]:
     """Say what an event leaves open: that somebody takes office, or who is in their cabinet."""
     before, after, event = checked.before, checked.after, parsed.events[-1]
-    is_waiting = event.get("ballot", {}).get("awaits_oath") and not after.state.government_since
+    is_waiting = event.get("ballot", {}).get("awaits_oath") and after.awaits_government
     if is_waiting or "elected" in event:
         yield "Being elected is not taking office: add that too, once it has happened."
     if after.state.heads == before.state.heads or not after.composition().parties:
@@ -366,6 +366,20 @@ def _as_written(parsed: ParsedSentence, addition: Addition) -> ParsedSentence:
     for entry in addition.events[-len(parsed.events) :]:
         events.append({key: fields for key, fields in entry.items() if key in KINDS})
     return replace(parsed, events=tuple(events))
+
+
+def _beside_earlier_deal(
+    draft: FileDraft, parsed: ParsedSentence, situation: Situation, *, is_new: bool
+) -> ParsedSentence:
+    """Mark a deal as standing beside one of the same parties, if it ``is_new``; otherwise ask."""
+    deals = overlapping_deals(draft, build_event(parsed.events[0], situation.day), situation)
+    if not deals or _duplicates(parsed, {}, situation):
+        return parsed
+    if not is_new:
+        raise PossibleCorrectionError(deals)
+    return replace(
+        parsed, events=({"agreement": parsed.events[0]["agreement"] | {"parallel": True}},)
+    )
 
 
 def _refuse_possible_correction(

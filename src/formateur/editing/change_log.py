@@ -120,6 +120,12 @@ def append_change(path: Path, change: FileChange) -> None:
         os.fsync(file.fileno())
 
 
+def describe_latest_change(path: Path) -> str:
+    """Say that a user's file has changed since it was shown, and who changed what last."""
+    saved = [change.describe() for change in read_history(path) if change.is_saved]
+    return " ".join(["The record has changed since you saw it.", *saved[:1]])
+
+
 def read_history(path: Path) -> list[FileChange]:
     """Return the changes to a user's file, the newest first.
 

@@ -17,8 +17,9 @@ from formateur.editing.undo import changes_to, user_events
 from formateur.editing.writing import Addition, Data, FileDraft, entries_on
 from formateur.errors import FormateurError
 from formateur.formatting import format_date, join_list
+from formateur.record.derived.bargaining import RoundStatus, rounds_of_talks
 from formateur.record.descriptions import describe_event
-from formateur.record.events import Election, GovernmentChange, OfficeChange, SeatMove
+from formateur.record.events import Agreement, Election, GovernmentChange, OfficeChange, SeatMove
 from formateur.record.model.commitments import KINDS as COMMITMENTS
 from formateur.record.model.event import Event, day_of_reference, entries_of
 from formateur.record.polity import Situation
@@ -58,15 +59,20 @@ class PossibleCorrectionError(FormateurError):
     def __init__(self, originals: Sequence[Original]) -> None:
         self.originals = originals
         self.may_be_new = originals[0].event.kind != "election"
+        self.is_deal = originals[0].event.kind == "agreement"
         super().__init__(self.explain("--replaces {}", "--anyway"))
 
     def explain(self, to_replace: str, to_add: str) -> str:
         """Return the doubt with its options; ``to_replace`` has ``{}`` for a reference."""
-        lines = ["This may correct an event on record."]
+        lines, verb = ["This may correct an event on record."], "corrects"
+        if self.is_deal:
+            lines, verb = ["Some of these parties have a deal already."], "replaces"
         for original in self.originals:
             lines.append(original.describe())
-            lines.append(f"  If it corrects that, add: {to_replace.format(original.reference)}")
-        if self.may_be_new:
+            lines.append(f"  If it {verb} that, add: {to_replace.format(original.reference)}")
+        if self.is_deal:
+            lines.append(f"If it stands beside that, add: {to_add}")
+        elif self.may_be_new:
             lines.append(f"If it is a further event, add: {to_add}")
         else:
             lines.append("No election follows another so soon; if it is a new one, check its date.")
@@ -153,6 +159,26 @@ def similar_originals(draft: FileDraft, events: Sequence[Event]) -> list[Origina
         for day in sorted(set(map(day_of_reference, references))):
             similar += [item for item in originals_on(draft, day) if item.reference in references]
     return similar
+
+
+def overlapping_deals(draft: FileDraft, new: Event, situation: Situation) -> list[Original]:
+    """Return the deals that stand in ``situation``, and share a party with the ``new`` event."""
+    if not isinstance(new.what, Agreement) or "parallel" in new.what.model_fields_set:
+        return []
+    parties = situation.parties_of(new.what.parties + new.what.support)
+    deals = []
+    for talks in rounds_of_talks(situation):
+        if talks.status is RoundStatus.AGREED and talks.members.intersection(parties):
+            reference, of_day = talks.entry.event.reference, originals_on(draft, talks.entry.day)
+            deals += [item for item in of_day if item.reference == reference]
+    return deals
+
+
+def is_later_deal(original: Original, event: Event) -> bool:
+    """True for a deal on other terms and a later day, until which the ``original`` did stand."""
+    if not (isinstance(event.what, Agreement) and isinstance(original.event.what, Agreement)):
+        return False
+    return event.day > original.event.day and event.what != original.event.what
 
 
 def situation_before(draft: FileDraft, original: Original, day: date) -> Situation:

@@ -14,7 +14,7 @@ from formateur.record import events
 from formateur.record.derived.bargaining import is_on_other_office, is_turn
 from formateur.record.descriptions import describe_commitment, describe_names
 from formateur.record.model.commitment_terms import Candidacy, Commitment
-from formateur.record.model.commitments import Backs, OnlyWith, Together
+from formateur.record.model.commitments import Backs, OnlyWith, StaysAway, Together
 from formateur.record.model.event import EventBody
 from formateur.record.polity import Situation
 from formateur.record.replay.contradictions import is_breach
@@ -68,6 +68,8 @@ def _pledges(event: EventBody, before: Situation, after: Situation) -> Iterator[
         rest = _undoubted_part(pledge, event, before, after)
         if name not in before.commitments or rest == pledge:
             continue
+        if active.is_from_deal and getattr(event, "parallel", False):
+            continue  # the editor has just said that it stands
         part = ended_part(pledge, rest)
         lift: dict[str, Any] = {"id": name}
         if part != pledge:
@@ -83,6 +85,8 @@ def _undoubted_part(
     authors = set(after.parties_of(pledge.authors))
     coalition = _coalition_in(event, before, after)
     if coalition and authors & coalition.members:
+        if isinstance(pledge, StaysAway) and isinstance(event, events.Agreement):
+            return None  # who has signed may now want the sitting to be held
         is_parted = isinstance(pledge, Together) and not authors <= coalition.members
         return None if is_parted else coalition.remainder_of(pledge)
     if isinstance(pledge, Backs) and (person := _failed_candidate(event, before)):

@@ -24,8 +24,10 @@ from formateur.editing.change_log import (
     Author,
     FileChange,
     LoggedEvent,
+    StaleEditError,
     append_change,
     checksum,
+    describe_latest_change,
 )
 from formateur.errors import FormateurError, Problem, suggest
 from formateur.formatting import format_date
@@ -287,6 +289,22 @@ class FileDraft:
             self.path.parent.mkdir(parents=True, exist_ok=True)
         save(self.path, changed_text)
         return change_id
+
+    def write_previewed(self, author: Author = AT_COMMAND_LINE, action: Action = "added") -> str:
+        """Write this very draft, and return the id of the change; see `write`.
+
+        Raises
+        ------
+        StaleEditError
+            If the file has changed since the draft was opened, so that its preview is out of date.
+        """
+
+        def as_previewed(current: FileDraft) -> FileDraft:
+            if current.old_text != self.old_text:
+                raise StaleEditError(describe_latest_change(self.path))
+            return self
+
+        return self.write(as_previewed, author, action)
 
 
 @lru_cache(maxsize=2)

@@ -8,7 +8,7 @@ from typing import Annotated
 from pydantic import BaseModel, Field
 
 from formateur.editing.add import Proposal, propose_event
-from formateur.editing.change_log import Action, Author
+from formateur.editing.change_log import Action, Author, StaleEditError
 from formateur.editing.corrections import PossibleCorrectionError
 from formateur.editing.typed_events import FreeSentence
 from formateur.editing.undo import undo_change
@@ -99,13 +99,10 @@ class Keeper:
         draft, objections, action = self.previewed[preview]
         if objections and not anyway:
             raise FormateurError(f"{' '.join(objections)} Ask the user; then give anyway: true.")
-
-        def as_previewed(current: FileDraft) -> FileDraft:
-            if current.old_text != draft.old_text:
-                raise FormateurError("the record has changed since; call preview_events again")
-            return draft
-
-        self.saved[preview] = draft, draft.write(as_previewed, ASSISTANT, action)
+        try:
+            self.saved[preview] = draft, draft.write_previewed(ASSISTANT, action)
+        except StaleEditError as error:
+            raise FormateurError(f"{error} Then call preview_events again.") from None
         del self.previewed[preview]
         return phrase("assistant-saved", path=str(draft.path), preview=preview)
 

@@ -147,6 +147,18 @@ def test_an_event_counts_from_when_it_is_kept_until_it_is_taken_back(
 
 
 @pytest.mark.costly
+def test_a_preview_that_a_colleague_has_overtaken_is_shown_anew(client: Client) -> None:
+    preview = client.get("/germany.html", params=EVENT).text
+    seen = re.findall(r'name="version" value="([^"]*)"', preview)[0]
+    quicker = client.post("/keep", data={**EVENT, "event": "Note: a walk", "page": "germany"})
+    answer = client.post("/keep", data={**EVENT, "page": "germany", "version": seen})
+    assert answer.status_code == 409
+    assert "A walk" in answer.text.partition('id="server-conflict"')[2][:500]
+    assert "208 of 630" in tools_of(answer.text)
+    client.post("/undo", data=undo_form(client.get(quicker.headers["location"]).text))
+
+
+@pytest.mark.costly
 def test_undo_restores_a_formation_file_and_refuses_a_stale_page(
     client: Client, mine: Path
 ) -> None:

@@ -9,6 +9,7 @@ from formateur.editing.change_log import (
     FileChange,
     StaleEditError,
     damaged_lines,
+    describe_latest_change,
     read_history,
 )
 from formateur.editing.corrections import PossibleCorrectionError
@@ -45,6 +46,9 @@ def keep_event(target: Target, form: NewEvent, author: Author, today: date) -> R
     """Write an event into the user's file, and lead to the page that shows it."""
     try:
         proposal = propose(target.file, form.what(), form, form.day, today)
+        # Asked only now, so that no change can slip in between this and reading the file.
+        if form.version not in ("", target.file.version()):
+            return _conflict(target, form, today)
         is_unseen = proposal.original and proposal.original.reference != form.replaces
         if is_unseen or len(proposal.objections) > form.objections:
             return _conflict(target, form, today)
@@ -69,13 +73,8 @@ def _conflict(target: Target, form: NewEvent, today: date) -> Reply:
     sent = form.model_dump(include={"source", "day", "replaces", "is_new", "item", "ends"})
     query = PageQuery.model_validate(sent | shown)
     return PlaceView(
-        target, query, today, filled=values, conflict=_latest_change(target.file)
+        target, query, today, filled=values, conflict=describe_latest_change(target.file.path)
     ).html()
-
-
-def _latest_change(file: UserFile) -> str:
-    saved = [change.describe() for change in read_history(file.path) if change.is_saved]
-    return " ".join(["The record has changed since you saw it.", *saved[:1]])
 
 
 def undo_event(target: Target, form: Undo, author: Author) -> Reply:
@@ -84,7 +83,9 @@ def undo_event(target: Target, form: Undo, author: Author) -> Reply:
     try:
         draft = target.file.open()
         if form.version != target.file.version():
-            return refusal(title, StaleEditError(_latest_change(target.file)), target.name)
+            return refusal(
+                title, StaleEditError(describe_latest_change(target.file.path)), target.name
+            )
         if form.keep is None:
             delete_events(draft, form.index, author)
         else:
