@@ -1,11 +1,13 @@
 """An editor with an empty record, who enters news by sentence, by form and by assistant in turn."""
 
+from collections.abc import Callable
 from datetime import date
 from tempfile import TemporaryDirectory
 from typing import Any
 
 import pytest
 
+import formateur as fm
 from formateur.editing.add import Proposal, propose_event
 from formateur.editing.typed_events import TypedEvent
 from formateur.editing.writing import FileDraft
@@ -15,6 +17,7 @@ from formateur.mcp.keeper import Keeper
 from formateur.web.server.event_forms import PREFIX, EventForm
 
 SOURCE = "https://example.org/report"
+FIRST = date(2026, 12, 1)  # the day on which the fixture `begin` enters its first sentence
 CHANNELS = ("sentence", "form", "assistant")
 ONLY_ASKED = "is asked to try to form a government"
 
@@ -51,6 +54,22 @@ class Desk:
             self._send(day, getattr(error, "choices", [""])[0], fields | {"change": "asked"})
         self.turn, self.over = self.turn + 1, set()
 
+    def assume(self, day: date, event: str | dict[str, Any]) -> fm.Situation | None:
+        """Return the record so far with an ``event`` assumed; None if a deadline lies between.
+
+        A scenario keeps the deadlines that an addition hides, and so they would differ.
+        """
+        latest = fm.load(self.place).on(day)
+        if any(item.is_running_on(day) and item.due < day for item in latest.deadlines):
+            return None
+        dated = f"{day}: {event}" if isinstance(event, str) else {"date": str(day), **event}
+        try:
+            return fm.assume(latest, dated).after
+        except FormateurError as error:
+            if ONLY_ASKED not in str(error):
+                raise
+            return fm.assume(latest, f"{day}: {getattr(error, 'choices', [''])[0]}").after
+
     def _send(self, day: date, sentence: str, fields: dict[str, Any]) -> None:
         if self.channel == "assistant":
             self._tell_assistant(SourcedEvent(day=day, event=fields, source=SOURCE, is_new=True))
@@ -81,3 +100,10 @@ class Desk:
                 assert {*values[name]} <= {"", *control.choices}, f"{name} offers no {given}"
         assert fields.keys() <= {"kind", *values}, "the form lacks a field"
         return EventForm(fields["kind"], situation, values).event()
+
+
+Begin = Callable[..., Desk]  # the type of the fixture `begin`
+
+
+def latest(desk: Desk) -> fm.Situation:
+    return fm.load(desk.place).on()

@@ -1,7 +1,8 @@
 """A state machine that enters an invented formation as the news comes, and reads each answer.
 
 The parties are real; the people and all events are invented. Only what a report would say is
-entered: no pledge is lifted, and no dispute settled. `Truth` is what a reader of those reports knows.
+entered, and `Truth` is what a reader of those reports knows. Each event is also assumed, which must
+come to the same. ``side_events.py`` has the kinds of event that turn no story.
 """
 
 import re
@@ -14,10 +15,14 @@ from typing import Any
 from desk import CHANNELS, Desk
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule
+from side_events import SIDE_EVENTS, pledge_terms
+from twins import differences
 
 import formateur as fm
 from formateur.editing.elections import elected_chamber
+from formateur.editing.typed_events import RecordEvent
 from formateur.formatting import format_date, join_list
+from formateur.record.model.commitments import KINDS as PLEDGES
 from formateur.record.polity import awaited_election
 from formateur.syntax.step_slots import voting_steps_for_office
 
@@ -123,6 +128,7 @@ class Story(RuleBasedStateMachine):
         self.day = self.situation.day + timedelta(days=40)
         self.people, self.subjects = cycle(PEOPLE), cycle(SUBJECTS)
         self.last_step, self.pick, self.text = "", 0, ""
+        self.notes = 0  # that were entered as such
         self.procedure = procedure = self.situation.procedure
         votes = voting_steps_for_office(procedure.leading_office, procedure)
         self.has_investiture = any(
@@ -159,15 +165,34 @@ class Story(RuleBasedStateMachine):
         sentence = wordings[self.pick % len(wordings)]
         self.text = f"{self.desk.place}, {self.day}, by {self.desk.channel}: {sentence}"
         self.log(self.text)
+        has_endings = bool(self.desk.over)
+        # Typed seats are a what-if on the present parties, and begin no new range of days.
+        assumed = None if kind == "election" else self.desk.assume(self.day, sentence)
         self.desk.enter(self.day, sentence, {"kind": kind, **fields})
         self.read_answers()
+        self.expect_same(assumed, has_endings=has_endings)
 
-    def type_in(self, sentence: str) -> None:
-        """Enter an event as a sentence, whichever channel's turn it is."""
-        self.text = f"{self.desk.place}, {self.day}: {sentence}"
+    def type_in(self, event: str | dict[str, Any], **options: Any) -> None:
+        """Enter an event as a sentence or as a file has it, whichever channel's turn it is."""
+        self.text = f"{self.desk.place}, {self.day}: {event}"
         self.log(self.text)
-        self.desk.propose(self.day, sentence).write()
+        assumed = self.desk.assume(self.day, event)
+        given = event if isinstance(event, str) else RecordEvent(kind="event", event=event)
+        self.proposal = self.desk.propose(self.day, given, **options)
+        self.proposal.write()
         self.read_answers()
+        self.expect_same(assumed, has_endings="ends" in options)
+
+    def expect_same(self, assumed: fm.Situation | None, *, has_endings: bool) -> None:
+        """Compare the situation with the one in which the last event is only ``assumed``."""
+        if assumed is None:
+            return
+        found = differences(self.situation, assumed)
+        last = self.situation.entries[-1]
+        if has_endings or last.event.kind == "commits":
+            found.pop("pledges", None)  # what a preview asks about, a scenario takes as given up
+        if not getattr(last.what, "awaits_oath", False):  # "is elected" installs the winner there
+            self.expect(not found, f"added and assumed are the same, but for {found}")
 
     def read_answers(self) -> None:
         self.situation = fm.load(self.desk.place).on(self.day)
@@ -209,6 +234,14 @@ class Story(RuleBasedStateMachine):
     def expect_name(self, person: str) -> None:
         for report in (self.brief, self.why):
             self.expect(person in lead_of(report), f"the lead of {report.kind} names the person")
+
+    @property
+    def party_of_head(self) -> str:
+        situation = self.situation
+        return situation.party_of(situation.government.head) or next(iter(self.truth.seats))
+
+    def opposition(self) -> list[str]:
+        return [party for party in self.truth.seats if not self.situation.side_of(party)]
 
     @property
     def seated(self) -> int:
@@ -429,6 +462,7 @@ class Story(RuleBasedStateMachine):
         self.enter(wordings, "government", head=old.candidate, party=old.party)
         self.truth = Truth(old.seats, old.members, old.candidate, old.deal, is_forming=False)
         self.expect(list(self.brief.answer.support) == old.support, "the support is the deal's")
+        self.expect_cabinet_counts()
         self.expect_news(self.brief)
 
     @step(lambda truth, story: truth.is_governed and len(truth.cabinet) > 1)
@@ -509,8 +543,9 @@ class Story(RuleBasedStateMachine):
         ]
         status = "acting" if self.pick % 3 == 0 else "caretaker"
         self.enter(wordings, "acting", head=who, status=status)
-        # Without a fall, somebody who is acting may only stand in.
-        truth.is_forming = truth.is_forming or status == "caretaker"
+        # Without a fall somebody only stands in; nor is a new caretaker cabinet a wait by itself.
+        if status == "caretaker" and not (self.situation.stage or truth.deal):
+            truth.is_forming = truth.is_forming and self.situation.follows_election
         truth.head, truth.cabinet = who, []
         truth.is_acting, truth.has_resigned = True, truth.is_forming
         first = self.brief.lead[0].text
@@ -523,6 +558,140 @@ class Story(RuleBasedStateMachine):
         self.truth.end_attempt()
         self.expect_news(self.brief, self.why)
 
+    @step(lambda truth, story: truth.is_open and truth.vote_day)
+    def moved_vote(self) -> None:
+        day = self.truth.vote_day + timedelta(days=2)
+        self.type_in(f"Parliament will vote on {self.truth.candidate} on {format_date(day)}")
+        self.truth.vote_day = day
+        self.expect(self.brief.answer.vote_date == day, "a new day replaces the old one")
+
+    @step(lambda truth, story: truth.is_open and len(truth.deal) > 2)
+    def second_deal(self) -> None:
+        truth, deals = self.truth, self.situation.entries
+        first = next(entry for entry in reversed(deals) if entry.event.kind == "agreement")
+        truth.deal, truth.support = truth.deal[:2], []
+        sentence = f"{self.names(truth.deal)} sign a coalition agreement"
+        self.type_in(sentence, replaces=first.event.reference)
+        self.expect("unity" not in lead_of(self.brief), "a deal that is replaced is no pledge")
+        self.expect(self.situation.on(first.day).incoming.agreed, "the first deal keeps its days")
+
+    # --- pledges and lesser news of every kind
+
+    @step(lambda truth, story: truth.is_governed or truth.is_bargaining)
+    def any_pledge(self) -> None:
+        self.pledge(list(PLEDGES)[self.pick % len(PLEDGES)])
+
+    def pledge(self, kind: str) -> None:
+        """Let the last of `some_parties` make a pledge; it is lifted if a story cannot keep it."""
+        party, terms = self.some_parties()[-1], pledge_terms(kind, self)
+        if not terms or (self.situation.side_of(party) and self.truth.is_governed):
+            return
+        self.type_in({"commits": {"by": [party], **terms}})
+        # `Truth` knows no other obstacle to a deal than its refusals.
+        if self.truth.is_forming or kind not in ("votes", "opposition", "refuses", "abstains"):
+            self.type_in({"lifts": {"id": self.situation.entries[-1].id}})
+
+    @step(lambda truth, story: not truth.is_dissolved)
+    def any_side_event(self) -> None:
+        self.side_event(list(SIDE_EVENTS)[self.pick % len(SIDE_EVENTS)])
+
+    def side_event(self, kind: str) -> None:
+        before = self.situation
+        for event in SIDE_EVENTS[kind](self):
+            self.notes += event.keys() <= {"contact", "incident", "statement"}
+            self.type_in(event)
+        is_unmoved = (self.situation.government.head, self.situation.stage)
+        self.expect(is_unmoved == (before.government.head, before.stage), "it turns no story")
+
+    # --- crises
+
+    @step(lambda truth, story: truth.is_governed and story.may_move_censure)
+    def rebellion(self) -> None:
+        """Some of the head's own party back a motion, which then fails."""
+        rebels, opponent = self.situation.name(self.party_of_head), self.opposition()[0]
+        votes = {"votes": "for", "motion": "censure"}
+        self.type_in({"commits": {"by": [self.party_of_head], "members": 2, **votes}})
+        self.type_in({"commits": {"by": [opponent], **votes}})
+        self.type_in("A vote of no confidence is announced")
+        self.day += timedelta(days=1)
+        day = self.day + timedelta(days=3)
+        self.type_in(f"A vote of no confidence is called for {format_date(day)}")
+        for sentence in self.brief.lead:
+            if sentence.key == "obstacle-motion-backers":
+                is_told_whole = rebels in sentence.text and "two " not in sentence.text.lower()
+                self.expect(not is_told_whole, "some members are never told as their party")
+        self.day = day
+        self.win_vote("The government survives a vote of no confidence")
+        pledges = [active.commitment for active in self.situation.commitments.values()]
+        on_censure = [item for item in pledges if getattr(item, "motion", None) == "censure"]
+        self.expect(not on_censure, "a pledge on a motion ends with its vote")
+
+    @property
+    def may_move_censure(self) -> bool:
+        has_motion = bool(self.procedure.motions_of_kind("censure"))
+        has_rebels = self.truth.seats.get(self.party_of_head, 0) > 2
+        return has_motion and has_rebels and bool(self.opposition())
+
+    @step(lambda truth, story: truth.is_governed)
+    def won_confidence(self) -> None:
+        self.day += timedelta(days=(0, 60)[self.pick % 2])  # in its first weeks, or after them
+        self.win_vote("The government wins a vote of confidence")
+        self.day += timedelta(days=1)
+        self.win_vote({"confidence_vote": {"outcome": "won", "matter": "the budget"}})
+        for name, vote in self.procedure.steps.items():
+            if vote.ballots and vote.votes_on in ("government", "each minister"):
+                self.win_vote({"ballot": {"step": name, "outcome": "passed"}})
+
+    def win_vote(self, event: str | dict[str, Any]) -> None:
+        before = self.situation.government
+        self.type_in(event)
+        after = self.situation.government
+        is_kept = (after.head, after.acting, after.cabinet.parties)
+        self.expect(
+            is_kept == (before.head, False, before.cabinet.parties),
+            "a vote that a government wins never removes it",
+        )
+
+    @step(lambda truth, story: truth.is_governed and truth.head)
+    def withdrawn_notice(self) -> None:
+        self.type_in({"notice": {}})
+        self.day += timedelta(days=1)
+        self.type_in({"confidence_vote": {"outcome": "lost", "motion": "censure"}})
+        self.expect(fm.assess(self.situation).phase != "government", "a fall begins a wait")
+        self.day += timedelta(days=1)
+        self.type_in({"tenure": {"change": "stays"}})
+
+    @step(lambda truth, story: truth.is_governed and story.may_censure and story.opposition()[1:])
+    def toppled_and_succeeded(self) -> None:
+        """Two parties vote against the government, bring it down, and take its place."""
+        parties = self.opposition()[:2]
+        self.type_in(f"{self.names(parties)} will vote against the government")
+        if self.procedure.motions_of_kind("censure"):
+            self.type_in(f"{self.names(parties)} will vote for censure")
+        self.censure(self.pick)
+        if self.truth.is_dissolved:
+            return
+        self.day += timedelta(days=5)
+        head = next(self.people)
+        self.type_in(f"{head} forms a government of {self.names(parties)}")
+        self.truth = Truth(self.truth.seats, self.truth.members, head, parties, is_forming=False)
+        self.expect_cabinet_counts()
+
+    def expect_cabinet_counts(self) -> None:
+        stability = fm.assess(self.situation).stability
+        chamber = stability.composition
+        seats = self.situation.seats_by_party(chamber, self.situation.cabinet.parties).total()
+        self.expect(stability.supported >= seats, "a new cabinet's parties count for it")
+
+    @step(lambda truth, story: truth.is_governed and not story.procedure.no_dissolution)
+    def annulled_dissolution(self) -> None:
+        self.type_in("Parliament is dissolved")
+        name, self.day = f"{self.day}-dissolves", self.day + timedelta(days=4)
+        self.type_in({"ruling": {"by": "The Supreme Court", "annuls": name}})
+        self.expect(not self.situation.state.dissolution, "an annulled dissolution is undone")
+        for words in ("The The", "was dissolved"):
+            self.expect(words not in lead_of(self.brief), "the annulment is told, once")
+
     # --- what holds after every step
 
     def ended_refusals(self) -> list[tuple[str, str]]:
@@ -534,7 +703,8 @@ class Story(RuleBasedStateMachine):
 
     def check_answers(self) -> None:
         situation = self.situation
-        self.expect(not any(entry.is_note for entry in situation.added_entries), "no bare note")
+        notes = [entry for entry in situation.polity.added if entry.is_note]
+        self.expect(len(notes) == self.notes, "no event is stored as a bare note")
         for report in (self.brief, self.why, self.forecast):
             self.check_government(report)
             self.check_formation(report)

@@ -1,12 +1,11 @@
 """What single entries are stored as, what they end, and what their preview asks. All are invented."""
 
 import shutil
-from collections.abc import Callable, Iterator
 from datetime import date, timedelta
 from pathlib import Path
 
 import pytest
-from desk import SOURCE, Desk
+from desk import FIRST, SOURCE, Begin, latest
 from story import lead_of
 
 import formateur as fm
@@ -20,34 +19,13 @@ from formateur.syntax.vocabulary import DRAFT_WORDS, INTERIM_WORDS
 from formateur.web.server.event_forms import EventForm
 from samples import sampled
 
-Begin = Callable[..., Desk]
-FIRST, LATER = date(2026, 12, 1), date(2026, 12, 20)
+LATER = date(2026, 12, 20)
 RESIGNS = "The prime minister resigns"
 ASKED = (RESIGNS, "The president asks Ann Sample of Isamaa to form a government")
 DEAL = "Isamaa, the Reform Party and the Social Democrats sign a coalition agreement"
 TALKS = "Isamaa and the Reform Party begin coalition talks"
 QUARREL = "Isamaa and the Centre Party disagree over schools"
 VETO = "isamaa-never-with-reform"  # the library's, of March 2025
-
-
-@pytest.fixture
-def begin() -> Iterator[Begin]:
-    """Open a desk, and enter one sentence a day."""
-    desks = []
-
-    def enter(place: str, *sentences: str) -> Desk:
-        desks.append(desk := Desk(place))
-        for days, sentence in enumerate(sentences):
-            desk.propose(FIRST + timedelta(days), sentence).write()
-        return desk
-
-    yield enter
-    for desk in desks:
-        desk.close()
-
-
-def latest(desk: Desk) -> fm.Situation:
-    return fm.load(desk.place).on()
 
 
 # --- stored as what it says

@@ -157,6 +157,21 @@ def no_event_is_told(answers: Answers, patch: Patch) -> None:
     patch.setattr(Outlook, "told_events", ())
 
 
+@breaks(news.a_caretaker_after_a_fall_is_waiting, "britain 1979-04-05")
+def a_fallen_cabinet_is_in_office(answers: Answers, patch: Patch) -> None:
+    answers.brief = with_answer(answers.brief, status="in office")
+
+
+@breaks(news.a_fall_without_talks_has_no_candidate, FALL)
+def the_oppositions_leader_is_a_candidate(answers: Answers, patch: Patch) -> None:
+    answers.brief = with_answer(answers.brief, candidate="thatcher")
+
+
+@breaks(news.every_vote_is_listed_once, FALL)
+def the_vote_of_no_confidence_is_missing(answers: Answers, patch: Patch) -> None:
+    answers.situation = replace(answers.situation, votes=())
+
+
 @breaks(news.no_cabinet_reads_as_unharmed_after_its_end, "britain 1979-04-05")
 def a_fallen_cabinet_has_full_powers(answers: Answers, patch: Patch) -> None:
     answers.brief = with_answer(answers.brief, is_acting=False)

@@ -7,9 +7,10 @@ import formateur as fm
 from formateur.record.derived.party_sizes import electoral_alliances, has_every_majority
 from formateur.record.events import GovernmentChange, TenureChange
 from formateur.record.model.event import Entry
-from formateur.record.model.fates import Gravity
+from formateur.record.model.fates import Fate, Gravity
 from formateur.report.document.sections import Sentence, walk
 from formateur.report.lead.outlook import Outlook
+from formateur.report.world.country_row import state_of
 from formateur.storage.succession import elections_of
 from formateur.storage.waits import library_waits
 from sweep.answers import Answers
@@ -90,7 +91,10 @@ def no_cabinet_reads_as_unharmed_after_its_end(answers: Answers) -> None:
             return
     answer, lead = answers.brief.answer, answers.brief.lead
     text = " ".join(map(str, lead))
-    assert (answer.is_acting, answer.cabinet_type) == (True, None), text
+    # A defeat on a bill, or one that the law lets a government outlast, is no fall yet.
+    fall = falls[-1].what
+    may_stay = fall.fate is Fate.LOST_VOTE and (fall.matter or fall.motion == "confidence")
+    assert may_stay or (answer.is_acting, answer.cabinet_type) == (True, None), text
     assert "government-tenure" not in [sentence.key for sentence in lead], text
     assert answer.phase != "government" or not UNHARMED.search(text), text
 
@@ -141,3 +145,36 @@ def no_party_is_first_without_a_word_on_more_independents(answers: Answers) -> N
         text = " ".join(answers.brief.render().split())
         if "argest party" in text or "came first" in text or "led the parties" in text:
             assert "of no party" in text.lower(), text
+
+
+@invariant()
+def a_caretaker_after_a_fall_is_waiting(answers: Answers) -> None:
+    """Status, phase and the state in ``list`` agree, however the fall was written."""
+    answer, situation = answers.brief.answer, answers.situation
+    if answer.is_acting and answer.fate != Fate.SUSPENDED:
+        assert answer.status != "in office", answer.status
+        assert answer.phase != "government", answer.phase
+        assert state_of(situation) in ("forming", "election"), state_of(situation)
+
+
+@invariant()
+def a_fall_without_talks_has_no_candidate(answers: Answers) -> None:
+    if fm.assess(answers.situation).is_about_fall:
+        for report in (answers.brief, answers.why):
+            assert report.answer.candidate is None, report.headline
+
+
+@invariant()
+def every_vote_is_listed_once(answers: Answers) -> None:
+    situation = answers.situation
+    listed = [vote.entry.key for vote in situation.votes]
+    days = [vote.day for vote in situation.votes]
+    assert len({*listed}) == len(listed)
+    for entry in situation.entries:
+        kind, investiture = entry.event.kind, getattr(entry.what, "vote", None)
+        if kind == "ballot":
+            assert entry.key in listed, entry.day
+        elif kind == "confidence_vote" and entry.what.outcome:
+            assert entry.day in days, entry.day
+        elif investiture and (investiture.date or entry.day) <= situation.day:
+            assert (investiture.date or entry.day) in days, entry.day
