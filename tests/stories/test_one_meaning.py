@@ -60,6 +60,19 @@ def test_who_topples_a_government_counts_for_their_own(
     assert fm.assess(situation).stability.supported == seats > 0
 
 
+@pytest.mark.costly
+def test_a_handover_ends_with_the_government_that_agreed_on_it(begin: Begin) -> None:
+    situation = latest(begin("ireland", "Ann Sample forms a government of Sinn Féin"))
+    assert "handover" in lead_of(fm.brief(situation.eve))
+    assert "handover" not in lead_of(fm.brief(situation))
+
+
+@pytest.mark.costly
+def test_a_party_is_not_said_to_hold_only_its_loyal_members(begin: Begin) -> None:
+    desk = begin("britain", "40 Labour MPs will vote for censure")
+    assert "majority government in Britain, with 364 of" in fm.brief(latest(desk)).headline
+
+
 def test_refusals_outlast_a_failed_ballot() -> None:
     assert "178 lawmakers against" in lead_of(fm.brief(fm.load("Spain").on("2023-09-28")))
 
@@ -143,6 +156,10 @@ def test_a_government_that_wins_confidence_is_the_same_government(begin: Begin, 
     assert fm.brief(won.situation_after).answer.status == "voted"
 
 
+def test_no_successor_is_forecast_from_a_fall_alone() -> None:
+    assert "on its way out" in fm.forecast(fm.load("Latvia").on("2023-08-17")).headline
+
+
 # --- one list of votes
 
 
@@ -152,6 +169,7 @@ def test_a_vote_without_a_rule_is_in_the_table_of_ballots(
     assert not run(["list", "Britain", "--table", "ballots", "--format", "csv"])
     (row,) = [line for line in capsys.readouterr().out.splitlines() if "1979-03-28" in line]
     assert ",311,310," in row
+    assert "James Callaghan,311" not in row  # those votes were against him
 
 
 def test_a_vote_that_two_events_tell_is_listed_once() -> None:
@@ -224,3 +242,11 @@ def test_a_ruling_annuls_a_users_dissolution_and_its_election(begin: Begin) -> N
     after = propose_keys(desk, LATER, ruling).situation_after
     assert after.state.dissolution is None
     assert "1 March" not in fm.brief(after).render()
+
+
+@pytest.mark.costly
+def test_a_ruling_on_an_election_is_told_how_to_void_it(begin: Begin) -> None:
+    desk = begin("norway", "Election: Labour 79, Progress Party 50, Conservatives 40")
+    ruling = {"ruling": {"by": "The Supreme Court", "annuls": "2026-12-01-election"}}
+    with pytest.raises(FormateurError, match="void_election"):
+        propose_keys(desk, LATER, ruling)

@@ -21,7 +21,7 @@ from formateur.analysis.findings.bloc_disputes import (
     find_disputed_seats,
     find_new_division,
 )
-from formateur.analysis.findings.causes import NothingToCount, find_causes, find_threat
+from formateur.analysis.findings.causes import NothingToCount, NotOnRecord, find_causes, find_threat
 from formateur.analysis.findings.deadlock import (
     OpenDispute,
     find_disputes,
@@ -517,7 +517,10 @@ class Assessment:
     def _explain_government(self) -> tuple[Finding, ...]:
         crisis, rivals = explain_crisis(self.situation), find_rival_deal(self.situation)
         disputes = [item for item in main_disputes(self.disputes) if item.is_current]
-        reasons = (*crisis, rivals, *self.causes, *disputes)
+        causes = self.causes
+        if disputes and causes == (NotOnRecord("talks"),):
+            causes = ()  # the record does have a reason
+        reasons = (*crisis, rivals, *causes, *disputes)
         if unconfirmed := find_unconfirmed_government(self.situation):
             seats = self.last_count or self.standing
             reasons = (*crisis, unconfirmed, seats, rivals)  # nobody need move a censure

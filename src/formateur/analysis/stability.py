@@ -101,6 +101,12 @@ class Stability:
         return sum(position.seats for position in self.count.positions if self.side_of(position))
 
     @cached_property
+    def rebel_seats(self) -> int:
+        """The seats of those in the government's parties who have said that they will desert it."""
+        outside = self.outsiders(*Position)
+        return sum(item.seats for item in outside if self.situation.side_of(item.party))
+
+    @cached_property
     def unplaced(self) -> list[MemberPosition]:
         """The members who may be on either side, for all that the record knows."""
         unknown = self.situation.cabinet.unknown

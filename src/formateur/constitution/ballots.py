@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
 
+from formateur.constitution.procedure import Procedure
 from formateur.constitution.state import (
     Attempt,
     Context,
@@ -362,6 +363,14 @@ def after_defeat(state: State, context: Context, kind: str) -> State | None:
         if motion.kind == kind and is_motion_open(state, motion.open):
             return apply_motion(state, context, name, outcome, None)
     return None
+
+
+def regain_confidence(state: State, procedure: Procedure) -> State:
+    """Return the state without the step that a lost motion of confidence has opened."""
+    for motion in procedure.motions.values():
+        if motion.kind == "confidence" and (track := state.track_at(motion.failed or "")):
+            state = state.close_track(track)
+    return state
 
 
 def apply_motion(

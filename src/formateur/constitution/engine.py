@@ -355,6 +355,8 @@ def apply_act(state: State, context: Context, act: PerformedAct) -> State:
         state = replace(state, mandate=None)  # an explorer's work ends with the next act
     if step.mandates:
         state = _use_mandate(state, context, act, is_given=True)
+    if act.choice == "resigns" and state.government_since:
+        state = state.begin_formation(context.day, act.step)
     state = state.mark_completed(act.step, context.day).close_track(track)
     target = _chosen_target(step, act) if step.choices else step.then
     return enter(state, context, target, act.whom or track.nominee) if target else state

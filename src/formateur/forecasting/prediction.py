@@ -49,7 +49,12 @@ from formateur.polling.electoral_law import (
     reference_polity,
 )
 from formateur.polling.poll_average import average_on, average_polls
-from formateur.record.derived.bargaining import are_talks_unknown, rounds_of_talks, running_round
+from formateur.record.derived.bargaining import (
+    are_talks_unknown,
+    is_only_fall_known,
+    rounds_of_talks,
+    running_round,
+)
 from formateur.record.derived.completeness import is_count_current
 from formateur.record.derived.party_sizes import electoral_alliances, second_chambers
 from formateur.record.events import Scheduled
@@ -186,6 +191,8 @@ class Prediction:
         leads = situation.procedure.leads_to_government
         is_over = state.tracks and not any(leads.get(track.step, True) for track in state.tracks)
         if not situation.awaits_government or state.is_dissolved or is_over:
+            return False
+        if is_only_fall_known(situation):  # the model would only put the fallen cabinet back
             return False
         if self.next_election and (self.next_election - situation.day).days <= IMMINENT_DAYS:
             return bool(formateur(situation) or running_round(situation))
@@ -505,10 +512,10 @@ def _is_on_record(person: str, situation: Situation) -> bool:
 
 
 def _is_voted_down(situation: Situation) -> bool:
-    """True if a government has lost the latest ballot for good, and no talks run."""
-    if not situation.ballots or running_round(situation):
+    """True if a government has lost the latest vote for good, and no talks run."""
+    last = situation.last_vote
+    if last is None or running_round(situation):
         return False
-    last = situation.ballots[-1]
-    if any(track.step == last.step for track in situation.state.tracks):  # another ballot follows
+    if last.ballot and situation.state.track_at(last.ballot.step):  # another ballot follows
         return False
-    return last.entry.what.is_lost_vote(situation.procedure)
+    return last.is_defeat

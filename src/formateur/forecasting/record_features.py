@@ -251,10 +251,8 @@ class Statements:
         left = opportunity.mask_of(recent_leavers(situation)) & ~talking
         stayed = opportunity.mask_of(situation.cabinet.parties) & ~left
         yield "walked_out", ((members @ left) & (members @ stayed))[:, None]
-        # A ballot on the first day of a formation is the one that brought the government down.
-        is_toppled = any(
-            ballot.day == situation.state.formation_start for ballot in situation.ballots
-        )
+        # A vote on the first day of a formation is the one that brought the government down.
+        is_toppled = any(vote.day == situation.state.formation_start for vote in situation.votes)
         yield "voted_out", is_toppled & (members == opportunity.incumbents).all(axis=1)[:, None]
 
     @cached_property

@@ -691,6 +691,14 @@ class Situation:
         return tuple(vote.ballot for vote in self.votes if vote.ballot)
 
     @property
+    def last_vote(self) -> HeldVote | None:
+        """The latest of the ``votes`` that no court has annulled.
+
+        :meta private:
+        """
+        return next((vote for vote in reversed(self.votes) if not vote.annulled), None)
+
+    @property
     def votes_today(self) -> list[HeldVote]:
         """The ``votes`` of ``day`` itself, in order.
 
@@ -799,8 +807,9 @@ class Situation:
     @property
     def are_steps_unknown(self) -> bool:
         """True if a government is awaited, and the steps towards it are not on record."""
-        is_idle = self.awaits_government and not (self.state.tracks or self.state.dissolution)
-        return is_idle and not self.period.is_day_by_day
+        if self.period.is_day_by_day or self.head_elect:
+            return False
+        return self.awaits_government and not (self.state.tracks or self.state.dissolution)
 
     @property
     def follows_election(self) -> bool:

@@ -770,8 +770,13 @@ def _is_won_without_ballot(office: str | None, sentence: TokenizedSentence, slot
         return _is_direct_succession(sentence)
     if not office or situation.period.is_day_by_day or situation.state.tracks:
         return False
+    if not sentence.may_skip_steps:
+        return True
+    is_new_speaker = situation.follows_election and office != procedure.head_of_state_office
+    if is_new_speaker and voting_steps_for_office(office, procedure):
+        return False  # it is a step of this formation, and starts the next
     has_tally = "ayes" in slots or "counts" in slots  # which only a ballot can keep
-    return not (has_tally and sentence.may_skip_steps)
+    return not has_tally
 
 
 def _election_without_ballot(

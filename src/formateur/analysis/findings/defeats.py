@@ -240,9 +240,10 @@ class FallenGovernment(Finding):
 
 def lost_confidence(situation: Situation) -> RecordedBallot | None:
     """Return this parliament's last vote, if the caretaker lost it and nobody is named since."""
-    if not (situation.votes and situation.government.acting and situation.votes[-1].is_defeat):
+    vote = situation.last_vote
+    if not (vote and vote.is_defeat and situation.government.acting):
         return None
-    last = situation.votes[-1].ballot
+    last = vote.ballot
     if last is None:
         return None  # `find_crisis` tells one whose rule is not on record
     if last.day < (situation.state.election_day or date.min):

@@ -28,6 +28,7 @@ from formateur.analysis.stability import (
 )
 from formateur.constitution.decisions import DissolutionPower
 from formateur.constitution.steps import Motion
+from formateur.record.derived.bargaining import is_only_fall_known
 from formateur.record.derived.completeness import (
     AGED_DAYS,
     COUNT,
@@ -143,7 +144,7 @@ def _was_short(stability: Stability) -> bool:
     Independents who were elected beside the cabinet's parties may have been on their side.
     """
     situation, dated = stability.situation, count_date(stability.situation)
-    if dated is None or stability.known_type is not CabinetType.MINORITY:
+    if dated is None or stability.rebel_seats or stability.known_type is not CabinetType.MINORITY:
         return False
     if stability.has_sitting_majority:
         return False
@@ -177,7 +178,7 @@ def find_last_count(stability: Stability) -> LastCount | None:
         tuple(filter(is_seated, situation.parties_of(cabinet.support))),
         cabinet.since,
         _origin_of_cabinet(situation),
-        stability.supported,
+        stability.supported + stability.rebel_seats,
         stability.composition.whole.members,
         was_short=_was_short(stability),
         evidence=events_behind(situation, *COUNT),
@@ -195,11 +196,13 @@ def _find_ruler(situation: Situation) -> Ruler | None:
 
 
 def is_leaving(situation: Situation) -> bool:
-    """True if the government is outgoing: a new chamber is elected, or it will resign."""
+    """True if the government is about to go or has gone, and no formation is under way yet."""
     if is_chamber_pending(situation):
         return True
+    if situation.awaits_government:
+        return is_only_fall_known(situation)
     setback = situation.setback
-    if setback is None or situation.awaits_government:
+    if setback is None:
         return False
     return setback.fate is not Fate.IMPEACHED and situation.has_suffered(Gravity.THREATENED)
 

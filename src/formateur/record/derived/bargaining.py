@@ -2,10 +2,11 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass, replace
+from datetime import date
 from enum import StrEnum
 
 from formateur.record.derived.party_sizes import merge_blocs, sort_by_size
-from formateur.record.events import Agreement, CabinetChange, Dispute, Talks
+from formateur.record.events import Agreement, CabinetChange, Dispute, PutForward, Talks
 from formateur.record.events.offices import Act
 from formateur.record.model.event import Entry, EventBody, is_earlier
 from formateur.record.polity import Situation
@@ -336,8 +337,15 @@ def are_talks_unknown(situation: Situation) -> bool:
 
 
 def is_only_fall_known(situation: Situation) -> bool:
-    """True if a government has ended between elections, and no talks on the next are on record."""
-    return are_talks_unknown(situation) and not situation.follows_election
+    """True if a government has ended between elections, and no talks or candidate have followed."""
+    if situation.follows_election or not are_talks_unknown(situation):
+        return False
+    fall = situation.state.formation_start or date.min
+    since = (entry.what for entry in situation.valid_entries if entry.day >= fall)
+    return not any(
+        isinstance(event, PutForward) and event.is_for_government(situation.procedure)
+        for event in since
+    )
 
 
 def is_turn(event: EventBody, situation: Situation) -> bool:

@@ -8,6 +8,7 @@ from typing import Any, Literal
 from pydantic import model_validator
 
 from formateur.constitution import engine
+from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import acting_body
 from formateur.errors import ModelError
 from formateur.formatting import format_date
@@ -410,6 +411,9 @@ class EarlyElection(EventBody):
 
     def subjects_on(self, day: date) -> tuple[Subject, ...]:
         return (Subject.SEATS,) if self.abolished else ()
+
+    def is_dissolution(self, procedure: Procedure) -> bool:
+        return True
 
     @model_validator(mode="after")
     def _check_abolition(self) -> "EarlyElection":

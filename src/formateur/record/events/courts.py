@@ -1,8 +1,9 @@
 """Courts: a result or an act is challenged, a court rules, or a deadline is set."""
 
+import re
 from typing import TYPE_CHECKING, Annotated, Any, Literal
 
-from pydantic import ValidationError, model_validator
+from pydantic import ValidationError, field_validator, model_validator
 
 from formateur.constitution import engine
 from formateur.constitution.constitution import PathError, apply_amendments
@@ -28,6 +29,7 @@ if TYPE_CHECKING:
 
 VERBS = ("applies", "annuls", "bars", "suspends", "restores", "sets", "dismisses", "stays")
 IRREVERSIBLE_KINDS = ("party", "election")  # what no court can undo
+ELECTION_NAME = re.compile(r"\d{4}-\d\d-\d\d-election")
 
 
 @kind
@@ -102,6 +104,16 @@ class Ruling(EventBody):
         if (self.event or self.until) and not self.stays:
             raise ValueError("'event' and 'until' belong to a stay; add 'stays', or remove them")
         return self
+
+    @field_validator("annuls")
+    @classmethod
+    def _check_not_election(cls, name: str | None) -> str | None:
+        if name and ELECTION_NAME.fullmatch(name):
+            raise ValueError(
+                "an election that is annulled brings back no parliament; "
+                "write it as 'dissolves: {void_election: true}'"
+            )
+        return name
 
     @property
     def annulled_id(self) -> str | None:
@@ -267,7 +279,7 @@ class Ruling(EventBody):
         annulled = find_named(self.annuls or "", situation.entries)
         if annulled is None:
             return f"the event {self.annuls}"
-        if annulled.event.kind == "dissolves":
+        if annulled.what.is_dissolution(situation.procedure):
             return f"the dissolution of {format_date(annulled.day)}"
         return f"what was done on {format_date(annulled.day)}"
 

@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING, Annotated, ClassVar, Literal
 from pydantic import model_validator
 
 from formateur.constitution import engine
+from formateur.constitution.consequences import dissolution_at
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.state import State
 from formateur.constitution.step_text import acting_body, step_label, verb_phrase
@@ -106,6 +107,11 @@ class Act(EventBody):
     def ending(self) -> str:
         """What becomes of a mandate by it: its ``outcome``, ``completed``, or ``returned``."""
         return "completed" if self.result == "completed" else self.outcome or "returned"
+
+    def is_dissolution(self, procedure: Procedure) -> bool:
+        step = procedure.steps.get(self.step)
+        target = step.choices.get(self.choice or "", step.then) if step else self.step
+        return self.whom is None and dissolution_at(procedure, target) is not None
 
     def is_towards_government(self, procedure: Procedure) -> bool:
         """True if it is a mandate, or another step on the way to a government."""

@@ -196,7 +196,7 @@ class ConfidenceVote(TenureEvent):
             self.motion,
             "passed" if has_passed else "failed",
             tally_of(in_favour, against, self.abstaining),
-            person=self.who,
+            person=self.who if self.motion == "confidence" else None,
             matter=self.matter,
             chamber=self.chamber,
             is_on_government=is_on_government,

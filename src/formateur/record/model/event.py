@@ -147,6 +147,10 @@ class EventBody(FrozenModel):
         """Return its `fate`, also where only the rules tell it, as for a ballot on a motion."""
         return self.fate
 
+    def is_dissolution(self, procedure: Procedure) -> bool:  # noqa: ARG002 - for subclasses
+        """True if it dissolves parliament, whether as a step of the ``procedure`` or outside it."""
+        return False
+
     def leaves_powers(self, builder: Any) -> bool:  # noqa: ARG002 - for subclasses
         """True for a lost vote after which the government of a ``StateBuilder`` has not fallen."""
         return False

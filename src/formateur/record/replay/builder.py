@@ -27,6 +27,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 from formateur.constitution import engine
+from formateur.constitution.ballots import regain_confidence
 from formateur.constitution.deadlines import StartedDeadline
 from formateur.constitution.decisions import DECISION_KINDS
 from formateur.constitution.procedure import Amendment, Procedure
@@ -40,7 +41,7 @@ from formateur.constitution.state import (
 from formateur.errors import ModelError, ProcedureError
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.event import Entry, Rank, Subject, is_earlier
-from formateur.record.model.fates import COUP_DAYS, VACANCY_DAYS, Gravity
+from formateur.record.model.fates import COUP_DAYS, VACANCY_DAYS, Fate, Gravity
 from formateur.record.model.schema import (
     INTERIM_STATUSES,
     FormationFile,
@@ -228,6 +229,7 @@ class StateBuilder:
         self._note_lateness(entry, overdue)
         self._end_nominations(before)
         self._end_alliances(before)
+        self._end_handovers(before)
         self.end_disputes(lambda span: _has_lapsed(span, before, self.state, self.cabinet))
 
     @property
@@ -249,6 +251,16 @@ class StateBuilder:
         """End the electoral alliances if a government has just taken office."""
         if self.state.government_since and not before.government_since:
             self.blocs = {key: bloc for key, bloc in self.blocs.items() if not bloc.is_electoral}
+
+    def _end_handovers(self, before: State) -> None:
+        """Forget when a prime minister was to hand over, if another has just taken office."""
+        has_new_head = self.state.heads[-1].who != before.heads[-1].who
+        if not has_new_head or self.tenure is not Tenure.FULL_POWERS:
+            return
+        if self.period.polity.file.system == "parliamentary":  # elsewhere a fixed term sets the day
+            for what, title in list(self.schedule):
+                if what == "handover":
+                    del self.schedule[what, title]
 
     def _admit_late_step(self, entry: Entry) -> list[StartedDeadline]:
         """Reopen the step of ``entry`` if a deadline has closed it; return what is overdue."""
@@ -578,8 +590,16 @@ class StateBuilder:
         return [vote.ballot for vote in self.votes if vote.ballot]
 
     def record_vote(self, vote: HeldVote) -> None:
-        """Add a ``vote``, unless another notation already has it."""
+        """Add a ``vote``, unless another notation already has it.
+
+        A government that wins one of confidence has made up for a defeat that it had outlasted.
+        """
         self.votes = add_vote(self.votes, vote)
+        if not vote.gives_confidence or self.setback is None:
+            return
+        if self.setback.fate is Fate.LOST_VOTE and not self.setback.is_fall:
+            self.setback = None
+            self.state = regain_confidence(self.state, self.procedure_on(self.day))
 
     def end_votes_on(self, motions: Collection[str | None], cause: Entry) -> None:
         """End the ``votes`` pledged on some kinds of motion, as the event ``cause`` ends it."""
@@ -638,7 +658,7 @@ class StateBuilder:
         """
         reached = self.entries[: self.position]
         if self.without is None:  # otherwise this is that second builder, and must start no third
-            annulled = _annulment_dates(reached)
+            annulled = _annulment_dates(reached, self.procedure_on(self.day))
             rebuilt = StateBuilder(
                 replace(self.period, entries=tuple(reached)), self.known, without=annulled
             ).apply_until(self.day)
@@ -815,7 +835,7 @@ def _has_lapsed(span: DisputeSpan, before: State, state: State, cabinet: Cabinet
     return is_formed and not is_over_change and cabinet.status not in INTERIM_STATUSES
 
 
-def _annulment_dates(entries: Sequence[Entry]) -> dict[tuple[str, int], date]:
+def _annulment_dates(entries: Sequence[Entry], procedure: Procedure) -> dict[tuple[str, int], date]:
     """Return the day of annulment by `Entry.key`; an annulled ruling annuls nothing."""
     days: dict[tuple[str, int], date] = {}
     for position in reversed(range(len(entries))):
@@ -823,17 +843,17 @@ def _annulment_dates(entries: Sequence[Entry]) -> dict[tuple[str, int], date]:
         name = ruling.what.annulled_id
         if name is None or ruling.key in days:
             continue
-        for annulled in _annulled_by(name, entries[:position]):
+        for annulled in _annulled_by(name, entries[:position], procedure):
             days[annulled.key] = ruling.day
     return days
 
 
-def _annulled_by(name: str, earlier: Sequence[Entry]) -> Iterator[Entry]:
+def _annulled_by(name: str, earlier: Sequence[Entry], procedure: Procedure) -> Iterator[Entry]:
     """Yield the event with a ``name``; after a dissolution, also each day set for its election."""
     is_dissolution = False
     for entry in earlier:
         if entry.has_name(name):
-            is_dissolution = entry.event.kind == "dissolves"
+            is_dissolution = entry.what.is_dissolution(procedure)
             yield entry
         elif is_dissolution and entry.what.polling_day:
             yield entry

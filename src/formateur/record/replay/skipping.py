@@ -41,7 +41,7 @@ def at_step(builder: StateBuilder, name: str, person: str | None) -> Iterator[No
     nominee = person if is_about_head else None
     is_skipping = track is None or bool(nominee and track.nominee not in (None, nominee))
     if is_skipping:
-        _jump(builder, Track(name, builder.day, nominee=nominee))
+        _jump(builder, Track(name, builder.day, nominee=nominee or _nominee_before(name, builder)))
         builder.sittings = [call for call in builder.sittings if call.day >= builder.day]
     # A deal that the user has entered is as recent as this event, and stands beside it.
     signed = builder.incoming.since or date.min
@@ -59,6 +59,15 @@ def at_step(builder: StateBuilder, name: str, person: str | None) -> Iterator[No
     except ProcedureError:
         builder.state, builder.sittings, builder.incoming, builder.gap = before
         raise
+
+
+def _nominee_before(name: str, builder: StateBuilder) -> str | None:
+    """Return who is on their way to the step ``name``, if that is a vote on their government."""
+    procedure = builder.procedure_on(builder.day)
+    step, track = procedure.steps[name], builder.state.government_track(procedure)
+    if track is None or not step.ballots or step.votes_on not in GOVERNMENT_VOTES:
+        return None
+    return track.nominee if name in procedure.path_to_government(track.step) else None
 
 
 def require_election(builder: StateBuilder, *, is_dissolved: bool = False) -> None:

@@ -42,7 +42,7 @@ class HeldVote:
     ballot
         It with its step, its rule and the chamber of its day; None if these are not on record.
     person
-        Who was elected or voted on, if the record says.
+        For whom the votes in favour were, if the record says; never whom they were to censure.
     matter
         What a government staked its survival on, if that was no motion of confidence.
     chamber
@@ -72,6 +72,11 @@ class HeldVote:
         """True if a government has lost it, whether that is in office or only named."""
         is_lost = (self.purpose, self.outcome) in (("censure", "passed"), ("confidence", "failed"))
         return is_lost and self.is_on_government
+
+    @property
+    def gives_confidence(self) -> bool:
+        """True if a government has asked for confidence, and won it."""
+        return self.is_on_government and self.purpose == "confidence" and self.outcome == "passed"
 
     @property
     def annulled(self) -> date | None:

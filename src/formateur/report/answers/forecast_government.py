@@ -13,6 +13,7 @@ from formateur.forecasting.survival import BANDS, band_of
 from formateur.forecasting.track_record import track_record
 from formateur.polling.electoral_law import electoral_system_of
 from formateur.polling.seat_allocation import describe_count
+from formateur.record.derived.bargaining import is_only_fall_known
 from formateur.record.derived.completeness import is_count_current
 from formateur.record.model.polls import PollAverage, list_members
 from formateur.record.polity import Situation
@@ -61,7 +62,7 @@ def describe_election_ahead(prediction: Prediction) -> list[Draft]:
     situation, day = prediction.situation, prediction.next_election
     if not situation.awaits_government or prediction.is_forming or situation.abolition:
         return []
-    if day and day < prediction.today:
+    if is_only_fall_known(situation) or (day and day < prediction.today):
         return []
     date = format_day(day, situation.day) if day and prediction.announcement else None
     message = draft("forecast-election-decides", prediction.announcement, date=date)

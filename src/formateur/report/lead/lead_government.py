@@ -24,6 +24,7 @@ from formateur.analysis.findings.government import (
     UncountedChambers,
     UnknownSide,
     VacantSeats,
+    find_grave_crisis,
 )
 from formateur.analysis.stability import CabinetType
 from formateur.formatting import title_in_sentence
@@ -145,6 +146,10 @@ def _support(support: CabinetSupport, words: Words) -> Draft:
     special = _special_message(words.situation) if support.cabinet_type else None
     if support.cabinet_type is CabinetType.MINORITY and support.has_sitting_majority:
         special = special or "government-sitting-majority"
+    if support.cabinet_type is CabinetType.MAJORITY and support.party:
+        held = words.situation.lower_seats_of(support.party)
+        if held > support.seats - support.outside:  # its rebels are not counted
+            special = special or "government-majority-of-loyal"
     message = draft(
         special or CABINET_MESSAGES[support.cabinet_type],
         *support.evidence,
@@ -168,7 +173,8 @@ def _support(support: CabinetSupport, words: Words) -> Draft:
 def _last_count(count: LastCount, words: Words) -> Draft:
     situation, government = words.situation, words.situation.government
     is_new = count.origin == "formed" and words.head is not None and not situation.collegium
-    is_told = is_new and count.listed in (government.since, situation.day) and not government.acting
+    is_harmed = government.acting or find_grave_crisis(situation)  # so its start is not told
+    is_told = is_new and count.listed in (government.since, situation.day) and not is_harmed
     listed = format_month(count.listed) if count.listed and not is_told else None
     dated = date_count(situation)
     message = draft(

@@ -707,7 +707,8 @@ class EventReader:
             until = self._day(ruling.until)
             yield _news(Weight.PROCEDURE, "stay", court=court, what=ruling.stays, until=until)
         elif annulled and not ruling.says:
-            day, what = names.day(annulled.day), annulled.event.kind
+            day = names.day(annulled.day)
+            what = "dissolves" if annulled.what.is_dissolution(self.procedure) else "other"
             yield _news(Weight.PROCEDURE, "annulment", court=court, day=day, what=what)
         elif says := rules.get(ruling.applies or "") or ruling.says:
             yield _news(Weight.PROCEDURE, "ruling", court=court, says=says.rstrip("."))

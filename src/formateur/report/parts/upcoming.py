@@ -16,6 +16,7 @@ from formateur.analysis.findings.time_limits import (
     running_deadlines,
     time_limit,
 )
+from formateur.constitution.consequences import purpose_of
 from formateur.constitution.deadlines import MANDATE_SUFFIX, StartedDeadline
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.state import Dissolution
@@ -123,7 +124,11 @@ def _votes(situation: Situation) -> Iterator[UpcomingDate]:
         yield UpcomingDate(sitting.day, "vote", subject, message, situation, is_fixed=True)
     votes = [entry for entry in situation.valid_entries if isinstance(entry.what, ConfidenceVote)]
     day = getattr(votes[-1].what, "sitting", None) if votes else None
-    if day and not situation.awaits_government:  # else the government has gone before it
+    is_moved = any(
+        purpose_of(procedure, sitting.step) in ("confidence", "censure")
+        for sitting in situation.sittings
+    )
+    if day and not (is_moved or situation.awaits_government):
         message = draft("next-confidence-vote", votes[-1])
         yield UpcomingDate(day, "confidence vote", "", message, situation, is_fixed=True)
 

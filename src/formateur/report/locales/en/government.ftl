@@ -30,6 +30,7 @@ government-majority = { $party ->
        *[no] { $party } { AGREE($party, one: "holds", other: "hold") }
     } { government-count }.
 }
+government-majority-of-loyal = { government-leads } a majority government{ government-where }, with { government-seats }.
 government-supported = { government-leads } a minority government{ government-where } and relies on outside support to reach { government-count }.
 government-backed = { who-start } is { POSSESSIVE($country) } { $office }, backed by groups that hold { government-count }.
 government-minority = { government-leads } a minority government{ government-where }, with { government-seats }.
