@@ -160,6 +160,22 @@ def test_no_successor_is_forecast_from_a_fall_alone() -> None:
     assert "on its way out" in fm.forecast(fm.load("Latvia").on("2023-08-17")).headline
 
 
+@pytest.mark.parametrize(
+    ("place", "day", "words"),
+    [
+        ("Poland", "2017-12-11", "must win a vote"),  # only its forerunner had survived one
+        ("Tunisia", "2021-07-25", "suspended its sittings"),
+        ("Lebanon", "2008-05-29", "Siniora was chosen"),
+    ],
+)
+def test_a_fall_hides_no_other_fact(place: str, day: str, words: str) -> None:
+    assert words in lead_of(fm.why(fm.load(place).on(day)))
+
+
+def test_a_government_that_is_not_on_record_is_no_caretaker() -> None:
+    assert not fm.load("Yemen").on("2012-02-28").awaits_government
+
+
 # --- one list of votes
 
 

@@ -25,6 +25,7 @@ from formateur.analysis.findings.causes import NothingToCount, NotOnRecord, find
 from formateur.analysis.findings.deadlock import (
     OpenDispute,
     find_disputes,
+    find_latest_news,
     is_waiting,
     main_disputes,
 )
@@ -517,10 +518,9 @@ class Assessment:
     def _explain_government(self) -> tuple[Finding, ...]:
         crisis, rivals = explain_crisis(self.situation), find_rival_deal(self.situation)
         disputes = [item for item in main_disputes(self.disputes) if item.is_current]
-        causes = self.causes
-        if disputes and causes == (NotOnRecord("talks"),):
-            causes = ()  # the record does have a reason
-        reasons = (*crisis, rivals, *causes, *disputes)
+        reasons = (*crisis, rivals, *self.causes, *disputes)
+        if self.causes == (NotOnRecord("talks"),):  # what the record has comes before its silence
+            reasons = (*crisis, find_latest_news(self.situation), *(disputes or self.causes))
         if unconfirmed := find_unconfirmed_government(self.situation):
             seats = self.last_count or self.standing
             reasons = (*crisis, unconfirmed, seats, rivals)  # nobody need move a censure

@@ -343,7 +343,8 @@ def _why_uncounted(situation: Situation) -> str | None:
         return "dissolved"
     if situation.is_led_by_head_of_state:
         return "one-party" if situation.polity.file.system == "one-party" else "ruled"
-    if not situation.awaits_government and not procedure.motions_of_kind("censure"):
+    needs_talks = situation.awaits_government and not situation.is_presidential
+    if not needs_talks and not procedure.motions_of_kind("censure"):
         has_fixed_term = procedure.has_direct_election or procedure.decision("impeachment")
         return "no-censure" if has_fixed_term else "no-rules"
     if not largest_parties(situation):

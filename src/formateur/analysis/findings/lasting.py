@@ -7,6 +7,7 @@ from formateur.analysis.findings.deadlock import NEWS_DAYS, find_suspension, is_
 from formateur.analysis.findings.finding import Finding
 from formateur.constitution.step_text import is_deputy_step
 from formateur.record import events
+from formateur.record.derived.bargaining import is_only_fall_known
 from formateur.record.events.votes import pending_motions
 from formateur.record.model.event import Entry
 from formateur.record.model.fates import Gravity
@@ -58,7 +59,9 @@ def _stays(situation: Situation) -> Iterator[Entry]:
 
 def _suspension(situation: Situation) -> Iterator[Entry]:
     """Yield that parliament does not sit; during a wait, that is among its reasons instead."""
-    if is_waiting(situation) or situation.state.dissolution or situation.abolition:
+    if situation.state.dissolution or situation.abolition:
+        return
+    if is_waiting(situation) and not is_only_fall_known(situation):
         return
     if suspension := find_suspension(situation):
         yield from suspension.evidence

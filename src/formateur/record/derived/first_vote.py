@@ -67,9 +67,13 @@ def _has_won_vote(oath: Entry, situation: Situation) -> bool:
     """Return whether parliament has confirmed or elected the government of the event ``oath``."""
     start = situation.state.formation_start or oath.day
     for vote in situation.votes:
-        if vote.day < start or vote.annulled or not vote.is_decided or vote.is_defeat:
+        if vote.day < start or vote.annulled:
             continue
-        is_elected = vote.outcome == "passed" and vote.person == situation.government.head
-        if is_elected or vote.purpose in ("confidence", "censure"):
+        if vote.outcome == "passed" and vote.person == situation.government.head:
+            return True
+        if vote.gives_confidence and vote.person is None:
+            return True
+        # A censure that failed before the oath was meant for the last government.
+        if vote.purpose == "censure" and vote.outcome == "failed" and vote.day > oath.day:
             return True
     return False

@@ -282,9 +282,9 @@ class GovernmentChange(EventBody):
         It does if that cabinet has no known successor, or if the same head merely stays on.
         """
         if not (self.head or self.cabinet or self.status):
-            if setback.gravity < Gravity.THREATENED:
+            if setback.fate.gravity < Gravity.FALLEN:
                 return None
-            return setback._replace(gravity=max(setback.gravity, Gravity.FALLEN))
+            return setback._replace(gravity=setback.fate.gravity)  # it has outlasted no defeat
         is_same = self.head == setback.head and setback.gravity < Gravity.GONE
         stays_on = is_same and (self.status in INTERIM_STATUSES or entry.event.observed)
         return setback if stays_on else None

@@ -100,7 +100,9 @@ def routes_report(
     if is_for_government:
         hurdle = assess(situation).hurdle
         lead = _describe_formation(situation, lead)
-    if not has_more and not any(row.is_enough for row in rows):
+    has_enough = has_more or any(row.is_enough for row in rows)
+    # A route with the line-up of an option has no row, although it may win a later ballot.
+    if not has_enough and next(table.routes(), None) is None:
         lead.append(_describe_no_route(table))
     sections: list[Section | None] = [Lead(tuple(lead)), seats]
     if rows:

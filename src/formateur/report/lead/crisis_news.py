@@ -92,7 +92,9 @@ def _is_undone(item: News, situation: Situation) -> bool:
         case events.Resignation(who=who):
             state, government = situation.state, situation.government
             is_reappointed = who == government.head and not government.acting
-            return is_reappointed and state.formation_start == state.election_day
+            # It is a formality after an election, or for a new cabinet on the same day.
+            is_routine = state.formation_start in (state.election_day, state.government_since)
+            return is_reappointed and is_routine
     return False
 
 

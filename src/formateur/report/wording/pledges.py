@@ -43,8 +43,9 @@ Arguments = dict[str, Argument]
 
 def name_members(number: int, party: str, names: Names) -> Name:
     """Name some members of a party: *two members of the SPD*, *137 of the senators*."""
-    key = "pledge-members"
-    if names.label(party)[:1].islower():  # a common noun, such as "independents"
+    key, label = "pledge-members", names.label(party)
+    is_of_parties = label.endswith(("parties", "lists", "groups"))
+    if label[:1].islower() and not is_of_parties:  # a word for people, such as "independents"
         key = "pledge-some-of" if names.party(party).startswith("the ") else "pledge-some"
     return Name(phrase(key, members=number, party=names.party(party)), is_plural=number > 1)
 
