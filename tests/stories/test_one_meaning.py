@@ -172,6 +172,14 @@ def test_a_fall_hides_no_other_fact(place: str, day: str, words: str) -> None:
     assert words in lead_of(fm.why(fm.load(place).on(day)))
 
 
+def test_talks_on_record_are_told_in_a_presidential_system_too() -> None:
+    assert "coalition talks" in fm.coalitions(fm.load("Kenya").on("2008-02-15")).headline
+
+
+def test_an_exit_from_the_last_government_leaves_the_count_for_the_next_current() -> None:
+    assert fm.brief(fm.load("Lebanon").on("2011-04-20")).answer.is_count_current
+
+
 def test_a_government_that_is_not_on_record_is_no_caretaker() -> None:
     assert not fm.load("Yemen").on("2012-02-28").awaits_government
 

@@ -187,6 +187,12 @@ def the_alliance_is_not_named(answers: Answers, patch: Patch) -> None:
     answers.brief = with_lead(answers.brief, key="talks-largest")
 
 
+@breaks(news.a_cabinet_is_formed_only_as_a_government_begins, "poland 2000-06-08")
+def a_partners_exit_is_told_as_a_formation(answers: Answers, patch: Patch) -> None:
+    text = "In June 2000 he formed a cabinet."
+    answers.brief = with_lead(answers.brief, key="government-last-count", text=text)
+
+
 @breaks(news.no_party_is_first_without_a_word_on_more_independents, "pakistan 2024-02-14")
 def the_independents_are_forgotten(answers: Answers, patch: Patch) -> None:
     report = with_lead(answers.brief, text="The PML-N came first.")

@@ -7,7 +7,7 @@ import formateur as fm
 from formateur.record.derived.party_sizes import electoral_alliances, has_every_majority
 from formateur.record.events import GovernmentChange, TenureChange
 from formateur.record.model.event import Entry
-from formateur.record.model.fates import Fate, Gravity
+from formateur.record.model.fates import INVESTITURE_DAYS, Fate, Gravity
 from formateur.report.document.sections import Sentence, walk
 from formateur.report.lead.outlook import Outlook
 from formateur.report.world.country_row import state_of
@@ -178,3 +178,12 @@ def every_vote_is_listed_once(answers: Answers) -> None:
             assert entry.day in days, entry.day
         elif investiture and (investiture.date or entry.day) <= situation.day:
             assert (investiture.date or entry.day) in days, entry.day
+
+
+@invariant()
+def a_cabinet_is_formed_only_as_a_government_begins(answers: Answers) -> None:
+    situation = answers.situation
+    for sentence in sentences(answers.brief):
+        if sentence.key == "government-last-count" and " formed a " in sentence.text:
+            starts = filter(None, (situation.government.since, situation.state.government_since))
+            assert (situation.cabinet.since - max(starts)).days <= INVESTITURE_DAYS, sentence.text

@@ -57,6 +57,7 @@ from formateur.analysis.vote_arithmetic import (
 )
 from formateur.analysis.whip import WhipCount
 from formateur.constitution.consequences import last_chance_after
+from formateur.record.derived.bargaining import is_only_fall_known
 from formateur.record.derived.completeness import has_uncounted_exit
 from formateur.record.derived.party_sizes import largest_parties
 from formateur.record.model.commitments import NeverWith, NotRelyingOn
@@ -343,7 +344,8 @@ def _why_uncounted(situation: Situation) -> str | None:
         return "dissolved"
     if situation.is_led_by_head_of_state:
         return "one-party" if situation.polity.file.system == "one-party" else "ruled"
-    needs_talks = situation.awaits_government and not situation.is_presidential
+    has_successor_by_law = situation.is_presidential and is_only_fall_known(situation)
+    needs_talks = situation.awaits_government and not has_successor_by_law
     if not needs_talks and not procedure.motions_of_kind("censure"):
         has_fixed_term = procedure.has_direct_election or procedure.decision("impeachment")
         return "no-censure" if has_fixed_term else "no-rules"

@@ -39,7 +39,7 @@ from formateur.record.derived.completeness import (
 from formateur.record.derived.first_vote import awaited_first_vote
 from formateur.record.derived.party_sizes import is_chamber_pending
 from formateur.record.events import GovernmentChange
-from formateur.record.model.event import Subject
+from formateur.record.model.event import Entry, Subject
 from formateur.record.model.fates import Fate, Gravity
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import Setback
@@ -162,9 +162,20 @@ def _origin_of_cabinet(situation: Situation) -> str:
     if entry.what.fate:
         return "remained"
     # Under the same head and parliament, a source's new cabinet may be only a reshuffle.
-    is_after_wait = (situation.state.formation_start or date.max) <= entry.day
-    is_new = entry.day == situation.government.since or is_after_wait
+    is_new = entry.day == situation.government.since or _is_first_after_wait(entry, situation)
     return "formed" if is_new and isinstance(entry.what, GovernmentChange) else "seen"
+
+
+def _is_first_after_wait(entry: Entry, situation: Situation) -> bool:
+    """True if ``entry`` names the first cabinet that has come of the latest formation."""
+    state = situation.state
+    if state.formation_start is None or entry.day < state.formation_start:
+        return False
+    formed = state.government_since or entry.day
+    return not any(
+        isinstance(other.what, GovernmentChange) and formed <= other.day < entry.day
+        for other in situation.valid_entries
+    )
 
 
 def find_last_count(stability: Stability) -> LastCount | None:

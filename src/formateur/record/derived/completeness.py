@@ -140,6 +140,8 @@ def has_uncounted_exit(situation: Situation) -> bool:
     count = _last_count(situation)
     if count is None or situation.follows_election:
         return False
+    if situation.awaits_government and not situation.are_steps_unknown:
+        return False  # the next government is counted, and not the one that the group has left
     formed = situation.government.appointed or date.min
     later = (entry.what for entry in situation.valid_entries if entry.day > max(count.day, formed))
     return any(isinstance(event, CabinetChange) and event.group for event in later)
