@@ -102,6 +102,14 @@ check: .venv/ready-dev  ## check style, types, the import contract and the libra
 	@$(BIN)/lint-imports
 	@$(BIN)/formateur check --library
 
+node_modules/ready: package.json
+	@npm install --silent --no-package-lock || { echo "make scripts needs Node.js and npm." >&2; exit 1; }
+	@touch $@
+
+scripts: node_modules/ready  ## check the style and types of the pages' scripts (or FIX=1); needs Node.js
+	@node_modules/.bin/biome check --error-on-warnings $(if $(FIX),--write)
+	@node_modules/.bin/tsc
+
 fix: .venv/ready-dev  ## format the code, and apply the linter's fixes
 	@$(BIN)/ruff check --fix .
 	@$(BIN)/ruff format .
@@ -147,4 +155,4 @@ wheel: dist  ## try the wheel on every supported Python on the PATH (or PYTHONS=
 ci:  ## run what CI runs
 	@.ci/run
 
-.PHONY: help cache brief site setup test costly mediawiki platforms wine browser slow diff mutants check fix docs screenshots accept bench accuracy forecast dist wheel ci
+.PHONY: help cache brief site setup test costly mediawiki platforms wine browser slow diff mutants check scripts fix docs screenshots accept bench accuracy forecast dist wheel ci

@@ -24,8 +24,10 @@ EXPORT_SCRIPTS = ("trace.js", "export.js", "saving.js", "embedded.js")
 # In a site, export.js loads these when a reader first wants to save a figure.
 ON_DEMAND = ("trace.js", "chart.js", "saving.js")
 SITE_ONLY = ("embedded.js",)  # a single file cannot be embedded
-# Our comments begin a line, or follow two spaces; so this finds none in a string or a pattern.
-COMMENT_OR_INDENT = re.compile(r"(?:^ *|  )(?://[^\n]*|/\*.*?\*/)|^ +", re.MULTILINE | re.DOTALL)
+# A comment begins a line or follows a space, and a space follows its opening. No string does.
+COMMENT_OR_INDENT = re.compile(
+    r"(?:^ *| +)(?:// [^\n]*|/\*\*? .*?\*/)|^ +", re.MULTILINE | re.DOTALL
+)
 BREAK_IN_SCRIPT = re.compile(r"(?<=[;{])\n+")
 SPACE_IN_STYLE = re.compile(r"(?<=[{};])\s+| (?=[{}])|(?<=[a-z]:) ")
 

@@ -124,8 +124,8 @@ def write_pages(
     folder.mkdir(parents=True, exist_ok=True)
     manifest = Manifest(folder)
     static = {path.name: path.read_bytes() for path in STATIC.iterdir()}
-    for style in STATIC.glob("*.css"):
-        static[style.name] = without_comments(style.name).encode()
+    for path in (*STATIC.glob("*.css"), *STATIC.glob("*.js")):
+        static[path.name] = without_comments(path.name).encode()
     manifest.write(STATIC_FILES, "", static)
     selection = list(selection)
     outdated = [

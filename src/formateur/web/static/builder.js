@@ -2,15 +2,21 @@
 /* The builder: a coalition, or any vote in the menu. Every control only writes the address (scenario.js), and the page
    shows what the address says. The rows of a coalition are those of the brief's key; a ballot's are made here. */
 const Builder = (() => {
-  const $ = id => document.getElementById(id), all = (query, root) => [...root.querySelectorAll(query)];
-  const { data, fill, joined, seatsOf } = Counts, { text } = data;
-  const MAX_UNFOLDED = 14;  // rows
-  const figure = $("seats"), picture = figure.querySelector(".hemicycle");
+  /** @type {(id: string) => any} */
+  const $ = id => document.getElementById(id);
+  const all = (query, root) => [...root.querySelectorAll(query)];
+  const { data, fill, joined, seatsOf } = Counts;
+  const { text } = data;
+  const MAX_UNFOLDED = 14; // rows
+  const figure = $("seats");
+  const picture = figure.querySelector(".hemicycle");
   const record = { drawing: picture.innerHTML, label: picture.ariaLabel, title: figure.dataset.title };
   const keyRows = new Map(all("[data-group]", figure).map(row => [row.dataset.group, row]));
   const pledges = new Map(all("[data-pledge]", figure).map(item => [item.dataset.pledge, item]));
   const ballotRows = new Map();
-  let state, settings, view;
+  let state;
+  let settings;
+  let view;
 
   function create(tag, fields, ...children) {
     const element = Object.assign(document.createElement(tag), fields);
@@ -27,11 +33,12 @@ const Builder = (() => {
 
   const go = changes => open(Scenario.write({ ...state, ...changes }));
   const splitOf = group => settings.get(group.id) ?? Formulas.startOf(state.model, group);
-  const mainChoice = split => Object.keys(split).reduce((a, b) => split[b] > split[a] ? b : a);
+  const mainChoice = split => Object.keys(split).reduce((a, b) => (split[b] > split[a] ? b : a));
   const choose = (group, choice) => set(group, { [choice]: seatsOf(state.model, group) });
 
   function set(group, split) {
-    const { model } = state, sheet = new Map(state.sheets.get(model.sheet));
+    const { model } = state;
+    const sheet = new Map(state.sheets.get(model.sheet));
     if (Counts.isSame(split, Formulas.startOf(model, group))) sheet.delete(group.id);
     else sheet.set(group.id, split);
     const { broken, atRisk } = Counts.count(model, sheet);
@@ -41,14 +48,18 @@ const Builder = (() => {
 
   // One tap adds a party or takes it out; the next takes that back.
   function toggle(group) {
-    const { model } = state, helps = choice => model.choices[choice].helps;
-    const start = model.units[group.units[0]].start, isIn = helps(mainChoice(splitOf(group)));
+    const { model } = state;
+    const helps = choice => model.choices[choice].helps;
+    const start = model.units[group.units[0]].start;
+    const isIn = helps(mainChoice(splitOf(group)));
     choose(group, isIn === helps(start) ? model.offered.at(isIn ? -1 : 0) : start);
   }
 
   // The other choices give or take the difference, the largest first, so that a split always has the party's seats.
   function setShare(group, choice, wanted) {
-    const { model } = state, seats = seatsOf(model, group), { [choice]: _, ...others } = splitOf(group);
+    const { model } = state;
+    const seats = seatsOf(model, group);
+    const { [choice]: _, ...others } = splitOf(group);
     const number = Math.max(0, Math.min(Math.round(wanted) || 0, seats));
     const order = Object.keys(others).sort((a, b) => others[b] - others[a]);
     let excess = number + Formulas.seatsIn(others) - seats;
@@ -68,9 +79,18 @@ const Builder = (() => {
     const choices = new Set([...model.offered, ...Object.keys(Formulas.startOf(model, group))]);
     const fields = create("p", { className: "split only-js", hidden: true });
     const button = create("button", { className: "n", ariaExpanded: "false" });
-    const field = choice => create("label", {}, model.choices[choice].label, create("input", {
-      type: "number", min: 0, name: choice, onchange: ({ target }) => setShare(group, choice, +target.value),
-    }));
+    const field = choice =>
+      create(
+        "label",
+        {},
+        model.choices[choice].label,
+        create("input", {
+          type: "number",
+          min: 0,
+          name: choice,
+          onchange: ({ target }) => setShare(group, choice, +target.value),
+        }),
+      );
     button.onclick = () => {
       if (!fields.children.length) fields.append(...[...choices].map(field));
       fields.hidden = !fields.hidden;
@@ -82,32 +102,41 @@ const Builder = (() => {
   }
 
   function showSplit(row, group) {
-    const seats = seatsOf(state.model, group), split = splitOf(group);
-    Object.assign(row.querySelector(".n"), { textContent: seats, ariaLabel: fill(text.split, { name: group.name, seats }) });
+    const seats = seatsOf(state.model, group);
+    const split = splitOf(group);
+    Object.assign(row.querySelector(".n"), {
+      textContent: seats,
+      ariaLabel: fill(text.split, { name: group.name, seats }),
+    });
     for (const input of all(".split input", row)) Object.assign(input, { max: seats, value: split[input.name] ?? 0 });
     row.classList.toggle("assumed", settings.has(group.id));
   }
 
   function prepareKeyRow(model, group) {
-    const row = keyRows.get(group.id), position = row.querySelector(".state");
+    const row = keyRows.get(group.id);
+    const position = row.querySelector(".state");
     Object.assign(group, { position: position.textContent, dotClass: row.querySelector(".dot").className });
     const select = create("select", { className: "only-js", onchange: () => choose(group, select.value) });
     const choices = new Set([...model.offered, model.units[group.units[0]].start]);
     select.append(...[...choices].map(choice => new Option(model.choices[choice].label, choice)));
-    position.ariaHidden = true;  // the list says it
+    position.ariaHidden = true; // the list says it
     position.after(select);
     row.prepend(create("button", { className: "toggle only-js", onclick: () => toggle(group) }));
     addSplitter(row, model, group);
   }
 
   function showKeyRow(group) {
-    const { model } = state, row = keyRows.get(group.id), split = splitOf(group), isChanged = settings.size > 0;
+    const { model } = state;
+    const row = keyRows.get(group.id);
+    const split = splitOf(group);
+    const isChanged = settings.size > 0;
     const shown = JSON.stringify([split, isChanged, group.name]);
-    if (group.shown === shown) return;  // touching a row makes the browser lay it out again
+    if (group.shown === shown) return; // touching a row makes the browser lay it out again
     group.shown = shown;
     row.hidden = !seatsOf(model, group);
     if (row.hidden) return;
-    const choice = mainChoice(split), { helps, side } = model.choices[choice];
+    const choice = mainChoice(split);
+    const { helps, side } = model.choices[choice];
     const isOwn = settings.has(group.id) || (isChanged && !group.position);
     row.querySelector(".party b").textContent = group.name;
     row.querySelector(".dot").className = isChanged ? `p dot ${model.styles[side]}` : group.dotClass;
@@ -134,7 +163,8 @@ const Builder = (() => {
     const groups = [...model.groups].sort((a, b) => seatsOf(model, b) - seatsOf(model, a));
     ballotRows.clear();
     for (const group of groups) ballotRows.set(group.id, createBallotRow(model, group));
-    const rows = [...ballotRows.values()], cut = rows.length > MAX_UNFOLDED + 2 ? MAX_UNFOLDED : rows.length;
+    const rows = [...ballotRows.values()];
+    const cut = rows.length > MAX_UNFOLDED + 2 ? MAX_UNFOLDED : rows.length;
     const [larger, smaller] = all(".key", $("ballot"));
     larger.replaceChildren(...rows.slice(0, cut));
     smaller.replaceChildren(...rows.slice(cut));
@@ -142,8 +172,12 @@ const Builder = (() => {
   }
 
   function showBallotRow(group) {
-    const { model } = state, row = ballotRows.get(group.id), split = splitOf(group), choices = Object.keys(split);
-    const basis = Counts.basisOf(model, group, settings), checked = choices.length === 1 && choices[0];
+    const { model } = state;
+    const row = ballotRows.get(group.id);
+    const split = splitOf(group);
+    const choices = Object.keys(split);
+    const basis = Counts.basisOf(model, group, settings);
+    const checked = choices.length === 1 && choices[0];
     const detail = !model.offered.includes(checked) && Counts.describeSplit(model, split);
     row.querySelector("small").textContent = detail || data.ballot.basis[basis];
     row.querySelector(".dot").className = `p dot ${view.sides.find(side => side.choice === mainChoice(split)).style}`;
@@ -161,8 +195,11 @@ const Builder = (() => {
   }
 
   function showBallot(previous) {
-    const { model } = state, { ballots } = model.vote, settingsOf = ballot => Scenario.settingsOf(state, ballot);
-    if (previous?.vote !== model.vote) $("ballots").replaceChildren(...ballots.length > 1 ? ballots.map(createTab) : []);
+    const { model } = state;
+    const { ballots } = model.vote;
+    const settingsOf = ballot => Scenario.settingsOf(state, ballot);
+    if (previous?.vote !== model.vote)
+      $("ballots").replaceChildren(...(ballots.length > 1 ? ballots.map(createTab) : []));
     [...$("ballots").children].forEach((tab, index) => {
       tab.ariaPressed = ballots[index] === model;
       tab.lastChild.textContent = Counts.count(ballots[index], settingsOf(ballots[index])).tab;
@@ -178,7 +215,8 @@ const Builder = (() => {
   // --- what it comes to ----------------------------------------------------------------------------------------------
 
   function describe(chosen, dropped = []) {
-    const { model } = state, nameOf = id => model.groups.find(group => group.id === id).name;
+    const { model } = state;
+    const nameOf = id => model.groups.find(group => group.id === id).name;
     const choices = [...chosen].map(([id, split]) => `${nameOf(id)}: ${Counts.describeSplit(model, split)}.`);
     const wordingOf = id => pledges.get(id).querySelector("span").textContent.trim();
     return joined(" ", ...choices, ...[...dropped].map(id => fill(text.dropped, { pledge: wordingOf(id) })));
@@ -189,7 +227,7 @@ const Builder = (() => {
       let list = undecided.includes(id) ? $("undecided").lastChild : $("unaffected");
       if (atRisk.includes(id)) list = $("at-risk").lastChild;
       if (broken.includes(id)) list = $("broken");
-      if (item.parentNode !== list) list.append(item);  // moving it would take the focus off its switch
+      if (item.parentNode !== list) list.append(item); // moving it would take the focus off its switch
       item.querySelector("input").checked = state.dropped.has(id);
     }
     $("at-risk").hidden = !atRisk.length;
@@ -199,9 +237,11 @@ const Builder = (() => {
 
   /** Return the totals of a ballot, each with the kind of dot that stands for it. */
   function keyOf({ view: { sides }, tally }) {
-    return sides.filter(({ choice }) => tally[choice]).map(({ choice, style, label }) => (
-      create("span", {}, create("i", { className: `dot ${style}` }), `${label}\u00a0${tally[choice]} `)
-    ));
+    return sides
+      .filter(({ choice }) => tally[choice])
+      .map(({ choice, style, label }) =>
+        create("span", {}, create("i", { className: `dot ${style}` }), `${label}\u00a0${tally[choice]} `),
+      );
   }
 
   function showOutcome(result) {
@@ -209,7 +249,10 @@ const Builder = (() => {
     $("outcome").className = isGood ? "go" : "stop";
     $("verdict").replaceChildren(result.sentence);
     if (result.violations) $("verdict").append(" ", create("a", { href: "#pledges", textContent: text.which }));
-    $("tally").replaceChildren(settings.size ? `‡ ${text.assumption} ` : "", ...state.model.vote ? keyOf(result) : [result.others]);
+    $("tally").replaceChildren(
+      settings.size ? `‡ ${text.assumption} ` : "",
+      ...(state.model.vote ? keyOf(result) : [result.others]),
+    );
     $("rule").textContent = result.rule;
     $("again").hidden = !Scenario.hasChoices(state);
     showPledges(result);
@@ -218,24 +261,37 @@ const Builder = (() => {
   function showBeside() {
     $("scenarios").hidden = !state.beside.size;
     if (!state.beside.size) return;
-    [[state.beside, new Set()], [settings, state.dropped]].forEach(([chosen, dropped], index) => {
-      const card = $("scenarios").children[index], result = Counts.count(state.model, chosen, dropped);
-      const svg = picture.cloneNode(true), assuming = describe(chosen, dropped) || text.unchanged;
+    [
+      [state.beside, new Set()],
+      [settings, state.dropped],
+    ].forEach(([chosen, dropped], index) => {
+      const card = $("scenarios").children[index];
+      const result = Counts.count(state.model, chosen, dropped);
+      const svg = picture.cloneNode(true);
+      const assuming = describe(chosen, dropped) || text.unchanged;
       Hemicycle.paint(svg, result.view, data.layouts[result.view.members]);
       svg.ariaLabel = result.sentence;
       card.querySelector("svg")?.remove();
       card.append(svg);
       card.querySelector("p").textContent = assuming;
       card.querySelector("h2").textContent = result.sentence;
-      card.dataset.row = JSON.stringify({ assuming, answer: result.sentence, number: result.total, needed: result.line });
+      card.dataset.row = JSON.stringify({
+        assuming,
+        answer: result.sentence,
+        number: result.total,
+        needed: result.line,
+      });
     });
     $("scenarios").dataset.assumption = joined(" ", text.assumption, view.doubts);
   }
 
   /** Order the rows of a poll by its seats, and return the view of its chamber. */
   function showPoll() {
-    const { model } = state, size = group => seatsOf(model, group), seated = model.groups.filter(size);
-    const sorted = [...seated].sort((a, b) => size(b) - size(a)), list = figure.querySelector(".key");
+    const { model } = state;
+    const size = group => seatsOf(model, group);
+    const seated = model.groups.filter(size);
+    const sorted = [...seated].sort((a, b) => size(b) - size(a));
+    const list = figure.querySelector(".key");
     // Only the server has checked that the poll gives these seats; here it is shown if it is nothing but shares.
     const poll = new URLSearchParams(location.search).get("if");
     const isShares = poll?.split(/, ?/).every(share => /^[^.:!?]{1,30} [\d.]+ ?%$/.test(share));
@@ -260,7 +316,8 @@ const Builder = (() => {
   function show() {
     const previous = state?.model;
     state = Scenario.read(location.hash);
-    const { model, dropped } = state, vote = model?.vote;
+    const { model, dropped } = state;
+    const vote = model?.vote;
     settings = model ? Scenario.settingsOf(state, model) : new Map();
     const result = vote || settings.size ? Counts.count(model, settings, dropped) : null;
     showPicture(result);
@@ -283,14 +340,15 @@ const Builder = (() => {
   }
 
   function bringIntoView() {
-    const box = picture.getBoundingClientRect(), isInView = box.top >= 0 && box.bottom < innerHeight * .6;
-    const isEmbedded = window !== top;  // it would scroll the page around it
+    const box = picture.getBoundingClientRect();
+    const isInView = box.top >= 0 && box.bottom < innerHeight * 0.6;
+    const isEmbedded = window !== top; // it would scroll the page around it
     if (!isInView && !isEmbedded) ($("notice").textContent ? $("notice") : figure).scrollIntoView();
   }
 
   // --- the controls --------------------------------------------------------------------------------------------------
 
-  data.coalition?.groups.forEach(group => prepareKeyRow(data.coalition, group));
+  for (const group of data.coalition?.groups ?? []) prepareKeyRow(data.coalition, group);
   $("vote")?.addEventListener("change", ({ target }) => open(target.value && `#vote=${target.value}`));
   const isDropped = id => pledges.get(id).querySelector("input").checked;
   $("pledges").onchange = () => go({ dropped: new Set([...pledges.keys()].filter(isDropped)) });

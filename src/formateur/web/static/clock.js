@@ -2,7 +2,9 @@
 /* A page may be read long after it was made, so whatever depends on today goes by the reader's clock.
    An element is shown up to the day in its data-until, or after that in its data-after; one with data-age tells that day's age. */
 const Clock = (() => {
-  const DAY_MILLISECONDS = 86_400_000, FRESH_DAYS = 7, now = new Date();
+  const DAY_MILLISECONDS = 86_400_000;
+  const FRESH_DAYS = 7;
+  const now = new Date();
   const today = Date.UTC(now.getFullYear(), now.getMonth(), now.getDate());
   const daysSince = day => (today - Date.parse(day)) / DAY_MILLISECONDS;
   const hasPassed = day => daysSince(day) > 0;
@@ -15,9 +17,11 @@ const Clock = (() => {
     return days < 2 * 365 ? `(${days} days ago${remark})` : `(${Math.floor(days / 365)} years ago${remark})`;
   }
 
-  for (const element of document.querySelectorAll("[data-until]")) element.hidden = hasPassed(element.dataset.until);
-  for (const element of document.querySelectorAll("[data-after]")) element.hidden = !hasPassed(element.dataset.after);
-  for (const element of document.querySelectorAll("[data-age]")) {
+  /** @type {(query: string) => NodeListOf<HTMLElement>} */
+  const all = query => document.querySelectorAll(query);
+  for (const element of all("[data-until]")) element.hidden = hasPassed(element.dataset.until);
+  for (const element of all("[data-after]")) element.hidden = !hasPassed(element.dataset.after);
+  for (const element of all("[data-age]")) {
     const day = element.dataset.age;
     element.textContent = age(day, daysSince(day) > FRESH_DAYS ? "; may be out of date" : "");
   }

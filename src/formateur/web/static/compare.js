@@ -2,10 +2,28 @@
 /* The page "Compare". The address holds the view; select.js chooses the rows, and this draws them. */
 const Compare = (() => {
   const { Problem, isText, isDate, isBlank, isUnknown } = Select;
-  const PAGE_ROWS = 50, MAX_BARS = 12, PHONE_WIDTH = 860;
-  const NAMED_WAITS = 6, WAIT_LEVELS = [0, 10, 30, 100, 200, 400, 700, 1000];
-  const SIGNS = { "=": "is", "!=": "is not", "~": "contains", ">": "is over", ">=": "is at least", "<": "is under", "<=": "is at most" };
-  const DATE_SIGNS = { "=": "is in", "!=": "is not in", ">": "is after", ">=": "is in or after", "<": "is before", "<=": "is in or before" };
+  const PAGE_ROWS = 50;
+  const MAX_BARS = 12;
+  const PHONE_WIDTH = 860;
+  const NAMED_WAITS = 6;
+  const WAIT_LEVELS = [0, 10, 30, 100, 200, 400, 700, 1000];
+  const SIGNS = {
+    "=": "is",
+    "!=": "is not",
+    "~": "contains",
+    ">": "is over",
+    ">=": "is at least",
+    "<": "is under",
+    "<=": "is at most",
+  };
+  const DATE_SIGNS = {
+    "=": "is in",
+    "!=": "is not in",
+    ">": "is after",
+    ">=": "is in or after",
+    "<": "is before",
+    "<=": "is in or before",
+  };
   const NOUNS = {
     countries: ["polity", "polities"],
     leaders: ["term of office", "terms of office"],
@@ -17,9 +35,15 @@ const Compare = (() => {
     ballots: ["ballot", "ballots"],
   };
   const LATER_KNOWLEDGE = ["ended", "failed_votes", "lost_quorums"];
-  const $ = query => document.querySelector(query), all = query => [...document.querySelectorAll(query)];
-  const filter = $("#filter").elements, chart = $(".chart"), tables = {}, recordDay = document.body.dataset.dated;
-  let view, found, limit;
+  const $ = query => document.querySelector(query);
+  const all = query => [...document.querySelectorAll(query)];
+  const filter = $("#filter").elements;
+  const chart = $(".chart");
+  const tables = {};
+  const recordDay = document.body.dataset.dated;
+  let view;
+  let found;
+  let limit;
 
   function create(tag, fields, ...children) {
     const element = Object.assign(document.createElement(tag), fields);
@@ -30,12 +54,14 @@ const Compare = (() => {
   // --- the view and its address --------------------------------------------------------------------------------------
 
   function readAddress() {
-    const old = location.hash.match(/^#(\d{4}-\d\d-\d\d)(?:\/(days|from|name)\/(.*))?$/);  // of the list of formations
+    const old = location.hash.match(/^#(\d{4}-\d\d-\d\d)(?:\/(days|from|name)\/(.*))?$/); // of the list of formations
     const oldSort = { from: "-started", name: "name" }[old?.[2]] ?? "";
-    const fields = new URLSearchParams(old ? `date=${old[1]}&sort=${oldSort}&q=${old[3] ?? ""}` : location.hash.slice(1));
-    if (view && location.hash === "#answer") return history.replaceState(null, "", address());  // the skip link
+    const fields = new URLSearchParams(
+      old ? `date=${old[1]}&sort=${oldSort}&q=${old[3] ?? ""}` : location.hash.slice(1),
+    );
+    if (view && location.hash === "#answer") return history.replaceState(null, "", address()); // the skip link
     const opening = $("#compare").dataset.table;
-    const isOfCountries = fields.size && opening === "elections" && location.hash !== "#answer";  // the page once opened with them
+    const isOfCountries = fields.size && opening === "elections" && location.hash !== "#answer"; // the page once opened with them
     view = { table: fields.get("table") ?? (isOfCountries ? "countries" : opening), where: fields.getAll("where") };
     for (const name of ["q", "region", "since", "date", "sort"]) view[name] = fields.get(name) ?? "";
     if (view.q || view.region || view.since || view.date || innerWidth > PHONE_WIDTH) $("#controls").open = true;
@@ -55,8 +81,8 @@ const Compare = (() => {
   }
 
   function changeTable(table) {
-    const where = view.where.filter(text => /^name\W/.test(text));  // the other columns differ
-    change({ table, where, sort: "", ...table === "countries" && { since: "", date: "" } });
+    const where = view.where.filter(text => /^name\W/.test(text)); // the other columns differ
+    change({ table, where, sort: "", ...(table === "countries" && { since: "", date: "" }) });
   }
 
   function removeCondition(text) {
@@ -65,22 +91,26 @@ const Compare = (() => {
   }
 
   function sortBy(name) {
-    const isDescending = found?.query.sort.name === name ? !found.query.isDescending : !isText(Select.columnOf(tables[view.table], name));
+    const isDescending =
+      found?.query.sort.name === name ? !found.query.isDescending : !isText(Select.columnOf(tables[view.table], name));
     change({ sort: isDescending ? `-${name}` : name });
   }
 
   // --- words ---------------------------------------------------------------------------------------------------------
 
-  const signsOf = column => isDate(column) ? DATE_SIGNS : SIGNS;
-  const counted = (number, [one, many]) => `${number.toLocaleString("en")} ${number === 1 ? one : many}`;
+  const signsOf = column => (isDate(column) ? DATE_SIGNS : SIGNS);
+  const counted = (number, nouns) => `${number.toLocaleString("en")} ${nouns[number === 1 ? 0 : 1]}`;
 
+  /** @param {"short" | "long"} month */
   function formatDate(text, month = "short") {
-    const parts = { year: "numeric", ...text.length > 4 && { month }, ...text.length > 7 && { day: "numeric" } };
+    /** @type {Intl.DateTimeFormatOptions} */
+    const parts = { year: "numeric", ...(text.length > 4 && { month }), ...(text.length > 7 && { day: "numeric" }) };
     return new Date(text).toLocaleDateString("en-GB", { ...parts, timeZone: "UTC" });
   }
 
   function formatCell(cells, column) {
-    const { name, type } = column, cell = cells[name];
+    const { name, type } = column;
+    const cell = cells[name];
     if (name === "ended" && cells.in_office) return "in office";
     if (name === "risk" && isBlank(cell)) return `(${cells.why_no_risk})`;
     if (isBlank(cell)) return cell === "" ? "" : "?";
@@ -92,7 +122,8 @@ const Compare = (() => {
     if (name === "leader" && cells.other_office) return `${cell} (${cells.title})`;
     if (name === "leader" && cells.caretaker) return `${cell} (interim)`;
     if (name === "next_election" && !cells.election_is_set) return `by ${formatDate(cell)}`;
-    if (name.endsWith("_share")) return `${cell.toLocaleString("en", { maximumFractionDigits: column.decimals })}\u00a0%`;
+    if (name.endsWith("_share"))
+      return `${cell.toLocaleString("en", { maximumFractionDigits: column.decimals })}\u00a0%`;
     if (type === "boolean") return cell ? "yes" : "no";
     if (type === "list") return cell.join(name === "type" ? " " : ", ");
     return isDate(column) ? formatDate(cell) : cell.toLocaleString("en", { maximumFractionDigits: column.decimals });
@@ -120,7 +151,9 @@ const Compare = (() => {
       view.region && `in ${view.region.replace(/^(EU|Americas|Caribbean)$/, "the $1")}`,
       describePeriod(query),
       tests.length && `where ${tests.join(" and ")}`,
-    ].filter(Boolean).join(" ");
+    ]
+      .filter(Boolean)
+      .join(" ");
   }
 
   /** Return what could not be judged: pairs of a sentence and the places. */
@@ -128,33 +161,67 @@ const Compare = (() => {
     const placesOf = some => [...new Set(some.map(row => row.place.name))];
     const unsorted = rows.filter(row => isUnknown(row.cells[query.sort.name]));
     return [
-      [`${counted(unjudged.length, ["row", "rows"])} could not be judged, as a value is not known.`, placesOf(unjudged)],
+      [
+        `${counted(unjudged.length, ["row", "rows"])} could not be judged, as a value is not known.`,
+        placesOf(unjudged),
+      ],
       [`${counted(unsorted.length, ["row has", "rows have"])} no known value to sort by.`, placesOf(unsorted)],
-      [`Nothing of that time is on record for ${counted(missing.length, NOUNS.countries)}.`, missing.map(place => place.name)],
-      [`Earlier rows may be missing for ${counted(late.length, NOUNS.countries)}.`,
-        late.map(place => `${place.name} (from ${place.rows[0].first.slice(0, 4)})`)],
-      [`For months, no government is on record in ${counted(interrupted.length, NOUNS.countries)}.`, interrupted.map(place => place.name)],
-      [`For some years, only who ruled is on record in ${counted(ruled.length, NOUNS.countries)}.`, ruled.map(place => place.name)],
+      [
+        `Nothing of that time is on record for ${counted(missing.length, NOUNS.countries)}.`,
+        missing.map(place => place.name),
+      ],
+      [
+        `Earlier rows may be missing for ${counted(late.length, NOUNS.countries)}.`,
+        late.map(place => `${place.name} (from ${place.rows[0].first.slice(0, 4)})`),
+      ],
+      [
+        `For months, no government is on record in ${counted(interrupted.length, NOUNS.countries)}.`,
+        interrupted.map(place => place.name),
+      ],
+      [
+        `For some years, only who ruled is on record in ${counted(ruled.length, NOUNS.countries)}.`,
+        ruled.map(place => place.name),
+      ],
     ].filter(([, places]) => places.length);
   }
 
   function drawSummary() {
-    const { query, rows, places } = found, { table } = query, gaps = gapsOf(found);
+    const { query, rows, places } = found;
+    const { table } = query;
+    const gaps = gapsOf(found);
     const columns = [...new Set([...query.conditions.map(condition => condition.column), query.sort])];
-    const lastDay = places.map(place => place.asOf).sort().at(-1);
-    const isCovered = !gaps.length && table.name !== "formations" && !query.words.length
-      && places.every(place => place.asOf >= query.earliest) && query.conditions.every(({ column }) => column.isComplete);
+    const lastDay = places
+      .map(place => place.asOf)
+      .sort()
+      .at(-1);
+    const isCovered =
+      !gaps.length &&
+      table.name !== "formations" &&
+      !query.words.length &&
+      places.every(place => place.asOf >= query.earliest) &&
+      query.conditions.every(({ column }) => column.isComplete);
     $("#count").textContent = describeCount(found);
     $("#definition").textContent = [
-      !rows.length && (isCovered ? "The record covers this question, up to its last day." : "That does not show that there was none: not everything is on record."),
+      !rows.length &&
+        (isCovered
+          ? "The record covers this question, up to its last day."
+          : "That does not show that there was none: not everything is on record."),
       table.definition,
       table.name === "cabinets" && table.counted[query.day ? 1 : 0],
       ...columns.filter(({ name }) => name !== "name").map(({ label, meaning }) => `${label}: ${meaning}.`),
       lastDay < query.until && `Nothing after ${formatDate(lastDay, "long")} is on record.`,
       columns.find(column => column.credit)?.credit,
-    ].filter(Boolean).join(" ");
-    $("#credit").textContent = columns.find(column => column.credit)?.credit.split(", ")[0].concat(".") ?? "";
-    $("#gaps").replaceChildren(...gaps.map(([text, names]) => create("details", {}, create("summary", {}, text), names.join(", "))));
+    ]
+      .filter(Boolean)
+      .join(" ");
+    $("#credit").textContent =
+      columns
+        .find(column => column.credit)
+        ?.credit.split(", ")[0]
+        .concat(".") ?? "";
+    $("#gaps").replaceChildren(
+      ...gaps.map(([text, names]) => create("details", {}, create("summary", {}, text), names.join(", "))),
+    );
     chart.dataset.key = [`${describeCount(found)}.`, ...gaps.map(([text]) => text)].join(" ");
     chart.dataset.assumption = rows.some(row => row.cells.is_assumed) ? "With events of your own." : "";
   }
@@ -164,7 +231,8 @@ const Compare = (() => {
   function labelOf({ cells, first }) {
     if (view.table === "countries") return cells.name;
     const who = "person" in cells && cells.leader ? `${cells.leader}, ` : "";
-    const isRunning = !found.query.day && (cells.outcome === "open" || cells.in_office) && found.query.sort.name.startsWith("days");
+    const isRunning =
+      !found.query.day && (cells.outcome === "open" || cells.in_office) && found.query.sort.name.startsWith("days");
     const office = cells.waited_for && cells.waited_for !== "government" ? `, for a ${cells.waited_for}` : "";
     return `${who}${cells.name} ${first.slice(0, 4)}${office}${isRunning ? " (so far)" : ""}`;
   }
@@ -177,8 +245,10 @@ const Compare = (() => {
 
   /** Return the chart's title, and its bars as pairs of label and number. */
   function barsOf({ query: { sort }, rows }) {
-    const known = rows.filter(row => !isBlank(row.cells[sort.name])), cells = known.map(row => row.cells[sort.name]);
-    if (["integer", "number"].includes(sort.type)) return [sort.label, known.map((row, index) => [labelOf(row), cells[index]])];
+    const known = rows.filter(row => !isBlank(row.cells[sort.name]));
+    const cells = known.map(row => row.cells[sort.name]);
+    if (["integer", "number"].includes(sort.type))
+      return [sort.label, known.map((row, index) => [labelOf(row), cells[index]])];
     const title = `${sort.label}: number of ${NOUNS[view.table][1]}`;
     if (isDate(sort)) {
       const years = tally(cells.map(cell => cell.slice(0, 4)));
@@ -198,19 +268,26 @@ const Compare = (() => {
   }
 
   function median(numbers) {
-    const sorted = numbers.toSorted((a, b) => a - b), middle = (sorted.length - 1) / 2;
+    const sorted = numbers.toSorted((a, b) => a - b);
+    const middle = (sorted.length - 1) / 2;
     return (sorted[Math.floor(middle)] + sorted[Math.ceil(middle)]) / 2;
   }
 
   function drawWaits(rows, column) {
     const yearOf = row => 1970 + Date.parse(row.first) / (365.25 * 24 * 3600 * 1000);
-    const decadeOf = row => 10 * Number(row.first.slice(0, 3)), daysOf = row => row.cells[column.name];
-    const decades = [...new Set(rows.map(decadeOf))].sort(), start = decades[0], end = decades.at(-1) + 10;
-    const longest = rows.toSorted((a, b) => daysOf(b) - daysOf(a)), most = daysOf(longest[0]);
-    const top = Math.max(most * 1.1, 40), marks = [];
+    const decadeOf = row => 10 * Number(row.first.slice(0, 3));
+    const daysOf = row => row.cells[column.name];
+    const decades = [...new Set(rows.map(decadeOf))].sort();
+    const start = decades[0];
+    const end = decades.at(-1) + 10;
+    const longest = rows.toSorted((a, b) => daysOf(b) - daysOf(a));
+    const most = daysOf(longest[0]);
+    const top = Math.max(most * 1.1, 40);
+    const marks = [];
     const x = year => (year - start) / (end - start);
-    const y = days => Math.sqrt(days / top);  // on an even scale, a few waits of years would flatten all others
-    for (const days of WAIT_LEVELS.filter(level => level < top)) marks.push(placed("span", "level", 0, y(days), create("span", {}, days)));
+    const y = days => Math.sqrt(days / top); // on an even scale, a few waits of years would flatten all others
+    for (const days of WAIT_LEVELS.filter(level => level < top))
+      marks.push(placed("span", "level", 0, y(days), create("span", {}, days)));
     for (let year = start; year < end; year += 10) marks.push(placed("span", "decade", x(year), 0, year));
     for (const row of rows) {
       const dot = placed("span", "wait", x(yearOf(row)), y(daysOf(row)));
@@ -221,14 +298,16 @@ const Compare = (() => {
     for (const decade of decades) {
       const middle = median(rows.filter(row => decadeOf(row) === decade).map(daysOf));
       const line = placed("span", "median", x(decade), y(middle), create("b", {}, Math.round(middle)));
-      line.style.width = `${100 * 10 / (end - start)}%`;
+      line.style.width = `${(100 * 10) / (end - start)}%`;
       marks.push(line);
     }
     let lastNamed = Infinity;
     for (const row of longest.slice(0, NAMED_WAITS)) {
-      if (y(lastNamed) - y(daysOf(row)) < .06) continue;  // the two names would touch
+      if (y(lastNamed) - y(daysOf(row)) < 0.06) continue; // the two names would touch
       const at = x(yearOf(row));
-      marks.push(placed("span", at > .5 ? "name before" : "name", at, y(daysOf(row)), `${labelOf(row)}: ${daysOf(row)}`));
+      marks.push(
+        placed("span", at > 0.5 ? "name before" : "name", at, y(daysOf(row)), `${labelOf(row)}: ${daysOf(row)}`),
+      );
       lastNamed = daysOf(row);
     }
     const key = "A dot is an election, and a line the median of its decade. The scale is compressed towards the top.";
@@ -237,7 +316,8 @@ const Compare = (() => {
   }
 
   function drawChart() {
-    const { sort } = found.query, known = found.rows.filter(row => !isBlank(row.cells[sort.name]));
+    const { sort } = found.query;
+    const known = found.rows.filter(row => !isBlank(row.cells[sort.name]));
     const isOverTime = view.table === "elections" && sort.name.startsWith("days_") && known.length > MAX_BARS;
     for (const drawing of chart.querySelectorAll("ol, .over-time")) drawing.replaceChildren();
     chart.hidden = !known.length;
@@ -247,17 +327,28 @@ const Compare = (() => {
   }
 
   function drawBars() {
-    const [title, every] = barsOf(found), bars = every.slice(0, MAX_BARS), values = bars.map(bar => bar[1]);
-    const low = Math.min(0, ...values), span = Math.max(0, ...values) - low || 1;
-    chart.dataset.title = every.length > MAX_BARS ? `${title}, the first ${MAX_BARS} of ${every.length.toLocaleString("en")}` : title;
-    chart.querySelector("ol").replaceChildren(...bars.map(([label, value]) => {
-      const bar = create("div", {}, create("i"), create("b", {}, value.toLocaleString("en", { maximumFractionDigits: found.query.sort.decimals })));
-      const item = create("li", { className: value < 0 ? "negative" : "" }, create("span", {}, label), bar);
-      item.style.setProperty("--x", (Math.min(value, 0) - low) / span);
-      item.style.setProperty("--w", Math.abs(value) / span);
-      item.dataset.row = JSON.stringify({ label, value });
-      return item;
-    }));
+    const [title, every] = barsOf(found);
+    const bars = every.slice(0, MAX_BARS);
+    const values = bars.map(bar => bar[1]);
+    const low = Math.min(0, ...values);
+    const span = Math.max(0, ...values) - low || 1;
+    chart.dataset.title =
+      every.length > MAX_BARS ? `${title}, the first ${MAX_BARS} of ${every.length.toLocaleString("en")}` : title;
+    chart.querySelector("ol").replaceChildren(
+      ...bars.map(([label, value]) => {
+        const bar = create(
+          "div",
+          {},
+          create("i"),
+          create("b", {}, value.toLocaleString("en", { maximumFractionDigits: found.query.sort.decimals })),
+        );
+        const item = create("li", { className: value < 0 ? "negative" : "" }, create("span", {}, label), bar);
+        item.style.setProperty("--x", (Math.min(value, 0) - low) / span);
+        item.style.setProperty("--w", Math.abs(value) / span);
+        item.dataset.row = JSON.stringify({ label, value });
+        return item;
+      }),
+    );
   }
 
   // --- the table -----------------------------------------------------------------------------------------------------
@@ -278,20 +369,40 @@ const Compare = (() => {
   }
 
   function drawTable() {
-    const { query, rows } = found, columns = shownColumns(query), focused = document.activeElement.closest("th button")?.value;
-    const head = column => create("th", {
-      scope: "col", className: column.type, ...column === query.sort && { ariaSort: query.isDescending ? "descending" : "ascending" },
-    }, create("button", { value: column.name, title: column.meaning, onclick: () => sortBy(column.name) }, column.label));
+    const { query, rows } = found;
+    const columns = shownColumns(query);
+    const focused = document.activeElement.closest("th button")?.getAttribute("value");
+    const head = column =>
+      create(
+        "th",
+        {
+          scope: "col",
+          className: column.type,
+          ...(column === query.sort && { ariaSort: query.isDescending ? "descending" : "ascending" }),
+        },
+        create(
+          "button",
+          { value: column.name, title: column.meaning, onclick: () => sortBy(column.name) },
+          column.label,
+        ),
+      );
     const classOf = column => `${column.type} of-${column.name}${column === query.sort ? " sorted" : ""}`;
     const marks = cells => (cells.unchecked || cells.cause_unchecked ? "*" : "") + (cells.is_assumed ? "‡" : "");
-    const line = row => create("tr", {},
-      create("th", { scope: "row" }, create("a", { href: linkOf(row) }, row.cells.name), marks(row.cells)),
-      ...columns.slice(1).map(column => create("td", { className: classOf(column) }, formatCell(row.cells, column))));
-    if (focused && columns[1] === query.sort) $("#rows").parentElement.scrollLeft = 0;  // on a phone, the sorted column has moved there
+    const line = row =>
+      create(
+        "tr",
+        {},
+        create("th", { scope: "row" }, create("a", { href: linkOf(row) }, row.cells.name), marks(row.cells)),
+        ...columns.slice(1).map(column => create("td", { className: classOf(column) }, formatCell(row.cells, column))),
+      );
+    if (focused && columns[1] === query.sort) $("#rows").parentElement.scrollLeft = 0; // on a phone, the sorted column has moved there
     $("#rows thead").replaceChildren(create("tr", {}, ...columns.map(head)));
     $("#rows tbody").replaceChildren(...rows.slice(0, limit).map(line));
     $(`#rows button[value="${focused}"]`)?.focus();
-    Object.assign($("#more"), { hidden: rows.length <= limit, textContent: `Show all ${rows.length.toLocaleString("en")} rows` });
+    Object.assign($("#more"), {
+      hidden: rows.length <= limit,
+      textContent: `Show all ${rows.length.toLocaleString("en")} rows`,
+    });
   }
 
   function saveCsv() {
@@ -305,13 +416,16 @@ const Compare = (() => {
   function offerColumns(menu, table) {
     const option = column => new Option(column.label, column.name);
     const main = table.main.map(name => Select.columnOf(table, name));
-    const others = table.columns.filter(column => !main.includes(column)).sort((a, b) => a.label.localeCompare(b.label, "en"));
+    const others = table.columns
+      .filter(column => !main.includes(column))
+      .sort((a, b) => a.label.localeCompare(b.label, "en"));
     menu.replaceChildren(...main.map(option), create("optgroup", { label: "More" }, ...others.map(option)));
   }
 
   function offerValues() {
-    const table = tables[view.table], column = Select.columnOf(table, filter.column.value);
-    const values = isText(column) ? Select.valuesOf(table, column) : { boolean: ["yes", "no"] }[column.type] ?? [];
+    const table = tables[view.table];
+    const column = Select.columnOf(table, filter.column.value);
+    const values = isText(column) ? Select.valuesOf(table, column) : ({ boolean: ["yes", "no"] }[column.type] ?? []);
     filter.sign.replaceChildren(...column.signs.map(sign => new Option(signsOf(column)[sign], sign)));
     filter.value.value = "";
     filter.value.placeholder = isDate(column) ? "2024 or 2024-06-30" : values.slice(0, 2).join(", ") || "a number";
@@ -329,21 +443,37 @@ const Compare = (() => {
     for (const field of all("#view [name]")) if (field.value !== view[field.name]) field.value = view[field.name];
     $("[name=sort]").value = (view.sort || table.sort).replace(/^-/, "");
     $("#date-label").textContent = view.since ? "Until" : "On a day";
-    $("#conditions").replaceChildren(...view.where.map(text => create("li", {}, create("button", {
-      ariaLabel: `Remove the filter ${describeCondition(text)}`, onclick: () => removeCondition(text),
-    }, `${describeCondition(text)} ×`))));
+    $("#conditions").replaceChildren(
+      ...view.where.map(text =>
+        create(
+          "li",
+          {},
+          create(
+            "button",
+            {
+              ariaLabel: `Remove the filter ${describeCondition(text)}`,
+              onclick: () => removeCondition(text),
+            },
+            `${describeCondition(text)} ×`,
+          ),
+        ),
+      ),
+    );
   }
 
   function draw() {
-    if (view.table === "countries" && (view.since || view.date)) {  // how countries stood earlier is told by their cabinets
+    if (view.table === "countries" && (view.since || view.date)) {
+      // how countries stood earlier is told by their cabinets
       const where = view.where.map(text => text.replace(/^state(?=!?=m..ority$)/, "type"));
       Object.assign(view, { table: "cabinets", sort: "", where });
     }
     if (!Object.hasOwn(NOUNS, view.table)) throw Select.unknownName("table", view.table, Object.keys(NOUNS));
-    const table = tables[view.table], regions = all("[name=region] option").map(option => option.value);
+    const table = tables[view.table];
+    const regions = all("[name=region] option").map(option => option.value);
     if (!table) {
-      const onerror = () => $("#problem").textContent = "The table could not be loaded. Reload the page.";
-      if (!$(`script[src="compare-${view.table}.js"]`)) document.head.append(create("script", { src: `compare-${view.table}.js`, onerror }));
+      const onerror = () => ($("#problem").textContent = "The table could not be loaded. Reload the page.");
+      if (!$(`script[src="compare-${view.table}.js"]`))
+        document.head.append(create("script", { src: `compare-${view.table}.js`, onerror }));
       return false;
     }
     drawControls(table);
@@ -372,7 +502,7 @@ const Compare = (() => {
 
   for (const tab of all(".tabs button")) tab.onclick = () => changeTable(tab.value);
   for (const field of all("#view [name]")) {
-    const apply = () => field.name === "sort" ? sortBy(field.value) : change({ [field.name]: field.value });
+    const apply = () => (field.name === "sort" ? sortBy(field.value) : change({ [field.name]: field.value }));
     field.addEventListener(field.name === "q" ? "input" : "change", apply);
   }
   filter.column.onchange = offerValues;
@@ -392,6 +522,7 @@ const Compare = (() => {
   readAddress();
 
   /** Take a table from its script. */
+  /** @param {CompareTable} table */
   function add(table) {
     tables[table.name] = Select.unpack(table);
     show();

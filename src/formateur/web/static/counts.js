@@ -6,18 +6,42 @@ const Counts = (() => {
   const { text, ballot: words } = data;
   // In the order of seating: those who are counted come first, and those who oppose them last.
   const SEATING = {
-    for: { for: "solid", attends: "open", undeclared: "open", abstains: "hollow", absent: "absent", against: "opposed" },
-    against: { against: "solid", attends: "open", undeclared: "open", abstains: "hollow", absent: "absent", for: "opposed" },
-    quorum: { for: "solid", attends: "faded", abstains: "hollow", against: "opposed", undeclared: "open", absent: "absent" },
+    for: {
+      for: "solid",
+      attends: "open",
+      undeclared: "open",
+      abstains: "hollow",
+      absent: "absent",
+      against: "opposed",
+    },
+    against: {
+      against: "solid",
+      attends: "open",
+      undeclared: "open",
+      abstains: "hollow",
+      absent: "absent",
+      for: "opposed",
+    },
+    quorum: {
+      for: "solid",
+      attends: "faded",
+      abstains: "hollow",
+      against: "opposed",
+      undeclared: "open",
+      absent: "absent",
+    },
   };
-  const REBELS = { for: "against", abstains: "against", attends: "absent" };  // of links made before parties could be split
+  const REBELS = { for: "against", abstains: "against", attends: "absent" }; // of links made before parties could be split
 
   const fill = (template, values) => template.replace(/\[(\w+)\]/g, (_, name) => values[name]);
   const joined = (by, ...parts) => parts.filter(Boolean).join(by);
   const seatsOf = (model, group) => group.units.reduce((seats, unit) => seats + model.units[unit].seats, 0);
   const isSame = (a, b) => Object.keys({ ...a, ...b }).every(choice => (a[choice] ?? 0) === (b[choice] ?? 0));
 
-  const ballotChoices = Object.entries(words?.choice ?? {}).map(([choice, label]) => [choice, { label, opposite: REBELS[choice] ?? "for" }]);
+  const ballotChoices = Object.entries(words?.choice ?? {}).map(([choice, label]) => [
+    choice,
+    { label, opposite: REBELS[choice] ?? "for" },
+  ]);
   for (const vote of data.votes) {
     const common = { vote, subject: vote.subject, offered: words.offered, choices: Object.fromEntries(ballotChoices) };
     vote.ballots = vote.ballots.map(parts => ({ ...Formulas.unpack(parts, data.shared), ...common }));
@@ -25,31 +49,42 @@ const Counts = (() => {
 
   /** Return a split in words: "Against", or "25 For, 43 Abstain". */
   function describeSplit(model, split) {
-    const shares = Object.entries(split), label = choice => model.choices[choice].label;
-    return shares.length === 1 ? label(shares[0][0]) : shares.map(([choice, seats]) => `${seats}\u00a0${label(choice)}`).join(", ");
+    const shares = Object.entries(split);
+    const label = choice => model.choices[choice].label;
+    return shares.length === 1
+      ? label(shares[0][0])
+      : shares.map(([choice, seats]) => `${seats}\u00a0${label(choice)}`).join(", ");
   }
 
   /** Return what the choice of a group rests on. */
   function basisOf(model, group, settings) {
     if (settings.has(group.id)) return "assumed";
     const units = group.units.map(unit => model.units[unit]);
-    return units.reduce((largest, unit) => unit.seats > largest.seats ? unit : largest).basis;
+    return units.reduce((largest, unit) => (unit.seats > largest.seats ? unit : largest)).basis;
   }
 
   function slicesOf(model, { assignment }, settings, choices) {
     return model.groups.flatMap(group => {
       const split = Formulas.merge(group.units.map(unit => assignment[unit]));
       const basis = words?.basis[basisOf(model, group, settings)] ?? "";
-      return choices.filter(choice => split[choice]).map(choice => (
-        { name: group.name, color: group.color, seats: split[choice], position: model.choices[choice].label, basis, isAssumed: settings.has(group.id) }
-      ));
+      return choices
+        .filter(choice => split[choice])
+        .map(choice => ({
+          name: group.name,
+          color: group.color,
+          seats: split[choice],
+          position: model.choices[choice].label,
+          basis,
+          isAssumed: settings.has(group.id),
+        }));
     });
   }
 
   // --- a coalition ---------------------------------------------------------------------------------------------------
 
   function countCoalition(model, settings) {
-    const outcome = Formulas.coalition(model, settings), { total, line, verdict } = outcome;
+    const outcome = Formulas.coalition(model, settings);
+    const { total, line, verdict } = outcome;
     const values = { ...outcome, gap: Math.abs(line - total) };
     const sides = model.styles.map((style, side) => {
       const choices = Object.keys(model.choices).filter(choice => model.choices[choice].side === side);
@@ -57,14 +92,19 @@ const Counts = (() => {
       return { style, slices, label: [...new Set(slices.map(slice => slice.position))].join(" / ") };
     });
     const view = {
-      ...data.chart, sides, total, line,
+      ...data.chart,
+      sides,
+      total,
+      line,
       lineLabel: model.line?.label ?? fill(model.lineLabel, values),
       caption: model.text.caption,
       margin: fill(model.text.labels[verdict], values),
       tone: { passes: "go", open: "calm", later: "calm" }[verdict] ?? "stop",
     };
-    const others = Object.entries(outcome.tally).filter(([choice]) => !model.choices[choice].isCounted)
-      .map(([choice, seats]) => `${model.choices[choice].label}\u00a0${seats}`).join(" · ");
+    const others = Object.entries(outcome.tally)
+      .filter(([choice]) => !model.choices[choice].isCounted)
+      .map(([choice, seats]) => `${model.choices[choice].label}\u00a0${seats}`)
+      .join(" · ");
     const sentence = fill(`${total} ${model.text.counted}: ${model.text.verdicts[verdict]}`, values);
     return { ...outcome, view, sentence, others, rule: model.rule };
   }
@@ -75,15 +115,25 @@ const Counts = (() => {
   function figureOf(model, { tally, seated, verdict, line, isQuorate }) {
     const isAtStake = model.turnsOnQuorum && (!isQuorate || (verdict === "open" && !tally.for));
     if (model.attendance && (verdict === "no_quorum" || isAtStake)) {
-      const atMost = seated - tally.absent, certain = atMost - tally.undeclared;
+      const atMost = seated - tally.absent;
+      const certain = atMost - tally.undeclared;
       const quorum = { kind: "quorum", line: model.attendance, short: model.attendance - certain };
-      if (isQuorate) return { ...quorum, wording: "quorum", total: certain, caption: words.caption.quorum, ending: "quorate" };
+      if (isQuorate)
+        return { ...quorum, wording: "quorum", total: certain, caption: words.caption.quorum, ending: "quorate" };
       const ending = verdict === "no_quorum" ? verdict : "within_reach";
       return { ...quorum, wording: "attendance", total: atMost, caption: words.caption.attendance, ending };
     }
-    const kind = model.isNegative ? "against" : "for", total = tally[kind];
+    const kind = model.isNegative ? "against" : "for";
+    const total = tally[kind];
     const isCast = verdict === "passes" && kind === "for" && total < line;
-    return { kind, wording: line === null ? "groups" : kind, total, line, caption: model.caption, ending: isCast ? "casting" : verdict };
+    return {
+      kind,
+      wording: line === null ? "groups" : kind,
+      total,
+      line,
+      caption: model.caption,
+      ending: isCast ? "casting" : verdict,
+    };
   }
 
   /** Return on what the count rests; "none" if nobody's vote is on record or set. */
@@ -102,28 +152,39 @@ const Counts = (() => {
   }
 
   function countBallot(model, settings) {
-    const outcome = Formulas.ballot(model, settings), figure = figureOf(model, outcome), { tally } = outcome;
-    const { undeclared = 0, attends = 0 } = Formulas.merge(outcome.assignment);  // the chair too
+    const outcome = Formulas.ballot(model, settings);
+    const figure = figureOf(model, outcome);
+    const { undeclared = 0, attends = 0 } = Formulas.merge(outcome.assignment); // the chair too
     const values = { ...figure, undeclared: undeclared + attends, full: outcome.fullLine };
-    const onRecord = model.groups.filter(group => !settings.has(group.id)).flatMap(group => group.units.map(unit => model.units[unit]));
+    const onRecord = model.groups
+      .filter(group => !settings.has(group.id))
+      .flatMap(group => group.units.map(unit => model.units[unit]));
     const presumed = onRecord.filter(unit => ["presumed", "government"].includes(unit.basis));
     const condition = conditionOf(model, settings, presumed);
     let sentence = `${words.if[condition]}, ${fill(words.figure[figure.wording], values)}: ${fill(words.verdict[figure.ending], values)}`;
     if (condition === "none") sentence = words.blank;
     if (model.isUncountable) sentence = words.uncounted;
     const view = {
-      ...figure, members: model.members, subtitle: model.subtitle, publishers: model.publishers,
+      ...figure,
+      members: model.members,
+      subtitle: model.subtitle,
+      publishers: model.publishers,
       doubts: joined(" ", presumed.length && text.presumed, model.doubts),
-      sides: Object.entries(SEATING[figure.kind]).map(([choice, style]) => (
-        { choice, style, label: model.choices[choice].label, slices: slicesOf(model, outcome, settings, [choice]) }
-      )),
+      sides: Object.entries(SEATING[figure.kind]).map(([choice, style]) => ({
+        choice,
+        style,
+        label: model.choices[choice].label,
+        slices: slicesOf(model, outcome, settings, [choice]),
+      })),
       lineLabel: figure.line ? fill(words.line[figure.kind], figure) : "",
       margin: marginOf(figure),
-      tone: "calm",  // a motion that passes is good news only for some
+      tone: "calm", // a motion that passes is good news only for some
     };
     const isMoved = figure.kind !== "quorum" && outcome.line !== outcome.fullLine;
     return {
-      ...outcome, view, sentence,
+      ...outcome,
+      view,
+      sentence,
       total: figure.total,
       line: figure.line,
       rule: joined(" ", model.rule, isMoved && fill(words.moved, values)),
@@ -134,13 +195,18 @@ const Counts = (() => {
   /** Return how each path to a decision stands, given the settings for each ballot. */
   function describePaths(vote, settingsOf) {
     function standing(id, isToPass) {
-      const ballot = vote.ballots.find(other => other.id === id), { verdict } = Formulas.ballot(ballot, settingsOf(ballot));
+      const ballot = vote.ballots.find(other => other.id === id);
+      const { verdict } = Formulas.ballot(ballot, settingsOf(ballot));
       if (verdict === "open" || ballot.isUncountable) return "open";
       return (verdict === "passes") === isToPass ? "passes" : "fails";
     }
     return vote.paths.map(({ text, note, passes, fails }) => {
       const standings = [...passes.map(id => standing(id, true)), ...fails.map(id => standing(id, false))];
-      return { text, note, verdict: words.path[["fails", "open"].find(state => standings.includes(state)) ?? "passes"] };
+      return {
+        text,
+        note,
+        verdict: words.path[["fails", "open"].find(state => standings.includes(state)) ?? "passes"],
+      };
     });
   }
 
@@ -148,6 +214,7 @@ const Counts = (() => {
 
   /** Count a model, without the pledges that are `dropped`. */
   function count(model, settings, dropped = new Set()) {
+    /** @type {any} */
     const result = (model.vote ? countBallot : countCoalition)(model, settings);
     const violated = [...result.broken, ...result.atRisk].filter(id => !dropped.has(id));
     const certain = violated.filter(id => result.broken.includes(id) && !model.inferred.includes(id));

@@ -3,7 +3,8 @@
    them. A result has `href`, `title` and `notes`. It `isExact` if it is just what the text spells,
    and `isPlaceAlone` if no name but its polity's is in the text. */
 const Destinations = (() => {
-  const MAX_RESULTS = 8, MAX_WORLD_RESULTS = 3;
+  const MAX_RESULTS = 8;
+  const MAX_WORLD_RESULTS = 3;
   const ON_SEVERAL = "countries|governments|leaders|premiers|minority|caretaker|longest|shortest|compare";
   // The concepts that a topic needs (see Question.meets), and its views in order of preference; "" is the brief.
   const TOPICS = [
@@ -39,11 +40,17 @@ const Destinations = (() => {
     ["coverage|sources", "Coverage", "coverage.html"],
     ["feed", "Feeds and calendars", "follow.html"],
     ["longest leaders|premier|premiers|president", "The longest terms of office", "table=leaders&sort=-days_in_office"],
-    ["shortest leaders|premier|premiers|president", "The shortest terms of office",
-      "table=leaders&where=in_office=no&sort=days_in_office"],
+    [
+      "shortest leaders|premier|premiers|president",
+      "The shortest terms of office",
+      "table=leaders&where=in_office=no&sort=days_in_office",
+    ],
     ["shortest formation|form", "The shortest waits for a government", "table=elections&sort=days_waited"],
-    ["shortest government|governments", "The shortest cabinets",
-      "table=cabinets&where=in_office=no&sort=days_in_office"],
+    [
+      "shortest government|governments",
+      "The shortest cabinets",
+      "table=cabinets&where=in_office=no&sort=days_in_office",
+    ],
     ["longest lasting", "The longest cabinets", "table=cabinets&sort=-days_in_office"],
     ["longest", "The longest waits for a government", "table=elections&sort=-days_waited"],
     ["longest|howMany|average formation|form|forming", "How long it takes to form a government", "since-1945.html"],
@@ -57,8 +64,11 @@ const Destinations = (() => {
     ["fragmented", "The most fragmented parliaments", "table=countries&sort=-fragmentation"],
     ["constructive", "Where a vote of no confidence must name a successor", "table=countries&where=constructive=yes"],
     ["upcoming", "The next dates", "follow.html#due"],
-    ["law|rules|quorum|investiture|impeachment|veto|amendment|dissolution", "The rules, country by country",
-      "laws.html"],
+    [
+      "law|rules|quorum|investiture|impeachment|veto|amendment|dissolution",
+      "The rules, country by country",
+      "laws.html",
+    ],
     ["censure|confidence", "Governments that lost a vote", "table=cabinets&where=lost_vote>=1945&sort=-lost_vote"],
     ["will fall", "Governments at high risk", "table=countries&where=risk=high"],
     ["risk government|governments|coalition", "Governments at high risk", "table=countries&where=risk=high"],
@@ -80,6 +90,7 @@ const Destinations = (() => {
   const viewTitles = { forecast: "Forecast", procedure: "Procedure", history: "History", sources: "Sources" };
   const places = new Map();
 
+  /** @param {SiteContents} site */
   function add(site) {
     Object.assign(viewTitles, site.votes);
     for (const [id, contents] of Object.entries(site.places)) {
@@ -90,9 +101,10 @@ const Destinations = (() => {
 
   const meets = (concepts, needs) => Question.meets(concepts, needs); // which may load after this file
   const yearIn = text => text.match(/\d{4}/)[0];
-  const ignoring = words => words.length ? `Ignored: ${words.join(", ")}` : "";
+  const ignoring = words => (words.length ? `Ignored: ${words.join(", ")}` : "");
 
   function formatDate(date) {
+    /** @type {Intl.DateTimeFormatOptions} */
     const parts = { year: "numeric" };
     if (date.length > 4) parts.month = "long";
     if (date.length > 7) parts.day = "numeric";
@@ -191,6 +203,7 @@ const Destinations = (() => {
   }
 
   function undatedResults(place, actors, wanted) {
+    /** @type {{href: string, title: string, notes: string[], lack?: string}[]} */
     const results = [todayResult(place, wanted)];
     if (actors.length && actors.every(({ entry }) => entry.isPast)) {
       // Their own time comes first, unless only today's page has the topic.
@@ -342,12 +355,15 @@ const Destinations = (() => {
     const { date, readings } = Question.read(text);
     const isNameAlone = ({ polity, concepts, ignored, isDoubtful }) =>
       polity && !date && !concepts.size && !ignored.length && !isDoubtful;
-    return readings.filter(isNameAlone).slice(0, MAX_RESULTS).map(({ polity, names }) => ({
-      href: `${polity}.html`,
-      title: Matching.polityNames.get(polity),
-      notes: ["Latest on record"],
-      isFinal: names.every(name => name.isWhole),
-    }));
+    return readings
+      .filter(isNameAlone)
+      .slice(0, MAX_RESULTS)
+      .map(({ polity, names }) => ({
+        href: `${polity}.html`,
+        title: Matching.polityNames.get(polity),
+        notes: ["Latest on record"],
+        isFinal: names.every(name => name.isWhole),
+      }));
   }
 
   return { add, find, findCountries, formatDate };

@@ -1,10 +1,11 @@
 "use strict";
 /* Runs in the page around an embedded figure: gives the frame its height, and tells it the font and the colours. */
 (() => {
-  const site = new URL(".", document.currentScript.src), greeted = new WeakSet();
+  const site = new URL(".", /** @type {HTMLScriptElement} */ (document.currentScript).src).href;
+  const greeted = new WeakSet();
   const frames = () => [...document.querySelectorAll("iframe")].filter(frame => frame.src.startsWith(site));
   const post = (frame, formateur, more) => frame.contentWindow.postMessage({ formateur, ...more }, "*");
-  const ancestors = node => node ? [...ancestors(node.parentElement), node] : [];
+  const ancestors = node => (node ? [...ancestors(node.parentElement), node] : []);
   const unquoted = name => name.replace(/["']/g, "").trim();
 
   // Red, green and blue of colours that lie over each other.
@@ -18,8 +19,9 @@
   }
 
   function sendTheme(frame) {
-    const { color: ink, fontFamily: family } = getComputedStyle(frame), [red, green, blue] = blend(ink);
-    const isDark = .3 * red + .6 * green + .1 * blue > 140;
+    const { color: ink, fontFamily: family } = getComputedStyle(frame);
+    const [red, green, blue] = blend(ink);
+    const isDark = 0.3 * red + 0.6 * green + 0.1 * blue > 140;
     const backgrounds = ancestors(frame).map(node => getComputedStyle(node).backgroundColor);
     post(frame, "look", { family, ink, isDark, paper: `rgb(${blend(isDark ? "#121212" : "#fff", ...backgrounds)})` });
   }
@@ -46,7 +48,10 @@
     greeted.add(frame);
   });
 
-  const greet = () => frames().forEach(frame => post(frame, "hello"));
+  function greet() {
+    for (const frame of frames()) post(frame, "hello");
+  }
+
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", greet);
   for (const node of ancestors(document.body)) new MutationObserver(greet).observe(node, { attributes: true });
   greet();

@@ -1,7 +1,8 @@
 "use strict";
 /* A page of a site as an embed: one figure, and all else hidden. embed.js is the other side. */
 (() => {
-  const $ = query => document.querySelector(query), all = (query, root = document) => [...root.querySelectorAll(query)];
+  const $ = query => document.querySelector(query);
+  const all = (query, root = document) => [...root.querySelectorAll(query)];
   const { embeddedId, address, framing, create } = Export;
   if (!embeddedId) return;
 
@@ -16,8 +17,10 @@
       $("main").prepend(create("p", { className: "framing" }, "The record no longer has this figure. ", link));
       return;
     }
-    for (let details = figure.closest("details"); details; details = details.parentNode.closest("details")) details.open = true;
-    const [head, foot] = framing(figure), notice = $("#notice")?.textContent.trim();
+    for (let details = figure.closest("details"); details; details = details.parentNode.closest("details"))
+      details.open = true;
+    const [head, foot] = framing(figure);
+    const notice = $("#notice")?.textContent.trim();
     if (notice) head.append(create("p", { className: "assumption" }, notice));
     figure.classList.add("exported");
     figure.before(head);
@@ -33,7 +36,7 @@
   // Light or dark is the choice of the page around, not of the reader's system.
   function applyTheme({ family, ink, paper, isDark }) {
     for (const rule of [...document.styleSheets].flatMap(sheet => [...sheet.cssRules])) {
-      if (rule.media?.mediaText.includes("dark")) darkRules.add(rule);
+      if (rule instanceof CSSMediaRule && rule.media.mediaText.includes("dark")) darkRules.add(rule);
     }
     for (const rule of darkRules) rule.media.mediaText = isDark ? "all" : "not all";
     const mix = share => `color-mix(in srgb, ${ink} ${share}%, ${paper})`;

@@ -4,20 +4,23 @@
    and data-hash, the address of what is shown. A page that changes its figures fires "shown" on the document. */
 const Export = (() => {
   const LICENCE = "https://creativecommons.org/licenses/by/4.0/";
-  const $ = query => document.querySelector(query), all = (query, root = document) => [...root.querySelectorAll(query)];
-  const page = document.body.dataset, isSite = !!document.currentScript.src, isServed = /^http/.test(location.protocol);
+  const $ = query => document.querySelector(query);
+  const all = (query, root = document) => [...root.querySelectorAll(query)];
+  const page = document.body.dataset;
+  const isSite = document.currentScript.hasAttribute("src");
+  const isServed = /^http/.test(location.protocol);
   const isPublic = isSite && isServed && !["localhost", "127.0.0.1"].includes(location.hostname);
-  const { caveat, provenance = "record" } = $("main").dataset;  // of the whole page: a scenario, or the user's own facts
+  const { caveat, provenance = "record" } = $("main").dataset; // of the whole page: a scenario, or the user's own facts
   // The public site has no typed scenario, and none of the user's facts; the seats of a poll are in its address.
   const hasPublicTwin = provenance === "record" || $(".poll");
   const canonical = hasPublicTwin ? $("link[rel=canonical]")?.href : "";
-  const home = isPublic ? location.origin + location.pathname : canonical ?? "";
+  const home = isPublic ? location.origin + location.pathname : (canonical ?? "");
 
   function address(figure, fields = {}) {
     const sentences = caveat ? [...new URLSearchParams(location.search)].filter(([key]) => key === "if") : [];
     const query = new URLSearchParams([...Object.entries(fields), ...sentences]);
-    const isUnchanged = $("#builder") && !figure?.matches("[data-portable]");  // by what the builder is set to
-    return home && home + (query.size ? `?${query}` : "") + (isUnchanged ? "" : page.hash ?? "");
+    const isUnchanged = $("#builder") && !figure?.matches("[data-portable]"); // by what the builder is set to
+    return home && home + (query.size ? `?${query}` : "") + (isUnchanged ? "" : (page.hash ?? ""));
   }
 
   const today = () => new Date().toLocaleDateString("en-GB", { dateStyle: "long" });
@@ -31,15 +34,19 @@ const Export = (() => {
   // --- what goes with a figure ---------------------------------------------------------------------------------------
 
   // The words of an element without its links and buttons.
-  const textOf = (element, without = "a, button, .s") => [...element?.childNodes ?? []]
-    .filter(node => !node.matches?.(without)).map(node => node.textContent).join("").trim();
+  const textOf = (element, without = "a, button, .s") =>
+    [...(element?.childNodes ?? [])]
+      .filter(node => !node.matches?.(without))
+      .map(node => node.textContent)
+      .join("")
+      .trim();
   const headline = $("h1");
   // Of others' data, such as polls, the source line names the licence. A user's file is theirs.
   const hasOwnLicence = figure => "source" in figure.dataset || provenance === "file";
 
   function metadata(figure) {
     const heading = figure.id === "seats" ? null : figure.closest("section")?.querySelector(":scope > h2");
-    const key = textOf(heading ? heading.parentNode.querySelector(":scope > h2 + p") ?? headline : $(".standfirst"));
+    const key = textOf(heading ? (heading.parentNode.querySelector(":scope > h2 + p") ?? headline) : $(".standfirst"));
     const own = figure.dataset.assumption ?? "";
     return {
       title: figure.dataset.title ?? textOf(heading ?? headline),
@@ -62,18 +69,28 @@ const Export = (() => {
     const line = (className, text) => text && create("p", { className }, text);
     const link = (href, text) => create("a", { href, target: "_blank" }, text);
     return [
-      create("div", { className: "framing" },
-        line("dateline", dateline), title && create("h1", {}, title), line("assumption", assumption), line("lede", key)),
-      create("p", { className: "framing credit" },
-        !source && `${sourceLine(figure)} `, link(address(figure), joined(" · ", "Formateur", home.replace(/^.*?\/\//, ""))),
-        ...hasOwnLicence(figure) ? [] : [" · Data: ", link(LICENCE, "CC BY 4.0")]),
+      create(
+        "div",
+        { className: "framing" },
+        line("dateline", dateline),
+        title && create("h1", {}, title),
+        line("assumption", assumption),
+        line("lede", key),
+      ),
+      create(
+        "p",
+        { className: "framing credit" },
+        !source && `${sourceLine(figure)} `,
+        link(address(figure), joined(" · ", "Formateur", home.replace(/^.*?\/\//, ""))),
+        ...(hasOwnLicence(figure) ? [] : [" · Data: ", link(LICENCE, "CC BY 4.0")]),
+      ),
     ];
   }
 
   // --- tables --------------------------------------------------------------------------------------------------------
 
   function cell(value) {
-    const text = typeof value === "string" ? value.replace(/^(\s*[=+\-@]|[\t\r])/, "'$&") : String(value ?? "");  // no formula
+    const text = typeof value === "string" ? value.replace(/^(\s*[=+\-@]|[\t\r])/, "'$&") : String(value ?? ""); // no formula
     return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
   }
 
@@ -90,24 +107,29 @@ const Export = (() => {
   }
 
   function load(src) {
-    return new Promise((onload, onerror) => document.head.append(create("script", { src, async: false, onload, onerror })));
+    return new Promise((onload, onerror) =>
+      document.head.append(create("script", { src, async: false, onload, onerror })),
+    );
   }
 
   // A page of a site fetches what it takes to save a figure only when a reader wants to.
-  let loading = isSite ? null : Promise.resolve();
+  let loading = isSite ? null : Promise.resolve([]);
 
   function addExportMenu(figure) {
     const menu = create("details", { className: "export" }, create("summary", {}, "Save, copy or cite"));
     menu.ontoggle = async () => {
       if (!menu.open) return;
-      await (loading ??= Promise.all(["trace.js", ...$("#builder") ? ["chart.js"] : [], "saving.js"].map(load)));
+      loading ??= Promise.all(["trace.js", ...($("#builder") ? ["chart.js"] : []), "saving.js"].map(load));
+      await loading;
       Saving.open(figure, menu);
     };
     figure.after(menu);
   }
 
   function addExportMenus() {
-    all("figure[id]").filter(figure => !figure.nextElementSibling?.matches(".export")).forEach(addExportMenu);
+    all("figure[id]")
+      .filter(figure => !figure.nextElementSibling?.matches(".export"))
+      .forEach(addExportMenu);
   }
 
   const embeddedId = isSite && new URLSearchParams(location.search).get("embed");
@@ -116,7 +138,22 @@ const Export = (() => {
     addExportMenus();
   }
   return {
-    LICENCE, embeddedId, isSite, isServed, home, caveat, address, metadata, sourceLine, framing, hasOwnLicence,
-    csvOf, download, create, joined, textOf, today,
+    LICENCE,
+    embeddedId,
+    isSite,
+    isServed,
+    home,
+    caveat,
+    address,
+    metadata,
+    sourceLine,
+    framing,
+    hasOwnLicence,
+    csvOf,
+    download,
+    create,
+    joined,
+    textOf,
+    today,
   };
 })();

@@ -39,13 +39,14 @@ const Formulas = (() => {
   }
 
   const rename = (assignment, renamed) => assignment.map(split => merge([split], renamed));
-  const startOf = (model, group) => merge(group.units.map(unit => ({ [model.units[unit].start]: model.units[unit].seats })));
+  const startOf = (model, group) =>
+    merge(group.units.map(unit => ({ [model.units[unit].start]: model.units[unit].seats })));
 
   // As `distribute` in choices.py: as many as can keep their choice on record.
   function assign(model, settings) {
     const assignment = model.units.map(() => ({}));
     for (const group of model.groups) {
-      const left = { ...settings.get(group.id) ?? startOf(model, group) };
+      const left = { ...(settings.get(group.id) ?? startOf(model, group)) };
       const take = (unit, choice) => {
         const seats = Math.min(left[choice] ?? 0, model.units[unit].seats - seatsIn(assignment[unit]));
         if (!seats) return;
@@ -73,8 +74,11 @@ const Formulas = (() => {
 
   /** Count a coalition. Its verdict is passes, later, unmet, open or fails. */
   function coalition(model, settings) {
-    const assignment = assign(model, settings), { decisive } = model;
-    const headings = Object.fromEntries(Object.entries(model.choices).map(([choice, { heading }]) => [choice, heading]));
+    const assignment = assign(model, settings);
+    const { decisive } = model;
+    const headings = Object.fromEntries(
+      Object.entries(model.choices).map(([choice, { heading }]) => [choice, heading]),
+    );
     const tally = merge(assignment, headings);
     const counted = Object.keys(tally).filter(choice => model.choices[choice].isCounted);
     const total = counted.reduce((seats, choice) => seats + tally[choice], 0);
@@ -109,7 +113,8 @@ const Formulas = (() => {
   function lineOf(model, { abstains, absent }, seated) {
     if (model.line === null) return null;
     const voters = seated - abstains - absent;
-    const holds = (inFavor, against) => evaluate(model.line, [{ for: Math.max(inFavor, 0), against: Math.max(against, 0), abstains, absent }]);
+    const holds = (inFavor, against) =>
+      evaluate(model.line, [{ for: Math.max(inFavor, 0), against: Math.max(against, 0), abstains, absent }]);
     if (model.isNegative) return fewest(model.members, against => !holds(voters - against, against));
     return fewest(model.members, inFavor => holds(inFavor, voters - inFavor));
   }
@@ -129,7 +134,9 @@ const Formulas = (() => {
     const tally = { ...NOBODY, ...merge(assignment.filter((_, unit) => model.units[unit].basis !== "chair")) };
     const seated = seatsIn(tally);
     return {
-      assignment, tally, seated,
+      assignment,
+      tally,
+      seated,
       verdict: verdictOf(model, assignment, tally),
       line: lineOf(model, tally, seated),
       fullLine: lineOf(model, NOBODY, seated),

@@ -20,7 +20,8 @@ const Matching = (() => {
   };
   const IN_OFFICE = ["person", 5];
   const OF_THE_PAST = 0.85; // a factor of the weight
-  const BEGUN_POLITY = 6, PART_OF_ALIAS = 3; // scores of half-typed places
+  const BEGUN_POLITY = 6;
+  const PART_OF_ALIAS = 3; // scores of half-typed places
   const FIT = { exact: 1, plural: 0.9, begun: 0.6, typo: 0.5 };
   const PARTICLES = new Set("the of and for al de la van von der bin party partei parti partido".split(" "));
 
@@ -49,12 +50,17 @@ const Matching = (() => {
   }
 
   /** Add an entry; its target is a page, the first day of a government, a year, or empty. */
-  function addEntry(polity, kind, [target, ...names]) {
+  function addEntry(polity, kind, row) {
+    const [target, ...names] = row;
     if (kind === POLITY && !polityNames.has(polity)) polityNames.set(polity, names[0]);
     const [type, weight] = KINDS[kind] ?? IN_OFFICE;
     const isPast = Boolean(polity && target);
     const entry = {
-      polity, kind, type, target, isPast,
+      polity,
+      kind,
+      type,
+      target,
+      isPast,
       name: names[0],
       weight: isPast ? weight * OF_THE_PAST : weight,
       isInOffice: !(kind in KINDS),
@@ -65,10 +71,11 @@ const Matching = (() => {
     if (kind === POLITY && tokens.length > 1) addSpelling(entry, tokens.join(""), [tokens.join("")]);
   }
 
+  /** @param {NameIndexPart} part */
   function add({ letters, groups }) {
     plainLetters = letters;
     for (const [polity, kind, rows] of groups) {
-      rows.forEach(row => addEntry(polity, kind, row));
+      for (const row of rows) addEntry(polity, kind, row);
     }
   }
 
@@ -83,7 +90,7 @@ const Matching = (() => {
       for (let j = 1; j <= b.length; j++) {
         const isSwap = a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];
         const swap = isSwap ? rows[i - 2][j - 2] + 1 : Infinity;
-        const change = above[j - 1] + (a[i - 1] !== b[j - 1]);
+        const change = above[j - 1] + Number(a[i - 1] !== b[j - 1]);
         row.push(Math.min(above[j] + 1, row[j - 1] + 1, change, swap));
       }
       rows.push(row);
@@ -121,7 +128,8 @@ const Matching = (() => {
 
   /** Return the words from `start` on that are in a spelling, each with its token and its fit. */
   function runFrom(start, spelling, words) {
-    const unused = [...spelling.tokens], run = [];
+    const unused = [...spelling.tokens];
+    const run = [];
     for (const word of words.slice(start)) {
       const fits = unused.map(token => word.fits.get(token) ?? 0);
       const fit = Math.max(0, ...fits);
@@ -141,7 +149,9 @@ const Matching = (() => {
     const { isLast } = run.at(-1).word;
     const isInOrder = run.every(({ token }, index) => token === tokens[index]);
     return {
-      entry, fit, isEnglish,
+      entry,
+      fit,
+      isEnglish,
       spelling: spelling.text,
       words: run.map(({ word }) => word),
       keyWords: keyRun.map(({ word }) => word),
@@ -210,7 +220,7 @@ const Matching = (() => {
       if (!mention.keyWords.length) continue;
       mention.score = scoreOf(mention);
       mention.standsAlone = canStandAlone(mention);
-      mention.isSure = mention.standsAlone && (mention.isWhole || mention.hasSurname && mention.fit === FIT.exact);
+      mention.isSure = mention.standsAlone && (mention.isWhole || (mention.hasSurname && mention.fit === FIT.exact));
       if (mention.standsAlone || !mention.isTypo) mentions.push(mention);
     }
     return mentions;
@@ -230,7 +240,9 @@ const Matching = (() => {
     const spellings = new Set();
     for (const word of words) {
       word.fits = fitsOf(word);
-      for (const token of word.fits.keys()) spellingsByToken.get(token).forEach(spelling => spellings.add(spelling));
+      for (const token of word.fits.keys()) {
+        for (const spelling of spellingsByToken.get(token)) spellings.add(spelling);
+      }
     }
     const mentions = [...spellings].flatMap(spelling => mentionsOf(spelling, words));
     const sure = mentions.filter(mention => mention.isSure);

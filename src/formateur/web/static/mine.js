@@ -2,10 +2,14 @@
 /* "My countries" on the home page: the reader's own choice, or that in an address such as #mine=france,spain.
    A choice from an address stays there, also when it is changed, until the reader asks to keep it. */
 const MyCountries = (() => {
-  const $ = query => document.querySelector(query), panel = $("#mine"), menu = $("#mine select");
-  const reports = JSON.parse(panel.dataset.reports ?? "{}");  // only a server has them
+  const $ = query => document.querySelector(query);
+  const panel = $("#mine");
+  const menu = $("#mine select");
+  const reports = JSON.parse(panel.dataset.reports ?? "{}"); // only a server has them
   const names = new Map();
-  let ids = [], isInAddress = false, rows;
+  let ids = [];
+  let isInAddress = false;
+  let rows;
 
   function create(tag, fields, ...children) {
     const element = Object.assign(document.createElement(tag), fields);
@@ -16,11 +20,13 @@ const MyCountries = (() => {
   // --- the choice ----------------------------------------------------------------------------------------------------
 
   const address = () => `#mine=${ids.join(",")}`;
-  const say = text => $("#mine-status").textContent = text;
+  const say = text => ($("#mine-status").textContent = text);
 
   function readChoice() {
-    const linked = new URLSearchParams(location.hash.slice(1)).get("mine"), own = Stars.read();
-    const asked = linked ? Stars.parse(linked) : own ?? ids, unknown = asked.filter(id => !names.has(id));
+    const linked = new URLSearchParams(location.hash.slice(1)).get("mine");
+    const own = Stars.read();
+    const asked = linked ? Stars.parse(linked) : (own ?? ids);
+    const unknown = asked.filter(id => !names.has(id));
     ids = asked.filter(id => names.has(id));
     isInAddress = Boolean(linked) && String(ids) !== String(own);
     say(unknown.length ? `Ignored, as not on record: ${unknown.map(id => `“${id}”`).join(", ")}.` : "");
@@ -39,17 +45,23 @@ const MyCountries = (() => {
 
   function leaveLink(added, sentence) {
     isInAddress = false;
-    choose([...new Set([...Stars.read(), ...added])].filter(id => names.has(id)), sentence);
+    choose(
+      [...new Set([...Stars.read(), ...added])].filter(id => names.has(id)),
+      sentence,
+    );
     $("#mine summary").focus();
   }
 
   function remove(id) {
-    choose(ids.filter(other => other !== id), `${names.get(id)} was removed.`);
+    choose(
+      ids.filter(other => other !== id),
+      `${names.get(id)} was removed.`,
+    );
     $("#mine summary").focus({ preventScroll: true });
   }
 
   async function copyLink() {
-    const link = new URL(address(), location).href;
+    const link = new URL(address(), location.href).href;
     try {
       await navigator.clipboard.writeText(link);
       say(`Copied: ${link}`);
@@ -63,37 +75,53 @@ const MyCountries = (() => {
   const small = (...children) => create("small", {}, ...children);
   const ownMark = ({ isAssumed }) => isAssumed && create("em", {}, " From your own events.");
   const dated = (item, note) => create("p", {}, small(item.when, note), item.text, ownMark(item));
-  const links = hrefs => create("ul", {}, ...Object.entries(hrefs).map(([text, href]) => create("li", {}, create("a", { href }, text))));
+  const links = hrefs =>
+    create("ul", {}, ...Object.entries(hrefs).map(([text, href]) => create("li", {}, create("a", { href }, text))));
 
   function due({ dates }) {
-    const passed = dates.find(item => Clock.hasPassed(item.day)), next = dates.find(item => !Clock.hasPassed(item.day));
+    const passed = dates.find(item => Clock.hasPassed(item.day));
+    const next = dates.find(item => !Clock.hasPassed(item.day));
     const note = create("b", { className: "passed" }, " has passed; outcome not on record");
     return dates.length ? [passed && dated(passed, note), next && dated(next)] : [small("No date is on record.")];
   }
 
   function newerReports(id) {
     const text = reports[id] === 1 ? "One newer report" : `${reports[id]} newer reports`;
-    return reports[id] && create("p", { className: "reported" }, create("a", { href: "inbox.html" }, text), ", not yet checked");
+    return (
+      reports[id] &&
+      create("p", { className: "reported" }, create("a", { href: "inbox.html" }, text), ", not yet checked")
+    );
   }
 
   function line(id) {
-    const row = rows[id], heads = panel.querySelectorAll("thead th");
+    const row = rows[id];
+    const heads = panel.querySelectorAll("thead th");
     const cells = [
       [row.leader ?? "Not on record", small(row.standing, ownMark(row))],
       [row.lastEvent ? dated(row.lastEvent) : small("No event is on record."), newerReports(id)],
       due(row),
       [Object.keys(row.votes).length ? links(row.votes) : small("No rule is on record.")],
     ].map(children => create("td", {}, ...children));
-    cells.forEach((cell, index) => cell.dataset.head = heads[index + 1].textContent);  // a phone shows no heads above
-    return create("tr", {}, create("th", { scope: "row" },
-      create("a", { href: `${id}.html` }, row.name),
-      create("button", { ariaLabel: `Remove ${row.name}`, title: "Remove", onclick: () => remove(id) }, "×"),
-      small(`${row.asOf.when} ${Clock.age(row.asOf.day)}`),
-      links(row.feeds)), ...cells);
+    // A phone shows no heads above.
+    for (const [index, cell] of cells.entries()) cell.dataset.head = heads[index + 1].textContent;
+    return create(
+      "tr",
+      {},
+      create(
+        "th",
+        { scope: "row" },
+        create("a", { href: `${id}.html` }, row.name),
+        create("button", { ariaLabel: `Remove ${row.name}`, title: "Remove", onclick: () => remove(id) }, "×"),
+        small(`${row.asOf.when} ${Clock.age(row.asOf.day)}`),
+        links(row.feeds),
+      ),
+      ...cells,
+    );
   }
 
   function draw() {
-    const isEmpty = !ids.length, update = $("#mine-update");
+    const isEmpty = !ids.length;
+    const update = $("#mine-update");
     $("#mine-linked").hidden = !(isInAddress && Stars.read());
     $("#mine-empty").hidden = !isEmpty;
     $("#mine-copy").hidden = isEmpty;
@@ -104,7 +132,8 @@ const MyCountries = (() => {
   }
 
   function loadRows() {
-    const src = "country-rows.js", onerror = () => say("The table could not be loaded. Reload the page.");
+    const src = "country-rows.js";
+    const onerror = () => say("The table could not be loaded. Reload the page.");
     if (!$(`script[src="${src}"]`)) document.head.append(create("script", { src, onerror }));
   }
 

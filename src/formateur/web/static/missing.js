@@ -3,7 +3,10 @@
 (async () => {
   const MAX_WORDS = 8;
   const section = document.getElementById("nearest");
-  const file = location.pathname.replace(/\/(index\.html)?$/, "").split("/").pop();
+  const file = location.pathname
+    .replace(/\/(index\.html)?$/, "")
+    .split("/")
+    .pop();
   // Unlike decodeURIComponent, this never fails.
   const name = new URLSearchParams(`name=${file}`).get("name").replace(/\.\w+$/, "");
 
@@ -24,7 +27,7 @@
   /** For a day without a page: the last published day of its formation, and its year's governments. */
   async function offerDay() {
     const [, place, day] = name.match(/^(.+)-(\d{4}-\d\d-\d\d)$/) ?? [];
-    if (!day || isNaN(new Date(day))) return false;
+    if (!day || Number.isNaN(Date.parse(day))) return false;
     const results = await findElsewhere(`${place} ${day}`);
     const title = Matching.polityNames.get(place);
     if (!title) return false;
@@ -49,5 +52,5 @@
     }
   }
 
-  if (!await offerDay()) await offerNames();
+  if (!(await offerDay())) await offerNames();
 })();

@@ -1,7 +1,8 @@
 "use strict";
 /* A polity's page: its views, links within it, its sources, and addresses that were made for an earlier version. */
 (() => {
-  const $ = query => document.querySelector(query), all = query => [...document.querySelectorAll(query)];
+  const $ = query => document.querySelector(query);
+  const all = query => [...document.querySelectorAll(query)];
   const main = $("main");
 
   const tabs = all(".contents a");
@@ -19,7 +20,8 @@
 
   function reveal(target) {
     showViewOf(target);
-    for (let details = target.closest("details"); details; details = details.parentNode.closest("details")) details.open = true;
+    for (let details = target.closest("details"); details; details = details.parentNode.closest("details"))
+      details.open = true;
     if (target.id === "answer") scrollTo(0, 0);
     else target.scrollIntoView();
     target.tabIndex = -1;
@@ -37,18 +39,21 @@
 
   // A link within the page must not take a scenario out of the address.
   document.addEventListener("click", event => {
-    const target = document.getElementById(event.target.closest('a[href^="#"]')?.hash.slice(1));
-    if (!target || event.target.target) return;
+    /** @type {HTMLAnchorElement} */
+    const link = /** @type {Element} */ (event.target).closest('a[href^="#"]');
+    const target = document.getElementById(link?.hash.slice(1));
+    if (!target || link.target) return;
     event.preventDefault();
     if (target.matches(".sources li") && target.showPopover) return showSource(target);
-    const isOtherTab = event.target.matches(".contents a:not([aria-current])");
+    const isOtherTab = link.matches(".contents a:not([aria-current])");
     if (isOtherTab && !location.hash.includes("=")) history.pushState(null, "", `#${target.id}`);
     reveal(target);
   });
 
   // The row of the government that began in the year of an address such as #governments-1975, or ruled in it.
   function governmentOfYear() {
-    const year = location.hash.match(/^#governments-(\d{4})$/)?.[1], rows = all(".governments tbody tr");
+    const year = location.hash.match(/^#governments-(\d{4})$/)?.[1];
+    const rows = all(".governments tbody tr");
     if (!year) return null;
     const began = row => row.id.replace("government-", "").slice(0, 4);
     return rows.findLast(row => began(row) === year) ?? rows.find(row => began(row) < year) ?? rows.at(-1);
@@ -57,23 +62,28 @@
   function followAddress() {
     const target = governmentOfYear() ?? document.getElementById(location.hash.slice(1));
     if (target && !target.closest("#answer")) reveal(target);
-    else showViewOf(main);  // the browser itself finds what is in the brief
+    else showViewOf(main); // the browser itself finds what is in the brief
   }
 
   // Once a page had all its days, and a scenario stood after "#": #2022-02-06/if/A+sentence
   function followOldAddress() {
     const [, day, sentences = ""] = location.hash.match(/^#(\d{4}-\d\d-\d\d)?\/?(?:if\/(.*))?$/) ?? [];
-    const query = sentences.split("/beside/")[0].split("/").filter(Boolean).map(sentence => `if=${sentence}`).join("&");
+    const query = sentences
+      .split("/beside/")[0]
+      .split("/")
+      .filter(Boolean)
+      .map(sentence => `if=${sentence}`)
+      .join("&");
     const isEarlier = day && Date.parse(day) < Date.parse(`${document.body.dataset.dated} UTC`);
     const pages = all(".band a").map(link => link.getAttribute("href"));
-    const page = isEarlier ? pages.findLast(href => href.slice(-15, -5) <= day) ?? pages[0] : null;
+    const page = isEarlier ? (pages.findLast(href => href.slice(-15, -5) <= day) ?? pages[0]) : null;
     const search = [location.search.slice(1), query].filter(Boolean).join("&");
     if (page || query) location.replace((page ?? "") + (search && `?${search}`));
     else if (isEarlier) showNotice(`This link is of ${day}, which has no page here. For any day, run: formateur serve`);
   }
 
   function showNotice(sentence) {
-    $("#notice").dataset.kept = sentence;  // the builder writes its own notices after it
+    $("#notice").dataset.kept = sentence; // the builder writes its own notices after it
     $("#notice").prepend(`${sentence} `);
   }
 

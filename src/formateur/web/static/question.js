@@ -3,7 +3,8 @@
    "Le Pen no confidence 2024 blah" has the date 2024, the concept censure, and one reading: France,
    by a mention of Marine Le Pen, with "blah" ignored. */
 const Question = (() => {
-  const MAX_WORDS = 20, MAX_UNKNOWN = 4;
+  const MAX_WORDS = 20;
+  const MAX_UNKNOWN = 4;
   const MONTHS = "january february march april may june july august september october november december".split(" ");
   const YEAR = String.raw`(?<year>19\d\d|20[0-3]\d)`;
   const MONTH = `(?<month>${MONTHS.join("|")}|sept|${MONTHS.map(name => name.slice(0, 3)).join("|")})\\.?`;
@@ -28,9 +29,12 @@ const Question = (() => {
   /** Write a year, a month or a day as ISO 8601 does; null if the calendar has no such day. */
   function isoDate({ year, month, day }) {
     if (!month) return year;
-    if (isNaN(month)) month = MONTHS.findIndex(name => name.startsWith(month.toLowerCase())) + 1;
+    if (Number.isNaN(+month)) month = MONTHS.findIndex(name => name.startsWith(month.toLowerCase())) + 1;
     else if (month > 12 && day) [month, day] = [day, month]; // 11/22/2023
-    const date = [year, month, day].filter(Boolean).map(part => `${part}`.padStart(2, "0")).join("-");
+    const date = [year, month, day]
+      .filter(Boolean)
+      .map(part => `${part}`.padStart(2, "0"))
+      .join("-");
     return new Date(date).toJSON()?.startsWith(date) ? date : null;
   }
 
@@ -61,7 +65,7 @@ const Question = (() => {
       const isCommon = Vocabulary.SMALL.has(token) || isAmong(Vocabulary.WORDS, token);
       const isNews = isAmong(Vocabulary.NEWS, token);
       const isLast = index === tokens.length - 1;
-      const meaning = isCommon || isNews ? token : guessMeaning(token, isLast && index > 0) ?? token;
+      const meaning = isCommon || isNews ? token : (guessMeaning(token, isLast && index > 0) ?? token);
       return { text: token, meaning, isCommon, isNews, isLast, isAfterIn: tokens[index - 1] === "in" };
     });
   }
@@ -69,7 +73,8 @@ const Question = (() => {
   /** Return the concepts in some words, whether they are on politics or plainly not, and the words that are left. */
   function readConcepts(allWords) {
     const words = allWords.filter(word => !Vocabulary.SMALL.has(word.text));
-    const concepts = new Set(), left = [];
+    const concepts = new Set();
+    const left = [];
     let isPolitical = words.some(word => word.isNews);
     for (let start = 0; start < words.length; start++) {
       const isAt = (text, offset) => [text, `${text}s`].includes(words[start + offset]?.meaning);

@@ -4,15 +4,17 @@
 const Saving = (() => {
   const { LICENCE, isSite, isServed, home, caveat, address, metadata, sourceLine, framing, hasOwnLicence } = Export;
   const { csvOf, download, create, joined, textOf, today } = Export;
-  const $ = query => document.querySelector(query), all = (query, root) => [...root.querySelectorAll(query)];
-  const page = document.body.dataset, DOTS_PER_METRE = 11811;  // 300 dpi
+  const $ = query => document.querySelector(query);
+  const all = (query, root) => [...root.querySelectorAll(query)];
+  const page = document.body.dataset;
+  const DOTS_PER_METRE = 11811; // 300 dpi
   const isChart = figure => figure.matches("figure.count:has(~ #builder)");
 
   // --- pictures ------------------------------------------------------------------------------------------------------
 
   async function font() {
     if (!isSite) return $("style").textContent.match(/data:font[^)]+/)[0];
-    const response = isServed && await fetch("libre-franklin.woff2").catch(() => null);
+    const response = isServed && (await fetch("libre-franklin.woff2").catch(() => null));
     if (!response?.ok) return null;
     return `data:font/woff2;base64,${btoa(String.fromCharCode(...new Uint8Array(await response.arrayBuffer())))}`;
   }
@@ -28,7 +30,8 @@ const Saving = (() => {
   }
 
   async function traced(figure, { title }) {
-    const [face] = await Promise.all([font(), document.fonts.ready]), [head, foot] = framing(figure, title);
+    const [face] = await Promise.all([font(), document.fonts.ready]);
+    const [head, foot] = framing(figure, title);
     const sheet = create("div", { className: "sheet exported" }, head, figure.cloneNode(true), foot);
     figure.after(sheet);
     try {
@@ -45,11 +48,12 @@ const Saving = (() => {
   function sourcesOf(figure) {
     if (!isChart(figure)) return [sourceLine(figure, ".control, .further-sources")];
     const licence = hasOwnLicence(figure) ? "" : " CC BY 4.0.";
-    const publishers = $(".poll") ? [] : Builder.view().publishers;  // the seats of a poll are the reader's
+    const publishers = $(".poll") ? [] : Builder.view().publishers; // the seats of a poll are the reader's
     return Counts.sourceLines({ publishers }).flatMap(line => [`${line}.${licence}`, `${line}.`]);
   }
 
-  const drawn = (figure, options) => Chart.draw(Builder.view(), { ...options, note: noteOf(figure), sources: sourcesOf(figure) });
+  const drawn = (figure, options) =>
+    Chart.draw(Builder.view(), { ...options, note: noteOf(figure), sources: sourcesOf(figure) });
 
   async function svg(figure, options) {
     return new Blob([await (isChart(figure) ? drawn : traced)(figure, options)], { type: "image/svg+xml" });
@@ -58,8 +62,9 @@ const Saving = (() => {
   async function png(figure, options) {
     const image = create("img", { src: URL.createObjectURL(await svg(figure, options)) });
     await image.decode();
-    const mm = isChart(figure) && Chart.SIZES[options.size].mm, width = mm ? Math.round(mm * DOTS_PER_METRE / 1000) : 2 * image.width;
-    const canvas = create("canvas", { width, height: Math.round(width * image.height / image.width) });
+    const mm = isChart(figure) && Chart.SIZES[options.size].mm;
+    const width = mm ? Math.round((mm * DOTS_PER_METRE) / 1000) : 2 * image.width;
+    const canvas = create("canvas", { width, height: Math.round((width * image.height) / image.width) });
     const context = canvas.getContext("2d");
     if (isChart(figure)) Object.assign(context, { fillStyle: "#fff" }).fillRect(0, 0, canvas.width, canvas.height);
     context.drawImage(image, 0, 0, canvas.width, canvas.height);
@@ -70,7 +75,8 @@ const Saving = (() => {
 
   // A layout program takes the size on paper from the chunk pHYs, which no browser writes. This one says 300 dpi.
   function withResolution(file) {
-    const HEADER_BYTES = 33, chunk = "00000009" + "70485973" + "00002e23" + "00002e23" + "01" + "78a53f76";
+    const HEADER_BYTES = 33;
+    const chunk = "00000009" + "70485973" + "00002e23" + "00002e23" + "01" + "78a53f76";
     const bytes = Uint8Array.from(chunk.match(/../g), pair => parseInt(pair, 16));
     return new Blob([file.slice(0, HEADER_BYTES), bytes, file.slice(HEADER_BYTES)], { type: file.type });
   }
@@ -88,8 +94,16 @@ const Saving = (() => {
   }
 
   function csv(figure, { title }) {
-    const assumption = noteOf(figure), [source] = sourcesOf(figure), dated = isChart(figure) && { date: Counts.data.day };
-    const rows = rowsOf(figure).map(row => ({ ...row, ...dated, ...title && { "chart title": title }, ...assumption && { assumption }, source }));
+    const assumption = noteOf(figure);
+    const [source] = sourcesOf(figure);
+    const dated = isChart(figure) && { date: Counts.data.day };
+    const rows = rowsOf(figure).map(row => ({
+      ...row,
+      ...dated,
+      ...(title && { "chart title": title }),
+      ...(assumption && { assumption }),
+      source,
+    }));
     const columns = [...new Set(rows.flatMap(Object.keys))];
     return csvOf([columns, ...rows.map(row => columns.map(column => row[column]))]);
   }
@@ -97,14 +111,28 @@ const Saving = (() => {
   function citation(figure) {
     const { title, dateline, assumption } = metadata(figure);
     const what = `Formateur: “${title.replace(/(?<![.?])$/, ".")}”`;
-    const record = `Record of ${document.querySelector("[data-record-date]").dataset.recordDate}.`;
+    const record = `Record of ${$("[data-record-date]").dataset.recordDate}.`;
     const retrieved = page.dated && `Retrieved ${today()}.`;
     const licence = !hasOwnLicence(figure) && "Data: CC BY 4.0.";
-    return joined(" ", what, `${dateline}.`, assumption, sourceLine(figure), record, retrieved, licence, address(figure));
+    return joined(
+      " ",
+      what,
+      `${dateline}.`,
+      assumption,
+      sourceLine(figure),
+      record,
+      retrieved,
+      licence,
+      address(figure),
+    );
   }
 
   function embed(figure) {
-    const frame = create("iframe", { src: address(figure, { embed: figure.id }), title: metadata(figure).title, height: 600 });
+    const frame = create("iframe", {
+      src: address(figure, { embed: figure.id }),
+      title: metadata(figure).title,
+      height: 600,
+    });
     frame.style = "width: 100%; min-width: 320px; max-width: 600px; border: 0";
     return frame.outerHTML + create("script", { async: true, src: new URL("embed.js", home) }).outerHTML;
   }
@@ -129,19 +157,28 @@ const Saving = (() => {
   }
 
   async function copy(text) {
-    const isCopied = await navigator.clipboard?.writeText(text).then(() => true, () => false);
+    const isCopied = await navigator.clipboard?.writeText(text).then(
+      () => true,
+      () => false,
+    );
     return [isCopied ? "Copied:" : "Copy this:", create("samp", {}, text)];
   }
 
   function createFields(figure) {
     const field = (label, tag, fields, ...children) => create("label", {}, label, create(tag, fields, ...children));
-    const box = (label, fields) => create("label", { className: "box" }, create("input", { type: "checkbox", ...fields }), label);
+    const box = (label, fields) =>
+      create("label", { className: "box" }, create("input", { type: "checkbox", ...fields }), label);
     const title = field("Title", "input", { name: "title", maxLength: 300, autocomplete: "off" });
     if (!isChart(figure)) return [title];
     return [
       title,
       field("Subtitle", "input", { name: "subtitle", maxLength: 300, autocomplete: "off" }),
-      field("Size", "select", { name: "size" }, ...Object.entries(Chart.SIZES).map(([key, { label }]) => new Option(label, key))),
+      field(
+        "Size",
+        "select",
+        { name: "size" },
+        ...Object.entries(Chart.SIZES).map(([key, { label }]) => new Option(label, key)),
+      ),
       box("Legend", { name: "hasLegend", checked: true }),
       box("Black and white", { name: "isGrey" }),
       field("Alt text", "textarea", { name: "alt", rows: 4 }),
@@ -150,10 +187,17 @@ const Saving = (() => {
 
   function createActions(figure, options, status) {
     const failed = () => ["This browser could not make it."];
-    const button = (text, act) => create("button", {
-      onclick: async () => status.replaceChildren(...await act().catch(failed)),
-    }, text);
-    return create("div", { className: "formats" },
+    const button = (text, act) =>
+      create(
+        "button",
+        {
+          onclick: async () => status.replaceChildren(...(await act().catch(failed))),
+        },
+        text,
+      );
+    return create(
+      "div",
+      { className: "formats" },
       ...[png, svg, csv].map(format => button(format.name.toUpperCase(), () => save(figure, format, options()))),
       button("Copy the picture", () => copyPicture(figure, options())),
       home && (!caveat || ($(".poll") && "portable" in figure.dataset)) && button("Embed", () => copy(embed(figure))),
@@ -161,14 +205,16 @@ const Saving = (() => {
       button("Cite", () => copy(citation(figure))),
       hasOwnLicence(figure)
         ? create("span", {}, "Free to use with its source line.")
-        : create("span", {}, "Free to use with credit. Data: ", create("a", { href: LICENCE }, "CC BY 4.0")));
+        : create("span", {}, "Free to use with credit. Data: ", create("a", { href: LICENCE }, "CC BY 4.0")),
+    );
   }
 
   /** Return what the fields say until a reader types in them. */
   function defaultsOf(figure) {
     const { title } = metadata(figure);
     if (!isChart(figure)) return { title };
-    const view = Builder.view(), subtitle = `${page.place}, ${page.dated}. ${view.subtitle}`;
+    const view = Builder.view();
+    const subtitle = `${page.place}, ${page.dated}. ${view.subtitle}`;
     return { title, subtitle, alt: joined(" ", Chart.describe(view, subtitle), noteOf(figure)) };
   }
 
@@ -178,13 +224,18 @@ const Saving = (() => {
   }
 
   function createForm(figure, menu) {
-    const status = create("p", { ariaLive: "polite" }), preview = isChart(figure) && create("img", { alt: "Preview of the chart" });
-    const form = create("div", { className: "options" }, ...createFields(figure)), fields = all("[name]", form), typed = new Set();
-    const options = () => Object.fromEntries(fields.map(field => [field.name, field.type === "checkbox" ? field.checked : field.value]));
+    const status = create("p", { ariaLive: "polite" });
+    const preview = isChart(figure) && create("img", { alt: "Preview of the chart" });
+    const form = create("div", { className: "options" }, ...createFields(figure));
+    const fields = all("[name]", form);
+    const typed = new Set();
+    const options = () =>
+      Object.fromEntries(fields.map(field => [field.name, field.type === "checkbox" ? field.checked : field.value]));
     function refresh() {
       if (!menu.open) return;
       const defaults = defaultsOf(figure);
-      for (const field of fields.filter(({ name }) => name in defaults && !typed.has(name))) field.value = defaults[field.name];
+      for (const field of fields.filter(({ name }) => name in defaults && !typed.has(name)))
+        field.value = defaults[field.name];
       if (preview) showPreview(preview, drawn(figure, options()));
     }
     form.oninput = ({ target }) => {
@@ -192,7 +243,7 @@ const Saving = (() => {
       refresh();
     };
     document.addEventListener("shown", () => {
-      status.replaceChildren();  // it was of another day or scenario
+      status.replaceChildren(); // it was of another day or scenario
       refresh();
     });
     form.append(createActions(figure, options, status), status);
@@ -206,7 +257,7 @@ const Saving = (() => {
   function open(figure, menu) {
     if (!refreshers.has(menu)) refreshers.set(menu, createForm(figure, menu));
     refreshers.get(menu)();
-    if (matchMedia("(pointer: coarse)").matches) return;  // a phone's keyboard would hide the picture
+    if (matchMedia("(pointer: coarse)").matches) return; // a phone's keyboard would hide the picture
     menu.querySelector("input").focus();
     menu.querySelector("input").select();
   }

@@ -14,7 +14,11 @@ const Scenario = (() => {
   const clipAll = values => Object.fromEntries(Object.entries(values).map(([key, value]) => [key, clip(value)]));
   const notify = (kind, values = {}) => notices.push(fill(data.text.notices[kind], clipAll(values)));
   const longDate = day => new Date(day).toLocaleDateString("en-GB", { dateStyle: "long", timeZone: "UTC" });
-  const items = list => (list ?? "").split(",").filter(Boolean).map(item => item.split(":"));
+  const items = list =>
+    (list ?? "")
+      .split(",")
+      .filter(Boolean)
+      .map(item => item.split(":"));
   const modelsOf = model => model?.vote?.ballots ?? [model].filter(Boolean);
 
   const hasChoices = ({ sheets, beside }) => [beside, ...sheets.values()].some(settings => settings.size);
@@ -22,21 +26,29 @@ const Scenario = (() => {
   /** Return the choices for a model in which they differ from its record; the rounds of a sheet may start differently. */
   function settingsOf({ sheets }, model) {
     const groups = new Map(model.groups.map(group => [group.id, group]));
-    return new Map([...sheets.get(model.sheet) ?? []].filter(([id, split]) => !isSame(split, Formulas.startOf(model, groups.get(id)))));
+    return new Map(
+      [...(sheets.get(model.sheet) ?? [])].filter(
+        ([id, split]) => !isSame(split, Formulas.startOf(model, groups.get(id))),
+      ),
+    );
   }
 
   // --- reading -------------------------------------------------------------------------------------------------------
 
   /** Return the pairs of choice and number in "for", in "25-for:43-against", or in an old link's "for:3" with its rebels. */
   function readShares(model, parts, seats) {
-    if (/^\d+-/.test(parts[0])) return parts.map(part => [part.replace(/^\d+-/, ""), parseInt(part)]);
-    const [choice = "", rebels = 0] = parts, opposite = model.choices[choice]?.opposite;
-    return [[choice, seats - rebels], ...rebels ? [[opposite, +rebels]] : []];
+    if (/^\d+-/.test(parts[0])) return parts.map(part => [part.replace(/^\d+-/, ""), parseInt(part, 10)]);
+    const [choice = "", rebels = 0] = parts;
+    const opposite = model.choices[choice]?.opposite;
+    return [[choice, seats - rebels], ...(rebels ? [[opposite, +rebels]] : [])];
   }
 
   function readSplit(model, group, parts) {
-    const seats = seatsOf(model, group), shares = readShares(model, parts, seats);
-    const allowed = model.vote ? Object.keys(model.choices) : [...model.offered, ...Object.keys(Formulas.startOf(model, group))];
+    const seats = seatsOf(model, group);
+    const shares = readShares(model, parts, seats);
+    const allowed = model.vote
+      ? Object.keys(model.choices)
+      : [...model.offered, ...Object.keys(Formulas.startOf(model, group))];
     const unknown = shares.find(([choice]) => !allowed.includes(choice));
     if (unknown) return void notify("choice", { name: unknown[0] });
     const split = Formulas.merge(shares.map(([choice, number]) => ({ [choice]: number })));
@@ -45,7 +57,8 @@ const Scenario = (() => {
   }
 
   function readSettings(model, list) {
-    const settings = new Map(), rounds = modelsOf(model).filter(other => other.sheet === model.sheet);
+    const settings = new Map();
+    const rounds = modelsOf(model).filter(other => other.sheet === model.sheet);
     for (const [id, ...parts] of items(list)) {
       const group = model.groups.find(other => other.id === id && seatsOf(model, other));
       if (!group) notify("party", { name: id });
@@ -65,19 +78,23 @@ const Scenario = (() => {
 
   /** Give the coalition the seats of a poll, and return whether they fit the chamber. */
   function readSeats(list) {
-    const model = data.coalition, parties = items(list), spare = [...data.spare];
+    const model = data.coalition;
+    const parties = items(list);
+    const spare = [...data.spare];
     const total = parties.reduce((sum, [, seats]) => sum + (/^\d+$/.test(seats) ? +seats : NaN), 0);
     for (const unit of model.units) unit.seats = 0;
     for (const [id, seats, name] of total === model.members ? parties : []) {
       let unit = unitOf(id);
       if (!unit && spare.length) {
-        const spareId = spare.shift(), group = model.groups.find(other => other.id === spareId);
+        const spareId = spare.shift();
+        const group = model.groups.find(other => other.id === spareId);
         unit = model.units[group.units[0]];
         group.name = clip(name ?? id);
       }
       (unit ?? unitOf(data.rest)).seats += +seats;
     }
-    if (parties.length && total !== model.members) notify("seats", { then: total || "no number", now: model.members });
+    if (parties.length && total !== model.members)
+      notify("seats", { before: total || "no number", now: model.members });
     return total === model.members;
   }
 
@@ -94,24 +111,28 @@ const Scenario = (() => {
   }
 
   function readChoices(state, address) {
-    const { model } = state, sheets = new Map(modelsOf(model).map(other => [other.sheet, other]));
+    const { model } = state;
+    const sheets = new Map(modelsOf(model).map(other => [other.sheet, other]));
     for (const [sheet, other] of sheets) state.sheets.set(sheet, readSettings(other, address.get(sheet)));
     state.beside = readSettings(model, address.get("beside"));
     const dropped = items(address.get("drop")).map(([id]) => id);
     const isKnown = id => modelsOf(model).some(other => Object.hasOwn(other.breaches, id));
     if (!dropped.every(isKnown)) notify("pledge");
     state.dropped = new Set(dropped.filter(isKnown));
-    const { total } = Counts.count(model, settingsOf(state, model)), then = address.get("was");
-    if (/^\d+$/.test(then) && +then !== total) notify("count", { then, now: total });
+    const { total } = Counts.count(model, settingsOf(state, model));
+    const then = address.get("was");
+    if (/^\d+$/.test(then) && +then !== total) notify("count", { before: then, now: total });
   }
 
   /** Return the state that a fragment gives, with `notices` on what it had to ignore. Its `model` may be null. */
   function read(fragment) {
-    const address = new URLSearchParams(fragment.slice(1)), day = address.get("on");
+    const address = new URLSearchParams(fragment.slice(1));
+    const day = address.get("on");
     notices = [];
-    if (day && day !== data.day && Date.parse(day)) notify("older", { then: longDate(day), now: longDate(data.day) });
-    const ballot = readBallot(address), model = ballot ?? data.coalition;
-    const seats = data.spare && (data.seats ?? address.get("seats"));  // the server has counted them itself
+    if (day && day !== data.day && Date.parse(day)) notify("older", { before: longDate(day), now: longDate(data.day) });
+    const ballot = readBallot(address);
+    const model = ballot ?? data.coalition;
+    const seats = data.spare && (data.seats ?? address.get("seats")); // the server has counted them itself
     const hasSeats = !data.spare || readSeats(seats);
     const state = { model, seats, hasSeats, sheets: new Map(), beside: new Map(), dropped: new Set(), notices };
     // A quorum was once counted apart from its vote.
@@ -133,12 +154,17 @@ const Scenario = (() => {
 
   /** Return the fragment for a state; empty for the record. */
   function write(state) {
-    const { model, seats, sheets, beside, dropped } = state, vote = model?.vote;
+    const { model, seats, sheets, beside, dropped } = state;
+    const vote = model?.vote;
     const fields = { seats, vote: vote?.id, in: vote && model.id !== vote.first && model.id };
     for (const [sheet, settings] of sheets) fields[sheet] = writeSettings(settings);
     Object.assign(fields, { drop: [...dropped].join(), beside: writeSettings(beside) });
     if (hasChoices(state)) {
-      Object.assign(fields, { on: data.day, about: model.subject, was: Counts.count(model, settingsOf(state, model)).total });
+      Object.assign(fields, {
+        on: data.day,
+        about: model.subject,
+        was: Counts.count(model, settingsOf(state, model)).total,
+      });
     }
     const address = new URLSearchParams(Object.entries(fields).filter(([, value]) => value));
     return `${address}`.replaceAll("%3A", ":").replaceAll("%2C", ",").replace(/^./, "#$&");

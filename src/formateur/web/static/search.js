@@ -4,9 +4,10 @@
 const Search = (() => {
   const CODE = ["matching.js", "vocabulary.js", "question.js", "destinations.js", "name-index.js"];
 
-  const field = document.getElementById("search-field");
+  const field = /** @type {HTMLInputElement} */ (document.getElementById("search-field"));
   const list = document.getElementById("search-results");
   const status = document.getElementById("search-status");
+  const links = () => [...list.querySelectorAll("a")];
   const isServed = "served" in field.dataset;
   const loading = new Map();
   let isReady = false;
@@ -43,28 +44,38 @@ const Search = (() => {
   // --- the field and its list ------------------------------------------------------------------
 
   function link({ href, title, notes }) {
-    const details = notes.filter(Boolean).flatMap(note => [" · ", element("bdi", {}, note)]).slice(1);
+    const details = notes
+      .filter(Boolean)
+      .flatMap(note => [" · ", element("bdi", {}, note)])
+      .slice(1);
     return element("a", { href }, element("b", {}, title), " ", element("small", {}, ...details));
   }
 
   function show(results, message = "") {
-    const chosen = selected && list.children[selected].href; // stays while more names arrive
-    list.replaceChildren(...results.map((result, index) => {
-      const option = Object.assign(link(result), { id: `search-result-${index}`, tabIndex: -1 });
-      option.setAttribute("role", "option");
-      return option;
-    }));
+    const chosen = selected && links()[selected].href; // stays while more names arrive
+    list.replaceChildren(
+      ...results.map((result, index) => {
+        const option = Object.assign(link(result), { id: `search-result-${index}`, tabIndex: -1 });
+        option.setAttribute("role", "option");
+        return option;
+      }),
+    );
     list.hidden = !results.length;
     isFinal = results[0]?.isFinal;
-    field.setAttribute("aria-expanded", !list.hidden);
+    field.setAttribute("aria-expanded", String(!list.hidden));
     status.textContent = results.length ? "" : message;
-    select(Math.max(0, [...list.children].findIndex(option => option.href === chosen)));
+    select(
+      Math.max(
+        0,
+        links().findIndex(option => option.href === chosen),
+      ),
+    );
   }
 
   function select(index) {
-    const options = [...list.children];
+    const options = links();
     selected = options.length && (index + options.length) % options.length;
-    options.forEach((option, place) => option.setAttribute("aria-selected", place === selected));
+    for (const [place, option] of options.entries()) option.ariaSelected = String(place === selected);
     field.setAttribute("aria-activedescendant", options[selected]?.id ?? "");
   }
 
@@ -75,7 +86,7 @@ const Search = (() => {
       show(results, text.trim() && message);
     };
     select(0);
-    list.setAttribute("aria-busy", true);
+    list.setAttribute("aria-busy", "true");
     if (!isReady) showIfCurrent([], "Loading the names …");
     try {
       const results = await find(text, first => showIfCurrent(first, "Loading the names …"));
@@ -96,16 +107,16 @@ const Search = (() => {
     } else if (event.key === "Enter") {
       const mayChange = list.hasAttribute("aria-busy") && !selected && !isFinal;
       if (list.hidden || mayChange) await update();
-      list.children[selected]?.click();
+      links()[selected]?.click();
     } else if (event.key === "Escape") {
       show([]);
     }
   }
 
   function onSlash(event) {
-    const isTyping = event.target.isContentEditable || event.target.matches?.(
-      "textarea, select, input:not([type=checkbox], [type=radio], [type=range])",
-    );
+    const isTyping =
+      event.target.isContentEditable ||
+      event.target.matches?.("textarea, select, input:not([type=checkbox], [type=radio], [type=range])");
     if (event.key !== "/" || isTyping || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     field.focus();

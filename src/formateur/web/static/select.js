@@ -2,17 +2,31 @@
 /* Selecting rows of a table of the world, as report/world/query.py and conditions.py do; a test holds them together.
    A cell is null if it is not on record, and "" if it does not apply. A condition gives true, false or null. */
 const Select = (() => {
-  const FIRST_DAY = "0001-01-01", OPEN_END = "9999-12-31", DAY_MILLISECONDS = 86_400_000;
+  const FIRST_DAY = "0001-01-01";
+  const OPEN_END = "9999-12-31";
+  const DAY_MILLISECONDS = 86_400_000;
   const COMPARISONS = {
-    "=": (a, b) => a === b, ">": (a, b) => a > b, ">=": (a, b) => a >= b, "<": (a, b) => a < b, "<=": (a, b) => a <= b,
+    "=": (a, b) => a === b,
+    ">": (a, b) => a > b,
+    ">=": (a, b) => a >= b,
+    "<": (a, b) => a < b,
+    "<=": (a, b) => a <= b,
   };
   const CONDITION = /^(\w+)(!=|>=|<=|=|>|<|~)(.+)$/;
-  const TRUTHS = new Map([["yes", 1], ["true", 1], ["no", 0], ["false", 0]]);
+  const TRUTHS = new Map([
+    ["yes", 1],
+    ["true", 1],
+    ["no", 0],
+    ["false", 0],
+  ]);
   const isText = column => ["string", "list"].includes(column.type);
   const isDate = column => column.type.endsWith("date");
   const isUnknown = cell => cell === null || cell === "unknown";
   const isBlank = cell => isUnknown(cell) || cell === "";
-  const later = (a, b) => a > b ? a : b, earlier = (a, b) => a < b ? a : b;
+  // biome-ignore-start lint/complexity/useMathMinMax: days are strings
+  const later = (a, b) => (a > b ? a : b);
+  const earlier = (a, b) => (a < b ? a : b);
+  // biome-ignore-end lint/complexity/useMathMinMax: days are strings
   const daysBetween = (first, last) => (Date.parse(last) - Date.parse(first)) / DAY_MILLISECONDS;
   let letters = {};
 
@@ -20,25 +34,34 @@ const Select = (() => {
   class Problem extends Error {}
 
   function fold(text) {
-    const plain = String(text).toLowerCase().normalize("NFKD").replace(/\p{M}/gu, "").replace(/[^ -~]/g, one => letters[one] ?? one);
-    const words = (plain.match(/[\p{L}\p{N}_]+/gu) ?? []).map(word => word.replace(/^ال(?=..)/, ""));  // the Arabic article
+    const plain = String(text)
+      .toLowerCase()
+      .normalize("NFKD")
+      .replace(/\p{M}/gu, "")
+      .replace(/[^ -~]/g, one => letters[one] ?? one);
+    const words = (plain.match(/[\p{L}\p{N}_]+/gu) ?? []).map(word => word.replace(/^ال(?=..)/, "")); // the Arabic article
     return words.join(" ").replace(/^the /, "");
   }
 
-  /** Return a table as its script has it, with cells by name. */
+  /** Return a table as its script has it, with cells by name.
+   * @param {CompareTable} table */
   function unpack(table) {
     letters = table.letters;
-    for (const place of table.places) {
-      place.rows = place.rows.map(([values, first, next, changes]) => ({
-        place, first, next, changes, cells: Object.fromEntries(table.columns.map(({ name }, index) => [name, values[index]])),
-      }));
-    }
-    return table;
+    const named = values => Object.fromEntries(table.columns.map(({ name }, index) => [name, values[index]]));
+    const places = table.places.map(packed => {
+      const place = { ...packed, rows: [] };
+      for (const [values, first, next, changes] of packed.rows) {
+        place.rows.push({ place, first, next, changes, cells: named(values) });
+      }
+      return place;
+    });
+    return { ...table, places };
   }
 
   /** Return the first and the last day of a year, a month or a day. */
   function daysOf(period) {
-    const first = `${period}-01-01`.slice(0, 10), [year, month = 12, day] = period.split("-");
+    const first = `${period}-01-01`.slice(0, 10);
+    const [year, month = 12, day] = period.split("-");
     if (!/^\d{4}(-\d\d){0,2}$/.test(period) || !new Date(first).toJSON()?.startsWith(first)) {
       throw new Problem(`“${period}” is no date; write 2024, 2024-06 or 2024-06-30.`);
     }
@@ -46,15 +69,26 @@ const Select = (() => {
   }
 
   function unknownName(what, text, known) {
-    const wanted = fold(text), pairs = [...wanted.slice(1)].map((_, index) => wanted.slice(index, index + 2));
+    const wanted = fold(text);
+    const pairs = [...wanted.slice(1)].map((_, index) => wanted.slice(index, index + 2));
     const likeness = name => pairs.filter(pair => name.includes(pair)).length - name.length / 100;
     const ranked = known.map(name => [likeness(fold(name)), name]).sort((a, b) => b[0] - a[0]);
-    return new Problem(`There is no ${what} “${text}”. The nearest: ${ranked.slice(0, 5).map(pair => pair[1]).join(", ")}.`);
+    return new Problem(
+      `There is no ${what} “${text}”. The nearest: ${ranked
+        .slice(0, 5)
+        .map(pair => pair[1])
+        .join(", ")}.`,
+    );
   }
 
   function columnOf(table, name) {
     const column = table.columns.find(candidate => candidate.name === name);
-    if (!column) throw unknownName("column", name, table.columns.map(other => other.name));
+    if (!column)
+      throw unknownName(
+        "column",
+        name,
+        table.columns.map(other => other.name),
+      );
     return column;
   }
 
@@ -68,17 +102,21 @@ const Select = (() => {
   function parseCondition(table, text) {
     const [, name, sign, value] = text.match(CONDITION) ?? [];
     if (!value) throw new Problem(`“${text}” is no condition; write COLUMN=VALUE.`);
-    const column = columnOf(table, name), condition = { column, sign, value };
+    const column = columnOf(table, name);
+    const condition = { column, sign, value };
     if (!column.signs.includes(sign)) throw new Problem(`${name} takes one of ${column.signs.join(" ")}, not ${sign}.`);
     if (isText(column)) return { ...condition, matches: textMatcher(table, condition) };
-    if (isDate(column)) return { ...condition, firstDay: daysOf(value)[0], matches: cell => matchesDate(cell, condition) };
+    if (isDate(column))
+      return { ...condition, firstDay: daysOf(value)[0], matches: cell => matchesDate(cell, condition) };
     const number = TRUTHS.get(value.toLowerCase()) ?? (column.type === "boolean" ? NaN : Number(value));
-    if (Number.isNaN(number)) throw new Problem(`${name} cannot be “${value}”; write ${column.type === "boolean" ? "yes or no" : "a number"}.`);
+    if (Number.isNaN(number))
+      throw new Problem(`${name} cannot be “${value}”; write ${column.type === "boolean" ? "yes or no" : "a number"}.`);
     return { ...condition, matches: cell => COMPARISONS[sign.replace("!", "")](Number(cell), number) };
   }
 
   function textMatcher(table, { column, sign, value }) {
-    const parts = value.split(",").map(fold), known = valuesOf(table, column);
+    const parts = value.split(",").map(fold);
+    const known = valuesOf(table, column);
     const spellingsOf = place => {
       if (column.name === "name") return { [place.name]: place.aliases };
       return column.isParty ? place.spellings : {};
@@ -86,20 +124,30 @@ const Select = (() => {
     const aliases = table.places.flatMap(place => Object.values(spellingsOf(place)).flat());
     if (parts.includes("")) throw new Problem(`${column.name} cannot be “${value}”; write a name.`);
     const spelled = new Set([...known.map(fold), ...aliases]);
-    if (sign !== "~" && !spelled.has(fold(value)) && !parts.every(part => spelled.has(part))) throw unknownName("value", value, known);
+    if (sign !== "~" && !spelled.has(fold(value)) && !parts.every(part => spelled.has(part)))
+      throw unknownName("value", value, known);
     const isWhole = name => [...parts, fold(value)].includes(name);
     const fits = name => isWhole(name) || (sign === "~" && parts.some(part => name.includes(part)));
     return (cell, place) => {
-      const members = [cell].flat(), others = members.flatMap(member => spellingsOf(place)[member] ?? []);
-      if (members.filter(member => !isUnknown(member)).map(fold).some(fits) || others.some(isWhole)) return true;
+      const members = [cell].flat();
+      const others = members.flatMap(member => spellingsOf(place)[member] ?? []);
+      if (
+        members
+          .filter(member => !isUnknown(member))
+          .map(fold)
+          .some(fits) ||
+        others.some(isWhole)
+      )
+        return true;
       if (cell === "uncounted" && ["majority", "minority"].some(isWhole)) return null;
       return members.some(isUnknown) ? null : false;
     };
   }
 
   function matchesDate(cell, { sign, value }) {
-    if (cell.length >= value.length || !value.startsWith(cell)) return COMPARISONS[sign.replace("!", "")](cell.slice(0, value.length), value);
-    const [first, last] = daysOf(cell);  // a month or a year: only its very ends decide anything
+    if (cell.length >= value.length || !value.startsWith(cell))
+      return COMPARISONS[sign.replace("!", "")](cell.slice(0, value.length), value);
+    const [first, last] = daysOf(cell); // a month or a year: only its very ends decide anything
     if ([">=", "<"].includes(sign) && first.startsWith(value)) return sign === ">=";
     if (["<=", ">"].includes(sign) && last.startsWith(value)) return sign === "<=";
     return null;
@@ -127,13 +175,17 @@ const Select = (() => {
     const since = view.since ? daysOf(view.since)[0] : dayBegins;
     if (since > until) throw new Problem(`${view.since} is after ${view.date}; give an earlier year.`);
     if (since > new Date(Date.now() + DAY_MILLISECONDS).toJSON()) throw new Problem(`${since} is still to come.`);
-    const conditions = view.where.map(text => parseCondition(table, text)), sort = view.sort || table.sort;
+    const conditions = view.where.map(text => parseCondition(table, text));
+    const sort = view.sort || table.sort;
     const sortColumn = columnOf(table, sort.replace(/^-/, ""));
     const missing = [...conditions.map(({ column }) => column), sortColumn].find(column => column.isMissing);
     if (missing) throw new Problem(missing.credit);
     const bounds = conditions.filter(({ column, sign }) => column.isOwnDate && ["=", ">", ">="].includes(sign));
     return {
-      table, since, until, conditions,
+      table,
+      since,
+      until,
+      conditions,
       region: view.region,
       day: since === until && since,
       earliest: bounds.map(condition => condition.firstDay).reduce(later, since),
@@ -156,27 +208,43 @@ const Select = (() => {
   function cellsOn(table, row, day) {
     if (table.isOfEvents) return { ...cellsUntil(table, row, day), eu: isInEu(row.place, day, day) };
     const cells = { ...cellsUntil(table, row, day), eu: isInEu(row.place, day, day), ended: "", latest: true };
-    const last = later(earlier(day, row.place.asOf), row.first), waited = daysBetween(row.first, last);
-    if ("in_office" in cells) return { ...cells, in_office: true, days_in_office: cells.started && daysBetween(cells.started, last) };
-    return cells.days_waited > waited ? { ...cells, ...table.withoutGovernment, outcome: "open", days_waited: waited } : cells;
+    const last = later(earlier(day, row.place.asOf), row.first);
+    const waited = daysBetween(row.first, last);
+    if ("in_office" in cells)
+      return { ...cells, in_office: true, days_in_office: cells.started && daysBetween(cells.started, last) };
+    return cells.days_waited > waited
+      ? { ...cells, ...table.withoutGovernment, outcome: "open", days_waited: waited }
+      : cells;
   }
 
   /** Return a row with each make-up that it had in the period; the one to show is first. */
   function versionsOf(row, { since, until }) {
-    const { cells, changes } = row, isOther = version => version.cells.as_of !== cells.as_of;
+    const { cells, changes } = row;
+    const isOther = version => version.cells.as_of !== cells.as_of;
     const blank = Object.fromEntries(changes.flatMap(([, makeup]) => Object.keys(makeup)).map(name => [name, null]));
-    const held = [...changes.filter(([day]) => day <= since).slice(-1), ...changes.filter(([day]) => since < day && day <= until)];
+    const held = [
+      ...changes.filter(([day]) => day <= since).slice(-1),
+      ...changes.filter(([day]) => since < day && day <= until),
+    ];
     const makeups = held.length ? held.map(change => change[1]) : [{}];
-    return makeups.map(makeup => ({ ...row, cells: { ...cells, ...blank, ...makeup } })).sort((a, b) => isOther(a) - isOther(b));
+    return makeups
+      .map(makeup => ({ ...row, cells: { ...cells, ...blank, ...makeup } }))
+      .sort((a, b) => Number(isOther(a)) - Number(isOther(b)));
   }
 
   function rowsWithin({ table, day, since, until, region }, place) {
     if (table.name === "countries") return place.rows;
-    if (day) return place.rows.filter(row => row.first <= day && day < row.next).map(row => ({ ...row, cells: cellsOn(table, row, day) }));
+    if (day)
+      return place.rows
+        .filter(row => row.first <= day && day < row.next)
+        .map(row => ({ ...row, cells: cellsOn(table, row, day) }));
     return place.rows.flatMap(row => {
-      const first = later(row.first, since), last = earlier(table.name === "elections" || table.isOfEvents ? row.first : row.next, until);
+      const first = later(row.first, since);
+      const last = earlier(table.name === "elections" || table.isOfEvents ? row.first : row.next, until);
       const eu = isInEu(place, first, last);
-      return first <= last && (eu || region !== "EU") ? [{ ...row, cells: { ...cellsUntil(table, row, until), eu } }] : [];
+      return first <= last && (eu || region !== "EU")
+        ? [{ ...row, cells: { ...cellsUntil(table, row, until), eu } }]
+        : [];
     });
   }
 
@@ -194,7 +262,9 @@ const Select = (() => {
     if (["countries", "formations"].includes(table.name) || table.isOfEvents) return [];
     const first = place.rows[0]?.first ?? OPEN_END;
     const since = later(earliest > FIRST_DAY ? earliest : table.postwar, region === "EU" ? place.eu[0] : FIRST_DAY);
-    const vacancies = place.rows.slice(1).map((row, index) => daysBetween(later(place.rows[index].next, since), earlier(row.first, until)));
+    const vacancies = place.rows
+      .slice(1)
+      .map((row, index) => daysBetween(later(place.rows[index].next, since), earlier(row.first, until)));
     const missing = !rows.length && !(table.name === "elections" && first < until);
     const gaps = {
       missing,
@@ -217,20 +287,32 @@ const Select = (() => {
       return isText(sort) ? fold(cell) : cell;
     };
     const known = rows.filter(row => !isBlank(row.cells[sort.name])).map(row => [keyOf(row.cells[sort.name]), row]);
-    known.sort(([a], [b]) => ((a > b) - (a < b)) * (isDescending ? -1 : 1));
+    known.sort(([a], [b]) => (Number(a > b) - Number(a < b)) * (isDescending ? -1 : 1));
     return [...known.map(pair => pair[1]), ...rows.filter(row => isBlank(row.cells[sort.name]))];
   }
 
   /** Return the rows that a view selects, and what could not be judged; throw a Problem if it makes no sense. */
   function select(table, view) {
-    const query = parseQuery(table, view), places = placesOf(query);
-    const found = { query, places, total: 0, rows: [], unjudged: [], missing: [], late: [], interrupted: [], ruled: [] };
+    const query = parseQuery(table, view);
+    const places = placesOf(query);
+    const found = {
+      query,
+      places,
+      total: 0,
+      rows: [],
+      unjudged: [],
+      missing: [],
+      late: [],
+      interrupted: [],
+      ruled: [],
+    };
     for (const place of places) {
       const rows = rowsWithin(query, place);
       found.total += rows.length;
       for (const gap of gapsOf(query, place, rows)) found[gap].push(place);
       for (const row of rows.filter(item => item.next >= query.earliest && hasWords(query, item))) {
-        const versions = versionsOf(row, query), verdicts = versions.map(version => testAll(query, version));
+        const versions = versionsOf(row, query);
+        const verdicts = versions.map(version => testAll(query, version));
         if (verdicts.includes(true)) found.rows.push(versions[verdicts.indexOf(true)]);
         else if (verdicts[0] === null) found.unjudged.push(versions[0]);
       }

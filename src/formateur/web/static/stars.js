@@ -2,7 +2,14 @@
 /* The ids of the reader's countries, as the browser keeps them; and the star on a country's page, which adds or removes one. */
 const Stars = (() => {
   const KEY = "formateur-countries";
-  const parse = text => [...new Set(text.split(",").map(id => id.trim()).filter(Boolean))];
+  const parse = text => [
+    ...new Set(
+      text
+        .split(",")
+        .map(id => id.trim())
+        .filter(Boolean),
+    ),
+  ];
 
   /** Return the ids; null if the browser keeps nothing. */
   function read() {
@@ -31,12 +38,13 @@ const Stars = (() => {
   }
 
   function offer(star) {
-    const id = star.value, isStarred = () => (read() ?? []).includes(id);
-    const show = () => star.ariaPressed = isStarred();
+    const id = star.value;
+    const isStarred = () => (read() ?? []).includes(id);
+    const show = () => (star.ariaPressed = isStarred());
     star.onclick = () => {
       const others = (read() ?? []).filter(other => other !== id);
       if (save(isStarred() ? others : [...others, id])) show();
-      else location.href = `index.html#mine=${id}`;  // there the address holds the choice
+      else location.href = `index.html#mine=${id}`; // there the address holds the choice
     };
     star.hidden = false;
     watch(show);

@@ -5,8 +5,12 @@ const Trace = (() => {
   const FONT = "'Libre Franklin', Helvetica, Arial, sans-serif";
   const SHAPE = /^(id|d|[xy][12]?|c[xy]|r|width|height|pattern\w+)$/;
   // XML has no way to write most control characters.
-  const escape = text => String(text).replace(/[\0-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]/g, " ").replace(/[&<>"]/g, letter => `&#${letter.charCodeAt(0)};`);
-  const formatValue = value => typeof value === "number" ? +value.toFixed(2) : escape(value);
+  const escapeXml = text =>
+    String(text)
+      // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what it looks for
+      .replace(/[\0-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]/g, " ")
+      .replace(/[&<>"]/g, letter => `&#${letter.charCodeAt(0)};`);
+  const formatValue = value => (typeof value === "number" ? +value.toFixed(2) : escapeXml(value));
   const place = ({ x, y, width, height }) => ({ x, y, width, height });
   const context = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
 
@@ -22,12 +26,12 @@ const Trace = (() => {
     context.fillStyle = color;
     context.fillRect(0, 0, 1, 1);
     const [red, green, blue, alpha] = context.getImageData(0, 0, 1, 1).data;
-    return alpha ? `#${(red << 16 | green << 8 | blue).toString(16).padStart(6, "0")}` : "none";
+    return alpha ? `#${((red << 16) | (green << 8) | blue).toString(16).padStart(6, "0")}` : "none";
   }
 
   const fontFields = style => ({
     "font-size": parseFloat(style.fontSize),
-    "font-weight": Math.round(style.fontWeight / 100 - .01) * 100,
+    "font-weight": Math.round(style.fontWeight / 100 - 0.01) * 100,
     "letter-spacing": parseFloat(style.letterSpacing) || null,
   });
 
@@ -46,19 +50,26 @@ const Trace = (() => {
       Bottom: { y: bounds.y + bounds.height - edge("Bottom"), height: edge("Bottom") },
       Right: { x: bounds.x + bounds.width - edge("Right"), width: edge("Right") },
     };
-    const bar = style.backgroundImage.match(/^linear-gradient\((.+?\))/)?.[1];  // one colour, over a share of the width
+    const bar = style.backgroundImage.match(/^linear-gradient\((.+?\))/)?.[1]; // one colour, over a share of the width
     return [
       rect(bounds, style.backgroundColor),
-      bar && rect({ ...bounds, width: bounds.width * parseFloat(style.backgroundSize) / 100 }, bar),
+      bar && rect({ ...bounds, width: (bounds.width * parseFloat(style.backgroundSize)) / 100 }, bar),
       ...Object.entries(sides).map(([side, own]) => rect({ ...bounds, ...own }, style[`border${side}Color`])),
     ].join("");
   }
 
   function dot({ x, y, width }, style) {
-    const stroke = paint(style.borderTopColor), edge = stroke === "none" ? 0 : parseFloat(style.borderTopWidth);
+    const stroke = paint(style.borderTopColor);
+    const edge = stroke === "none" ? 0 : parseFloat(style.borderTopWidth);
     const circle = { cx: x + width / 2, cy: y + width / 2, r: (width - edge) / 2 };
     const dashes = style.borderTopStyle === "dotted" ? edge : null;
-    return tag("circle", { ...circle, fill: paint(style.backgroundColor), stroke, "stroke-width": edge, "stroke-dasharray": dashes });
+    return tag("circle", {
+      ...circle,
+      fill: paint(style.backgroundColor),
+      stroke,
+      "stroke-width": edge,
+      "stroke-dasharray": dashes,
+    });
   }
 
   function lines(node) {
@@ -81,33 +92,47 @@ const Trace = (() => {
     context.font = `${style.fontSize} ${style.fontFamily}`;
     const bounds = { x, y: y + context.measureText("").fontBoundingBoxAscent };
     const length = { textLength: width, lengthAdjust: "spacingAndGlyphs", "letter-spacing": null };
-    return tag("text", { ...bounds, ...fontFields(style), ...length, fill: paint(style.color) }, escape(line));
+    return tag("text", { ...bounds, ...fontFields(style), ...length, fill: paint(style.color) }, escapeXml(line));
   }
 
-  const layer = node => node instanceof Element && +getComputedStyle(node).zIndex || 0;
+  const layer = node => (node instanceof Element && +getComputedStyle(node).zIndex) || 0;
   const children = node => [...node.childNodes].sort((a, b) => layer(a) - layer(b));
 
   // Text below the floor is cut off on the page.
   function element(node, floor = Infinity) {
-    const style = getComputedStyle(node), bounds = place(node.getBoundingClientRect());
+    const style = getComputedStyle(node);
+    const bounds = place(node.getBoundingClientRect());
     if (style.display === "none" || style.visibility === "hidden" || style.opacity === "0") return "";
     if (style.overflow === "hidden") floor = bounds.y + bounds.height;
-    const child = item => item instanceof Text
-      ? lines(item).map(line => text(line, style, floor)).join("")
-      : element(item, floor);
+    const child = item =>
+      item instanceof Text
+        ? lines(item)
+            .map(line => text(line, style, floor))
+            .join("")
+        : element(item, floor);
     const background = (style.borderRadius === "50%" ? dot : box)(bounds, style);
     const inside = node instanceof SVGElement ? drawing(node, bounds, style) : children(node).map(child).join("");
-    return style.opacity < 1 ? tag("g", { opacity: style.opacity }, background + inside) : background + inside;
+    return +style.opacity < 1 ? tag("g", { opacity: style.opacity }, background + inside) : background + inside;
   }
 
   // --- drawings ------------------------------------------------------------------------------------------------------
 
   const shapes = node => [...node.children].map(shape).join("");
   const drawing = (node, bounds, { overflow }) =>
-    tag("svg", { ...bounds, viewBox: node.getAttribute("viewBox"), preserveAspectRatio: node.getAttribute("preserveAspectRatio"), overflow }, shapes(node));
+    tag(
+      "svg",
+      {
+        ...bounds,
+        viewBox: node.getAttribute("viewBox"),
+        preserveAspectRatio: node.getAttribute("preserveAspectRatio"),
+        overflow,
+      },
+      shapes(node),
+    );
 
   function shape(node) {
-    const style = getComputedStyle(node), name = node.localName;
+    const style = getComputedStyle(node);
+    const name = node.localName;
     if (name === "title" || style.display === "none") return "";
     if (name === "a") return shapes(node);
     const own = [...node.attributes].filter(item => SHAPE.test(item.name)).map(item => [item.name, item.value]);
@@ -116,7 +141,7 @@ const Trace = (() => {
       ...Object.fromEntries(own),
       fill: paint(style.fill),
       "fill-opacity": style.fillOpacity,
-      opacity: style.opacity < 1 ? style.opacity : null,
+      opacity: +style.opacity < 1 ? style.opacity : null,
       "stroke-dasharray": style.strokeDasharray === "none" ? null : style.strokeDasharray.replaceAll("px", ""),
       stroke: paint(style.stroke),
       "stroke-linecap": style.strokeLinecap === "butt" ? null : style.strokeLinecap,
@@ -124,16 +149,17 @@ const Trace = (() => {
       transform: node.getAttribute("transform") ?? (style.transform === "none" ? null : style.transform),
     };
     if (name !== "text") return tag(name, fields, shapes(node));
-    return tag(name, { ...fields, ...fontFields(style), "text-anchor": style.textAnchor }, escape(node.textContent));
+    return tag(name, { ...fields, ...fontFields(style), "text-anchor": style.textAnchor }, escapeXml(node.textContent));
   }
 
   function page(root, title, font) {
-    const { x, y, width, height } = root.getBoundingClientRect(), size = { width, height: Math.floor(height) };
+    const { x, y, width, height } = root.getBoundingClientRect();
+    const size = { width, height: Math.floor(height) };
     const face = `@font-face { font-family: "Libre Franklin"; font-weight: 100 900; src: url(${font}); }`;
-    const head = tag("title", {}, escape(title)) + (font ? tag("style", {}, face) : "");
+    const head = tag("title", {}, escapeXml(title)) + (font ? tag("style", {}, face) : "");
     const fields = { xmlns: "http://www.w3.org/2000/svg", ...size, viewBox: `${x} ${y} ${width} ${size.height}` };
     return tag("svg", { ...fields, "font-family": FONT }, head + element(root));
   }
 
-  return { page, tag, escape };
+  return { page, tag, escapeXml };
 })();

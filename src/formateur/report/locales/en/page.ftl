@@ -179,8 +179,8 @@ page-firmness = { $firmness ->
 page-which = See which
 page-unchanged = As on record.
 page-dropped = Given up: [pledge]
-page-link-older = This link was made on the record of [then]; this page has the record of [now].
-page-link-count = The count was [then], and is now [now].
+page-link-older = This link was made on the record of [before]; this page has the record of [now].
+page-link-count = The count was [before], and is now [now].
 page-link-subject = It was about another vote, so its choices are not applied.
 page-link-party = “[name]” is not a group of this chamber on this day, and is left out.
 page-link-choice = “[name]” is not a choice at this vote, and is left out.
@@ -189,7 +189,7 @@ page-link-vote = There is no vote “[name]” on this page, so it shows the rec
 page-link-ballot = This vote has no ballot “[name]”, so another is shown.
 page-link-same = [name] is now so on the record.
 page-link-pledge = A pledge that it gave up is no longer on record.
-page-link-seats = Its seats add up to [then], but this chamber has [now], so they are not shown.
+page-link-seats = Its seats add up to [before], but this chamber has [now], so they are not shown.
 page-split = Split [name]: [seats]
 
 ## Counting a ballot

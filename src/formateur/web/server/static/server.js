@@ -10,14 +10,14 @@ const STOPPED = isShared
   ? "The server cannot be reached."
   : "Formateur is no longer running. Start it again: formateur serve";
 
-const status = document.getElementById("server-status");
+const statusLine = document.getElementById("server-status");
 const versionAddress = `api/version?${new URLSearchParams({ page: tools.dataset.page })}`;
 let isSubmitting = false;
 let leavingUntil = 0;
 let isEditing = "editing" in tools.dataset;
 
 function say(text) {
-  if (status.textContent !== text) status.textContent = text;
+  if (statusLine.textContent !== text) statusLine.textContent = text;
 }
 
 function isTyping() {
@@ -52,7 +52,7 @@ function addPartyRow({ target }) {
 /* A slow browser scrolls to the focus before the other scripts have added their controls above it. */
 function scrollToFocus() {
   const focused = document.activeElement;
-  if (!focused.autofocus) return;
+  if (!focused.hasAttribute("autofocus")) return;
   // A field needs room for its error; a box may be taller than the screen.
   focused.scrollIntoView({ block: focused.matches("input") ? "center" : "nearest" });
 }
@@ -63,7 +63,7 @@ moreParties?.removeAttribute("hidden");
 moreParties?.addEventListener("click", addPartyRow);
 document.querySelector("main").addEventListener("submit", event => {
   isSubmitting = true;
-  event.target.after(status);
+  /** @type {Element} */ (event.target).after(statusLine);
   say("Working it out…");
 });
 for (const part of document.querySelectorAll("#server-tools, #server-if, .export")) {
