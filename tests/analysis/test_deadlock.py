@@ -178,7 +178,7 @@ def test_the_page_draws_the_wait_up_to_its_day_and_the_blocs_between_votes() -> 
     assert [(bar.place, bar.width, bar.span.until) for bar in page.wait.disputes] == [
         (0.64, 0.36, None)
     ]
-    assert page.seating.view.total == 329
+    assert page.seating.view.total.seats == 329
     assert "An Envoy of the Empire reportedly" in page.html()
 
 

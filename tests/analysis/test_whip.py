@@ -29,7 +29,7 @@ def test_partners_are_shown_and_are_no_verdict() -> None:
     assert [(row.key, row.seats) for row in bar(day).rows[:2]] == [("for", 68), ("in_talks", 66)]
     answer, view = fm.brief(day).answer, Seating(bar(day), day).view
     assert (answer.verdict, answer.promised, answer.with_partners) == ("can", 68, 134)
-    assert (view.total, view.wider_total, view.line) == (68, 134, 92)
+    assert (view.total.seats, view.total.margin, view.line) == (68, "134 with partners", 92)
 
 
 def test_a_partner_who_refuses_leaves_the_count_and_the_row() -> None:
@@ -46,7 +46,8 @@ def test_where_a_tie_saves_a_government_the_chart_keeps_its_line() -> None:
     day = on("Netherlands", "2017-04-12")
     line, view = bar(day).threshold, Seating(bar(day), day).view
     assert (line.seats, line.counts) == (76, "against")
-    assert (view.total, view.line, view.line_label, view.has_gap) == (85, 75, line.label, False)
+    assert (view.total.seats, view.total.margin) == (85, "")
+    assert (view.members - view.line, view.line_label) == (76, line.label)  # from the right
 
 
 @pytest.mark.parametrize("step", [17, pytest.param(1, marks=pytest.mark.slow)])

@@ -5,6 +5,7 @@ import re
 from collections.abc import Callable, Iterator
 from functools import cache
 from io import BytesIO
+from itertools import repeat
 from xml.etree.ElementTree import Element, fromstring
 
 import pytest
@@ -14,8 +15,9 @@ from playwright.sync_api import Browser, Page, expect
 from resvg_py import svg_to_bytes
 
 import formateur as fm
+from formateur.report.document.sections import Total
 from formateur.web.figures.colors import NEUTRAL
-from formateur.web.figures.hemicycle import Slice, View, draw, layout
+from formateur.web.figures.hemicycle import Sector, Slice, View, draw, layout
 from formateur.web.render import HERE
 from formateur.web.views.polity_page import PolityPage
 
@@ -99,9 +101,12 @@ def test_by_keyboard_the_socialists_abstain_and_the_chart_is_saved_under_a_title
     svg = saved_svg(page)
     assert words_in(svg, "title") == "Short"
     assert "Short" not in page.url
-    marks = {side: svg.findall(f".//*[@id='{side}']/*/*") for side in ("for", "abstain", "against")}
+    marks = {
+        side: svg.findall(f".//*[@id='{side}']/*/{{*}}path")
+        for side in ("for", "abstain", "against")
+    }
     assert [len(side) for side in marks.values()] == [263, 68, 208]
-    assert len(svg.findall(".//*[@id='socialists-abstain']/*")) == 68
+    assert len(svg.findall(".//*[@id='socialists-abstain']/{*}path")) == 68
     assert Axe().run(page, options={"preload": False}).response["violations"] == []
 
 
@@ -169,7 +174,7 @@ def test_rules_that_are_no_plain_majority(visit: Visit) -> None:
 
     page = visit("Bosnia", "#vote=censure")
     expect(page.locator("#rule")).to_contain_text("No single line can be drawn")
-    expect(page.locator("#seats .threshold")).to_be_hidden()
+    expect(page.locator("#seats .threshold")).to_have_count(0)
 
 
 @pytest.mark.parametrize(
@@ -193,23 +198,39 @@ def test_an_address_that_does_not_fit_opens_the_record_and_says_so(
     expect(page.locator("#seats .big")).to_have_text(str(total))
 
 
-def test_the_script_seats_a_chamber_as_the_page_does(visit: Visit) -> None:
+def test_the_script_paints_a_chamber_as_python_does(visit: Visit) -> None:
     page = visit("France", "")
     paint = """([drawing, view, layout]) => {
       const svg = document.querySelector(".hemicycle");
-      svg.innerHTML = drawing;
-      const read = () => [svg.querySelector(".seats path").getAttribute("d"), svg.querySelector(".line").getAttribute("transform")];
-      const before = read();
-      Hemicycle.paint(svg, view, layout);
-      return [before, read()].map(texts => texts.join(" ").match(/-?[\\d.]+/g).map(Number));
+      const read = content => {
+        svg.innerHTML = content;
+        const all = (query, get) => [...svg.querySelectorAll(query)].map(get);
+        const names = ["d", "transform", "x", "y", "startOffset"];
+        const shapes = all("*", node => names.map(name => node.getAttribute(name)).join(" "));
+        const texts = all("text", node => [node.getAttribute("class"), node.textContent]);
+        const marks = all("[data-mark]", node => node.dataset.mark);
+        return [shapes.join(" ").match(/-?[\\d.]+/g).map(Number), texts, marks];
+      };
+      return [read(drawing), read(Hemicycle.draw(view, undefined, layout))];
     }"""
-    for members in (1, 3, 12, 13, 60, 329, 925):
-        line = members // 2 + 1
-        drawing = draw(View(members, "for", (Slice("A", NEUTRAL, members, 0),), line=line))
-        sides = [{"style": "solid", "slices": [{"seats": members}]}]
-        view = {"sides": sides, "line": line, "total": members}
+    for members in (5, 12, 13, 60, 329, 925):
+        sides = [*zip(("for", "undeclared", "abstains", "boycotts"), repeat(members // 5))]
+        sides.append(("against", members - 4 * (members // 5)))
+        sectors = [
+            Sector(side, side, (Slice("A", NEUTRAL, seats),), is_counted=side == "for")
+            for side, seats in sides
+        ]
+        line, total = members * 2 // 3, Total(1, "in favour", "2 short", is_short=True)
+        drawing = draw(View(members, tuple(sectors), total, line, "quorum 220"))
+        view = {"line": line, "lineLabel": "quorum 220", "total": 1, "caption": "in favour"}
+        view |= {"margin": "2 short", "isShort": True, "sectors": []}
+        for side, seats in sides:
+            slices = [{"name": "A", "seats": seats, "color": ["#000", "#fff"]}]
+            sector = {"side": side, "label": side, "slices": slices, "isCounted": side == "for"}
+            view["sectors"].append(sector)
         python, script = page.evaluate(paint, [drawing, view, layout(members)._asdict()])
-        assert script == pytest.approx(python, abs=0.11)
+        assert script[0] == pytest.approx(python[0], abs=1)
+        assert script[1:] == python[1:]
 
 
 # --- the chart for print --------------------------------------------------------------------------
@@ -273,4 +294,4 @@ def test_a_title_is_only_ever_text(visit: Visit) -> None:
     assert [*rows[0]][:2] == ["name", "seats"]
     seats = {row["name"]: int(row["seats"]) for row in rows}
     assert (seats["Socialists (For)"], seats["Socialists (Abstain)"]) == (25, 43)
-    assert sum(seats.values()) == 574
+    assert (sum(seats.values()), seats["Vacant"]) == (577, 3)

@@ -298,7 +298,7 @@ def compare(page: Page, situation: Situation, number: int) -> Iterator[str]:
     if not (builder := create_builder(outlook)):
         return
     model, offered = builder.model, CHOICES[builder.mode]
-    data = builder_data(Seating(outlook.counts[0], situation, builder), [])["coalition"]
+    data = builder_data(Seating(builder.count, situation, builder), [builder], [])["coalitions"][0]
     samples = [{}, *(random_settings(builder, offered, rng) for _ in range(number - 1))]
     results = run_script(page, "coalition", data, samples)
     for settings, result in zip(samples, results, strict=True):
@@ -457,7 +457,7 @@ def compare_ballots(page: Page, situations: Iterable[Situation], number: int) ->
         votes, chamber = create_votes(Outlook(situation)), chamber_count(situation)
         if not votes or chamber is None:
             continue
-        data = builder_data(Seating(chamber, situation), votes)
+        data = builder_data(Seating(chamber, situation), [], votes)
         rng = Random(f"{situation.period.id} {situation.day}")
         ballots = [ballot for vote in votes for ballot in vote.ballots]
         models = [model for vote in data["votes"] for model in vote["ballots"]]

@@ -56,6 +56,12 @@ def tap(page: Page, *parties: str) -> None:
         page.get_by_role("button", name=party, exact=True).click(position={"x": 12, "y": 12})
 
 
+def move(page: Page, choice: str, *parties: str) -> None:
+    for party in parties:
+        group = page.get_by_role("radiogroup", name=party, exact=True)
+        group.get_by_role("radio", name=choice, exact=True).check()
+
+
 def expect_count(page: Page, total: int, verdict: str) -> None:
     expect(page.locator("#seats .big")).to_have_text(str(total))
     expect(page.locator("#verdict")).to_have_text(re.compile(f"^{total} .*{verdict}"))
@@ -81,14 +87,13 @@ def test_the_spd_leaves_and_greens_and_afd_break_named_pledges_until_back_undoes
     tap(page, "SPD")
     expect_count(page, 208, r"108 short of a majority\.")
     expect(page.locator("#tally")).to_contain_text("An assumption, not the record.")
-    tap(page, "Greens", "AfD")
+    move(page, "In the cabinet", "Greens", "AfD")
     expect_count(page, 443, "a majority, but this breaks four pledges")
     assert broken(page) == {
         *("gruene-never-with-afd", "csu-never-with-gruene"),
         *("cdu-not-relying-on-afd", "csu-not-relying-on-afd"),
     }
-    dots = page.locator("#seats .hemicycle .solid").evaluate_all("all => all.map(p => p.outerHTML)")
-    assert "".join(dots).count("z") - "".join(dots).count("z<") == 443
+    expect(page.locator("#seats .hemicycle [data-mark=disc] path")).to_have_count(443)
     page.go_back()
     expect_count(page, 293, "23 short")
     page.go_back()
@@ -102,7 +107,8 @@ def test_a_formateur_reaches_61_both_ways_and_a_link_carries_what_was_given_up(
     page: Page, context: BrowserContext
 ) -> None:
     visit(page, VETOED)
-    tap(page, "Greens", "Limes")
+    tap(page, "Greens")
+    move(page, "For", "Limes")
     expect_count(page, 67, "enough, but this breaks two pledges")
     expect(page.locator("#verdict")).to_be_in_viewport(ratio=1)
     assert broken(page) == {"oranges-not-relying-on-greens", "yellows-not-relying-on-greens"}
@@ -117,7 +123,8 @@ def test_a_formateur_reaches_61_both_ways_and_a_link_carries_what_was_given_up(
     expect(recipient.locator("#notice")).to_be_empty()
 
     page.get_by_role("button", name="Start again").click()
-    tap(page, "Whites", "Greys")
+    tap(page, "Whites")
+    move(page, "For", "Greys")
     expect_count(page, 61, "enough, but this breaks one pledge")
     assert broken(page) == {"greys-backs-bright"}
 
@@ -153,7 +160,7 @@ def test_the_verdict_names_a_later_ballot_an_open_cabinet_and_an_inference(
 
 def test_a_preset_passes_with_the_number_of_its_row(page: Page) -> None:
     visit(page, IRAQ)
-    routes = page.locator(".routes > li:has(.preset)").all()
+    routes = page.locator("#bars .routes > li:has(.preset)").all()
     assert len(routes) >= 2
     for route in routes:
         route.locator(".preset").click()
@@ -164,8 +171,31 @@ def test_a_preset_passes_with_the_number_of_its_row(page: Page) -> None:
         expect(page.locator("#notice")).to_be_empty()
 
 
+@at_both_widths
+def test_a_row_or_a_partner_goes_into_the_builder_on_election_night(
+    page: Page, tmp_path: Path
+) -> None:
+    file = tmp_path / "page.html"
+    file.write_text(PolityPage(fm.load("Germany").on("2025-02-23")).html(), encoding="utf-8")
+    page.goto(file.as_uri())
+    expect(page.locator("#seats .name").filter(has_text="CDU/CSU 208")).to_be_visible()
+    page.get_by_role("link", name="Try it: CDU/CSU, SPD").click()
+    expect_count(page, 328, "enough")
+    expect(page.locator("#seats .big")).to_be_in_viewport()
+    camp = page.locator("details", has_text="the rest for the CDU/CSU")
+    camp.locator("summary").click()
+    camp.get_by_role("link", name="Try it: AfD").click()
+    expect_count(page, 360, "break")
+    page.get_by_role("button", name="Start again").click()
+    expect(page.locator("#seats .big")).to_have_text("630")
+    tap(page, "SPD")  # whoever leads
+    move(page, "In the cabinet", "Greens", "Left")
+    expect_count(page, 269, "47 short")
+
+
 def test_rebels_cost_a_majority_at_exactly_one_too_many(page: Page) -> None:
     visit(page, "germany.html")
+    page.get_by_label("Count a vote").select_option(label="Build a coalition")
     page.get_by_role("button", name="Split SPD").click()
     number = page.get_by_role("spinbutton", name="Outside", exact=True)
     number.fill("12")
@@ -184,7 +214,7 @@ def test_two_scenarios_stand_side_by_side_also_for_who_gets_the_link(page: Page)
     visit(page, "germany.html")
     tap(page, "SPD")
     page.get_by_role("button", name="Keep this").click()
-    page.get_by_role("combobox", name="Greens").select_option(label="Outside support")
+    move(page, "Outside support", "Greens")
     page.reload()
     expect(page.locator("#scenarios .big")).to_have_text(["208", "413"])
     assert not page.evaluate(IS_CUT)
@@ -195,9 +225,12 @@ def test_two_scenarios_stand_side_by_side_also_for_who_gets_the_link(page: Page)
 @pytest.mark.parametrize("context", [PHONE], ids=str, indirect=True)
 def test_on_a_phone_the_total_stays_in_view_whichever_party_is_tapped(page: Page) -> None:
     visit(page, ISRAEL)
-    for button in page.locator(".key .toggle").all():
+    for button in page.locator(".key .toggle:visible").all():
         button.click()
         expect(page.locator("#verdict")).to_be_in_viewport(ratio=1)
+        page.locator("#ballot .stances:visible").last.get_by_role("radio").first.check()
+        expect(page.locator("#verdict")).to_be_in_viewport(ratio=1)
+        page.get_by_label("Count a vote").select_option("")
 
 
 def test_the_builder_needs_only_the_keyboard(page: Page) -> None:
@@ -212,8 +245,10 @@ def test_the_builder_needs_only_the_keyboard(page: Page) -> None:
 
     tab_to("[data-group=whites] button")
     page.keyboard.press("Space")
-    tab_to("[data-group=greys] select")
-    page.keyboard.press("Home")
+    expect(page.locator("[data-party=whites] :checked")).to_be_focused()
+    tab_to("[data-party=greys] :checked")
+    while not page.locator("[data-party=greys] [value=for]").is_checked():
+        page.keyboard.press("ArrowLeft")
     expect_count(page, 61, "breaks one pledge")
     tab_to("#broken input")
     page.keyboard.press("Space")
@@ -360,7 +395,7 @@ def test_the_address_of_a_poll_shows_its_seats_to_whoever_gets_it(page: Page) ->
     expect(page.locator(".key li:visible .n")).to_have_text(["315", "189", "126"])
     tap(page, "SPD")
     expect_count(page, 315, "1 short of a majority")
-    tap(page, "Volt")
+    move(page, "In the cabinet", "Volt")
     expect(page.get_by_role("button", name="Split Volt: 126")).to_be_visible()
     page.reload()
     expect_count(page, 441, ": a majority")

@@ -306,6 +306,23 @@ def the_brief_has_another_chamber(answers: Answers, patch: Patch) -> None:
     answers.brief = with_section(answers.brief, answers.brief.find(SeatCount)[0], members=351)
 
 
+@breaks(pages.the_large_number_is_the_count_of_the_headline, "belgium 2011-12-10")
+def a_vote_held_is_drawn_as_the_government(answers: Answers, patch: Patch) -> None:
+    patch.setattr(Outlook, "headline_chart", property(lambda outlook: outlook.counts[0]))
+
+
+@breaks(pages.the_large_number_is_the_count_of_a_scenario)
+def a_scenario_has_the_chart_of_the_record(answers: Answers, patch: Patch) -> None:
+    first = answers.what_ifs[0]
+    answers.what_ifs = [first._replace(report=with_lead(first.report, text="He would have 11."))]
+
+
+@breaks(pages.every_seat_has_one_mark_and_silence_the_small_dot, "germany 2025-11-01")
+def who_is_silent_is_drawn_as_against(answers: Answers, patch: Patch) -> None:
+    patch.setitem(pages.MARKS, "others", "cross")
+
+
+@breaks(pages.every_row_and_partner_goes_into_a_builder_with_its_seats, TALKS)
 @breaks(pages.what_has_the_votes_passes_in_the_builder, "spain 2023-11-15")
 @breaks(pages.todays_hemicycle_and_builder_agree_with_the_model, TODAY)
 def everybody_is_against_in_the_builder(answers: Answers, patch: Patch) -> None:

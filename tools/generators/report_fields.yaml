@@ -86,11 +86,19 @@ PartySeats:
   is_inferred: True if the position is our reading, and was not stated.
   is_conditional: True if the position holds only on a condition.
   since: The day of the latest statement that the position rests on.
+  before: In the result of an election, the seats that it had before; otherwise null, as it is where that is not known.
+Total:
+  seats: The number that the count is about, which a chart prints large.
+  caption: What it is a number of.
+  margin: Its distance from the threshold in words; empty where that would mislead.
+  is_short: True if it falls short of the threshold.
+  status: Whether it is of a vote that was held, or of one to come, in words; empty where nobody votes.
 SeatRow:
   side: The position. A government is for, its outside support abstains, the opposition against, and those who back a third candidate others.
   seats: How many members hold it.
   parties: Who they are, the largest party first.
   key: Tells rows of one side apart, such as support and abstains; empty in a ballot's result.
+  is_counted: True if its seats are in the total of the count.
 Threshold:
   seats: The number at which the line stands.
   counts: What is counted. Votes against are counted from the far end of the bar, and so many block it.
@@ -103,7 +111,8 @@ SeatCount:
   rows: The positions, in the order of the bar.
   threshold: The line on the bar; null if no single number decides.
   notes: What the marks mean.
-  topic: A vote to come, a government's seats, the result of a ballot, or the bare chamber.
+  topic: A vote to come, a government's seats, the result of a ballot, the bare chamber, or on a page the result of an election.
+  total: The number that it is about.
 Comparison:
   before: The chamber on the record.
   after: The chamber under the scenario.

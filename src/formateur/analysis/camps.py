@@ -222,6 +222,7 @@ class Partner:
         pledges = [key for key in camp.breaches(self.joined) if key not in known]
         pledges += [pledge.id for pledge in self._own_pledges if self._is_against(pledge)]
         pledges += self._pledges_on_government(Position.AGAINST)
+        pledges += [key for key in self.joined.reluctance if key not in camp.alone.reluctance]
         talks = []
         for item in camp.rounds:
             if item.is_running and item.members & self.parties and not item.members & camp.parties:

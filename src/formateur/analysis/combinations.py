@@ -36,6 +36,8 @@ from formateur.analysis.whip import (
 from formateur.record.derived.bargaining import RoundStatus, failed_candidates, ruptures_among
 from formateur.record.derived.dissent import dissenters
 from formateur.record.events.disputes import Dispute
+from formateur.record.model.commitment_terms import Firmness
+from formateur.record.model.commitments import NeverWith
 from formateur.record.model.event import Entry, Subject
 from formateur.record.state.chambers import UPPER
 from formateur.voting.tally import Action
@@ -243,6 +245,25 @@ class Combination:
         for party, pledges in refusals_to_rely(self.analysis.question).items():
             if party in self.supporters or party in self.tolerating:
                 keys += pledges
+        return keys
+
+    @property
+    def reluctance(self) -> list[str]:
+        """The ids of the mere preferences of its parties not to govern with each other.
+
+        They change no count, but a reader who is told of no pledge should know of them.
+        """
+        situation, keys = self.analysis.situation, []
+        if self.is_government or self.is_over or rule_kind(self.count) == "quorum":
+            return []
+        cabinet = set(self.cabinet)
+        for key, active in situation.commitments.items():
+            wish = active.commitment
+            if not isinstance(wish, NeverWith) or wish.level is not Firmness.PREFERENCE:
+                continue
+            authors, shunned = map(situation.parties_of, (wish.by, wish.never_with))
+            if cabinet.intersection(authors) and cabinet.intersection(shunned):
+                keys.append(key)
         return keys
 
     @property

@@ -93,11 +93,11 @@ def figures(answers: Answers) -> Iterator[tuple[str, set[int]]]:
     options = [row for table in tables for row in table.routes]
     rows = [row for row in options if row.bar.chamber == bar.chamber]
     view = Seating(bar, answers.situation).view
-    if view.line:
+    if view.line is not None:
         yield "line of the chart", {bar.threshold.seats, int(re.search(r"\d+", view.line_label)[0])}
     if bar.topic == "vote" and "before the vote" not in bar.title:
-        if view.kind == "for":
-            yield "total of the chart", {view.total, seats(bar, "for", "for_if")}
+        if any(row.is_counted and row.key in ("for", "for_if") for row in bar.rows):
+            yield "total of the chart", {view.total.seats, seats(bar, "for", "for_if")}
         yield from vote_figures(report, bar, rows)
         yield from vote_figures(answers.why, bar, rows)
     elif bar.topic == "chamber" and "what it takes" not in bar.title:

@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from copy import copy
 from functools import cache
 
@@ -12,10 +12,11 @@ import formateur as fm
 from formateur.analysis.counts.choices import IN_FAVOR, Choice, Split, truth_under
 from formateur.analysis.stability import assess_stability
 from formateur.record.catalog.library import RECORD_DATE, is_library_polity
-from formateur.report.document.sections import SeatCount
+from formateur.report.document.sections import Comparison, Routes, SeatCount, Sentence
 from formateur.report.lead.outlook import Outlook
 from formateur.report.polity.coalition_builder import CoalitionBuilder, create_builder
 from formateur.web.addresses import POLL_SUFFIX, parse_day_page, published_days
+from formateur.web.figures.hemicycle import MARKS
 from formateur.web.figures.seating import Seating
 from formateur.web.site.pages import pages
 from formateur.web.views.poll_page import takes_polls
@@ -23,14 +24,18 @@ from sweep.answers import Answers
 from sweep.invariants.registry import invariant
 
 SENTENCE_END = re.compile(r"(?<=\.)(?<!\bart\.) ")
+FIGURE = re.compile(r"(?<![\w.-])\d+(?:,\d{3})*(?![\w%])")
+NO_FIGURE = re.compile(r"\b\d\d? [A-Z][a-z]+( \d{4})?|[\d,]+ (days|times)|\b(19|20)\d\d\b")
+# These quote the record's own words, or count something that no chart has.
+WITHOUT_COUNT = ("news-marked", "news-ruling", "news-talks", "news-withdrew")
 MIN_WORDS = 6  # of a sentence that must not be repeated
 
 
 # --- the numbers ----------------------------------------------------------------------------------
 
 
-def assert_builder_starts_from_the_brief(builder: CoalitionBuilder, outlook: Outlook) -> None:
-    count, units = outlook.counts[0], builder.model.units
+def assert_builder_starts_from_its_count(builder: CoalitionBuilder) -> None:
+    count, units = builder.count, builder.model.units
     assert sorted(unit for group in builder.groups for unit in group.units) == [*range(len(units))]
     in_groups, in_rows = Counter[str](), Counter[str]()
     for group in builder.groups:
@@ -52,9 +57,65 @@ def assert_one_number(outlook: Outlook, seating: Seating) -> None:
         headline = outgoing[0]  # the first sentence is on a chamber that does not sit yet
         assert "until the new one" in seating.count.title
     stated = re.search(r"([\d,]+) of (?:the )?([\d,]+) seats", headline.text)
-    if stated and view.topic == "government":
+    if stated and seating.count.topic == "government":
         numbers = [int(number.replace(",", "")) for number in stated.groups()]
-        assert [view.total, view.members] == numbers
+        assert [view.total.seats, view.members] == numbers
+
+
+def figures_in(text: str) -> set[int]:
+    """Return the numbers of a sentence that may be seats or votes."""
+    return {int(number.replace(",", "")) for number in FIGURE.findall(NO_FIGURE.sub("", text))}
+
+
+def assert_large_number(sentences: Sequence[Sentence], count: SeatCount) -> None:
+    """If some ``sentences`` give seats or votes, the total of ``count`` is among them.
+
+    A sentence may also tell it by who is absent, by its distance from the line, or, for a result,
+    by the largest party.
+    """
+    worded = [sentence.text for sentence in sentences if sentence.key not in WITHOUT_COUNT]
+    figures, total = figures_in(" ".join(worded)), count.total.seats
+    line = count.threshold.seats if count.threshold else 0
+    if not figures - {count.members, line}:
+        return
+    told = {total, abs(total - line), abs(total - line) + 1} if line else {total}
+    if count.threshold and count.threshold.counts == "present":
+        told |= {count.seats("boycotts"), line}
+    if count.topic == "election":
+        told = {party.seats for party in count.rows[0].parties[:3]}
+    assert figures & told, (worded, count.total)
+
+
+@invariant("brief")
+def the_large_number_is_the_count_of_the_headline(answers: Answers) -> None:
+    outlook = Outlook(answers.situation)
+    if count := outlook.headline_chart:
+        assert_large_number(outlook.lead[:1], count)
+        is_vote = count.topic in ("vote", "result")
+        assert count.total.status or not is_vote, count.title
+
+
+@invariant("what_ifs")
+def the_large_number_is_the_count_of_a_scenario(answers: Answers) -> None:
+    for what_if in answers.what_ifs:
+        report = what_if.report
+        counts = [pair.after for pair in report.find(Comparison)] or report.find(SeatCount)
+        if counts:
+            assert_large_number(report.lead, counts[0])
+
+
+@invariant("page")
+def every_seat_has_one_mark_and_silence_the_small_dot(answers: Answers) -> None:
+    seating = answers.page.seating
+    if seating is None:
+        return
+    view = seating.view
+    assert sum(sector.seats for sector in view.sectors) == view.members
+    counted = sum(sector.seats for sector in view.sectors if sector.is_counted)
+    assert seating.count.is_plain or counted == view.total.seats
+    for entry in () if seating.count.is_plain else seating.entries:
+        if entry.row.key in ("undeclared", "unknown", "presumed", "outside"):
+            assert MARKS[entry.side] == "dot", entry.party.name
 
 
 def in_favor(builder: CoalitionBuilder, settings: Mapping[str, Split]) -> int:
@@ -65,28 +126,49 @@ def in_favor(builder: CoalitionBuilder, settings: Mapping[str, Split]) -> int:
 def the_page_has_the_numbers_of_the_brief(answers: Answers) -> None:
     page, brief = answers.page, answers.brief
     assert page.headline == brief.headline, (page.headline, brief.headline)
-    assert all(count == page.counts[0] for count in brief.find(SeatCount)[:1])
+    assert page.counts[:1] == [*filter(None, [page.outlook.headline_chart])] or not brief.find(
+        SeatCount
+    )
+    for count in brief.find(SeatCount)[:1]:
+        assert count in page.counts or count.is_plain or page.counts[0].topic == "election"
     if page.seating:
         assert_one_number(page.outlook, page.seating)
-    if page.builder:
-        assert_builder_starts_from_the_brief(page.builder, page.outlook)
+    for builder in page.builders:
+        assert_builder_starts_from_its_count(builder)
 
 
 @invariant("page")
 def what_has_the_votes_passes_in_the_builder(answers: Answers) -> None:
     page = answers.page
-    builder, answer = page.builder, page.report.answer
-    if not builder:
+    answer = page.report.answer
+    for builder in page.builders:
+        if answer and answer.verdict == "will" and builder.count.topic == "vote":
+            assert truth_under(builder.model.passes, builder.assignment({}))
+
+
+@invariant("page")
+def every_row_and_partner_goes_into_a_builder_with_its_seats(answers: Answers) -> None:
+    page = answers.page
+    if page.coalitions is None or not page.builders:
         return
-    if answer and answer.verdict == "will" and page.counts[0].topic == "vote":
-        assert truth_under(builder.model.passes, builder.assignment({}))
-    for route in (row for section in page.routes for row in section.routes):
-        if settings := builder.preset(route):
-            assignment = builder.assignment(settings)
-            assert truth_under(builder.model.passes, assignment), route.supporters
-            assert {*builder.broken(assignment)} <= {*route.breaks}, route.supporters
-            assert route.bar, route.supporters
-            assert in_favor(builder, settings) == route.bar.seats("for"), route.supporters
+    rows = [row for section in page.coalitions.find(Routes) for row in section.routes]
+    for camp in page.camps:
+        chamber = page.shown.chamber(page.builders[-1].count.chamber)
+        if Counter(camp.supporters) <= Counter(chamber.parties):
+            assert all(page.partner_preset(camp, partner) for partner in camp.partners), camp.name
+    for row in rows:
+        assert row.bar
+        assert page.preset(row) or row.bar.chamber != page.builders[-1].count.chamber
+        for builder in page.builders:
+            if (settings := builder.preset(row)) is None:
+                continue
+            assert in_favor(builder, settings) == sum(row.supporters.values()), row.supporters
+            # A row takes it that the others come, and vote against.
+            model, choices = builder.model, [*map(Counter, builder.assignment(settings))]
+            for unit in choices:
+                unit["against"] += unit.pop("undeclared", 0)
+            passes = truth_under(model.passes, choices) or truth_under(model.passes_later, choices)
+            assert passes or row.shortfall != 0, (builder.mode, row.supporters)
 
 
 @invariant("page")
@@ -98,13 +180,13 @@ def todays_hemicycle_and_builder_agree_with_the_model(answers: Answers) -> None:
     seating = Seating(outlook.counts[0], situation, builder)
     assert_one_number(outlook, seating)
     if builder:
-        assert_builder_starts_from_the_brief(builder, outlook)
-    if seating.view.topic != "government":
+        assert_builder_starts_from_its_count(builder)
+    if seating.count.topic != "government":
         return
     stability = assess_stability(situation)
     assert stability
-    assert seating.view.total == stability.supported
-    assert sum(part.seats for part in seating.view.slices) == stability.composition.whole.seated
+    assert seating.view.total.seats == stability.supported
+    assert sum(entry.party.seats for entry in seating.entries) == stability.composition.whole.seated
     if not builder:
         return
     assert in_favor(builder, {}) == stability.supported
@@ -146,7 +228,7 @@ def ballots_start_from_the_whip_count(answers: Answers) -> None:
             )
     shows_vote = page.counts and page.counts[0].topic == "vote"  # none without seats by party
     if page.votes and shows_vote and not page.outlook.lost_ballot:
-        assert page.builder or page.awaited_vote or len(page.shown.composition().parties) < 2
+        assert page.builders or page.awaited_vote or len(page.shown.composition().parties) < 2
 
 
 # --- the text -------------------------------------------------------------------------------------
@@ -206,7 +288,7 @@ def repeated_sentences(html: BeautifulSoup) -> list[str]:
     """Return what is said twice. Each route, provision and day of the history stands by itself."""
     main = copy(html.main)  # other invariants read the whole page
     for part in main.select(
-        ".s, .evidence, [hidden], figcaption, .routes .why, #history .story, #votes, #rules"
+        ".s, .evidence, [hidden], figcaption, .routes .why, .partners, .camp, #history .story, #votes, #rules"
     ):
         part.extract()
     blocks = main.select("h1, h2, h3, p, .points li, .names, .why")

@@ -36,7 +36,7 @@ def test_a_page_names_its_preview_which_has_the_colour_of_every_party(name: str)
     assert page.select_one("[rel=canonical]")["href"] == f"{URL}{name}.html"
     picture = Image.open(BytesIO(files[f"{name}.png"])).convert("RGB")
     assert picture.size == (1200, 630)
-    parties = set(re.findall(r"--c:#(\w+)", str(page.select("#seats .hemicycle .p.solid"))))
+    parties = set(re.findall(r"--c:#(\w+)", str(page.select("#seats .hemicycle [data-mark=disc]"))))
     assert len(parties) > 1
     assert parties <= {bytes(colour).hex() for _, colour in picture.getcolors(1200 * 630)}
 

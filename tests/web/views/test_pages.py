@@ -12,13 +12,14 @@ import pytest
 from bs4 import BeautifulSoup
 
 import formateur as fm
-from formateur.report.document.sections import Chronology, SeatCount
+from formateur.report.document.sections import Chronology, Partners, Routes, Total
+from formateur.report.lead.outlook import Outlook
 from formateur.report.polity.polity_history import MAX_EVENTS
 from formateur.report.timeline.chronology import timeline_report
 from formateur.storage.files import load_period
 from formateur.web.figures.colors import assign_colors
-from formateur.web.figures.hemicycle import Slice, View, draw
-from formateur.web.figures.seating import SIDES, Seating
+from formateur.web.figures.hemicycle import MARKS, Sector, Slice, View, draw
+from formateur.web.figures.seating import Seating
 from formateur.web.render import prose, typeset
 from formateur.web.site.pages import pages
 from formateur.web.views.polity_page import PolityPage
@@ -39,37 +40,79 @@ def seating_of(place: str, day: str, *assumptions: str) -> Seating:
 
 
 @pytest.mark.parametrize(
-    ("place", "day", "kind", "line", "total"),
+    ("place", "day", "total", "caption", "line", "status"),
     [
-        ("iraq-2021", "2022-02-06", "quorum", 220, 175),
-        ("spain-2016", "2016-08-30", "for", 176, 170),
-        ("sweden-2018", "2018-11-13", "against", 175, 195),
-        ("spain-2016", "2016-09-01", "for", 176, 170),  # half of those who vote
-        ("northern-ireland-2022", "2022-05-29", "for", None, 9),  # no one number decides
-        ("iraq-2021", "2022-02-07", "quorum", 220, 58),
-        ("iraq-2010", "2010-12-16", "for", 163, 271),  # 91 of them on conditions
-        ("nepal-2026", "2026-03-12", "for", 138, 182),  # votes against decide, and there are none
+        ("iraq-2021", "2022-02-06", 175, "can attend", 220, "Vote to come on 7 February"),
+        ("iraq-2021", "2022-02-07", 58, "attended", 220, "Sitting of 7 February"),
+        ("spain-2016", "2016-08-30", 170, "in favour", 176, "Vote to come"),
+        ("sweden-2018", "2018-11-13", 195, "against", 349 - 175, "Vote to come"),
+        ("spain-2016", "2016-09-01", 170, "in favour", 176, "Vote to come"),  # half of the voters
+        ("northern-ireland-2022", "2022-05-29", 9, "in favour", None, "Vote"),  # no one number
+        ("iraq-2010", "2010-12-16", 271, "in favour", 163, "Vote"),  # 91 of them on conditions
+        ("belgium", "2011-12-10", 89, "voted in favour", None, "Vote held on 10 December"),
+        ("portugal", "2015-11-10", 123, "for the motion", 116, "Vote held on 10 November"),
+        ("britain", "1979-03-28", 311, "for the motion", None, "Vote held"),  # it has no rule
+        ("germany", "2025-02-23", 630, "seats", None, "Election of 23 February"),
     ],
 )
 @pytest.mark.costly
 def test_the_picture_has_the_numbers_of_the_headline(
-    place: str, day: str, kind: str, line: int | None, total: int
+    place: str, day: str, total: int, caption: str, line: int | None, status: str
 ) -> None:
     view = seating_of(place, day).view
-    assert (view.kind, view.line, view.total) == (kind, line, total)
+    assert (view.total.seats, view.total.caption, view.line) == (total, caption, line)
+    assert view.total.status.startswith(status)
+
+
+def test_a_what_if_draws_the_number_of_its_headline() -> None:
+    total = seating_of("iraq-2021", "2022-02-06", "the Sadrists end their boycott").view.total
+    assert (total.seats, total.caption) == (247, "can attend")
 
 
 def test_every_seat_is_drawn_once() -> None:
     view = seating_of("iraq-2021", "2022-02-06").view
-    assert draw(view).count("zM") + draw(view).count('z"') == view.members
+    seats = BeautifulSoup(draw(view), "html.parser").select(".seats path")
+    marks = Counter[str]()
+    for path in seats:
+        marks[str(path["data-mark"])] += str(path["d"]).count("M")
+    assert marks == {"dot": 175, "ring": 154}
 
 
 def test_a_body_of_three_sits_in_one_row() -> None:
     (color,) = assign_colors([None])
-    drawn = draw(View(3, "for", (Slice("A", color, 1, 0), Slice("A", color, 2, 1)), line=2))
-    tops = [float(top) for top in re.findall(r"M[\d.]+ ([\d.]+)a", drawn)]
+    drawn = draw(View(3, (Sector("for", "For", (Slice("A", color, 3),)),), Total(3, "seats")))
+    tops = [int(top) for top in re.findall(r"M\d+ (\d+)m", drawn)]
     assert tops[0] == tops[2] > tops[1]
-    assert ">in favour<" in drawn
+
+
+def test_an_election_has_the_units_of_its_headline_and_only_known_changes() -> None:
+    page = page_of("germany", "2025-02-23")
+    assert "the CDU/CSU came first with 208" in page.headline
+    changes = {entry.party.name: entry.change for entry in page.seating.entries}
+    assert (changes["CDU/CSU"], changes["SPD"], changes["SSW"]) == ("+11", "−86", "±0")
+    assert "Without seats now: FDP (had 92)." in page.html()
+    portugal = seating_of("portugal", "2015-10-04")
+    assert [entry.change for entry in portugal.entries if entry.party.name == "PCP"] == [""]
+    assert all("Without seats" not in note.text for note in portugal.count.notes)
+
+
+def test_a_party_keeps_its_colour_in_every_chart_of_a_day() -> None:
+    page = page_of("netherlands", "2023-11-23")
+    drawn = {entry.party.name: entry.color for entry in page.seating.entries}
+    pieces = [piece for bar, _ in page.route_bars(page.routes[0]) for piece in bar.pieces]
+    assert len(pieces) > 10
+    assert [piece.name for piece in pieces if piece.color != drawn[piece.name]] == []
+
+
+def test_a_page_has_the_rows_and_the_partners_of_coalitions() -> None:
+    page = page_of("netherlands", "2023-11-23")
+    answer = fm.coalitions(page.situation)
+    assert (page.routes, page.camps) == (answer.find(Routes), answer.find(Partners))
+    rows = BeautifulSoup(page.html(), "html.parser").select("#routes .routes > li")
+    assert [int(row.select(".n")[0].text) for row in rows] == [
+        row["votes_for"] for row in answer.table("routes").rows
+    ]
+    assert "NSC would reportedly rather not sit in a cabinet with the PVV" in rows[2].text
 
 
 def test_the_title_of_a_later_source_does_not_give_away_what_came() -> None:
@@ -82,21 +125,21 @@ def test_the_title_of_a_later_source_does_not_give_away_what_came() -> None:
 def test_the_key_has_the_order_of_the_seats() -> None:
     seating = seating_of(*ALLIES_VETO)
     unfolded, _ = seating.key
-    styles = [style for style, _ in groupby(seating.view.styles[entry.side] for entry in unfolded)]
-    assert styles == ["solid", "dashed", "hollow"]  # only those in favour are filled
+    marks = [mark for mark, _ in groupby(MARKS[entry.side] for entry in unfolded)]
+    assert marks == ["disc", "dot", "dash", "cross"]
 
 
 def test_a_party_on_which_an_ally_will_not_rely_keeps_its_own_position() -> None:
     seats = Counter[str]()
     for entry in seating_of(*ALLIES_VETO).entries:
-        seats[entry.position] += entry.party.seats
+        seats[entry.row.label] += entry.party.seats
     assert seats == {"For": 48, "Will not oppose": 19, "None on record": 7, "Against": 46}
 
 
 @pytest.mark.costly
 def test_a_party_that_has_said_nothing_is_not_presumed_against() -> None:
-    entries = {entry.id: entry for entry in seating_of("israel-2021", "2021-06-12").entries}
-    assert entries["shas"].position == "None on record"
+    entries = {entry.party.id: entry for entry in seating_of("israel-2021", "2021-06-12").entries}
+    assert entries["shas"].row.label == "None on record"
 
 
 def test_each_return_that_would_make_the_quorum_has_a_bar_and_a_preset() -> None:
@@ -115,6 +158,7 @@ def test_an_option_with_abstentions_has_a_lower_line() -> None:
     assert [(bar.total, bar.line) for bar, _ in page.route_bars(page.routes[0])] == [
         (48, 51),
         (46, 61),
+        (61, 61),
     ]
 
 
@@ -134,7 +178,7 @@ def test_a_vote_that_abstentions_secure_is_not_drawn_as_short() -> None:
     answer = page_of("spain-2016", "2016-10-28").report.answer
     view = seating_of("spain-2016", "2016-10-28").view
     assert answer
-    assert (answer.verdict, view.total, view.line) == ("will", 170, 143)
+    assert (answer.verdict, view.total.seats, view.line) == ("will", 170, 143)
 
 
 @pytest.mark.slow
@@ -148,16 +192,10 @@ def test_page_and_json_have_the_headline_and_count_of_the_brief_on_every_day() -
         assert (data["headline"], data["answer"]) == (brief.headline, brief.to_data()["answer"])
         page = BeautifulSoup(files[f"sweden-{data['date']}.html"], "html.parser")
         assert page.select("title")[0].text == typeset(brief.headline)
-        count = brief.find(SeatCount)[0]
-        if count.topic != "result":
-            seats = sum(int(number.text) for number in page.select(".key .n"))
-            assert seats == sum(row.seats for row in count.rows)
-        if count.topic == "vote":
-            kind = Seating(count, formation.on(data["date"])).kind
-            counted = count.seats(*SIDES[kind][0])
-            if kind == "against":  # as in the headline, only those who have said so
-                counted -= sum(row.seats for row in count.rows if row.key == "presumed")
-            assert int(page.select(".big")[0].text) == counted
+        count = Outlook(formation.on(data["date"])).headline_chart
+        assert count
+        seats = sum(int(number.text) for number in page.select(".key .n"))
+        assert (seats, int(page.select(".big")[0].text)) == (count.members, count.total.seats)
 
 
 @pytest.mark.costly
@@ -189,20 +227,14 @@ parties:
     assert "&lt;b&gt;حزب" in html
     assert "<b>حزب" not in html
     data = json.loads(BeautifulSoup(html, "html.parser").select("#builder")[0].text)
-    assert data["coalition"]["groups"][0]["name"] == name
-
-
-def test_a_picture_without_a_vote_is_only_a_chamber() -> None:
-    (color,) = assign_colors(["#336699"])
-    view = View(9, "for", (Slice("A", color, 9, 0),), topic="chamber")
-    assert (view.total, view.caption) == (9, "members")
+    assert data["coalitions"][0]["groups"][0]["name"] == name
 
 
 @pytest.mark.costly
 def test_picture_and_words_follow_a_party_out_of_the_cabinet() -> None:
     before, after = (seating_of("netherlands-2023", day) for day in ("2025-08-21", "2025-08-22"))
-    assert (before.view.total, after.view.total, after.view.line) == (51, 32, 76)
-    assert {entry.id for entry in after.entries if entry.position == "Government"} == {"vvd", "bbb"}
+    assert (before.view.total.seats, after.view.total.seats, after.view.line) == (51, 32, 76)
+    assert {e.party.id for e in after.entries if e.row.label == "Government"} == {"vvd", "bbb"}
     assert "NSC" in page_of("netherlands-2023", "2025-08-22").headline
 
 
@@ -216,9 +248,9 @@ def test_rebels_leave_the_seats_of_a_government_and_its_key_says_so() -> None:
         seating_of("britain", TODAY),
         seating_of("britain", TODAY, "90 Labour MPs rebel"),
     )
-    assert (after.view.kind, after.view.total) == ("against", 90)
-    labour = {e.position: e.party.seats for e in after.entries if e.party.name == "Labour"}
-    assert labour == {"For": before.view.total - 90, "Against": 90}
+    assert (after.view.total.caption, after.view.total.seats) == ("against", 90)
+    labour = {e.row.label: e.party.seats for e in after.entries if e.party.name == "Labour"}
+    assert labour == {"For the government": before.view.total.seats - 90, "Against": 90}
 
 
 def test_no_successor_to_a_sitting_government_is_guessed() -> None:

@@ -41,6 +41,7 @@ from formateur.record.derived.bargaining import (
 )
 from formateur.record.derived.party_sizes import (
     electoral_alliances,
+    group_as_elected,
     has_every_majority,
     has_majority,
     is_chamber_pending,
@@ -63,7 +64,10 @@ EXCLUSIONS = frozenset({"never_with", "not_relying_on"})  # kinds of commitment
 
 
 class ElectionLead(Finding):
-    """The ``parties`` that won most seats at the last election; none if that is not on record."""
+    """The ``parties`` that won most seats at the last election; none if that is not on record.
+
+    A joint group such as the CDU/CSU counts as one party.
+    """
 
     RESTS_ON = ()
 
@@ -160,12 +164,15 @@ def find_election_lead(situation: Situation) -> ElectionLead | None:
         day = entry.day
     if day is None:
         return None
-    won, members = _seats_won(situation, entry)
+    won, members = seats_won(situation)
     parties = {**situation.period.known_parties, **situation.parties}
-    seats = {party: number for party, number in won.items() if not parties[party].independents}
+    seats = {}
+    for actor, members_won in group_as_elected(situation, won).items():
+        if actor not in parties or not parties[actor].independents:
+            seats[actor] = sum(members_won.values())
     most = max(seats.values(), default=0)
     largest = tuple(party for party in seats if seats[party] == most)
-    if not most or not situation.parties.keys() >= {*largest}:
+    if not most or not {*situation.parties, *situation.blocs} >= {*largest}:
         return ElectionLead(
             day,
             is_counting=situation.is_counting,
@@ -192,13 +199,14 @@ def _with_winning_alliance(lead: ElectionLead, situation: Situation) -> Election
         return lead
     (bloc,) = largest
     has_won = has_every_majority(then, bloc)
-    if not has_won and set(lead.parties).intersection(then.members_of(bloc)):
+    if not has_won and set(then.parties_of(lead.parties)).intersection(then.members_of(bloc)):
         return lead  # the largest party already stands for the largest side
     return replace(lead, alliance=bloc, alliance_seats=seats[bloc], alliance_has_majority=has_won)
 
 
-def _seats_won(situation: Situation, entry: Entry | None) -> tuple[Mapping[str, int], int]:
+def seats_won(situation: Situation) -> tuple[Mapping[str, int], int]:
     """Return the seats by party and the size of the elected chamber, which may not sit yet."""
+    entry = situation.basis.get(Subject.ELECTION)
     composition, result = situation.composition(), entry.what if entry else None
     if isinstance(result, events.Election) and (is_chamber_pending(situation) or not result.seats):
         seats = {party: sum(split_of(won).values()) for party, won in result.seats.items()}

@@ -92,6 +92,24 @@ def joint_groups(situation: Situation) -> list[str]:
     return [pledge.by[0] for pledge in pledges if is_joint_group(pledge, situation)]
 
 
+def group_as_elected(
+    situation: Situation, won: Mapping[str, int], alliance: str | None = None
+) -> dict[str, dict[str, int]]:
+    """Return the seats ``won`` by party, under the id of those who stood.
+
+    These are parties, but for `joint_groups` and one ``alliance``. A bloc that has formed since
+    would hide the gains and losses of its parties.
+    """
+    group_of: dict[str, str] = {}
+    for bloc in filter(None, (*joint_groups(situation), alliance)):
+        group_of |= dict.fromkeys(situation.members_of(bloc), bloc)
+    groups: dict[str, dict[str, int]] = {}
+    for party, seats in won.items():
+        if seats:
+            groups.setdefault(group_of.get(party, party), {})[party] = seats
+    return groups
+
+
 def is_joint_group(pledge: Commitment, situation: Situation) -> bool:
     """True if ``pledge`` is the unity of a bloc that was there before the formation."""
     return pledge.kind == "together" and pledge.by[0] in situation.period.file.blocs

@@ -44,6 +44,7 @@ from formateur.report.document.sections import (
     Section,
     Sentence,
     Table,
+    Tag,
 )
 from formateur.report.events.crises import describe_crisis
 from formateur.report.lead.lead_causes import CauseWords, word_cause
@@ -187,7 +188,7 @@ def _lead(table: CoalitionTable, listing: RowListing, assessment: Assessment) ->
     has_enough = listing.has_more or any(row.is_enough for row in others)
     # A route with the line-up of an option has no row, although it may win a later ballot.
     if listing.is_searched and not has_enough and next(table.routes(), None) is None:
-        sentences.append(_describe_no_route(table))
+        sentences.append(_describe_no_route(table).tagged(Tag.OMISSION))
     return sentences
 
 
@@ -196,7 +197,7 @@ def _method_notes(table: CoalitionTable, listing: RowListing) -> list[Sentence]:
     situation, notes = table.analysis.situation, []
     if table.is_for_government and (uncounted := find_uncounted_chambers(situation)):
         chamber = Names(situation).chamber(uncounted.chambers[0])
-        notes.append(say_note("coalitions-one-chamber", chamber=chamber))
+        notes.append(say_note("coalitions-one-chamber", chamber=chamber).tagged(Tag.OMISSION))
     if situation.are_steps_unknown and not situation.state.is_dissolved:
         notes.append(say_note("record-not-followed"))
     if any(row.is_forecast for _, row in listing.rows):

@@ -49,6 +49,7 @@ from formateur.report.answers.decision_brief import (
 from formateur.report.answers.scenario_blocs import describe_bloc_changes
 from formateur.report.answers.scenario_marks import list_assumptions
 from formateur.report.answers.scenario_votes import (
+    count_shift,
     describe_shift,
     describe_survival,
     is_constructive,
@@ -80,7 +81,7 @@ from formateur.report.parts.combination_table import (
     options_section,
     returns_section,
 )
-from formateur.report.parts.counts import chamber_count, government_count, vote_count
+from formateur.report.parts.counts import chamber_count, government_count
 from formateur.report.wording.assemble import as_clause, build_report
 from formateur.report.wording.count_evidence import (
     majority_evidence,
@@ -205,9 +206,7 @@ def _decision_what_if(scenario: Scenario, kind: DecisionKind) -> Report:
         if shift.has_moved:
             for tally in describe_shift(shift, is_verdict_told=True):
                 tallies.append(with_evidence(_capitalized(tally), headline.evidence))
-        bars.append(
-            _compare(vote_count(shift.before) if shift.before else None, vote_count(shift.after))
-        )
+        bars.append(_compare(*count_shift(shift)))
     lead = Lead((headline, *tallies, *others))
     return decision_report("scenario", assessment, [lead, *assumptions, *bars])
 
@@ -391,8 +390,7 @@ class Difference:
     def _bars(self) -> tuple[SeatCount | None, SeatCount | None]:
         """Return the seats before and after: at the vote that is touched, or else of the day."""
         if self.shifts:
-            before, after = self.shifts[0]
-            return vote_count(before) if before else None, vote_count(after)
+            return count_shift(self.shifts[0])
         if self.is_election or not assess(self.new).is_forming:
             return _seats_of_government(self.old), _seats_of_government(self.new)
         earlier = next(iter(Outlook(self.old).counts), None)

@@ -16,8 +16,10 @@ from formateur.constitution.step_text import step_label
 from formateur.record.model.commitments import Custom
 from formateur.record.polity import Situation
 from formateur.report.document.messages import Argument, join, phrase, sum_evidence
-from formateur.report.document.sections import Sentence, Tag
+from formateur.report.document.sections import SeatCount, Sentence, Tag
 from formateur.report.lead.lead_causes import describe_aim
+from formateur.report.parts.counts import vote_count
+from formateur.report.parts.totals import FIGURES
 from formateur.report.wording.count_evidence import threshold_arguments
 from formateur.report.wording.naming import Names
 from formateur.report.wording.pledges import describe_subject
@@ -54,6 +56,16 @@ def describe_shift(shift: VoteShift, *, is_verdict_told: bool = False) -> list[S
         figures = join(_word_figure(name, shift, "scenario-figure") for name in others)
         sentences.append(say_change("scenario-also", figures=figures))
     return sentences
+
+
+def count_shift(shift: VoteShift) -> tuple[SeatCount | None, SeatCount]:
+    """Return a vote before and after, with the total that `describe_shift` gives first."""
+    figure = next((name for name in _main_figures(shift) if name in FIGURES), None)
+    before = None
+    if shift.before:
+        is_same_rule = shift.before.threshold.kind == shift.after.threshold.kind
+        before = vote_count(shift.before, figure if is_same_rule else None)
+    return before, vote_count(shift.after, figure)
 
 
 def _describe_verdict(shift: VoteShift) -> list[Sentence]:

@@ -42,6 +42,8 @@ class Tag(StrEnum):
     STEP = "step"  # towards a government
     THRESHOLD = "threshold"  # for removing one
     SUCCESSOR = "successor"  # that a motion of no confidence must elect one
+    RESULT = "result"  # of an election, in seats
+    OMISSION = "omission"  # what a table of coalitions does not count, or could not find
     ATTEMPTS = "attempts"  # that are left
     TYPED_POLL = "typed poll"
     CREDIT = "credit"
@@ -118,6 +120,7 @@ class PartySeats:
 
     ``id`` is None for several small parties together; ``parties`` has the seats of each party
     that it stands for. ``color`` is ``#rrggbb``. ``since`` is the day of their latest statement.
+    In the result of an election, ``before`` is what it had, if that is known.
     """
 
     id: str | None
@@ -130,6 +133,7 @@ class PartySeats:
     is_assumed: bool = False
     since: dt.date | None = None
     commitments: tuple[str, ...] = ()
+    before: int | None = None
     evidence: Evidence = field(default=(), compare=False, repr=False)
     sources: tuple[str, ...] = field(init=False)
     is_unchecked: bool = field(init=False)
@@ -149,6 +153,7 @@ class SeatRow:
     ``side`` chooses the glyph. A government is ``for``, its supporters outside the cabinet are
     ``abstains``, the opposition is ``against``, and those who vote for a third candidate
     ``others``. ``key`` tells rows of one side apart, such as ``support`` and ``abstains``.
+    It ``is_counted`` if its seats are in the count's `Total`.
     """
 
     side: Side
@@ -156,6 +161,22 @@ class SeatRow:
     seats: int
     parties: tuple[PartySeats, ...] = ()
     key: str = ""
+    is_counted: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Total:
+    """The number that a count is about, and the ``caption`` that says of what.
+
+    ``margin`` words its distance from the threshold, unless that would mislead. ``status`` says
+    whether it is of a vote that was held or of one to come; it is empty where nobody votes.
+    """
+
+    seats: int = 0
+    caption: str = ""
+    margin: str = ""
+    is_short: bool = False
+    status: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -180,7 +201,8 @@ class SeatCount:
     """A chamber by position, as a bar and a table; rows are in the order of the bar.
 
     ``members`` is the length of the bar; seats that no row has are vacant. ``notes`` explain marks.
-    ``topic`` tells a vote to come from a government's seats, a ballot's result and a bare chamber.
+    ``topic`` tells a vote to come from a government's seats, a ballot's result, a bare chamber and
+    the result of an election.
     """
 
     title: str
@@ -189,8 +211,9 @@ class SeatCount:
     rows: tuple[SeatRow, ...]
     threshold: Threshold | None = None
     notes: tuple[Sentence, ...] = ()
-    topic: Literal["vote", "government", "result", "chamber"] = "vote"
+    topic: Literal["vote", "government", "result", "chamber", "election"] = "vote"
     type: Literal["seats"] = "seats"
+    total: Total = field(default_factory=Total)
 
     @property
     def line_position(self) -> int:
@@ -200,6 +223,12 @@ class SeatCount:
         if self.threshold.counts == "against":
             return self.members - self.threshold.seats
         return self.threshold.seats
+
+    @property
+    def is_plain(self) -> bool:
+        """True for a chamber or a result, without a vote, a government or a coalition to show."""
+        is_counted = any(row.is_counted for row in self.rows)
+        return self.topic in ("chamber", "election") and not is_counted
 
     def seats(self, *sides: Side) -> int:
         """Return how many members are on some sides."""

@@ -28,6 +28,7 @@ from formateur.record.model.event import Aspect, Subject
 from formateur.record.model.schema import INTERIM_STATUSES
 from formateur.record.polity import Situation
 from formateur.report.document.messages import format_month, join, phrase
+from formateur.report.document.sections import Tag
 from formateur.report.events.office_events import actor_name
 from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.wording.assemble import date_count
@@ -71,7 +72,7 @@ def _election(result: ElectionLead, words: Words) -> Draft:
     if result.alliance:
         founding = words.situation.blocs[result.alliance].entry
         named = (*result.evidence, founding) if founding else result.evidence
-        return draft(
+        message = draft(
             "talks-alliance-won" if result.alliance_has_majority else "talks-alliance-first",
             *result.evidence,
             date=words.day(result.day),
@@ -81,7 +82,8 @@ def _election(result: ElectionLead, words: Words) -> Draft:
             most=result.seats,
             members=result.members,
         ).resting_on(party_evidence(words.situation, (result.alliance,), named))
-    return draft(
+        return message.tagged(Tag.RESULT)
+    message = draft(
         "talks-won" if result.has_majority else "talks-hung",
         *result.evidence,
         date=words.day(result.day),
@@ -91,6 +93,7 @@ def _election(result: ElectionLead, words: Words) -> Draft:
         independents=result.independents,
         is_tie=len(result.parties) > 1,
     ).resting_on(() if result.evidence else seat_evidence(words.situation))
+    return message.tagged(Tag.RESULT)
 
 
 @word_finding.register

@@ -93,6 +93,7 @@ from formateur.record.events import (
 )
 from formateur.record.model.event import Aspect, Entry
 from formateur.record.polity import Situation
+from formateur.record.state.held_votes import HeldVote
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import phrase
 from formateur.report.document.sections import SeatCount, Sentence, Tag
@@ -114,13 +115,17 @@ from formateur.report.parts.counts import (
     chamber_count,
     formation_count,
     government_count,
+    held_count,
+    hurdle_count,
     vote_count,
     with_boycott,
 )
+from formateur.report.parts.election_result import election_result
 from formateur.report.wording.assemble import mark_if_own
 from formateur.report.wording.count_evidence import days_evidence
 from formateur.report.wording.drafts import Draft, compose, draft
 from formateur.report.wording.fact_evidence import head_evidence
+from formateur.report.wording.naming import Names
 
 # These only put the chart, or the next step of the procedure, into words.
 SPARE_FINDINGS = (
@@ -738,16 +743,67 @@ class Outlook:
     # --- bars -------------------------------------------------------------------------------------
 
     @cached_property
-    def counts(self) -> tuple[SeatCount, ...]:
-        """The seat counts that go with the lead: one, or under a president one per chamber."""
-        return tuple(filter(None, self._counts()))
+    def headline_chart(self) -> SeatCount | None:
+        """The count that the headline speaks of, which a page or a picture draws.
 
-    def _counts(self) -> Iterator[SeatCount | None]:
-        situation, vote = self.situation, self.assessment.vote
+        That is the result of an election or of a vote, or else the first of the `counts`.
+        """
+        situation, standing, vote = self.situation, self.assessment.standing, self.assessment.vote
+        count, chart = next(iter(self.counts), None), None
+        if self._drafts[0].tag is Tag.RESULT:
+            chart = election_result(situation)
+        elif self.headline_vote and not self.lost_ballot:
+            chart = held_count(self.headline_vote, situation)
+        elif self._drafts[0].is_standing and isinstance(standing, EarlierHurdle) and vote and count:
+            chart = hurdle_count(vote.whip, count)
+        return chart or count
+
+    @cached_property
+    def headline_vote(self) -> HeldVote | None:
+        """The vote whose outcome the headline tells, if it tells one."""
+        entry = self._told_vote()
+        votes = [vote for vote in self.situation.votes if entry and vote.entry.event == entry.event]
+        return votes[-1] if votes else None
+
+    def _told_vote(self) -> Entry | None:
+        """Return the event of the headline; of several ballots, the one whose figures it gives."""
+        first, vote = self._drafts[0], self.assessment.vote
+        if first.is_standing:  # only a bid is told by a ballot: that which gave the mandate
+            is_bid = isinstance(self.assessment.standing, Bid)
+            return vote.won_ballot.entry if is_bid and vote and vote.won_ballot else None
+        for item in self._all_news:
+            if item.draft.entries == first.entries:
+                return self._strongest(item.ballot).entry if item.ballot else first.entries[0]
+        return None
+
+    def _strongest(self, ballot: RecordedBallot) -> RecordedBallot:
+        """Return ``ballot``; of several candidates who were rejected in turn, the strongest's."""
+        if not ballot.candidate or ballot.recorded == "passed":
+            return ballot
+        rivals = []
+        for other in self.situation.ballots:
+            if other.candidate and (other.day, other.step) == (ballot.day, ballot.step):
+                rivals.append(other)
+        return max(rivals, key=_votes_for, default=ballot)
+
+    @cached_property
+    def counts(self) -> tuple[SeatCount, ...]:
+        """The seat counts of a brief: a vote that was lost today, or the `standing_counts`."""
         if self.lost_ballot:
-            yield self._count_before_defeat(self.lost_ballot)
-        elif vote and self._shows_positions(vote):
-            yield vote_count(vote.whip)
+            return tuple(filter(None, [self._count_before_defeat(self.lost_ballot)]))
+        return self.standing_counts
+
+    @cached_property
+    def standing_counts(self) -> tuple[SeatCount, ...]:
+        """How the parties stand: one count, or under a president one for each chamber."""
+        return tuple(filter(None, self._standing_counts()))
+
+    def _standing_counts(self) -> Iterator[SeatCount | None]:
+        situation, vote = self.situation, self.assessment.vote
+        if vote and self._shows_positions(vote):
+            # A bid is told by its backers, even where the votes against decide.
+            figure = "pledged" if isinstance(self.assessment.standing, Bid) else None
+            yield vote_count(vote.whip, figure)
         elif self.assessment.is_forming:
             yield formation_count(self.assessment)
         elif situation.is_presidential:
@@ -767,11 +823,7 @@ class Outlook:
 
     def _count_before_defeat(self, ballot: RecordedBallot) -> SeatCount | None:
         """Return the result or, if it is not on record, the positions of the evening before."""
-        # Of several candidates who were rejected in turn, the lead reports the strongest.
-        rivals = [other for other in self.situation.ballots_today if other.step == ballot.step]
-        rivals = [other for other in rivals if other.candidate]
-        strongest = max(rivals, key=_votes_for, default=ballot)
-        result = ballot_count(strongest if ballot.candidate else ballot, self.situation)
+        result = ballot_count(self._strongest(ballot), self.situation)
         if result is None and is_walkout(ballot, self.situation):
             held = (other for other in self.situation.ballots_today if other.step == ballot.step)
             result = ballot_count(next(held), self.situation)
@@ -780,7 +832,9 @@ class Outlook:
         if result or self._eve is None:
             return result
         count = vote_count(self._eve.whip)
-        return replace(count, title=phrase("seats-title-eve", title=count.title))
+        status = phrase("seats-status", kind="eve", date=Names(self.situation).day(ballot.day))
+        title = phrase("seats-title-eve", title=count.title)
+        return replace(count, title=title, total=replace(count.total, status=status))
 
 
 def _with_seats_after_talks(opening: list[Draft]) -> list[Draft]:

@@ -28,7 +28,7 @@ from formateur.record.derived.completeness import is_count_current
 from formateur.record.derived.dissent import dissenters
 from formateur.record.derived.party_sizes import largest_parties
 from formateur.record.descriptions import describe_authors, describe_conditions, describe_terms
-from formateur.record.model.commitment_terms import Commitment
+from formateur.record.model.commitment_terms import Commitment, Firmness
 from formateur.record.model.commitments import Custom
 from formateur.record.model.event import Entry
 from formateur.record.state.situation_parts import RecordedBallot
@@ -54,6 +54,7 @@ from formateur.report.document.sections import (
     evidence_in,
 )
 from formateur.report.parts.counts import party_seats, threshold_line
+from formateur.report.parts.totals import with_total
 from formateur.report.wording.chances import MOST_LIKELY, format_chance, model_evidence
 from formateur.report.wording.count_evidence import (
     majority_evidence,
@@ -425,7 +426,11 @@ class CombinationRow:
                 parties = party_seats(self.names.situation, chamber, seats)
                 label = phrase("routes-row", side=side)
                 rows.append(SeatRow(side, label, sum(seats.values()), parties))
-        return SeatCount("", chamber.chamber, chamber.whole.members, tuple(rows), self._threshold)
+        bar = SeatCount("", chamber.chamber, chamber.whole.members, tuple(rows), self._threshold)
+        counted = [item for item in rows if item.side in ("for", "attends")]
+        if self._threshold.counts == "present":
+            return with_total(bar, counted, "can_attend", "present")
+        return with_total(bar, counted, "in_favour", "in_favour")
 
     @cached_property
     def _status(self) -> Sentence:
@@ -540,7 +545,7 @@ class CombinationRow:
                 return (say("routes-walkout", evidence, parties=parties, why=talks.why),)
             if talks.why:
                 return (say("routes-reason", evidence, why=talks.why.removeprefix("of ")),)
-        found = list(self.describe_pledges((*row.broken, *row.exclusions)))
+        found = list(self.describe_pledges((*row.broken, *row.exclusions, *row.reluctance)))
         if len(found) > MAX_PLEDGES + 1:
             evidence = evidence_in(*found[MAX_PLEDGES:])
             found[MAX_PLEDGES:] = [say("routes-more", evidence, number=len(found) - MAX_PLEDGES)]
@@ -598,6 +603,8 @@ class CombinationRow:
             subject["whom"] = self.names.candidate(row.leader).short  # of several, this one
         basis = "inferred" if is_implied(commitment.id, situation) else commitment.basis
         conditions = describe_conditions(commitment.unless, commitment.when, situation)
+        if commitment.level is Firmness.PREFERENCE:
+            return phrase("pledge-preference", basis=basis, **subject) + conditions
         return phrase("pledge-position", basis=basis, **subject) + conditions
 
     def describe_setback(self, entry: Entry) -> Sentence:

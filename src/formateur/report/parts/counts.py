@@ -34,6 +34,7 @@ from formateur.record.derived.party_sizes import (
 )
 from formateur.record.derived.provenance import side_events
 from formateur.record.polity import Situation
+from formateur.record.state.held_votes import HeldVote
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.layout import ASSUMED
 from formateur.report.document.messages import as_heading, format_month, phrase, say, say_note
@@ -46,15 +47,23 @@ from formateur.report.document.sections import (
     Tag,
     Threshold,
 )
+from formateur.report.parts.totals import (
+    with_chamber_total,
+    with_government_total,
+    with_held_total,
+    with_vote_total,
+)
 from formateur.report.wording.assemble import authors_of, date_count, marks_of
 from formateur.report.wording.count_evidence import threshold_arguments
 from formateur.report.wording.fact_evidence import event_evidence, seat_evidence
 from formateur.report.wording.naming import Names, color_of
 from formateur.voting.chamber import Composition
 from formateur.voting.evaluation import quotas_of
+from formateur.voting.tally import Tally
 
 MAX_NAMED = 7  # parties in a row
 SeatGroup = tuple[Side, str, dict[str, int]]  # the side, the key of its label, seats by party
+TallyCell = tuple[Side, str, int | None]  # the side, its label, and its votes if on record
 
 SIDES: Mapping[str, Side] = {  # the rows of a table, in the order of the bar
     "for": "for",
@@ -78,8 +87,10 @@ SIDES: Mapping[str, Side] = {  # the rows of a table, in the order of the bar
 }
 
 
-def vote_count(whip: WhipCount) -> SeatCount:
+def vote_count(whip: WhipCount, figure: str | None = None) -> SeatCount:
     """Return a whip count as a bar and its table.
+
+    Its total is the ``figure`` that a lead gives, as `with_vote_total` takes it.
 
     Examples
     --------
@@ -102,12 +113,20 @@ def vote_count(whip: WhipCount) -> SeatCount:
         "rival": names.candidate(next(iter(whip.rivals), None)).short,
         "is_contest": bool(whip.rivals),
     }
-    line = threshold_line(whip.threshold, is_censure=whip.vote.must_fail)
-    if has_groups(count):
-        line = replace(line, is_sufficient=False)
+    line: Threshold | None = replace(
+        threshold_line(whip.threshold, is_censure=whip.vote.must_fail),
+        is_sufficient=not has_groups(count),
+    )
     if count.decisive and threshold_group(count.decisive, count.composition):
-        return _seat_count(situation, count.composition, whip.rows, None, subject, **labels)
-    return _seat_count(situation, count.composition, whip.rows, line, subject, **labels)
+        line = None
+    seats = _seat_count(situation, count.composition, whip.rows, line, subject, **labels)
+    return with_vote_total(seats, whip, figure)
+
+
+def hurdle_count(whip: WhipCount, hurdle: SeatCount) -> SeatCount:
+    """Return a candidate's backers against the threshold of the ``hurdle``, which comes first."""
+    count = replace(vote_count(whip), threshold=hurdle.threshold)
+    return with_vote_total(count, whip, "pledged")
 
 
 def threshold_line(threshold: LegalThreshold, *, is_censure: bool = False) -> Threshold:
@@ -137,7 +156,7 @@ def government_count(situation: Situation, chamber: str | None = None) -> SeatCo
     # The headline may give the seats of the elected chamber, which does not sit yet.
     if is_chamber_pending(situation) and count.chamber == situation.composition().chamber:
         count = replace(count, title=phrase("seats-title-outgoing", title=count.title))
-    return replace(count, topic="government")
+    return with_government_total(replace(count, topic="government"), situation)
 
 
 def government_rows(stability: Stability) -> dict[str, list[MemberPosition]]:
@@ -176,6 +195,8 @@ def _seat_count(
             label = phrase(
                 "seats-row", **{"is_contest": False, **labels}, row=key, has_cabinet=has_cabinet
             )
+            if key == "for" and subject == "government":  # "For" might mean the motion
+                label = phrase("seats-for-government")
             rows.append(SeatRow(side, label, seats.total(), parties, key))
     marked = [party for row in rows for party in row.parties]
     # To be outside the government is no position, and so has no age.
@@ -348,7 +369,7 @@ def formation_count(assessment: Assessment) -> SeatCount | None:
     if not whip.vote.leads:
         task = verb_phrase(situation.procedure, whip.vote.step)
         count = replace(count, title=phrase("seats-title-task", title=count.title, task=task))
-    return replace(count, threshold=line)
+    return with_chamber_total(replace(count, threshold=line), situation)
 
 
 def _groups_in_talks(talks: Round, situation: Situation, chamber: Composition) -> list[SeatGroup]:
@@ -416,7 +437,7 @@ def _count_of_groups(
         for side, key, group in groups
         if group
     )
-    return SeatCount(
+    count = SeatCount(
         _title(situation, composition, "none"),
         composition.chamber,
         composition.whole.members,
@@ -425,13 +446,14 @@ def _count_of_groups(
         tuple(_non_voting(situation, composition)),
         topic="chamber",
     )
+    return with_chamber_total(count, situation)
 
 
 def ballot_count(ballot: RecordedBallot, situation: Situation) -> SeatCount | None:
     """Return the result of a ballot, or the attendance at a lost sitting; None if it is unknown."""
     quotas, tally = quotas_of(ballot.rule, ballot.composition), ballot.tally
     names = Names(situation)
-    cells: list[tuple[Side, str, int | None]]
+    cells: list[TallyCell]
     if ballot.recorded == "no_quorum":
         present = ballot.present.used if ballot.present else None
         absent = present and ballot.composition.whole.seated - present
@@ -444,12 +466,7 @@ def ballot_count(ballot: RecordedBallot, situation: Situation) -> SeatCount | No
             ("others" if place else "for", names.person(person), votes.used)
             for place, (person, votes) in enumerate(ranked)
         ]
-        figures = {"for": tally.in_favour, "abstains": tally.abstaining, "against": tally.against}
-        cells += [
-            (SIDES[key], phrase("seats-result", row=key), figure.used)
-            for key, figure in figures.items()
-            if figure
-        ]
+        cells += _tally_cells(tally)
         is_fixed = quotas.in_favour and not quotas.at_full_attendance
         threshold = _fixed_line("absolute", quotas.in_favour or 0) if is_fixed else None
         if quotas.against_at_most is not None:
@@ -461,7 +478,38 @@ def ballot_count(ballot: RecordedBallot, situation: Situation) -> SeatCount | No
     labels = {"date": names.day(ballot.day), "who": who.short if who else "none"}
     title = _title(situation, ballot.composition, "result", **labels)
     chamber, members = ballot.composition.chamber, ballot.composition.whole.members
-    return SeatCount(title, chamber, members, rows, threshold, topic="result")
+    count = SeatCount(title, chamber, members, rows, threshold, topic="result")
+    kind = "lost_sitting" if ballot.recorded == "no_quorum" else "held"
+    status = phrase("seats-status", kind=kind, date=names.day(ballot.day))
+    is_censure = ballot.rule.votes_on == "rejection"
+    is_censure = is_censure or situation.procedure.is_censure_motion(ballot.step)
+    return with_held_total(count, status, is_censure=is_censure)
+
+
+def held_count(vote: HeldVote, situation: Situation) -> SeatCount | None:
+    """Return the result of any vote; None if its figures or its chamber are not on record."""
+    if vote.ballot:
+        return ballot_count(vote.ballot, situation)
+    composition, cells = situation.composition(), _tally_cells(vote.tally)
+    rows = tuple(SeatRow(side, label, seats) for side, label, seats in cells if seats)
+    members = composition.whole.members
+    is_first_chamber = vote.chamber == "lower" or len(situation.procedure.chambers) == 1
+    if not is_first_chamber or not 0 < sum(row.seats for row in rows) <= members:
+        return None
+    day = Names(situation).day(vote.day)
+    title = _title(situation, composition, "result", date=day, who="none")
+    count = SeatCount(title, composition.chamber, members, rows, topic="result")
+    status = phrase("seats-status", kind="held", date=day)
+    return with_held_total(count, status, is_censure=vote.purpose == "censure")
+
+
+def _tally_cells(tally: Tally) -> list[TallyCell]:
+    figures = {"for": tally.in_favour, "abstains": tally.abstaining, "against": tally.against}
+    return [
+        (SIDES[key], phrase("seats-result", row=key), figure.used)
+        for key, figure in figures.items()
+        if figure
+    ]
 
 
 def with_boycott(

@@ -1,5 +1,6 @@
 """Who could supply the rest, in words: what a camp lacks, and a line for every other party."""
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -17,6 +18,7 @@ from formateur.report.document.messages import format_month, join, phrase, say
 from formateur.report.document.sections import (
     PartnerItem,
     Partners,
+    RouteItem,
     Row,
     Sentence,
     Table,
@@ -76,6 +78,16 @@ def partner_list(camp: Camp) -> Partners:
         row.threshold.needed,
         hurdle,
     )
+
+
+def with_partner(row: RouteItem, partner: PartnerItem) -> RouteItem:
+    """Return the ``row`` of a camp as a builder takes it once a ``partner`` has joined.
+
+    Whether that is enough is left open, for the builder to count.
+    """
+    supporters = Counter(row.supporters) + Counter(partner.parties)
+    tolerating = Counter(row.tolerating) - Counter(partner.parties)
+    return replace(row, supporters=supporters, tolerating=tolerating, shortfall=None)
 
 
 def partner_table(lists: Sequence[Partners]) -> Table:

@@ -9,7 +9,8 @@ from typing import NamedTuple
 from formateur.analysis.counts.choices import Choice, Split, truth_under
 from formateur.analysis.counts.formulas import Formula
 from formateur.analysis.decision_votes import why_not_counted
-from formateur.analysis.divisions import REVERSED, UNLISTED, Division, Start, divisions_of
+from formateur.analysis.divisions import UNLISTED, Division, Start, divisions_of
+from formateur.analysis.goals.candidates import Candidate
 from formateur.analysis.goals.members import MemberRange
 from formateur.analysis.goals.question import Goal
 from formateur.analysis.goals.vote_menu import VOTE_KINDS, BallotKey, MenuVote, vote_menu
@@ -19,16 +20,15 @@ from formateur.constitution.steps import Motion, motion_key
 from formateur.formatting import capitalize
 from formateur.record.polity import Situation
 from formateur.report.document.messages import join, phrase, say_note
-from formateur.report.document.sections import PartySeats, RouteItem, SeatCount
+from formateur.report.document.sections import PartySeats, RouteItem
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.counts import party_seats
 from formateur.report.parts.next_steps import describe_threshold
-from formateur.report.polity.coalition_builder import Builder, Group, seats_by_party
+from formateur.report.polity.coalition_builder import Builder, Group, is_row_of
 from formateur.report.wording.fact_evidence import rule_evidence
 from formateur.voting.rules import MostVotes
 
 BALLOT_CHOICES = (Choice.FOR, Choice.AGAINST, Choice.ABSTAINS, Choice.ABSENT, Choice.UNDECLARED)
-CHOICE_OF_SIDE = {"for": Choice.FOR, "attends": Choice.ATTENDS, "abstains": Choice.ABSTAINS}
 
 
 @dataclass(frozen=True, eq=False)
@@ -84,6 +84,11 @@ class BallotBuilder(Builder):
         return self._surname(division.model.holders.values())
 
     @property
+    def candidates(self) -> list[Candidate]:
+        """Whoever would hold an office if it passed."""
+        return list(self.division.model.holders.values()) if self.division.model else []
+
+    @property
     def round(self) -> int | None:
         """Its place among the ballots of its step, from 1; None if it is the only one."""
         step = self.division.procedure.steps.get(self.division.key.step)
@@ -131,27 +136,24 @@ class BallotBuilder(Builder):
     def preset(self, route: RouteItem) -> dict[str, Split] | None:
         """Return the settings that show a route; None if it is a route to something else."""
         division = self.division
-        if route.bar is None or route.bar.chamber != division.composition.chamber:
+        if not is_row_of(route, division.composition):
             return None
-        leaders = division.model.holders.values() if division.model else ()
-        if route.leader and leaders and route.leader not in leaders and self.candidate:
+        if route.leader and self.candidate and route.leader not in self.candidates:
             return None
-        settings = self._settings_for(route.bar)
+        settings = self._settings_for(route)
         assignment = self.assignment(settings)
         is_reached = truth_under(division.quorum, assignment)
         if not division.turns_on_quorum:
             is_carried = truth_under(division.needs, assignment)
             is_reached = not is_carried if division.is_against_government else is_carried
-        return settings if is_reached and {*self.broken(assignment)} <= {*route.breaks} else None
+        return settings if is_reached or route.shortfall != 0 else None
 
-    def _settings_for(self, bar: SeatCount) -> dict[str, Split]:
-        """Return the settings under which the members in the rows of ``bar`` do as it has them."""
-        wanted: dict[Choice, Counter[str]] = {}
-        for row in bar.rows:
-            if choice := CHOICE_OF_SIDE.get(row.side):
-                if self.division.is_against_government:
-                    choice = REVERSED.get(choice, choice)
-                wanted.setdefault(choice, Counter()).update(seats_by_party(row))
+    def _settings_for(self, route: RouteItem) -> dict[str, Split]:
+        """Return the settings under which the parties of ``route`` do as it has them."""
+        choice = Choice.AGAINST if self.division.is_against_government else Choice.FOR
+        if route.bar and route.bar.seats("attends"):
+            choice = Choice.ATTENDS
+        wanted = {choice: Counter(route.supporters), Choice.ABSTAINS: Counter(route.tolerating)}
         settings: dict[str, Split] = {}
         for group in self.groups:
             start, moved = Counter(self.start_of(group)), Counter[Choice]()

@@ -40,6 +40,8 @@ def notes_on_count(situation: Situation, count: SeatCount) -> ChartNotes:
     parties = [party for row in count.rows for party in row.parties]
     evidence = {"government": government_evidence(situation)} if count.topic == "government" else {}
     notes = _notes(situation, count.chamber, parties, evidence)
+    if count.topic == "election":  # its notes are on the gains and losses
+        return notes._replace(doubts=" ".join((*map(str, count.notes), notes.doubts)).strip())
     if count.topic == "vote" and any(party.is_inferred for party in parties):
         return notes._replace(doubts=f"{phrase('page-chart-presumed')} {notes.doubts}".strip())
     return notes

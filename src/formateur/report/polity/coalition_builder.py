@@ -38,11 +38,17 @@ from formateur.record.polity import Situation
 from formateur.report.document.messages import phrase, say_note
 from formateur.report.document.sections import PartySeats, RouteItem, SeatCount, SeatRow, Sentence
 from formateur.report.lead.outlook import Outlook
-from formateur.report.parts.counts import government_rows, party_seats
+from formateur.report.parts.counts import (
+    chamber_count,
+    formation_count,
+    government_rows,
+    party_seats,
+)
 from formateur.report.parts.next_steps import describe_threshold
 from formateur.report.wording.assemble import date_count
 from formateur.report.wording.naming import Names
 from formateur.report.wording.pledges import list_obstacles
+from formateur.voting.chamber import Composition
 
 Mode = Literal["candidate", "talks", "majority"]
 """The vote on a named leader and their cabinet; that on a cabinet which has no leader yet; or a
@@ -152,8 +158,9 @@ class Builder(ABC):
 class CoalitionBuilder(Builder):
     """A government whose parties a reader can change.
 
-    By the id of each group, ``rows`` has its row in the brief's count, and ``choices`` its choice
-    on the record. ``requirement`` is the one that the line in the picture stands for, if any.
+    By the id of each group, ``rows`` has its row in the ``count`` that it starts from, and
+    ``choices`` its choice on the record. ``requirement`` is the one that the line in the picture
+    stands for, if any.
 
     Examples
     --------
@@ -168,6 +175,7 @@ class CoalitionBuilder(Builder):
     (True, 2)
     """
 
+    count: SeatCount = field(repr=False)
     rows: Mapping[str, SeatRow] = field(repr=False)
     choices: Mapping[str, Choice] = field(repr=False)
     mode: Mode
@@ -192,6 +200,16 @@ class CoalitionBuilder(Builder):
             return self.model.breaches
         start, breaches = self.assignment({}), self.model.breaches.items()
         return {key: formula for key, formula in breaches if not truth_under(formula, start)}
+
+    @property
+    def id(self) -> str:
+        """Its name in the menu and in an address."""
+        return "with-candidate" if self.mode == "candidate" else "any-coalition"
+
+    @property
+    def label(self) -> str:
+        """Its entry in the menu."""
+        return phrase("page-builder", who=self.candidate if self.mode == "candidate" else None)
 
     @property
     def subject(self) -> str:
@@ -227,29 +245,36 @@ class CoalitionBuilder(Builder):
     def preset(self, route: RouteItem) -> dict[str, Split] | None:
         """Return the settings that show a route; None if it is a route to something else.
 
-        That is so if it needs another candidate, chamber or rule: the choice would then not pass,
-        or would break more than the route does.
+        That is so if it needs another candidate or chamber. Of its `_settings_for`, those that
+        break no more than it does come first.
         """
         composition = self.model.effects.question.compositions[self.model.ballot.vote]
         leaders = self.model.holders.values()
-        if route.bar is None or route.bar.chamber != composition.chamber:
+        if not is_row_of(route, composition):
             return None
-        if route.leader and leaders and route.leader not in leaders:
+        if leaders and not self._may_lead(route):
             return None
-        for settings in self._settings_for(route, route.bar):
-            assignment = self.assignment(settings)
-            passes = truth_under(self.model.passes, assignment)
-            if passes and {*self.broken(assignment)} <= {*route.breaks}:
+        options = list(self._settings_for(route))
+        for settings in options:
+            if {*self.broken(self.assignment(settings))} <= {*route.breaks}:
                 return settings
-        return None
+        return options[0]
 
-    def _settings_for(self, route: RouteItem, bar: SeatCount) -> Iterator[dict[str, Split]]:
+    def _may_lead(self, route: RouteItem) -> bool:
+        """True if ``route`` is the candidate's; without a leader, if their party is its largest."""
+        leaders = self.model.holders.values()
+        if route.leader:
+            return route.leader in leaders
+        largest = max(route.supporters, key=route.supporters.__getitem__, default=None)
+        return largest in [party_of(self.situation, leader) for leader in leaders]
+
+    def _settings_for(self, route: RouteItem) -> Iterator[dict[str, Split]]:
         """Yield the route with all its supporters in the cabinet, then with the leader's alone."""
         choices = CHOICES[self.mode]
         for partner in dict.fromkeys((choices[0], self.opposite(choices[-1]))):
-            choice_of_side = {"for": partner, "abstains": Choice.ABSTAINS}
-            rows = (row for row in bar.rows if choice_of_side.get(row.side) in choices)
-            seats = {choice_of_side[row.side]: seats_by_party(row) for row in rows}
+            seats = {partner: Counter(route.supporters)}
+            if Choice.ABSTAINS in choices:
+                seats[Choice.ABSTAINS] = Counter(route.tolerating)
             settings: dict[str, Split] = {}
             # Of a divided party, those who are there already go first, then the undeclared.
             order = [*seats, Choice.UNDECLARED]
@@ -275,6 +300,13 @@ class CoalitionBuilder(Builder):
         return Choice.AGAINST if start in IN_FAVOR else start, group.party.seats
 
 
+def is_row_of(route: RouteItem, chamber: Composition) -> bool:
+    """Return whether ``route`` counts seats of ``chamber``; without a bar, whether it could."""
+    if route.bar:
+        return route.bar.chamber == chamber.chamber
+    return Counter(route.supporters) <= Counter(chamber.parties)
+
+
 def seats_by_party(row: SeatRow) -> Counter[str]:
     """Return the seats of each party in a ``row``, also of those that it lists as a bloc."""
     return sum((Counter(item.parties) for item in row.parties), Counter())
@@ -296,8 +328,8 @@ def create_builder(outlook: Outlook) -> CoalitionBuilder | None:
     None if there is nobody to bargain with, or if that count is of a vote that makes no cabinet:
     see `counted_vote`.
     """
-    situation, count = outlook.situation, next(iter(outlook.counts), None)
-    if count is None or outlook.lost_ballot or len(situation.composition().parties) < 2:
+    situation, count = outlook.situation, next(iter(outlook.standing_counts), None)
+    if count is None or len(situation.composition().parties) < 2:
         return None
     if whip := counted_vote(outlook):
         return _candidate_builder(whip, count)
@@ -310,10 +342,30 @@ def create_builder(outlook: Outlook) -> CoalitionBuilder | None:
     return majority_builder(situation, count)
 
 
+def create_builders(outlook: Outlook) -> list[CoalitionBuilder]:
+    """Return the builder of `create_builder`; while a government is awaited, also one for any.
+
+    So a row of ``coalitions`` has a builder whoever leads it, and whichever vote comes first.
+    """
+    situation, first = outlook.situation, create_builder(outlook)
+    builders = [first] if first else []
+    is_open = situation.awaits_government and not situation.is_led_by_head_of_state
+    if not is_open or (first and first.mode != "candidate"):
+        return builders
+    chamber = chamber_count(situation)
+    if chamber is None or len(situation.composition().parties) < 2:
+        return builders
+    whip, count, second = outlook.assessment.binding_vote, formation_count(outlook.assessment), None
+    if whip and count and whip.vote.leads and whip.threshold.kind != "quorum":
+        second = _talks_builder(whip, count)
+    second = second or majority_builder(situation, chamber)
+    return [*builders, second] if second else builders
+
+
 def counted_vote(outlook: Outlook) -> WhipCount | None:
     """Return the vote that the first count of a brief is about; None if it shows a government."""
-    assessment, count = outlook.assessment, next(iter(outlook.counts), None)
-    if count is None or outlook.lost_ballot:
+    assessment, count = outlook.assessment, next(iter(outlook.standing_counts), None)
+    if count is None:
         return None
     if count.topic == "vote":
         return WhipCount.of(assessment.pending) if assessment.pending else None
@@ -340,7 +392,9 @@ def _candidate_builder(whip: WhipCount, count: SeatCount) -> CoalitionBuilder | 
             if choices[group.id] is Choice.FOR:
                 choices[group.id] = _choice_of_backer(group, model, leader)
     requirement = tally.decisive.requirement if tally.decisive and count.threshold else None
-    return CoalitionBuilder(situation, groups, rows, choices, "candidate", model, requirement)
+    return CoalitionBuilder(
+        situation, groups, count, rows, choices, "candidate", model, requirement
+    )
 
 
 def _choice_of_backer(group: Group, model: ChoiceModel, leader: Candidate) -> Choice:
@@ -368,7 +422,9 @@ def _talks_builder(whip: WhipCount | None, count: SeatCount) -> CoalitionBuilder
     model = _model_with_any_leader(question, ballot, count)
     groups, rows, choices = _groups(question.situation, count, model.units, {})
     requirement = None if decisive.requirement.group else decisive.requirement
-    return CoalitionBuilder(question.situation, groups, rows, choices, "talks", model, requirement)
+    return CoalitionBuilder(
+        question.situation, groups, count, rows, choices, "talks", model, requirement
+    )
 
 
 def majority_builder(
@@ -396,7 +452,7 @@ def majority_builder(
         )
     groups, rows, choices = _groups(situation, count, model.units, positions)
     requirement = model.conditions[0].requirements[0]
-    return CoalitionBuilder(situation, groups, rows, choices, "majority", model, requirement)
+    return CoalitionBuilder(situation, groups, count, rows, choices, "majority", model, requirement)
 
 
 def _model_with_any_leader(question: Question, ballot: DecidedAt, count: SeatCount) -> ChoiceModel:

@@ -50,9 +50,10 @@ def polity_report(outlook: Outlook) -> Report:
     Returns
     -------
     Report
-        The brief's `Lead` and counts, a count of each other chamber, `Obstacles` and `Routes`, and
-        sections with the topics ``background``, ``context``, ``steps``, ``law``, ``dates``,
-        ``thresholds``, ``rules``, and those of `history_sections`, as far as they are on record.
+        The brief's `Lead`; the count of its headline, its own counts, and one of each other
+        chamber; `Obstacles` and `Routes`; and sections with the topics ``background``, ``context``,
+        ``steps``, ``law``, ``dates``, ``thresholds``, ``rules``, and those of `history_sections`,
+        as far as they are on record.
 
     Examples
     --------
@@ -69,7 +70,7 @@ def polity_report(outlook: Outlook) -> Report:
     )
     sections = [
         Lead(outlook.lead),
-        *outlook.counts,
+        *_counts(outlook),
         *_other_chambers(outlook),
         Passage("background", "", (*background_sentences(outlook), *_head_of_state(situation))),
         deal_section(situation, standing_deals(situation)),
@@ -95,6 +96,17 @@ def _is_told(outlook: Outlook, above: list[Sentence], line: EventLine) -> bool:
     if sources and any(sources <= {*item.sources} for item in above if item.kind == "fact"):
         return True
     return any(entry.event == line.entry.event for entry in outlook.told_events)
+
+
+def _counts(outlook: Outlook) -> list[SeatCount]:
+    """Return the count of the headline, and those of the brief; a result replaces the first."""
+    chart, counts = outlook.headline_chart, list(outlook.counts)
+    if chart is None or chart in counts:
+        return counts
+    if chart.topic == "election":
+        counts = [count for count in counts if count.chamber != chart.chamber]
+    # A bare chamber would be an empty bar.
+    return [chart, *(count for count in counts if not count.is_plain)]
 
 
 def _other_chambers(outlook: Outlook) -> Iterator[SeatCount]:

@@ -56,6 +56,10 @@ class Draft:
         """Return it as a sentence that uses only one ``aspect`` of the events that it tells."""
         return replace(self, aspect=aspect)
 
+    def tagged(self, tag: Tag) -> "Draft":
+        """Return it with a `Tag`."""
+        return replace(self, tag=tag)
+
     def amend(self, **arguments: Argument) -> "Draft":
         """Return it with other values for some arguments."""
         return replace(self, arguments={**self.arguments, **arguments})

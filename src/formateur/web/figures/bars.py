@@ -1,17 +1,17 @@
 """A report's counts as bars, each as long as the chamber, with the line where it is decided."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from formateur.report.document.messages import plain_note
 from formateur.report.document.sections import (
     PARTNER_ROWS,
+    PartySeats,
     RouteItem,
     Row,
     SeatCount,
     Sentence,
-    Side,
 )
 from formateur.web.figures.colors import NEUTRAL, ThemeColor, assign_colors
 
@@ -24,7 +24,7 @@ class Piece:
     seats: int
     color: ThemeColor = NEUTRAL
     is_pale: bool = False
-    is_counted: bool = True  # False for partners, who have pledged nothing
+    is_counted: bool = True  # False for partners, who have pledged nothing, and for who abstains
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,12 +38,12 @@ class SeatBar:
     line_label: str = ""
     sentences: Sequence[Sentence] = ()
     tone: str = ""
-    has_total: bool = True
+    objections: Sequence[Sentence] = ()
 
     @property
     def total(self) -> int | None:
-        """The number at its end; None if it is not on record, or not the one that decides."""
-        if not (self.pieces and self.has_total):
+        """The number at its end; None if it is not on record."""
+        if not self.pieces:
             return None
         return sum(piece.seats for piece in self.pieces if piece.is_counted)
 
@@ -51,7 +51,8 @@ class SeatBar:
     def row(self) -> dict[str, Any]:
         """The bar as a row of a table."""
         numbers = {"number": self.total, "needed": self.line, "members": self.members}
-        return {"name": self.title.text, **numbers, "note": " ".join(map(str, self.sentences))}
+        note = " ".join(map(str, (*self.sentences, *self.objections)))
+        return {"name": self.title.text, **numbers, "note": note}
 
 
 def count_bar(
@@ -60,32 +61,44 @@ def count_bar(
     title: Sentence | None = None,
     sentences: Sequence[Sentence] = (),
 ) -> SeatBar:
-    """Return a bar of the parties that support a vote or government, in the page's colours."""
+    """Return a bar of those whom the total of ``count`` adds up, in the page's colours.
+
+    Partners who have pledged nothing follow them in pale; so does who abstains, where that helps.
+    """
     threshold = count.threshold
     line, label = (threshold.seats, threshold.label) if threshold else (None, "")
-    sides: list[Side] = ["for", "conditional", "attends"]
-    if threshold and threshold.counts == "against":  # then to abstain is as good as to support it
+    counted = [row for row in count.rows if row.is_counted]
+    pale = [row for row in count.rows if row.key in PARTNER_ROWS and not row.is_counted]
+    if any(row.side == "against" or row.key == "presumed" for row in counted):
+        pale = []
+    elif threshold and threshold.counts == "against":  # beyond the line, the others are too few
         line = sum(row.seats for row in count.rows) - threshold.seats + 1
-        sides.append("abstains")
+        pale += [row for row in count.rows if row.side == "abstains"]
     pieces = []
-    for row in (row for row in count.rows if row.side in sides or row.key == "support"):
+    for row in counted + pale:
+        is_pale = row in pale or row.key == "support"
+        if not row.parties:
+            pieces.append(Piece("", row.seats))
         for party in row.parties:
-            color = party.id and (
-                page_colors.get(party.id) or (party.color and assign_colors([party.color])[0])
-            )
-            is_partner = row.key in PARTNER_ROWS
-            is_pale = is_partner or row.side == "abstains"
-            pieces.append(Piece(party.name, party.seats, color or NEUTRAL, is_pale, not is_partner))
-    title, has_total = title or plain_note(count.title), "abstains" not in sides
-    return SeatBar(title, pieces, count.members, line, label, sentences, has_total=has_total)
+            color = _color_of(party, page_colors)
+            pieces.append(Piece(party.name, party.seats, color, is_pale, row.is_counted))
+    title = title or plain_note(count.title)
+    return SeatBar(title, pieces, count.members, line, label, sentences)
+
+
+def _color_of(party: PartySeats, page_colors: Mapping[str, ThemeColor]) -> ThemeColor:
+    if party.id in page_colors:
+        return page_colors[party.id]
+    return assign_colors([party.color])[0] if party.id and party.color else NEUTRAL
 
 
 def route_bar(route: RouteItem, page_colors: Mapping[str, ThemeColor]) -> SeatBar:
-    """Return a route under its first sentence, with what it takes beside it."""
-    title, *concessions = route.sentences
-    if route.bar is None:
-        return SeatBar(title, (), 1, sentences=concessions)
-    return count_bar(route.bar, page_colors, title, concessions)
+    """Return a route under its first sentence, with its status and what is against it."""
+    title, *status = route.sentences[:2]
+    bar = SeatBar(title, (), 1, sentences=status)
+    if route.bar:
+        bar = count_bar(route.bar, page_colors, title, status)
+    return replace(bar, objections=route.objections)
 
 
 def ballot_bar(row: Row) -> SeatBar:

@@ -1,7 +1,6 @@
 """A page's chart and its builders as plain data for the scripts: formulas, groups and wording."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from typing import Any, get_args
 from urllib.parse import urlencode
 
@@ -9,14 +8,15 @@ from formateur.analysis.counts.choices import IN_FAVOR, Choice, Split
 from formateur.analysis.counts.formulas import And, AtLeast, Formula, Not, Or
 from formateur.analysis.divisions import Division, StartBasis
 from formateur.report.document.messages import phrase
+from formateur.report.document.sections import Side
 from formateur.report.polity.ballot_builder import BALLOT_CHOICES, BallotBuilder, VoteBuilder
 from formateur.report.polity.chart_notes import ChartNotes, notes_on_ballot, notes_on_count
 from formateur.report.polity.coalition_builder import CHOICES, Builder, CoalitionBuilder, Group
 from formateur.voting.rules import MostVotes
 from formateur.voting.tally import Action
-from formateur.web.figures.colors import NEUTRAL, ThemeColor, assign_colors
-from formateur.web.figures.hemicycle import View, describe_gap, layout
-from formateur.web.figures.seating import COUNTED, EXCLUDED, OPEN, Seating
+from formateur.web.figures.colors import NEUTRAL, ThemeColor
+from formateur.web.figures.hemicycle import MARKS, ORDERS, SHAPES, layout
+from formateur.web.figures.seating import Seating
 from formateur.web.render import typeset
 
 Data = dict[str, Any]
@@ -40,13 +40,13 @@ BALLOT_PHRASES: Mapping[str, tuple[str, tuple[str, ...]]] = {  # by message: its
         ("passes", "casting", "open", "fails", "tie", "no_quorum", "within_reach", "quorate"),
     ),
 }
-SIDES: Mapping[str, Mapping[Choice, int]] = {  # where dots go; those of other choices are hollow
-    "majority": {Choice.CABINET: COUNTED, Choice.SUPPORTS: OPEN},
-    "against": {Choice.AGAINST: COUNTED, Choice.UNDECLARED: OPEN},
-    "for": {
-        **dict.fromkeys(IN_FAVOR, COUNTED),
-        **dict.fromkeys((Choice.ABSTAINS, Choice.UNDECLARED), OPEN),
-    },
+SIDE_OF_CHOICE: Mapping[Choice, Side] = {
+    **dict.fromkeys(IN_FAVOR, "for"),
+    Choice.ATTENDS: "attends",
+    Choice.UNDECLARED: "undeclared",
+    Choice.ABSTAINS: "abstains",
+    Choice.ABSENT: "boycotts",
+    Choice.AGAINST: "against",
 }
 
 
@@ -76,34 +76,44 @@ def formula_data(formula: Formula | None, size: int) -> Any:
 
 
 def builder_data(
-    seating: Seating, votes: Sequence[VoteBuilder], awaited: VoteBuilder | None = None
+    seating: Seating,
+    coalitions: Sequence[CoalitionBuilder],
+    votes: Sequence[VoteBuilder],
+    awaited: str | None = None,
 ) -> Data:
-    """Return all that ``builder.js`` needs.
+    """Return all that ``builder.js`` needs, as ``BuilderData`` in ``data.d.ts`` has it.
 
     Parameters
     ----------
     seating
-        The brief's chart, with the builder that starts from it, if there is one.
-    votes
+        The page's chart. A tap in its key opens its ``builder``.
+    coalitions, votes
         The menu.
     awaited
-        The vote that the brief's chart is about, unless that has a builder of its own.
+        The id of the entry of the menu that an address means if it names none.
     """
-    coalition = seating.builder
-    builders: list[Builder] = [ballot for vote in votes for ballot in vote.ballots]
-    builders += [coalition] if coalition else []
-    sizes = {seating.view.members}
-    sizes.update(item.division.composition.whole.members for vote in votes for item in vote.ballots)
+    ballots = [ballot for vote in votes for ballot in vote.ballots]
+    builders: list[Builder] = [*ballots, *coalitions]
+    sizes = {seating.count.members, *(builder.count.members for builder in coalitions)}
+    sizes.update(ballot.division.composition.whole.members for ballot in ballots)
     shared: list[Data] = []
     return {
         "day": seating.situation.day.isoformat(),
+        "marks": {
+            "shapes": SHAPES,
+            "ofSide": MARKS,
+            "orders": ORDERS,
+            "ofChoice": SIDE_OF_CHOICE,
+            "empty": _color_data(NEUTRAL),
+        },
         "layouts": {members: _layout_data(members) for members in sorted(sizes) if members},
         "chart": _chart_data(seating),
-        "coalition": _coalition_data(coalition, seating) if coalition else None,
+        "coalitions": [_coalition_data(builder, seating) for builder in coalitions],
         "votes": [_vote_data(vote, seating, shared) for vote in votes],
         "shared": shared,
-        "awaited": awaited.vote.id if awaited else None,
-        "ballot": _ballot_wording() if votes else None,
+        "awaited": awaited,
+        "tapped": seating.builder.id if seating.builder else None,
+        "ballot": _ballot_wording(),
         "text": _common_wording(max((len(item.pledges) for item in builders), default=0)),
     }
 
@@ -122,35 +132,39 @@ def _notes_data(notes: ChartNotes) -> Data:
 
 
 def _chart_data(seating: Seating) -> Data:
-    """Return the brief's chart in the form in which ``hemicycle.js`` takes any."""
-    view = seating.view
-    sides = []
-    if view.held:
-        slices = [{"name": view.caption.capitalize(), "seats": view.held}]
-        sides.append({"label": view.caption.capitalize(), "style": "recorded", "slices": slices})
-    for side, label in enumerate(view.side_labels):
-        slices = [
-            {
+    """Return the page's chart in the form in which ``hemicycle.js`` takes any."""
+    view, count = seating.view, seating.count
+    changes = {entry.party.name: entry.change for entry in seating.entries if entry.change}
+    sectors = []
+    for sector in view.sectors:
+        slices = []
+        for part in sector.slices:
+            data = {
                 "name": typeset(part.name),
                 "seats": part.seats,
                 "color": _color_data(part.color),
-                "position": part.position,
             }
-            for part in view.slices
-            if part.side == side
-        ]
-        named = "" if view.topic == "chamber" else label.capitalize()
-        sides.append({"label": named, "style": view.styles[side], "slices": slices})
+            slices.append(data | ({"change": changes[part.name]} if part.name in changes else {}))
+        label = typeset(sector.label)
+        sectors.append(
+            {"side": sector.side, "label": label, "isCounted": sector.is_counted, "slices": slices}
+        )
+    subtitle = count.title
+    if count.topic in ("vote", "election"):  # the title of a held vote has its day
+        subtitle = f"{count.title}. {count.total.status}"
     return {
         "members": view.members,
-        "sides": sides,
+        "sectors": sectors,
+        "isPlain": seating.count.is_plain,
         "line": view.line,
         "lineLabel": view.line_label,
-        "total": view.total,
-        "caption": view.caption,
-        "margin": describe_gap(view),
-        "subtitle": typeset(seating.count.title),
-        **_notes_data(notes_on_count(seating.situation, seating.count)),
+        "total": view.total.seats,
+        "caption": view.total.caption,
+        "margin": view.total.margin,
+        "isShort": view.total.is_short,
+        "status": view.total.status,
+        "subtitle": typeset(subtitle),
+        **_notes_data(notes_on_count(seating.situation, count)),
     }
 
 
@@ -162,9 +176,13 @@ def _pledge_data(builder: Builder) -> Data:
     }
 
 
-def _group_data(group: Group, color: ThemeColor) -> Data:
-    name = typeset(group.name)
-    return {"id": group.id, "name": name, "units": group.units, "color": _color_data(color)}
+def _groups_data(groups: Iterable[Group], seating: Seating) -> list[Data]:
+    """Return ``groups`` in the order and the colours of the page's chart."""
+    data = []
+    for group in sorted(groups, key=lambda group: seating.place_of(group.party)):
+        name, color = typeset(group.name), _color_data(seating.color_of(group.party))
+        data.append({"id": group.id, "name": name, "units": group.units, "color": color})
+    return data
 
 
 def _common_wording(pledges: int) -> Data:
@@ -175,7 +193,8 @@ def _common_wording(pledges: int) -> Data:
         "assumption": phrase("page-caveat", basis="scenario"),
         "presumed": typeset(phrase("page-chart-presumed")),
         "smaller": phrase("page-chart-smaller"),
-        "rest": phrase("page-chart-rest"),
+        "rest": phrase("page-chart-rest", kind="other"),
+        "vacant": phrase("page-chart-rest", kind="vacant"),
         "alt": phrase("page-chart-alt"),
         "source": phrase("page-source", publishers=None),
         "sourceFrom": phrase("page-source", publishers="[names]"),
@@ -195,10 +214,13 @@ def _describe_breaks(key: str, most: int) -> list[tuple[str, str]]:
 
 
 def _coalition_data(builder: CoalitionBuilder, seating: Seating) -> Data:
-    """Return the builder that starts from the brief's chart; groups are in the order of seats."""
-    model, view = builder.model, _view_once_changed(builder, seating.view)
-    kind = "majority" if builder.mode == "majority" else view.kind
-    by_id = {group.id: group for group in builder.groups}
+    model, count = builder.model, builder.count
+    kind = "majority" if builder.mode == "majority" else "for"
+    if any(row.is_counted and row.side == "against" for row in count.rows):
+        kind = "against"
+    offered = list(CHOICES[builder.mode])
+    if Choice.UNDECLARED in builder.starts:
+        offered.append(Choice.UNDECLARED)
     units = [
         {
             "party": unit.party,
@@ -209,67 +231,68 @@ def _coalition_data(builder: CoalitionBuilder, seating: Seating) -> Data:
         for unit, start in zip(builder.units, builder.starts, strict=True)
     ]
     return {
+        "id": builder.id,
         "subject": builder.subject,
         "sheet": "set",
-        "members": view.members,
+        "members": count.members,
         "units": units,
-        "groups": [_group_data(by_id[str(entry.id)], entry.color) for entry in seating.entries],
-        "styles": view.styles,
-        "offered": CHOICES[builder.mode],
-        "choices": {choice: _choice_data(builder, choice, kind, view) for choice in Choice},
+        "groups": _groups_data(builder.groups, seating),
+        "offered": offered,
+        "toggled": (CHOICES[builder.mode][0], CHOICES[builder.mode][-1]),
+        "choices": {choice: _choice_data(builder, choice, kind) for choice in Choice},
         "passes": formula_data(model.passes, len(units)),
         "passesLater": formula_data(model.passes_later, len(units)),
         "rule": typeset(builder.rule),
+        "status": phrase("page-builder-status", who=builder.candidate),
+        "subtitle": typeset(count.title),
+        **_notes_data(notes_on_count(seating.situation, count)),
         **_pledge_data(builder),
-        **_line(builder, seating, view),
-        "text": _coalition_wording(builder, kind, view),
+        **_line(builder, kind),
+        "text": _coalition_wording(builder, kind),
     }
 
 
-def _choice_data(builder: CoalitionBuilder, choice: Choice, kind: str, view: View) -> Data:
+def _choice_data(builder: CoalitionBuilder, choice: Choice, kind: str) -> Data:
     is_cabinet_open = builder.mode == "candidate"
-    side = SIDES[kind].get(choice, EXCLUDED)
+    is_outside = builder.mode == "majority" and choice is Choice.AGAINST  # and nobody votes
     return {
         "label": phrase("page-choice", choice=choice, mode=builder.mode),
+        "button": phrase("page-choice-button", choice=choice, mode=builder.mode),
         "helps": choice in IN_FAVOR,
         "opposite": builder.opposite(choice),
         "heading": Choice.FOR if is_cabinet_open and choice in IN_FAVOR else choice,
-        "side": side,
-        "isCounted": side <= view.counts_pale,
+        "side": "others" if is_outside else SIDE_OF_CHOICE[choice],
+        "isCounted": choice is Choice.AGAINST if kind == "against" else choice in IN_FAVOR,
     }
 
 
-def _view_once_changed(builder: CoalitionBuilder, view: View) -> View:
-    """Return what the picture counts after the first tap; a bare chamber then shows a coalition."""
-    if builder.mode != "majority" and view.topic != "vote":
-        return replace(view, topic="vote", counts_pale=False, own_caption="")
-    if view.topic in ("chamber", "coalition"):
-        return replace(view, topic="coalition", counts_pale=True, own_caption="")
-    return view
-
-
-def _line(builder: CoalitionBuilder, seating: Seating, view: View) -> Data:
+def _line(builder: CoalitionBuilder, kind: str) -> Data:
     """Return the inequality that gives the shortfall, and the threshold if that is fixed."""
-    requirement, threshold = builder.requirement, seating.count.threshold
+    requirement, threshold = builder.requirement, builder.count.threshold
     if requirement is None or threshold is None:
-        return {"decisive": None, "line": None, "lineLabel": ""}
+        return {"decisive": None, "line": None, "lineLabel": "", "counts": "in_favour"}
     weights = requirement.weights
-    is_fixed = bool(requirement.counts) and (requirement.most is None or view.kind == "against")
+    is_fixed = bool(requirement.counts) and (requirement.most is None or kind == "against")
     is_as_drawn = is_fixed and builder.mode != "talks"
+    counts = "against" if threshold.counts == "against" and kind != "majority" else "in_favour"
     return {
         "decisive": formula_data(builder.model.inequality(requirement), len(builder.units)),
         "gain": max(weights[Action.FOR] - weights[Action.NO_SUPPORT], 1),
-        "lineLabel": phrase("page-line-against" if threshold.counts == "against" else "page-line"),
+        "counts": counts,
+        "lineLabel": phrase("page-line-against" if counts == "against" else "page-line"),
         "line": {"seats": threshold.seats, "label": threshold.label} if is_as_drawn else None,
     }
 
 
-def _coalition_wording(builder: CoalitionBuilder, kind: str, view: View) -> Data:
-    who = builder.candidate
+def _coalition_wording(builder: CoalitionBuilder, kind: str) -> Data:
+    who, total = builder.candidate, "against" if kind == "against" else "in_favour"
+    if kind == "majority":
+        total = "government" if builder.count.topic == "government" else "coalition"
+    caption = phrase("seats-total", kind=total)
     rule = kind if builder.requirement else "groups"  # then no single number is missing
     return {
-        "caption": view.caption,
-        "counted": phrase("page-counted", kind=kind, who=who) if who else view.caption,
+        "caption": caption,
+        "counted": phrase("page-counted", kind=kind, who=who) if who else caption,
         "verdicts": {key: phrase(f"page-verdict-{key}", kind=rule) for key in VERDICTS},
         "labels": {key: phrase(f"page-label-{key}", kind=rule) for key in VERDICTS},
     }
@@ -303,8 +326,7 @@ def _vote_data(vote: VoteBuilder, seating: Seating, shared: list[Data]) -> Data:
 def _ballot_parts(vote: VoteBuilder, ballot: BallotBuilder, seating: Seating) -> Iterator[Data]:
     """Yield a ballot's parties, their starts and pledges, its sources, its rule and its words."""
     division, notes = ballot.division, notes_on_ballot(ballot)
-    groups = _in_order_of_seats(ballot.groups, seating)
-    yield {"groups": [_group_data(group, _color_of(group, seating)) for group in groups]}
+    yield {"groups": _groups_data(ballot.groups, seating)}
     yield {"units": _unit_data(division)}
     yield _pledge_data(ballot)
     yield _notes_data(notes)
@@ -314,6 +336,7 @@ def _ballot_parts(vote: VoteBuilder, ballot: BallotBuilder, seating: Seating) ->
         "sheet": ballot.sheet,
         "tab": typeset(vote.tab_of(ballot)),
         "subtitle": typeset(vote.title_of(ballot)),
+        "status": phrase("page-ballot-status", is_awaited=division.whip is not None),
         "meaning": typeset(vote.meaning_of(ballot)),
         "caption": typeset(_caption(division, ballot.candidate)),
         "rule": typeset(" ".join((ballot.rule, *ballot.remarks, *vote.remarks))),
@@ -357,31 +380,6 @@ def _caption(division: Division, candidate: str | None) -> str:
     elif candidate:
         kind = "person"
     return phrase("page-ballot-caption", kind=kind, who=candidate)
-
-
-def _in_order_of_seats(groups: Iterable[Group], seating: Seating) -> list[Group]:
-    """Return ``groups`` in the order of the brief's chart; those that it lacks come last."""
-    places: dict[str, int] = {}
-    for place, entry in enumerate(seating.entries):
-        places |= dict.fromkeys(entry.party.parties, place)
-
-    def place_of(group: Group) -> tuple[int, int]:
-        return places.get(_largest_party(group), len(seating.entries)), -group.party.seats
-
-    return sorted(groups, key=place_of)
-
-
-def _color_of(group: Group, seating: Seating) -> ThemeColor:
-    """Return the colour that the brief's chart gives ``group``, or else its own."""
-    party = _largest_party(group)
-    if party in seating.party_colors:
-        return seating.party_colors[party]
-    is_drawn = any(party in entry.party.parties for entry in seating.entries)
-    return NEUTRAL if is_drawn or not group.party.color else assign_colors([group.party.color])[0]
-
-
-def _largest_party(group: Group) -> str:
-    return max(group.party.parties, key=group.party.parties.__getitem__)
 
 
 def _ballot_wording() -> Data:

@@ -86,6 +86,7 @@ class ShadeRange:
 
 
 NEUTRAL = ThemeColor("#8f959e", "#adb3bd")
+INK = ThemeColor("#15171b", "#eeede9")  # of votes whose parties are not on record
 LIGHT = Background("#ffffff", NEUTRAL.light, darkest=0.33, lightest=0.83, lift=0)
 DARK = Background("#15171b", NEUTRAL.dark, darkest=0.58, lightest=0.93, lift=0.07)
 

@@ -1,116 +1,110 @@
-"""The hemicycle: seats as dots in the colours of their parties, for page, print and preview.
+"""The hemicycle, for page, print and preview: colour is the party, and the mark is what it does.
 
-This is the only code that decides how a chamber is seated. Scripts draw the rows that `layout`
-gives them.
+This module has the one table of marks, and decides how a chamber is seated. ``hemicycle.js`` gets
+both as data, and paints what a reader changes or saves.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import lru_cache
-from itertools import islice, pairwise
+from itertools import pairwise
 from math import cos, degrees, floor, pi, radians, sin
 from operator import itemgetter
-from typing import Literal, NamedTuple
+from typing import NamedTuple
 
 from markupsafe import Markup
 
-from formateur.report.document.messages import phrase
+from formateur.report.document.sections import Side, Total
 from formateur.web.figures.colors import ThemeColor
 
 X, Y, OUTER, INNER = 380, 392, 330, 150
-RIM = OUTER + 19
 SINGLE_ROW_MEMBERS, SINGLE_ROW_RADIUS, SINGLE_ROW_DOT = 12, 265, 56  # for a very small chamber
 MAX_DOT = 16  # radius
-OUTLINE = 2.2  # of a hollow dot
-FRAME = (24, -8, 712, Y + 44)  # left, top, width and height
+FRAME = (-16, -48, 792, Y + 88)  # left, top, width and height
 BOX = " ".join(map(str, FRAME))
-STYLES = ("solid", "faded", "hollow")  # in the order in which they are seated
-Kind = Literal["quorum", "for", "against"]
-Topic = Literal["vote", "result", "government", "coalition", "chamber"]
+LETTER = 14.5  # the width of one on a phone, where labels are largest
+
+# Each mark is a filled outline, drawn from the centre of a seat whose radius is MARK_RADIUS.
+MARK_RADIUS = 10
+SHAPES: Mapping[str, str] = {
+    "disc": "m-10.5 0a10.5 10.5 0 1 0 21 0 10.5 10.5 0 1 0-21 0z",
+    "dot": "m-5 0a5 5 0 1 0 10 0 5 5 0 1 0-10 0z",
+    "dash": "m-9-3h18v6h-18z",
+    "cross": "m0-4 5-5 4 4-5 5 5 5-4 4-5-5-5 5-4-4 5-5-5-5 4-4z",
+    "ring": "m-10 0a10 10 0 1 0 20 0 10 10 0 1 0-20 0m3 0a7 7 0 1 1 14 0 7 7 0 1 1-14 0z",
+}
+MARKS: Mapping[Side, str] = {
+    "for": "disc",
+    "conditional": "disc",
+    "attends": "disc",
+    "undeclared": "dot",
+    "others": "dot",
+    "abstains": "dash",
+    "against": "cross",
+    "boycotts": "ring",  # any empty seat
+}
+# The sides from the left, by what the line counts. Who can still move sits beside that side.
+IN_FAVOR: tuple[Side, ...] = ("for", "conditional", "attends")
+ORDERS: Mapping[str, tuple[Side, ...]] = {
+    "in_favour": (*IN_FAVOR, "undeclared", "others", "abstains", "boycotts", "against"),
+    "against": (*IN_FAVOR, "abstains", "boycotts", "undeclared", "others", "against"),
+    "present": (*IN_FAVOR, "abstains", "against", "others", "undeclared", "boycotts"),
+}
 Paint = Callable[[ThemeColor], Markup]
-"""Returns the attribute that gives dots their colour."""
+"""Returns the attributes that give marks their colour."""
 
 
 @dataclass(frozen=True, slots=True)
 class Slice:
-    """Members of one party; ``side`` is the index of their style in `STYLES`.
-
-    ``position`` is the label of their row in the count.
-    """
+    """Members of one party, or votes whose parties are not on record."""
 
     name: str
     color: ThemeColor
     seats: int
-    side: int
-    position: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Sector:
+    """Neighbours who do the same thing, which the rim names; in bold if it ``is_counted``."""
+
+    side: Side
+    label: str
+    slices: tuple[Slice, ...]
+    is_counted: bool = False
+
+    @property
+    def seats(self) -> int:
+        """The seats of all its slices."""
+        return sum(part.seats for part in self.slices)
 
 
 @dataclass(frozen=True, slots=True)
 class View:
-    """What a hemicycle shows: its seats by party, the line that decides, and the total.
+    """What a hemicycle shows: its ``sectors`` from the left, and the ``total`` in its middle.
 
-    Attributes
-    ----------
-    line, line_label
-        After how many seats the vote is decided, and what stands there; None for no line.
-    counts_pale
-        True if the number in the middle includes the pale dots.
-    held
-        How many came, or voted so, once a vote has been held.
-    has_gap
-        False where the distance to the line would mislead.
-    own_caption
-        Replaces that of the topic: when old seats were won, or how far talks have come.
-    wider_total
-        The total with the partners in a deal or in talks, or with those presumed against.
+    ``line`` says after how many seats from the left the vote is decided; None draws no line.
     """
 
     members: int
-    kind: Kind
-    slices: tuple[Slice, ...]
-    topic: Topic = "vote"
+    sectors: tuple[Sector, ...]
+    total: Total
     line: int | None = None
     line_label: str = ""
-    counts_pale: bool = False
-    held: int | None = None
-    has_gap: bool = True
-    own_caption: str = ""
-    wider_total: int | None = None
 
-    @property
-    def styles(self) -> tuple[str, ...]:
-        """The style of each side. Only the dots that the number in the middle counts are filled."""
-        return STYLES if self.counts_pale else ("solid", "dashed", "hollow")
 
-    @property
-    def total(self) -> int:
-        """The number in the middle."""
-        if self.held is not None:
-            return self.held
-        if self.topic == "chamber":
-            return self.members
-        return sum(part.seats for part in self.slices if part.side <= self.counts_pale)
+def in_seating_order(sectors: Iterable[Sector], counts: str) -> tuple[Sector, ...]:
+    """Return ``sectors`` from the left, for a line that ``counts`` one of the keys of `ORDERS`."""
+    return tuple(sorted(sectors, key=lambda sector: ORDERS[counts].index(sector.side)))
 
-    @property
-    def caption(self) -> str:
-        """What the number in the middle counts."""
-        if self.own_caption:
-            return self.own_caption
-        return phrase(f"page-count-{self.topic}", kind=self.kind, most=self.counts_pale)
 
-    @property
-    def side_labels(self) -> list[str]:
-        """What the members on each of the three sides do."""
-        kind = self.kind if self.topic in ("vote", "result") else "government"
-        return [
-            phrase(f"page-side-{kind}", side=side, partners=self.wider_total)
-            for side in range(len(STYLES))
-        ]
+def outline_of(side: Side) -> str:
+    """Return the mark of a ``side`` as the data of a path around the origin, for a key."""
+    return f"M0 0{SHAPES[MARKS[side]]}"
 
 
 def paint_with_variables(color: ThemeColor) -> Markup:
     """Return a style attribute with both variants of a colour; the style sheet picks one."""
-    return Markup('style="--c:{0.light};--d:{0.dark}"').format(color)
+    return Markup('class="p" style="--c:{0.light};--d:{0.dark}"').format(color)
 
 
 def draw(view: View, paint: Paint = paint_with_variables) -> Markup:
@@ -118,117 +112,114 @@ def draw(view: View, paint: Paint = paint_with_variables) -> Markup:
 
     Examples
     --------
-    >>> view = View(5, "for", (Slice("Reds", ThemeColor("#c00", "#f66"), 3, 0),), line=3)
-    >>> '<title>Reds: 3</title>' in draw(view), '>just reached<' in draw(view)
+    >>> reds = Sector("for", "For", (Slice("Reds", ThemeColor("#c00", "#f66"), 3),))
+    >>> drawing = draw(View(5, (reds,), Total(3, "in favour")))
+    >>> "<title>Reds: 3</title>" in drawing, ">For 3<" in drawing
     (True, True)
     """
-    outline = min(OUTLINE, _seat_positions(view.members)[1] / 2)
-    seats = Markup("").join(_seats(view, outline, paint))
+    rows, dot = layout(view.members)
+    rim = round(rows[-1][0] + dot + 9)
+    seats = Markup('<g class="seats" transform="scale({:.4f})">{}</g>')
+    total = view.total
     return Markup("\n").join(
         (
-            Markup('<g class="seats" stroke-width="{:.1f}">{}</g>').format(outline, seats),
-            _threshold(view),
-            _text("big", Y - 40, str(view.total)),
-            _text("mid", Y - 8, view.caption),
-            _text(f"margin {_tone(view)}", Y + 26, describe_gap(view)),
+            _threshold(view, rim),
+            seats.format(dot / MARK_RADIUS, Markup().join(_seats(view, paint))),
+            Markup('<path id="rim" d="{}" fill="none"/>').format(_arc(0, 180, rim + 13)),
+            Markup().join(_rim(view, rim)),
+            _text("big", X, Y - 38, str(total.seats)),
+            _text("mid", X, Y - 5, total.caption),
+            _text("margin short" if total.is_short else "margin", X, Y + 28, total.margin),
         )
     )
+
+
+def _seats(view: View, paint: Paint) -> Iterator[Markup]:
+    """Yield one path for each slice."""
+    centers, first = _centers(view.members), 0
+    path = Markup('<path data-mark="{}" {} d="{}"><title>{}: {}</title></path>')
+    for sector in view.sectors:
+        mark = MARKS[sector.side]
+        for part in sector.slices:
+            marks = "".join(center + SHAPES[mark] for center in centers[first : first + part.seats])
+            yield path.format(mark, paint(part.color), marks, part.name, part.seats)
+            first += part.seats
 
 
 @lru_cache(8)  # every day of a formation has the same chamber
-def _dots(members: int, outline: float) -> tuple[str, ...]:
-    """Return a subpath for each seat: an arc of nearly a whole turn."""
-    spots, size = _seat_positions(members)
-    radius = round(size - outline / 2, 1)
-    return tuple(
-        f"M{X - distance * cos(angle):.1f} {Y - distance * sin(angle) - radius:.1f}"
-        f"a{radius:g} {radius:g} 0 1 0 .1 0z"
-        for angle, distance in spots
+def _centers(members: int) -> tuple[str, ...]:
+    """Return a move to each seat, in the units of the `SHAPES`."""
+    scale, moves = MARK_RADIUS / layout(members).dot, []
+    for angle, radius in _seat_positions(members):
+        x, y = _point(degrees(angle), radius)
+        moves.append(f"M{x * scale:.0f} {y * scale:.0f}")
+    return tuple(moves)
+
+
+def _rim(view: View, radius: float) -> Iterator[Markup]:
+    """Yield an arc over each sector, with as much of its name and its seats as fits."""
+    angles, first = _boundary_angles(view.members), 0
+    label = Markup(
+        '<text class="{}"><textPath href="#rim" startOffset="{:.1f}%">{}</textPath></text>'
     )
+    is_result = not any(sector.is_counted for sector in view.sectors)
+    for sector in view.sectors:
+        start, end = angles[first], angles[min(first + sector.seats, view.members)]
+        first = min(first + sector.seats, view.members)
+        weight = " counted" if sector.is_counted else ""
+        if end - start > 1.5:
+            arc = _arc(start + 0.6, end - 0.6, radius)
+            yield Markup('<path class="rim{}" d="{}"/>').format(weight, arc)
+        wordings = [f"{sector.label} {sector.seats}", sector.label]
+        if not is_result:  # a bare number would not say whose it is
+            wordings.append(str(sector.seats))
+        room = radians(end - start) * (radius + 13) - 16
+        if fitting := [words for words in wordings if len(words) * LETTER < room]:
+            yield label.format(f"name{weight}", (start + end) / 3.6, fitting[0])
 
 
-def _seats(view: View, outline: float, paint: Paint) -> Iterator[Markup]:
-    """Yield one path for each slice."""
-    dots = iter(_dots(view.members, outline))
-    if view.held:
-        yield Markup('<path class="recorded" d="{}"/>').format("".join(islice(dots, view.held)))
-    for part in sorted(view.slices, key=lambda part: part.side):
-        yield Markup('<path class="p {}" {} d="{}"><title>{}: {}</title></path>').format(
-            view.styles[part.side],
-            paint(part.color),
-            "".join(islice(dots, part.seats)),
-            part.name,
-            part.seats,
-        )
-    if rest := "".join(dots):
-        yield Markup('<path class="remaining" d="{}"/>').format(rest)
-
-
-def _threshold(view: View) -> Markup:
-    """Draw the line where the vote is decided, and along the rim how far the count is from it."""
-    angles = _boundary_angles(view.members)
-    line, total = (angles[min(seats, view.members)] for seats in (view.line or 0, view.total))
-    low, high = sorted((line, total))
-    rim = f"M{X - RIM} {Y}A{RIM} {RIM} 0 0 1 {X + RIM} {Y}"
+def _threshold(view: View, rim: float) -> Markup:
+    """Draw the line where the vote is decided. Its label leans outwards, to clear the rim."""
+    if view.line is None:
+        return Markup()
+    angle = _boundary_angles(view.members)[min(max(view.line, 0), view.members)]
+    x, y = _point(angle, rim + 44)
+    half = len(view.line_label) * LETTER / 2
+    middle = x + half * min(max((angle - 90) / 30, -1), 1)
+    middle = min(max(middle, FRAME[0] + half), FRAME[0] + FRAME[2] - half)
     return Markup(
-        '<g class="threshold" display="{display}">'
-        '<path class="rim" d="{rim}" stroke-dasharray="{reached}"/>'
-        '<path class="gap {tone}" d="{rim}" stroke-dasharray="{gap}"/>'
-        '<g class="line" transform="rotate({turn:g} {x} {y})">'
-        '<path d="M{x} {inner}V{outer}"/>{label}</g></g>'
+        '<g class="threshold"><g transform="rotate({turn:.1f} {x} {y})">'
+        '<path class="line" d="M{x} {inner}V{outer}"/><path class="tip" d="M{x} {tip}l-7-12h14z"/>'
+        "</g>{label}</g>"
     ).format(
-        display="inline" if view.line else "none",
-        rim=rim,
-        reached=_dashes(0, low),
-        gap=_dashes(low, high if view.has_gap else low),
-        tone=_tone(view),
-        turn=round(line - 90, 1),
+        turn=angle - 90,
         x=X,
         y=Y,
-        inner=Y - INNER + 8,
-        outer=Y - RIM - 12,
-        label=_text("needed", Y - RIM - 21, view.line_label),
+        inner=Y - INNER + 12,
+        outer=Y - rim - 7,
+        tip=Y - rim - 38,
+        label=_text("needed", round(middle), round(y - 15), view.line_label),
     )
 
 
-def _dashes(start: float, end: float) -> str:
-    """Return the pattern that shows the rim only between two angles, in degrees."""
-    return f"0 {radians(start) * RIM:.1f} {radians(end - start) * RIM:.1f} {pi * RIM:.0f}"
+def _point(angle: float, radius: float) -> tuple[float, float]:
+    """Return the point at an ``angle`` in degrees from the left."""
+    return X - radius * cos(radians(angle)), Y - radius * sin(radians(angle))
 
 
-def _tone(view: View) -> str:
-    """Return ``go`` for a count that has reached the line; enough votes against are no success."""
-    is_reached = view.total >= (view.line or 0)
-    if view.kind == "against":
-        return "stop" if is_reached else "calm"
-    if is_reached:
-        return "go"
-    return "stop" if view.total and not view.wider_total else "calm"
+def _arc(start: float, end: float, radius: float) -> str:
+    (x1, y1), (x2, y2) = _point(start, radius), _point(end, radius)
+    return f"M{x1:.1f} {y1:.1f}A{radius} {radius} 0 0 1 {x2:.1f} {y2:.1f}"
 
 
-def describe_gap(view: View) -> str:
-    """Return what stands under the caption: how far the total of ``view`` is from its line."""
-    if view.wider_total:
-        return phrase("page-wider-total", seats=view.wider_total)
-    if not (view.line and view.total and view.has_gap):
-        return ""
-    short = view.line - view.total
-    state = "over" if view.kind == "against" else "spare"
-    if short == 0:
-        state = "reached"
-    elif short > 0:
-        state = "short" if view.counts_pale or view.held is not None else "open"
-    return phrase("page-gap", state=state, seats=abs(short))
-
-
-def _text(name: str, y: int, text: str) -> Markup:
-    return Markup('<text class="{}" x="{}" y="{}">{}</text>').format(name, X, y, text)
+def _text(name: str, x: int, y: int, text: str) -> Markup:
+    return Markup('<text class="{}" x="{}" y="{}">{}</text>').format(name, x, y, text)
 
 
 @lru_cache
 def _boundary_angles(members: int) -> tuple[float, ...]:
     """Return, for 0 to ``members`` seats, the angle in degrees that has them on its left."""
-    angles = (angle for angle, _ in _seat_positions(members)[0])
+    angles = (angle for angle, _ in _seat_positions(members))
     return 0, *(round(degrees(left + right) / 2, 1) for left, right in pairwise(angles)), 180
 
 
@@ -263,9 +254,9 @@ def layout(members: int) -> Layout:
 
 
 @lru_cache
-def _seat_positions(members: int) -> tuple[tuple[tuple[float, float], ...], float]:
-    """Return the angle and radius of every seat, from the left, and the size of a dot."""
-    rows, dot = layout(members)
+def _seat_positions(members: int) -> tuple[tuple[float, float], ...]:
+    """Return the angle and radius of every seat, from the left."""
+    rows = layout(members).rows
     spots = []
     for radius, seats in rows:
         for seat in range(seats):
@@ -274,7 +265,7 @@ def _seat_positions(members: int) -> tuple[tuple[tuple[float, float], ...], floa
             spots.append(
                 (pi * (seat + 0.5) / seats if is_inset else pi * seat / (seats - 1), radius)
             )
-    return tuple(sorted(spots, key=lambda spot: (round(spot[0], 9), -spot[1]))), dot
+    return tuple(sorted(spots, key=lambda spot: (round(spot[0], 9), -spot[1])))
 
 
 def _row_layout(members: int, rows: int) -> tuple[float, list[float], float]:

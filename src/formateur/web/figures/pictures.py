@@ -21,16 +21,18 @@ from formateur.report.answers.brief import brief
 from formateur.report.document.layout import footnoted_sources, short_citation
 from formateur.report.document.messages import phrase
 from formateur.report.document.reports import Report
-from formateur.report.document.sections import SeatCount
+from formateur.report.document.sections import SeatCount, Total
+from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.counts import chamber_count
 from formateur.report.wording.assemble import date_count, provenance_of
 from formateur.storage.formats.atomic_write import save
-from formateur.web.figures.colors import ThemeColor
-from formateur.web.figures.hemicycle import FRAME, View, draw
+from formateur.web.figures.colors import NEUTRAL, ThemeColor
+from formateur.web.figures.hemicycle import FRAME, Sector, Slice, View, draw, outline_of
 from formateur.web.figures.seating import Seating
 from formateur.web.render import HERE, STATIC, templates, typeset
 
 HEADLINE_LETTERS, KEY_LETTERS, NOTE_LETTERS = 36, 56, 84  # in a line
+BLACK, GREY = ThemeColor("#000", "#000"), ThemeColor("#999", "#999")
 MAX_NAMED, MAX_PUBLISHERS = 8, 4
 # The box of a preview's headline in pixels: narrower if a hemicycle stands beside it.
 FULL_WIDTH, SHARED_WIDTH, HEIGHT = 1080, 510, 370
@@ -48,7 +50,7 @@ class Picture(str):
 
 
 def picture(situation: Situation, *, for_print: bool = False) -> Picture:
-    """Draw the count of a day's brief as a hemicycle, with its headline, key and sources.
+    """Draw the count that a day's headline speaks of, with that headline, a key and sources.
 
     Parameters
     ----------
@@ -61,11 +63,11 @@ def picture(situation: Situation, *, for_print: bool = False) -> Picture:
     Returns
     -------
     str
-        The text of an SVG file, with one dot for each seat. A notebook shows it as a picture.
+        The text of an SVG file, with one mark for each seat. A notebook shows it as a picture.
 
     See Also
     --------
-    brief : The report whose headline and first count are drawn.
+    brief : The report whose headline is drawn.
 
     Examples
     --------
@@ -75,22 +77,23 @@ def picture(situation: Situation, *, for_print: bool = False) -> Picture:
     ('<svg ', True, True)
     """
     require_situation(situation)
-    content = PictureContent(situation, brief(situation, routes=False))
-    view = content.view or View(situation.composition().whole.members, "for", (), "chamber")
-    if for_print and view.topic == "chamber":
-        greys = cycle((ThemeColor("#000", "#000"), ThemeColor("#999", "#999")))
-        view = replace(view, slices=tuple(replace(part, color=next(greys)) for part in view.slices))
-    is_colored = not for_print or view.topic == "chamber"
-    key = [
-        (None if index else style, line)
-        for style, text in _key(view)
-        for index, line in enumerate(wrap(text, KEY_LETTERS))
-    ]
+    report = brief(situation, routes=False)
+    content = PictureContent(situation, report, Outlook(situation).headline_chart)
+    members = situation.composition().whole.members
+    empty = Sector("boycotts", "", (Slice("", NEUTRAL, members),))
+    view = content.view or View(members, (empty,), Total(members, phrase("seats-size", upper=None)))
+    is_plain = content.seating is not None and content.seating.count.is_plain
+    key = []
+    for outline, text in _key(view, is_plain=is_plain):
+        first, *others = wrap(text, KEY_LETTERS)
+        key += [(outline, first), *(("", line) for line in others)]
+    if for_print:
+        view = _in_greys(view, is_plain=is_plain)
     text = content.render(
         "picture.svg.j2",
         for_print=for_print,
         lines=[] if for_print else wrap(content.headline, HEADLINE_LETTERS),
-        hemicycle=draw(view, _paint if is_colored else lambda _: Markup()),
+        hemicycle=draw(view, _paint),
         key=key,
         notes=[line for note in content.notes for line in wrap(note, NOTE_LETTERS)],
     )
@@ -99,16 +102,22 @@ def picture(situation: Situation, *, for_print: bool = False) -> Picture:
 
 @dataclass(frozen=True, eq=False)
 class PictureContent:
-    """A situation with the report whose headline and first count a picture shows."""
+    """A situation with the report whose headline a picture shows, and the count it speaks of."""
 
     situation: Situation
     report: Report
+    count: SeatCount | None
 
     @cached_property
+    def seating(self) -> Seating | None:
+        """Who sits where; None if no seats are on record."""
+        count = self.count or chamber_count(self.situation)
+        return Seating(count, self.situation) if count else None
+
+    @property
     def view(self) -> View | None:
         """The hemicycle; None if no seats are on record."""
-        count = next(iter(self.report.find(SeatCount)), None) or chamber_count(self.situation)
-        return Seating(count, self.situation).view if count else None
+        return self.seating.view if self.seating else None
 
     @property
     def headline(self) -> str:
@@ -126,6 +135,8 @@ class PictureContent:
         caveats = [phrase("page-caveat", basis=basis)] if basis != "record" else []
         if self.view and count_date(self.situation):
             caveats.append(phrase("page-seats-dated", **date_count(self.situation)))
+        if self.view and self.view.total.status:
+            caveats.append(f"{self.view.total.status}.")
         return [*caveats, phrase("page-source", publishers="; ".join(publishers) or None)]
 
     def render(self, template: str, **data: Any) -> str:
@@ -136,27 +147,34 @@ class PictureContent:
 
 
 def _paint(color: ThemeColor) -> Markup:
-    return Markup('color="{}"').format(color.light)
+    return Markup('fill="{}"').format(color.light)
 
 
-def _key(view: View) -> Iterator[tuple[str | None, str]]:
-    """Yield each style of dot that is drawn, and whom it stands for."""
-    if view.topic == "chamber":
-        groups = [(part.name, part.seats) for part in view.slices]
-        yield from [(None, f"{phrase('page-key-chamber')}: {_list_groups(groups)}")] * bool(groups)
+def _in_greys(view: View, *, is_plain: bool) -> View:
+    """Return ``view`` in black; where all have one mark, in black and grey by turns."""
+    greys = cycle((BLACK, GREY) if is_plain else (BLACK,))
+    sectors = []
+    for sector in view.sectors:
+        slices = tuple(replace(part, color=next(greys)) for part in sector.slices)
+        sectors.append(replace(sector, slices=slices))
+    return replace(view, sectors=tuple(sectors))
+
+
+def _key(view: View, *, is_plain: bool) -> Iterator[tuple[str, str]]:
+    """Yield the outline of each sector's mark, and whom it stands for."""
+    if is_plain:
+        groups = [(sector.label, sector.seats) for sector in view.sectors]
+        yield "", f"{phrase('page-key-chamber')}: {_list_groups(groups)}"
         return
-    if view.held:
-        yield "recorded", f"{view.caption.capitalize()}: {view.held}"
-    for side, label in enumerate(view.side_labels):
-        groups = [(part.name, part.seats) for part in view.slices if part.side == side]
+    for sector in view.sectors:
+        if not sector.label:  # no seats are on record
+            continue
+        groups = [(part.name, part.seats) for part in sector.slices if part.name != sector.label]
         groups.sort(key=lambda group: -group[1])
         if len(groups) > MAX_NAMED + 1:
             rest = sum(seats for _, seats in groups[MAX_NAMED:])
             groups[MAX_NAMED:] = [(phrase("page-key-others"), rest)]
-        if groups:
-            yield view.styles[side], f"{label.capitalize()}: {_list_groups(groups)}"
-    if rest := view.members - (view.held or 0) - sum(part.seats for part in view.slices):
-        yield "remaining", phrase("page-key-rest", seats=rest)
+        yield outline_of(sector.side), f"{sector.label}: {_list_groups(groups) or sector.seats}"
 
 
 def _list_groups(groups: list[tuple[str, int]]) -> str:
@@ -183,8 +201,8 @@ def preview_png(situation: Situation, report: Report) -> bytes:
 
 
 def preview_svg(situation: Situation, report: Report) -> str:
-    """Return the SVG of a preview: a report's headline and hemicycle, side by side."""
-    content = PictureContent(situation, report)
+    """Return the SVG of a preview: a page's headline and first count, side by side."""
+    content = PictureContent(situation, report, next(iter(report.find(SeatCount)), None))
     size, lines = _fit(content.headline, SHARED_WIDTH if content.view else FULL_WIDTH)
     return content.render(
         "preview.svg.j2",

@@ -132,7 +132,7 @@ class Server:
             request,
             lambda: fingerprint(scope, view, target.file.version(), as_json),
             view.json if as_json else replace(view, valid_text=valid_texts.get(path)).html,
-            "scenario" if query.assumptions or query.party else "page",
+            "scenario" if query.assumptions or query.party or query.routes else "page",
             is_lasting=lambda reply: as_json or reply.valid_text is not None,
         )
         if reply.valid_text is not None:

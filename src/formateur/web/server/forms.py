@@ -45,6 +45,7 @@ class PageQuery(ScenarioQuery):
     """What the forms of a page ask for. None of it writes."""
 
     on: Day | None = Field(None, description="Leads to the page of that day.")
+    routes: bool = Field(default=False, description="Searches for routes to a government.")
     party: list[Name] = Field([], max_length=MAX_POLLED, description="The parties of a poll.")
     share: list[Name] = Field([], max_length=MAX_POLLED, description="The per cent of each.")
     event: Sentence = Field("", description="An event, whose effect is shown.")

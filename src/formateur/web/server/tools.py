@@ -26,6 +26,7 @@ from formateur.report.answers.scenario_report import describe_effect
 from formateur.report.document.sections import Quotations, Sentence, Table
 from formateur.report.lead.outlook import Outlook
 from formateur.syntax.normalization import extract_date
+from formateur.web.addresses import day_page
 from formateur.web.server.event_forms import PREFIX, EventForm, FormKind, Values
 from formateur.web.server.forms import MAX_SENTENCE, NewEvent, PageQuery
 from formateur.web.server.inbox_page import InboxItem
@@ -190,6 +191,13 @@ class Tools:
         """Return the page's address without some pledges; None unless one of them is in force."""
         dropping = [self.pledges[key][0] for key in pledge_ids if key in self.pledges]
         return page_address(self.page, [*self.assumptions, *dropping]) if dropping else None
+
+    def address_on(self, day: date) -> str:
+        """Return the address of another ``day`` under the same assumptions."""
+        assumptions = list(self.assumptions)
+        if self.rejected_assumption:  # it may hold on that day
+            assumptions.insert(self.rejected_index, self.rejected_assumption.text)
+        return page_address(day_page(self.file.place, day), assumptions)
 
     def address(self, *inserted: str, without: int | None = None) -> str:
         """Return the page's address with a sentence in place of the rejected one, or one fewer."""

@@ -262,9 +262,8 @@ class PlaceView:
         if self.target.is_poll and not tools.has_rejection:
             return Reply(poll_page(situation, *tools.assumptions, server=tools))
         assumptions = () if tools.rejected_assumption else tools.assumptions
-        return Reply(
-            PolityPage(situation, assumptions).html(in_site=True, server=tools), tools.status
-        )
+        page = PolityPage(situation, assumptions, has_routes=self.query.routes)
+        return Reply(page.html(in_site=True, server=tools), tools.status)
 
     def _typed_poll(self) -> str | None:
         """Return the poll of the form, or the only assumption if that is a poll."""

@@ -1,11 +1,11 @@
 "use strict";
 /* The builder: a coalition, or any vote in the menu. Every control only writes the address (scenario.js), and the page
-   shows what the address says. The rows of a coalition are those of the brief's key; a ballot's are made here. */
+   shows what the address says. Both have the same chart and controls, which take the place of the record's key. */
 const Builder = (() => {
   /** @type {(id: string) => any} */
   const $ = id => document.getElementById(id);
   const all = (query, root) => [...root.querySelectorAll(query)];
-  const { data, fill, joined, seatsOf } = Counts;
+  const { data, modelOf, fill, joined, seatsOf } = Counts;
   const { text } = data;
   const MAX_UNFOLDED = 14; // rows
   const figure = $("seats");
@@ -13,9 +13,11 @@ const Builder = (() => {
   const record = { drawing: picture.innerHTML, label: picture.ariaLabel, title: figure.dataset.title };
   const keyRows = new Map(all("[data-group]", figure).map(row => [row.dataset.group, row]));
   const pledges = new Map(all("[data-pledge]", figure).map(item => [item.dataset.pledge, item]));
-  const ballotRows = new Map();
+  const controlRows = new Map();
+  const NO_CHOICES = { sheets: new Map(), beside: new Map(), dropped: new Set() };
   let state;
   let settings;
+  /** @type {ChartView} */
   let view;
 
   function create(tag, fields, ...children) {
@@ -46,13 +48,16 @@ const Builder = (() => {
     go({ sheets: new Map(state.sheets).set(model.sheet, sheet), dropped });
   }
 
-  // One tap adds a party or takes it out; the next takes that back.
-  function toggle(group) {
-    const { model } = state;
-    const helps = choice => model.choices[choice].helps;
-    const start = model.units[group.units[0]].start;
-    const isIn = helps(mainChoice(splitOf(group)));
-    choose(group, isIn === helps(start) ? model.offered.at(isIn ? -1 : 0) : start);
+  /** Open the builder with a party of the key put in, or taken out. */
+  function toggle(id) {
+    const model = modelOf(data.tapped);
+    const group = model.groups.find(other => other.id === id);
+    const isIn = model.choices[mainChoice(Formulas.startOf(model, group))].helps;
+    const split = { [model.toggled[isIn ? 1 : 0]]: seatsOf(model, group) };
+    go({ ...NO_CHOICES, model, sheets: new Map([[model.sheet, new Map([[id, split]])]]) });
+    const row = controlRows.get(id);
+    row.closest("details")?.setAttribute("open", "");
+    row.querySelector(":checked").focus({ preventScroll: true });
   }
 
   // The other choices give or take the difference, the largest first, so that a split always has the party's seats.
@@ -68,7 +73,7 @@ const Builder = (() => {
       others[other] -= taken;
       excess -= taken;
     }
-    const rest = model.vote && choice !== "undeclared" ? "undeclared" : model.choices[choice].opposite;
+    const rest = !model.isCoalition && choice !== "undeclared" ? "undeclared" : model.choices[choice].opposite;
     set(group, Formulas.merge([others, { [choice]: number }, { [rest]: -excess }]));
   }
 
@@ -112,58 +117,44 @@ const Builder = (() => {
     row.classList.toggle("assumed", settings.has(group.id));
   }
 
-  function prepareKeyRow(model, group) {
-    const row = keyRows.get(group.id);
-    const position = row.querySelector(".state");
-    Object.assign(group, { position: position.textContent, dotClass: row.querySelector(".dot").className });
-    const select = create("select", { className: "only-js", onchange: () => choose(group, select.value) });
-    const choices = new Set([...model.offered, model.units[group.units[0]].start]);
-    select.append(...[...choices].map(choice => new Option(model.choices[choice].label, choice)));
-    position.ariaHidden = true; // the list says it
-    position.after(select);
-    row.prepend(create("button", { className: "toggle only-js", onclick: () => toggle(group) }));
-    addSplitter(row, model, group);
+  function createMark(side, color) {
+    const mark = create("span", {});
+    mark.innerHTML = `<svg class="${color ? "p " : ""}mark" viewBox="-11 -11 22 22"><path d="${Hemicycle.outlineOf(side)}"/></svg>`;
+    if (color) mark.firstChild.style.cssText = `--c:${color[0]};--d:${color[1]}`;
+    mark.firstChild.ariaHidden = "true";
+    return mark.firstChild;
   }
 
-  function showKeyRow(group) {
-    const { model } = state;
-    const row = keyRows.get(group.id);
-    const split = splitOf(group);
-    const isChanged = settings.size > 0;
-    const shown = JSON.stringify([split, isChanged, group.name]);
-    if (group.shown === shown) return; // touching a row makes the browser lay it out again
-    group.shown = shown;
-    row.hidden = !seatsOf(model, group);
-    if (row.hidden) return;
-    const choice = mainChoice(split);
-    const { helps, side } = model.choices[choice];
-    const isOwn = settings.has(group.id) || (isChanged && !group.position);
-    row.querySelector(".party b").textContent = group.name;
-    row.querySelector(".dot").className = isChanged ? `p dot ${model.styles[side]}` : group.dotClass;
-    row.querySelector(".state").textContent = isOwn ? Counts.describeSplit(model, split) : group.position;
-    Object.assign(row.querySelector(".toggle"), { ariaLabel: group.name, ariaPressed: helps });
-    Object.assign(row.querySelector("select"), { ariaLabel: group.name, value: choice });
-    showSplit(row, group);
+  function createChoice(model, group, choice) {
+    const { label, button } = model.choices[choice];
+    const fields = { type: "radio", name: `choice-${group.id}`, value: choice, ariaLabel: label };
+    const input = create("input", { ...fields, onchange: () => choose(group, choice) });
+    const face = create("span", { ariaHidden: "true" }, choice === "undeclared" ? "?" : button);
+    return create("label", { title: label }, input, face);
   }
 
-  function createBallotRow(model, group) {
-    const row = $("ballot-row").content.firstElementChild.cloneNode(true);
+  function createRow(model, group) {
+    const choices = model.offered.map(choice => createChoice(model, group, choice));
+    const row = create(
+      "li",
+      {},
+      create("span", { className: "party" }, createMark("for"), create("b", {}, group.name), create("small", {})),
+      create("b", { className: "n" }),
+      create("span", { className: "chosen" }),
+      create("span", { className: "stances", role: "radiogroup", ariaLabel: group.name }, ...choices),
+    );
     row.dataset.party = group.id;
-    row.querySelector(".party b").textContent = row.querySelector(".stances").ariaLabel = group.name;
-    row.querySelector(".dot").style.cssText = `--c:${group.color[0]};--d:${group.color[1]}`;
-    for (const input of all(".stances input", row)) {
-      Object.assign(input, { name: `choice-${group.id}`, onchange: () => choose(group, input.value) });
-    }
     addSplitter(row, model, group);
     return row;
   }
 
   // The rows stay in their place, and keep the focus, while the choices change.
-  function createBallotRows(model) {
-    const groups = [...model.groups].sort((a, b) => seatsOf(model, b) - seatsOf(model, a));
-    ballotRows.clear();
-    for (const group of groups) ballotRows.set(group.id, createBallotRow(model, group));
-    const rows = [...ballotRows.values()];
+  function createRows(model) {
+    const groups = model.groups.filter(group => seatsOf(model, group));
+    groups.sort((a, b) => seatsOf(model, b) - seatsOf(model, a));
+    controlRows.clear();
+    for (const group of groups) controlRows.set(group.id, createRow(model, group));
+    const rows = [...controlRows.values()];
     const cut = rows.length > MAX_UNFOLDED + 2 ? MAX_UNFOLDED : rows.length;
     const [larger, smaller] = all(".key", $("ballot"));
     larger.replaceChildren(...rows.slice(0, cut));
@@ -171,45 +162,47 @@ const Builder = (() => {
     smaller.parentNode.hidden = cut === rows.length;
   }
 
-  function showBallotRow(group) {
+  function showRow(row, group) {
     const { model } = state;
-    const row = ballotRows.get(group.id);
     const split = splitOf(group);
     const choices = Object.keys(split);
     const basis = Counts.basisOf(model, group, settings);
     const checked = choices.length === 1 && choices[0];
     const detail = !model.offered.includes(checked) && Counts.describeSplit(model, split);
-    row.querySelector("small").textContent = detail || data.ballot.basis[basis];
-    row.querySelector(".dot").className = `p dot ${view.sides.find(side => side.choice === mainChoice(split)).style}`;
+    row.querySelector("small").textContent = detail || (data.ballot.basis[basis] ?? "");
+    row.querySelector(".mark").replaceWith(createMark(model.choices[mainChoice(split)].side, group.color));
     row.querySelector(".chosen").textContent = detail ? "" : model.choices[checked].label;
     row.classList.toggle("presumed", ["presumed", "government"].includes(basis));
     for (const input of all(".stances input", row)) input.checked = input.value === checked;
     showSplit(row, group);
   }
 
-  // --- a vote --------------------------------------------------------------------------------------------------------
+  // --- the panel -----------------------------------------------------------------------------------------------------
 
   function createTab(ballot) {
     const onclick = () => go({ model: ballot, beside: ballot.sheet === state.model.sheet ? state.beside : new Map() });
     return create("button", { onclick }, create("b", {}, ballot.tab), create("small", {}));
   }
 
-  function showBallot(previous) {
+  function showPanel(previous) {
     const { model } = state;
     const { ballots } = model.vote;
     const settingsOf = ballot => Scenario.settingsOf(state, ballot);
-    if (previous?.vote !== model.vote)
+    if (previous?.model?.vote !== model.vote)
       $("ballots").replaceChildren(...(ballots.length > 1 ? ballots.map(createTab) : []));
     [...$("ballots").children].forEach((tab, index) => {
-      tab.ariaPressed = ballots[index] === model;
+      tab.ariaPressed = String(ballots[index] === model);
       tab.lastChild.textContent = Counts.count(ballots[index], settingsOf(ballots[index])).tab;
     });
     const path = ({ text, verdict, note }) => create("li", {}, `${text} `, create("b", {}, verdict), ` ${note}`);
     $("paths").replaceChildren(...Counts.describePaths(model.vote, settingsOf).map(path));
-    $("meaning").textContent = model.meaning;
+    $("meaning").textContent = model.meaning ?? "";
     $("ballot-source").textContent = joined(" ", `${Counts.sourceLines(view)[0]}.`, view.doubts);
-    if (previous !== model) createBallotRows(model);
-    model.groups.forEach(showBallotRow);
+    if ($("later")) $("later").hidden = $("later").dataset.vote !== model.vote.id;
+    if (previous?.model !== model || previous.seats !== state.seats) createRows(model);
+    for (const group of model.groups) {
+      if (controlRows.has(group.id)) showRow(controlRows.get(group.id), group);
+    }
   }
 
   // --- what it comes to ----------------------------------------------------------------------------------------------
@@ -235,24 +228,20 @@ const Builder = (() => {
     $("undecided").querySelector("span").textContent = undecided.length - atRisk.length;
   }
 
-  /** Return the totals of a ballot, each with the kind of dot that stands for it. */
-  function keyOf({ view: { sides }, tally }) {
-    return sides
-      .filter(({ choice }) => tally[choice])
-      .map(({ choice, style, label }) =>
-        create("span", {}, create("i", { className: `dot ${style}` }), `${label}\u00a0${tally[choice]} `),
-      );
+  /** Return the total of each sector, with its mark. */
+  function keyOf({ sectors }) {
+    return sectors.map(({ side, label, slices }) =>
+      create("span", {}, createMark(side), `${label}\u00a0${Hemicycle.seatsIn(slices)} `),
+    );
   }
 
   function showOutcome(result) {
     const isGood = result.verdict === "passes" && !result.violations;
     $("outcome").className = isGood ? "go" : "stop";
+    $("outcome").classList.toggle("ballot", !state.model.isCoalition);
     $("verdict").replaceChildren(result.sentence);
     if (result.violations) $("verdict").append(" ", create("a", { href: "#pledges", textContent: text.which }));
-    $("tally").replaceChildren(
-      settings.size ? `‡ ${text.assumption} ` : "",
-      ...(state.model.vote ? keyOf(result) : [result.others]),
-    );
+    $("tally").replaceChildren(settings.size ? `‡ ${text.assumption} ` : "", ...keyOf(result.view));
     $("rule").textContent = result.rule;
     $("again").hidden = !Scenario.hasChoices(state);
     showPledges(result);
@@ -269,7 +258,7 @@ const Builder = (() => {
       const result = Counts.count(state.model, chosen, dropped);
       const svg = picture.cloneNode(true);
       const assuming = describe(chosen, dropped) || text.unchanged;
-      Hemicycle.paint(svg, result.view, data.layouts[result.view.members]);
+      svg.innerHTML = Hemicycle.draw(result.view);
       svg.ariaLabel = result.sentence;
       card.querySelector("svg")?.remove();
       card.append(svg);
@@ -285,58 +274,66 @@ const Builder = (() => {
     $("scenarios").dataset.assumption = joined(" ", text.assumption, view.doubts);
   }
 
-  /** Order the rows of a poll by its seats, and return the view of its chamber. */
+  /** Give the key the seats of a poll, and return the view of its chamber.
+   * @returns {ChartView} */
   function showPoll() {
-    const { model } = state;
+    const model = modelOf(data.awaited);
     const size = group => seatsOf(model, group);
     const seated = model.groups.filter(size);
     const sorted = [...seated].sort((a, b) => size(b) - size(a));
-    const list = figure.querySelector(".key");
+    const rows = sorted.map(group => keyRows.get(group.id));
+    for (const [index, group] of sorted.entries()) {
+      rows[index].querySelector(".party b").textContent = group.name;
+      rows[index].querySelector(".toggle").ariaLabel = group.name;
+      rows[index].querySelector(".n").textContent = size(group);
+    }
+    figure.querySelector(".of-brief .key").replaceChildren(...rows);
+    figure.classList.toggle("ready", state.hasSeats);
     // Only the server has checked that the poll gives these seats; here it is shown if it is nothing but shares.
     const poll = new URLSearchParams(location.search).get("if");
     const isShares = poll?.split(/, ?/).every(share => /^[^.:!?]{1,30} [\d.]+ ?%$/.test(share));
     const seats = sorted.map(group => `${group.name} ${size(group)}`).join(", ");
-    if (list.dataset.seats !== seats) list.append(...sorted.map(group => keyRows.get(group.id)));
-    list.dataset.seats = seats;
-    figure.classList.toggle("ready", state.hasSeats);
     if (state.hasSeats && !data.seats) $("poll").textContent = isShares ? poll : seats;
-    const slices = seated.map(group => ({ name: group.name, color: group.color, seats: size(group), position: "" }));
-    return { ...data.chart, sides: [{ label: "", style: "solid", slices }], tone: "calm" };
+    const sectors = seated.map(group => {
+      const slice = { name: group.name, color: group.color, seats: size(group) };
+      return { side: "for", label: group.name, slices: [slice], isCounted: false };
+    });
+    return { ...data.chart, sectors };
   }
 
   function showPicture(result) {
     const polled = data.spare && showPoll();
     view = result?.view ?? polled ?? data.chart;
-    picture.innerHTML = record.drawing;
     picture.parentNode.hidden = Boolean(state.model?.isUncountable);
-    if (view !== data.chart && !picture.parentNode.hidden) Hemicycle.paint(picture, view, data.layouts[view.members]);
+    const isAsPrinted = view === data.chart || picture.parentNode.hidden;
+    picture.innerHTML = isAsPrinted ? record.drawing : Hemicycle.draw(view);
     picture.ariaLabel = result?.sentence ?? record.label;
+    $("status").textContent = view.status;
   }
 
   function show() {
-    const previous = state?.model;
+    const previous = state;
     state = Scenario.read(location.hash);
     const { model, dropped } = state;
-    const vote = model?.vote;
     settings = model ? Scenario.settingsOf(state, model) : new Map();
-    const result = vote || settings.size ? Counts.count(model, settings, dropped) : null;
+    const result = model && Counts.count(model, settings, dropped);
     showPicture(result);
-    if (vote) showBallot(previous);
-    else model?.groups.forEach(showKeyRow);
-    if (result) showOutcome(result);
+    if (model) {
+      showPanel(previous);
+      showOutcome(result);
+    }
     showBeside();
-    if ($("vote")) $("vote").value = vote?.id ?? "";
-    $("outcome").hidden = $("pledges").hidden = !result;
+    if ($("vote")) $("vote").value = model?.vote.id ?? "";
+    $("outcome").hidden = $("pledges").hidden = !model;
     $("notice").textContent = joined(" ", $("notice").dataset.kept, ...state.notices);
-    figure.classList.toggle("changed", settings.size > 0);
-    figure.classList.toggle("counting", Boolean(vote));
+    figure.classList.toggle("counting", Boolean(model));
     figure.dataset.title = result?.sentence ?? record.title;
     figure.dataset.assumption = settings.size ? `${text.assumption} ${describe(settings, dropped)}` : "";
-    if (result && !data.spare) figure.dataset.key = "";
+    if (model && !data.spare) figure.dataset.key = "";
     else delete figure.dataset.key;
     document.body.dataset.hash = Scenario.write(state);
     document.dispatchEvent(new Event("shown"));
-    if (vote && vote !== previous?.vote) bringIntoView();
+    if (model && model.vote !== previous?.model?.vote) bringIntoView();
   }
 
   function bringIntoView() {
@@ -348,12 +345,18 @@ const Builder = (() => {
 
   // --- the controls --------------------------------------------------------------------------------------------------
 
-  for (const group of data.coalition?.groups ?? []) prepareKeyRow(data.coalition, group);
-  $("vote")?.addEventListener("change", ({ target }) => open(target.value && `#vote=${target.value}`));
+  for (const [id, row] of keyRows) {
+    const ariaLabel = row.querySelector(".party b").textContent;
+    row.prepend(create("button", { className: "toggle only-js", ariaLabel, onclick: () => toggle(id) }));
+  }
+  $("vote")?.addEventListener("change", ({ target }) => {
+    const vote = Counts.menu.find(({ id }) => id === target.value);
+    go({ ...NO_CHOICES, model: vote?.ballots.find(({ id }) => id === vote.first) });
+  });
   const isDropped = id => pledges.get(id).querySelector("input").checked;
   $("pledges").onchange = () => go({ dropped: new Set([...pledges.keys()].filter(isDropped)) });
-  $("reset").onclick = () => go({ sheets: new Map(), beside: new Map(), dropped: new Set() });
-  $("keep").onclick = () => go({ sheets: new Map(), beside: settings, dropped: new Set() });
+  $("reset").onclick = () => go({ ...NO_CHOICES, model: state.model.isCoalition ? null : state.model });
+  $("keep").onclick = () => go({ ...NO_CHOICES, beside: settings });
   $("alone").onclick = () => go({ beside: new Map() });
   for (const preset of all("a.preset", document)) {
     preset.onclick = event => {
@@ -361,7 +364,7 @@ const Builder = (() => {
       const wanted = Scenario.read(preset.hash);
       open(Scenario.write(wanted.model === state.model ? { ...wanted, beside: state.beside } : wanted));
       if (figure.contains(preset)) $("vote").focus({ preventScroll: true });
-      else (state.model.vote ? figure : figure.firstElementChild).scrollIntoView();
+      else figure.scrollIntoView();
     };
   }
   addEventListener("popstate", show);

@@ -2,34 +2,17 @@
 /* What a reader's choices come to, in words and as a view for hemicycle.js. The data are those of builder_data.py.
    A model is a coalition or one ballot of a vote; `count` gives the same kind of result for both. */
 const Counts = (() => {
+  /** @type {BuilderData} */
   const data = JSON.parse(document.getElementById("builder").textContent);
   const { text, ballot: words } = data;
-  // In the order of seating: those who are counted come first, and those who oppose them last.
-  const SEATING = {
-    for: {
-      for: "solid",
-      attends: "open",
-      undeclared: "open",
-      abstains: "hollow",
-      absent: "absent",
-      against: "opposed",
-    },
-    against: {
-      against: "solid",
-      attends: "open",
-      undeclared: "open",
-      abstains: "hollow",
-      absent: "absent",
-      for: "opposed",
-    },
-    quorum: {
-      for: "solid",
-      attends: "faded",
-      abstains: "hollow",
-      against: "opposed",
-      undeclared: "open",
-      absent: "absent",
-    },
+  // The choices that a ballot's large number adds up, by its wording.
+  const PRESENT = ["for", "attends", "abstains", "against"];
+  const COUNTED = {
+    for: ["for"],
+    groups: ["for"],
+    against: ["against"],
+    quorum: PRESENT,
+    attendance: [...PRESENT, "undeclared"],
   };
   const REBELS = { for: "against", abstains: "against", attends: "absent" }; // of links made before parties could be split
 
@@ -38,14 +21,30 @@ const Counts = (() => {
   const seatsOf = (model, group) => group.units.reduce((seats, unit) => seats + model.units[unit].seats, 0);
   const isSame = (a, b) => Object.keys({ ...a, ...b }).every(choice => (a[choice] ?? 0) === (b[choice] ?? 0));
 
-  const ballotChoices = Object.entries(words?.choice ?? {}).map(([choice, label]) => [
-    choice,
-    { label, opposite: REBELS[choice] ?? "for" },
-  ]);
-  for (const vote of data.votes) {
-    const common = { vote, subject: vote.subject, offered: words.offered, choices: Object.fromEntries(ballotChoices) };
-    vote.ballots = vote.ballots.map(parts => ({ ...Formulas.unpack(parts, data.shared), ...common }));
+  const ballotChoices = {};
+  for (const [choice, label] of Object.entries(words.choice)) {
+    const side = data.marks.ofChoice[choice];
+    ballotChoices[choice] = { label, button: label, side, opposite: REBELS[choice] ?? "for" };
   }
+
+  /** @param {VoteData} packed */
+  function unpackVote(packed) {
+    const vote = { ...packed, ballots: [] };
+    const common = { vote, subject: vote.subject, offered: words.offered, choices: ballotChoices };
+    for (const parts of packed.ballots) vote.ballots.push({ ...Formulas.unpack(parts, data.shared), ...common });
+    return vote;
+  }
+
+  /** In the menu, a coalition is like a vote with one ballot.
+   * @param {CoalitionData} coalition */
+  function unpackCoalition(coalition) {
+    const vote = { id: coalition.id, first: coalition.id, paths: [], ballots: [] };
+    vote.ballots.push({ ...coalition, vote, isCoalition: true });
+    return vote;
+  }
+
+  const menu = [...data.votes.map(unpackVote), ...data.coalitions.map(unpackCoalition)];
+  const modelOf = id => menu.find(vote => vote.id === id)?.ballots[0];
 
   /** Return a split in words: "Against", or "25 For, 43 Abstain". */
   function describeSplit(model, split) {
@@ -63,50 +62,64 @@ const Counts = (() => {
     return units.reduce((largest, unit) => (unit.seats > largest.seats ? unit : largest)).basis;
   }
 
-  function slicesOf(model, { assignment }, settings, choices) {
-    return model.groups.flatMap(group => {
-      const split = Formulas.merge(group.units.map(unit => assignment[unit]));
-      const basis = words?.basis[basisOf(model, group, settings)] ?? "";
-      return choices
-        .filter(choice => split[choice])
-        .map(choice => ({
-          name: group.name,
-          color: group.color,
-          seats: split[choice],
-          position: model.choices[choice].label,
-          basis,
-          isAssumed: settings.has(group.id),
-        }));
-    });
+  function slicesOf(model, assignment, settings, choice) {
+    const slices = [];
+    for (const group of model.groups) {
+      const seats = Formulas.merge(group.units.map(unit => assignment[unit]))[choice];
+      const basis = words.basis[basisOf(model, group, settings)] ?? "";
+      if (seats) slices.push({ name: group.name, color: group.color, seats, basis, isAssumed: settings.has(group.id) });
+    }
+    return slices;
   }
+
+  /** Return a sector for each choice that somebody makes, and one for the other seats, in the order of seating.
+   * @returns {Sector[]} */
+  function sectorsOf(model, assignment, settings, counted, counts) {
+    const sectors = [];
+    let rest = model.members;
+    for (const [choice, { label, side }] of Object.entries(model.choices)) {
+      const slices = slicesOf(model, assignment, settings, choice);
+      if (slices.length) sectors.push({ side, label, slices, isCounted: counted.includes(choice) });
+      for (const slice of slices) rest -= slice.seats;
+    }
+    if (rest > 0) {
+      const label = model.isCoalition ? text.rest : text.vacant;
+      const slices = [{ name: label, seats: rest, color: data.marks.empty }];
+      sectors.push({ side: "boycotts", label, slices, isCounted: false });
+    }
+    const order = data.marks.orders[counts];
+    return sectors.sort((a, b) => order.indexOf(a.side) - order.indexOf(b.side));
+  }
+
+  /** Return after how many seats from the left a line stands: votes against are measured from the right. */
+  function linePosition(model, seats, counts) {
+    if (!seats) return null;
+    return counts === "against" ? model.members - seats : seats;
+  }
+
+  const captionsOf = ({ members, status, subtitle, publishers }) => ({ members, status, subtitle, publishers });
 
   // --- a coalition ---------------------------------------------------------------------------------------------------
 
   function countCoalition(model, settings) {
     const outcome = Formulas.coalition(model, settings);
-    const { total, line, verdict } = outcome;
-    const values = { ...outcome, gap: Math.abs(line - total) };
-    const sides = model.styles.map((style, side) => {
-      const choices = Object.keys(model.choices).filter(choice => model.choices[choice].side === side);
-      const slices = slicesOf(model, outcome, settings, choices);
-      return { style, slices, label: [...new Set(slices.map(slice => slice.position))].join(" / ") };
-    });
+    const { total, line, blocking, verdict } = outcome;
+    const counted = Object.keys(model.choices).filter(choice => model.choices[choice].isCounted);
+    const isBlocking = model.decisive && !model.line && model.counts === "against";
+    /** @type {ChartView} */
     const view = {
-      ...data.chart,
-      sides,
+      ...captionsOf(model),
+      sectors: sectorsOf(model, outcome.assignment, settings, counted, model.counts),
+      line: linePosition(model, isBlocking ? blocking : line, model.counts),
+      lineLabel: model.line?.label ?? fill(model.lineLabel, outcome),
       total,
-      line,
-      lineLabel: model.line?.label ?? fill(model.lineLabel, values),
       caption: model.text.caption,
-      margin: fill(model.text.labels[verdict], values),
-      tone: { passes: "go", open: "calm", later: "calm" }[verdict] ?? "stop",
+      margin: fill(model.text.labels[verdict], outcome),
+      isShort: ["fails", "unmet"].includes(verdict),
+      doubts: model.doubts,
     };
-    const others = Object.entries(outcome.tally)
-      .filter(([choice]) => !model.choices[choice].isCounted)
-      .map(([choice, seats]) => `${model.choices[choice].label}\u00a0${seats}`)
-      .join(" · ");
-    const sentence = fill(`${total} ${model.text.counted}: ${model.text.verdicts[verdict]}`, values);
-    return { ...outcome, view, sentence, others, rule: model.rule };
+    const sentence = fill(`${total} ${model.text.counted}: ${model.text.verdicts[verdict]}`, outcome);
+    return { ...outcome, view, sentence, rule: model.rule, tab: "" };
   }
 
   // --- a ballot ------------------------------------------------------------------------------------------------------
@@ -164,21 +177,18 @@ const Counts = (() => {
     let sentence = `${words.if[condition]}, ${fill(words.figure[figure.wording], values)}: ${fill(words.verdict[figure.ending], values)}`;
     if (condition === "none") sentence = words.blank;
     if (model.isUncountable) sentence = words.uncounted;
+    const counts = { for: "in_favour", against: "against", quorum: "present" }[figure.kind];
+    /** @type {ChartView} */
     const view = {
-      ...figure,
-      members: model.members,
-      subtitle: model.subtitle,
-      publishers: model.publishers,
-      doubts: joined(" ", presumed.length && text.presumed, model.doubts),
-      sides: Object.entries(SEATING[figure.kind]).map(([choice, style]) => ({
-        choice,
-        style,
-        label: model.choices[choice].label,
-        slices: slicesOf(model, outcome, settings, [choice]),
-      })),
+      ...captionsOf(model),
+      sectors: sectorsOf(model, outcome.assignment, settings, COUNTED[figure.wording], counts),
+      line: linePosition(model, figure.line, counts),
       lineLabel: figure.line ? fill(words.line[figure.kind], figure) : "",
+      total: figure.total,
+      caption: figure.caption,
       margin: marginOf(figure),
-      tone: "calm", // a motion that passes is good news only for some
+      isShort: false, // a motion that fails is bad news only for some
+      doubts: joined(" ", presumed.length && text.presumed, model.doubts),
     };
     const isMoved = figure.kind !== "quorum" && outcome.line !== outcome.fullLine;
     return {
@@ -214,8 +224,7 @@ const Counts = (() => {
 
   /** Count a model, without the pledges that are `dropped`. */
   function count(model, settings, dropped = new Set()) {
-    /** @type {any} */
-    const result = (model.vote ? countBallot : countCoalition)(model, settings);
+    const result = model.isCoalition ? countCoalition(model, settings) : countBallot(model, settings);
     const violated = [...result.broken, ...result.atRisk].filter(id => !dropped.has(id));
     const certain = violated.filter(id => result.broken.includes(id) && !model.inferred.includes(id));
     const [ifFailing, ifPassing] = certain.length ? text.breaks[certain.length] : text.mayBreak[violated.length];
@@ -229,5 +238,18 @@ const Counts = (() => {
     return [...named.map(names => fill(text.sourceFrom, { names })), text.source];
   }
 
-  return { data, count, sourceLines, describeSplit, describePaths, basisOf, seatsOf, isSame, fill, joined };
+  return {
+    data,
+    menu,
+    modelOf,
+    count,
+    sourceLines,
+    describeSplit,
+    describePaths,
+    basisOf,
+    seatsOf,
+    isSame,
+    fill,
+    joined,
+  };
 })();

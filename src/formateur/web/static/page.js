@@ -7,14 +7,13 @@
 
   const tabs = all(".contents a");
 
-  // Show the view that holds an element. The brief goes on in the section of options, which has no tab.
+  // Show the view that holds an element.
   function showViewOf(target) {
     const tab = tabs.find(link => $(link.hash).contains(target)) ?? tabs[0];
     if (!tab) return;
     const isBrief = tab === tabs[0];
     for (const link of tabs) link.ariaCurrent = link === tab ? "true" : null;
     for (const link of tabs.slice(1)) $(link.hash).classList.toggle("other-view", link !== tab);
-    $("#routes")?.classList.toggle("other-view", !isBrief);
     $("#answer").classList.toggle("shortened", !isBrief);
   }
 

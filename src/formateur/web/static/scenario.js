@@ -2,11 +2,11 @@
 /* The builder's state, which is all in the address: so Back undoes, and a link holds everything.
 
    #vote=budget & in=senate_bill & set=ps:abstains,lr:30-for:16-against & set2=… & drop=a-pledge & beside=ps:for
-   Each sheet of a vote has its own choices: `set` is the first chamber's. Without `vote` they are for a coalition.
+   Each sheet of a vote has its own choices: `set` is the first chamber's. `vote` also names a coalition's builder.
    A link also says on which day it was made, about which vote, and what the count was: on=… & about=… & was=…
    On the page of a poll it has the seats: seats=spd:120,volt:40:Volt */
 const Scenario = (() => {
-  const { data, fill, seatsOf, isSame } = Counts;
+  const { data, menu, modelOf, fill, seatsOf, isSame } = Counts;
   let notices;
 
   // Anybody can write an address, so little of it is repeated: it must not pass for what the page says.
@@ -19,7 +19,7 @@ const Scenario = (() => {
       .split(",")
       .filter(Boolean)
       .map(item => item.split(":"));
-  const modelsOf = model => model?.vote?.ballots ?? [model].filter(Boolean);
+  const modelsOf = model => model.vote.ballots;
 
   const hasChoices = ({ sheets, beside }) => [beside, ...sheets.values()].some(settings => settings.size);
 
@@ -46,9 +46,8 @@ const Scenario = (() => {
   function readSplit(model, group, parts) {
     const seats = seatsOf(model, group);
     const shares = readShares(model, parts, seats);
-    const allowed = model.vote
-      ? Object.keys(model.choices)
-      : [...model.offered, ...Object.keys(Formulas.startOf(model, group))];
+    const offered = [...model.offered, ...Object.keys(Formulas.startOf(model, group))];
+    const allowed = model.isCoalition ? offered : Object.keys(model.choices);
     const unknown = shares.find(([choice]) => !allowed.includes(choice));
     if (unknown) return void notify("choice", { name: unknown[0] });
     const split = Formulas.merge(shares.map(([choice, number]) => ({ [choice]: number })));
@@ -72,13 +71,13 @@ const Scenario = (() => {
 
   // A party's seats go to those who act as one, not to its dissenters.
   function unitOf(id) {
-    const units = data.coalition.units.filter(({ party }) => party === id);
+    const units = modelOf(data.awaited).units.filter(({ party }) => party === id);
     return units.find(unit => !unit.isIndividual) ?? units[0];
   }
 
   /** Give the coalition the seats of a poll, and return whether they fit the chamber. */
   function readSeats(list) {
-    const model = data.coalition;
+    const model = modelOf(data.awaited);
     const parties = items(list);
     const spare = [...data.spare];
     const total = parties.reduce((sum, [, seats]) => sum + (/^\d+$/.test(seats) ? +seats : NaN), 0);
@@ -103,7 +102,7 @@ const Scenario = (() => {
     const isSet = address.has("set") || address.has("beside");
     const id = address.get("vote") ?? (isSet ? data.awaited : null);
     if (id === null) return null;
-    const vote = data.votes.find(other => other.id === id);
+    const vote = menu.find(other => other.id === id);
     if (!vote) return void notify("vote", { name: id });
     const named = vote.ballots.find(ballot => ballot.id === address.get("in"));
     if (address.has("in") && !named) notify("ballot", { name: address.get("in") });
@@ -131,15 +130,17 @@ const Scenario = (() => {
     notices = [];
     if (day && day !== data.day && Date.parse(day)) notify("older", { before: longDate(day), now: longDate(data.day) });
     const ballot = readBallot(address);
-    const model = ballot ?? data.coalition;
+    const model = ballot ?? null;
     const seats = data.spare && (data.seats ?? address.get("seats")); // the server has counted them itself
     const hasSeats = !data.spare || readSeats(seats);
     const state = { model, seats, hasSeats, sheets: new Map(), beside: new Map(), dropped: new Set(), notices };
     // A quorum was once counted apart from its vote.
     const about = address.get("about")?.replace(/^quorum\./, "vote.") ?? model?.subject;
-    if (ballot === undefined || !hasSeats) return state;
+    if (ballot === undefined || !hasSeats) return { ...state, model: null };
     if (about !== model?.subject || (!model && address.has("set"))) notify("subject");
     else if (model) readChoices(state, address);
+    // A coalition of which nothing is left gives way to the record's own count.
+    if (model?.isCoalition && notices.length && !hasChoices(state)) state.model = null;
     return state;
   }
 

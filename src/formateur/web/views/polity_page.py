@@ -2,15 +2,19 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date
+from datetime import date, timedelta
 from functools import cached_property
 from typing import Any
 
+from formateur.analysis.routing.route_search import LISTED
 from formateur.formatting import capitalize
 from formateur.record.catalog.library import library_constitutions
 from formateur.record.derived.deals import deals_of_day
+from formateur.record.derived.party_sizes import largest_parties
 from formateur.record.polity import Situation
+from formateur.record.state.held_votes import HeldVote
 from formateur.report.answers.assumptions import assume
+from formateur.report.answers.coalition_report import routes_report
 from formateur.report.answers.forecast import Forecast, forecast
 from formateur.report.answers.scenario_report import what_if
 from formateur.report.document.evidence import Evidence
@@ -22,6 +26,8 @@ from formateur.report.document.sections import (
     Comparison,
     Lead,
     Obstacles,
+    PartnerItem,
+    Partners,
     Passage,
     RecordNote,
     RouteItem,
@@ -34,12 +40,13 @@ from formateur.report.document.sections import (
 )
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.counts import chamber_count
+from formateur.report.parts.partner_list import with_partner
 from formateur.report.polity.ballot_builder import VoteBuilder, create_votes
 from formateur.report.polity.coalition_builder import (
     Builder,
     CoalitionBuilder,
     counted_vote,
-    create_builder,
+    create_builders,
 )
 from formateur.report.polity.polity_report import polity_report
 from formateur.report.wording.assemble import provenance_of
@@ -59,7 +66,7 @@ from formateur.web.figures.wait_strip import WaitStrip, wait_strip
 from formateur.web.footnotes import Footnotes
 from formateur.web.render import EXPORT_SCRIPTS, render
 
-BUILDER_SCRIPTS = ("formulas.js", "hemicycle.js", "counts.js", "scenario.js", "builder.js")
+BUILDER_SCRIPTS = ("formulas.js", "counts.js", "hemicycle.js", "scenario.js", "builder.js")
 SCRIPTS = ("page.js", "clock.js", *EXPORT_SCRIPTS)
 
 
@@ -68,18 +75,20 @@ class PolityPage:
     """A polity on a day. Everything is worked out at its first use.
 
     Under ``assumptions``, which are sentences as for `assume`, it shows only what they change. Its
-    methods then raise `SentenceError` for a sentence that is not understood.
+    methods then raise `SentenceError` for a sentence that is not understood. If it ``has_routes``,
+    it searches for routes by cost, which takes seconds.
 
     Examples
     --------
     >>> import formateur as fm
     >>> page = PolityPage(fm.load("Germany").on("2025-11-01"), ["SPD leaves the cabinet"])
-    >>> page.seating.view.total, "An assumption, not the record." in page.html()
+    >>> page.seating.view.total.seats, "An assumption, not the record." in page.html()
     (208, True)
     """
 
     situation: Situation = field(repr=False)
     assumptions: Sequence[str] = ()
+    has_routes: bool = False
     TEMPLATE = "polity.html.j2"
 
     @cached_property
@@ -220,22 +229,16 @@ class PolityPage:
 
     @cached_property
     def counts(self) -> list[SeatCount]:
-        """The count that is drawn as the hemicycle, then those that are drawn as bars."""
+        """The count that the headline speaks of, which is the hemicycle; then those of the bars."""
         compared = [(pair.after, pair.before) for pair in self.report.find(Comparison)]
         counts = [*(count for pair in compared for count in pair), *self.report.find(SeatCount)]
         counts = counts or [*self.outlook.counts[:1]]
         return counts or [*filter(None, [chamber_count(self.shown)])]
 
     @cached_property
-    def builder(self) -> CoalitionBuilder | None:
-        """The builder that starts from the hemicycle, if that shows a government or its making."""
-        return create_builder(self.outlook) if self._shows_count_of_brief else None
-
-    @property
-    def _shows_count_of_brief(self) -> bool:
-        """False if a scenario shows another count than its brief would."""
-        counts = self.outlook.counts
-        return bool(counts and self.counts) and counts[0].rows == self.counts[0].rows
+    def builders(self) -> list[CoalitionBuilder]:
+        """The builders of coalitions, if there is a government or its making to show."""
+        return create_builders(self.outlook)
 
     @cached_property
     def votes(self) -> list[VoteBuilder]:
@@ -244,9 +247,9 @@ class PolityPage:
 
     @cached_property
     def awaited_vote(self) -> VoteBuilder | None:
-        """The one of the `votes` that the hemicycle is about, unless that has a `builder`."""
-        whip = counted_vote(self.outlook) if self._shows_count_of_brief else None
-        if whip is None or self.builder:
+        """The one of the `votes` that the parties' positions are on, unless it makes a cabinet."""
+        whip = counted_vote(self.outlook)
+        if whip is None or any(builder.mode == "candidate" for builder in self.builders):
             return None
         for vote in self.votes:
             if any(key.step == whip.vote.step for key in vote.vote.ballots):
@@ -258,7 +261,34 @@ class PolityPage:
         """The hemicycle and its key; None if no seats are on record."""
         if not self.counts:
             return None
-        return Seating(self.counts[0], self.shown, self.builder)
+        count, tapped = self.counts[0], None
+        for builder in self.builders:
+            if count.topic == "election" or (builder.count.rows == count.rows and not tapped):
+                tapped = builder  # of a result, the last: it takes any leader
+        if self.awaited_vote and count.topic != "election":
+            tapped = None  # the key is about that vote
+        return Seating(count, self.shown, tapped)
+
+    @cached_property
+    def held_vote(self) -> HeldVote | None:
+        """The vote whose outcome is the headline of the record."""
+        return (Outlook(self.situation) if self.scenario else self.outlook).headline_vote
+
+    @property
+    def eve(self) -> date | None:
+        """The day before the `held_vote`, on which it could still have gone otherwise."""
+        if self.held_vote is None or self.held_vote.day <= self.situation.polity.begins:
+            return None
+        return self.held_vote.day - timedelta(days=1)
+
+    @property
+    def vote_of_eve(self) -> str | None:
+        """The id of the entry of the menu that counts a vote like the `held_vote`."""
+        ballot = self.held_vote.ballot if self.held_vote else None
+        for vote in self.votes:
+            if ballot and any(key.step == ballot.step for key in vote.vote.ballots):
+                return vote.vote.id
+        return None
 
     @cached_property
     def _colors(self) -> dict[str, ThemeColor]:
@@ -272,12 +302,17 @@ class PolityPage:
     @property
     def builder_data(self) -> dict[str, Any] | None:
         """What the builder's script reads."""
-        return builder_data(self.seating, self.votes, self.awaited_vote) if self.seating else None
+        if self.seating is None:
+            return None
+        awaited = self.builders[0].id if self.builders else None
+        if self.awaited_vote:
+            awaited = self.awaited_vote.vote.id
+        return builder_data(self.seating, self.builders, self.votes, awaited)
 
     @property
     def pledges(self) -> dict[str, tuple[str, Sentence]]:
         """The pledges that a reader could break, by id: the firmness ("Red line") and the words."""
-        builders: list[Builder] = [self.builder] if self.builder else []
+        builders: list[Builder] = [*self.builders]
         builders += [ballot for vote in self.votes for ballot in vote.ballots]
         pledges = {}
         for builder in builders:
@@ -291,19 +326,64 @@ class PolityPage:
         return [count_bar(count, self._colors) for count in self.counts[1:]]
 
     @cached_property
+    def coalitions(self) -> Report | None:
+        """The answer of ``coalitions``, while a government is awaited from this parliament."""
+        shown = self.shown
+        if not shown.awaits_government or shown.state.is_dissolved or not largest_parties(shown):
+            return None
+        if shown.is_led_by_head_of_state:
+            return None
+        has_changed_rules = self.scenario is not None and self.scenario.has_changed_rules
+        report = routes_report(shown, has_changed_rules=has_changed_rules)
+        if not self.has_routes:
+            return report
+        limit = LISTED + sum(len(section.routes) for section in report.find(Routes))
+        return routes_report(shown, limit=limit, has_changed_rules=has_changed_rules)
+
+    @cached_property
     def routes(self) -> list[Routes]:
-        """The sections on the quorum and on the options."""
-        return self.report.find(Routes)
+        """The rows on the quorum; then those of `coalitions`, or else the options on record."""
+        sections = []
+        for section in self.report.find(Routes):
+            if section.topic != "options":
+                sections.append(section)
+            elif section.routes and not self.coalitions:
+                sections.append(replace(section, otherwise=()))  # that note names commands
+        return sections + (self.coalitions.find(Routes) if self.coalitions else [])
+
+    @property
+    def camps(self) -> list[Partners]:
+        """Who could supply the rest, for each camp."""
+        return self.coalitions.find(Partners) if self.coalitions else []
+
+    @property
+    def coalition_notes(self) -> list[Sentence]:
+        """What the rows leave uncounted, and that a search has found nothing."""
+        sentences = self.coalitions.sentences if self.coalitions else ()
+        return [sentence for sentence in sentences if sentence.tag is Tag.OMISSION]
 
     def route_bars(self, section: Routes) -> list[tuple[SeatBar, str | None]]:
-        """Return each row's bar, and the address that sets the builder to it, if there is one."""
-        return [(route_bar(route, self._colors), self._preset(route)) for route in section.routes]
+        """Return each row's bar, and the address that sets a builder to it, if there is one."""
+        return [(route_bar(route, self._colors), self.preset(route)) for route in section.routes]
 
-    def _preset(self, route: RouteItem) -> str | None:
-        if self.builder and (settings := self.builder.preset(route)):
-            return preset_address(settings)
+    def partner_preset(self, camp: Partners, partner: PartnerItem) -> str | None:
+        """Return the address that sets a builder to a ``camp`` with one ``partner``."""
+        sections = self.coalitions.find(Routes) if self.coalitions else []
+        rows = [row for section in sections for row in section.routes]
+        own = [row for row in rows if row.supporters == camp.supporters]
+        row = own[0] if own else RouteItem((), supporters=camp.supporters)
+        return self.preset(with_partner(row, partner))
+
+    def preset(self, route: RouteItem) -> str | None:
+        """Return the address that sets the first builder that can show ``route``; None if none."""
         vote = self.awaited_vote
-        if vote and (settings := vote.first.preset(route)):
+        is_on_cabinet = not (route.bar and route.bar.seats("attends"))
+        if vote and route.leader and not vote.first.division.turns_on_quorum:
+            is_on_cabinet = is_on_cabinet and route.leader not in vote.first.candidates
+        for builder in self.builders:
+            if is_on_cabinet and (settings := builder.preset(route)) is not None:
+                return preset_address(settings, vote=builder.id)
+        if vote and (settings := vote.first.preset(route)) is not None:
             return preset_address(settings, vote=vote.vote.id, sheet=vote.first.sheet)
         return None
 
@@ -422,11 +502,6 @@ class PageSources:
     def other_counts(self) -> Evidence:
         """That for the seats in `PolityPage.other_counts`."""
         return seat_evidence(self.page.shown, self.page.counts[1].chamber)
-
-    @property
-    def routes(self) -> Evidence:
-        """That for the seats, and for the pledges that routes break."""
-        return self.page.seat_sources + evidence_in(*self.page.routes, *self.page.obstacles)
 
     @property
     def rules(self) -> Evidence:

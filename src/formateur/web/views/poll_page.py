@@ -97,9 +97,14 @@ class PollPage(PolityPage):
         return [*filter(None, [chamber_count(self.shown)])]
 
     @cached_property
-    def builder(self) -> CoalitionBuilder | None:
+    def builders(self) -> list[CoalitionBuilder]:
         """The builder for a majority, under the pledges of the day."""
-        return majority_builder(self.shown, self.counts[0], knows_leader=False)
+        builder = majority_builder(self.shown, self.counts[0], knows_leader=False)
+        return [builder] if builder else []
+
+    @cached_property
+    def held_vote(self) -> None:
+        """None, since the present chamber's votes are not those of a poll's."""
 
     @cached_property
     def votes(self) -> list[VoteBuilder]:

@@ -1,61 +1,8 @@
 ### What pages say in addition to the reports.
 
-## The hemicycle: under the number in its middle, and in its key
+## The key of the hemicycle
 
-page-count-vote = { $kind ->
-    [quorum] { $most ->
-        [yes] can attend at most
-       *[no] will attend
-    }
-    [against] against
-   *[for] in favour
-}
-page-count-result = { $kind ->
-    [quorum] attended
-    [against] voted against
-   *[for] voted in favour
-}
-page-count-government = back the government
-page-count-dated = { $month ->
-    [none] when last counted
-   *[other] in { $month }
-}
-page-count-coalition = in the coalition
-page-count-upper = in { $chamber }
-page-count-chamber = members
-page-wider-total = { $seats } with partners
-page-gap = { $state ->
-    [short] { $seats } short
-    [open] { $seats } to go
-    [over] { $seats } over
-    [spare] { $seats } to spare
-   *[reached] just reached
-}
-page-side-quorum = { $side ->
-    [0] will attend
-    [1] none on record
-   *[2] boycott
-}
-page-side-for = { $side ->
-    [0] for
-    [1] { $partners ->
-        [none] open or abstaining
-       *[other] partners, open or abstaining
-    }
-   *[2] not for
-}
-page-side-against = { $side ->
-    [0] against
-    [1] open
-   *[2] not against
-}
-page-side-government = { $side ->
-    [0] government
-    [1] outside support
-   *[2] others
-}
 page-key-chamber = From the left
-page-key-rest = Other seats: { $seats }
 page-key-others = the rest
 page-mark = { $mark ->
     [inferred] inferred
@@ -107,6 +54,20 @@ page-choice = { $choice ->
         [majority] Outside
        *[other] Against
     }
+}
+page-choice-button = { $choice ->
+    [cabinet] Cabinet
+    [supports] Support
+    [abstains] Abstain
+   *[other] { page-choice }
+}
+page-builder = { $who ->
+    [none] Build a coalition
+   *[other] Build a coalition for { $who }
+}
+page-builder-status = { $who ->
+    [none] A coalition that you build
+   *[other] A coalition that you build for { $who }
 }
 page-verdict-passes = { $kind ->
     [majority] a majority
@@ -245,6 +206,10 @@ page-ballot-verdict = { $verdict ->
     [quorate] the quorum would be met
    *[fails] the vote would fail
 }
+page-ballot-status = { $is_awaited ->
+    [yes] Counting a vote to come
+   *[no] If it came to a vote
+}
 page-ballot-blank = No party's vote is on record: set them to see the result
 page-ballot-uncounted = This vote cannot be counted
 page-ballot-line = { $kind ->
@@ -327,7 +292,11 @@ page-chart-doubt = { $what ->
    *[positions] some parties' positions
 }
 page-chart-smaller = [seats] in [number] smaller groups
-page-chart-rest = Other seats
+page-chart-rest = { $kind ->
+    [held] No vote recorded
+    [vacant] Vacant
+   *[other] Other seats
+}
 page-chart-alt = Seat chart: [subtitle]. [count]. [sides].
 
 ## A poll

@@ -102,12 +102,14 @@ pledge-its = { AGREE($who, one: "its", other: "their") }
 
 ## As the cells of a row
 
-pledge-position = would { $basis ->
+pledge-hedge = { $basis ->
     [inferred] probably
     [reported] reportedly
     [reported-earlier] reportedly
    *[other] {""}
-} { pledge-terms }
+}
+pledge-position = would { pledge-hedge } { pledge-terms }
+pledge-preference = would { pledge-hedge } rather { pledge-terms }
 pledge-date = { $basis ->
     [campaign] before the election
     [earlier] by { $date }

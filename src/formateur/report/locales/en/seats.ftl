@@ -54,6 +54,7 @@ seats-row = { $row ->
     [parties] Parties
    *[other_parties] Other parties
 }
+seats-for-government = For the government
 seats-result = { $row ->
     [for] For
     [abstains] Abstained
@@ -82,3 +83,71 @@ seats-dissolved = { $chamber } (dissolved)
 seats-title-eve = { $title } before the vote
 seats-old = The positions of { $parties } date from { $month } or earlier.
 seats-non-voting = { $parties } ({ common-seats }) { AGREE($parties, one: "does", other: "do") } not vote.
+
+## The large number of a chart
+
+seats-total = { $kind ->
+    [will_attend] will attend
+    [can_attend] can attend
+    [attended] attended
+    [against] against
+    [at_most_against] against, at most
+    [voted_against] voted against
+    [voted_for] voted in favour
+    [for_motion] for the motion
+    [government] back the government
+    [coalition] in the coalition
+    [partners] with partners
+   *[in_favour] in favour
+}
+seats-total-dated = { $month ->
+    [none] when last counted
+   *[other] in { $month }
+}
+seats-size = { $upper ->
+    [none] seats
+   *[other] in { $upper }
+}
+seats-margin = { $seats ->
+    [0] just enough
+   *[other] { $counts ->
+        [against] { $is_short ->
+            [yes] { $seats } too few
+           *[no] { $seats } over
+        }
+       *[other] { $is_short ->
+            [yes] { $seats } short
+           *[no] { $seats } to spare
+        }
+    }
+}
+seats-partners = { $seats } with partners
+seats-pledged = { $seats ->
+    [0] none
+   *[other] { $seats }
+} pledged
+seats-status = { $kind ->
+    [held] Vote held on { $date }
+    [lost_sitting] Sitting of { $date }, without a quorum
+    [eve] Before the vote held on { $date }
+    [called] Vote to come on { $date }
+    [due] Vote to come; no day is on record
+    [election] Election of { $date }
+   *[uncalled] If it came to a vote
+}
+
+## The result of an election
+
+seats-title-election = { $chamber }, { $members } seats
+seats-majority = majority { $seats }
+seats-uncalled = Not yet called
+seats-called = of { $members } called
+seats-changes = Gains and losses are against { $year ->
+    [none] the seats before the election
+   *[other] the election of { $year }
+}{ $members ->
+    [none] .
+   *[other] , when the chamber had { $members } seats.
+}
+seats-had = { $party } (had { $seats })
+seats-all-lost = Without seats now: { $parties }.
