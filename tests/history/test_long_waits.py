@@ -1,11 +1,12 @@
 """The long waits since 2000, the rules of their time, and the deals that ended them."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
 import formateur as fm
 from formateur.record.catalog.library import polity_id_of
+from formateur.report.polity.polity_history import governments
 from formateur.storage.polities import library_polity
 from formateur.storage.waits import all_waits
 
@@ -82,3 +83,22 @@ def test_iraqs_ministries_go_by_custom_and_not_by_the_model() -> None:
 def test_a_refusal_is_cited_before_an_older_pledge_to_a_rival() -> None:
     block = fm.assess(fm.load("Italy").on("2018-05-28")).causes[0]
     assert block.evidence[0].day == date(2018, 5, 28)
+
+
+def test_no_wait_runs_on_without_a_parliament() -> None:
+    for wait in all_waits():
+        if not wait.is_governed and wait.days > 1:
+            eve = library_polity(polity_id_of(wait.formation)).on(wait.end_day - timedelta(days=1))
+            assert eve.state.election_day == wait.election, wait
+
+
+def test_a_void_election_ends_its_wait() -> None:
+    rows = fm.compare("Thailand", table="elections", where="outcome=annulled").table("elections")
+    waits = {row["election"]: row["days_waited"] for row in rows.rows}
+    assert waits == {"2006-04-02": 36, "2014-02-02": 47}
+
+
+def test_a_cabinet_after_a_coup_has_not_waited_since_the_election() -> None:
+    rows = governments(library_polity("gabon").on("2025-06-01"))
+    assert [row["wait"] for row in rows if row["first_day"] > date(2023, 8, 26)] != []
+    assert not any(row["wait"] for row in rows if row["first_day"] > date(2023, 8, 26))

@@ -230,8 +230,8 @@ tables:
       hung: {boolean: no party or list won more than half of the seats}
       seated_parties: {integer: "the parties or lists on record as winning seats; small ones may be missing", unit: parties}
       fragmentation: {number: "the effective number of parties by seats (Laakso and Taagepera 1979); each independent counts as one, and so does CDU/CSU", unit: parties}
-      outcome: "government; another election (only caretakers until then); open; or no formation (under a president)"
-      days_waited: {integer: "the days from polling day until a government (days_to_form), another election or the record's last day", unit: days}
+      outcome: "government; another election (only caretakers until then); annulled (by a court), abolished (parliament, by decree) or coup, if that came first; open; or no formation (under a president)"
+      days_waited: {integer: "the days from polling day until a government (days_to_form), any other outcome or the record's last day", unit: days}
       days_to_form: {integer: "the days from polling day until a government that is no caretaker took office, which may be before its vote of confidence; 0 for one that stayed on without being appointed anew. An emergency cabinet does not count, nor one that was voted down within 30 days and replaced", unit: days}
       days_to_confidence: {integer: "the days until the last step of the procedure, such as that vote, in formations that are followed day by day", unit: days}
       formed: {date: the day on which that government took office}

@@ -5,6 +5,9 @@ ends the wait (`days_to_first_cabinet`). The government that came of the talks w
 494 days, where the press ends it, and so does Formateur (`Wait`). Where a vote of confidence
 follows the oath, the procedure ends still later (`days_to_confidence`): in 2025, by four days.
 
+Thailand voted on 2 February 2014, and a court annulled the election 47 days later. From then on
+there was no parliament that could have formed a government, so the wait ends there.
+
 A forecast compares a wait with those of all polities, and to replay them all takes half a minute.
 So ``make accept`` writes them into `WAITS_FILE`, each polity with a checksum of its files. Only a
 polity that has changed since, in a checkout or in an installed record, is replayed.
@@ -15,15 +18,15 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import asdict, dataclass
 from datetime import date, timedelta
-from functools import cache
+from functools import cache, lru_cache
 from hashlib import sha256
 from itertools import chain, pairwise
-from typing import Any
+from typing import Any, Literal
 
 from formateur.record.catalog.cache import cached_by_digest, shipped_digest
 from formateur.record.catalog.library import LIBRARY, library_polities
 from formateur.record.catalog.release import PACKAGED, UNREADABLE
-from formateur.record.events import Election
+from formateur.record.events import EarlyElection, Election
 from formateur.record.polity import Period, Polity, Situation
 from formateur.storage.polities import library_polity
 from formateur.storage.succession import (
@@ -41,10 +44,13 @@ FIRST_VOTE = timedelta(days=30)  # a cabinet that loses a vote so soon never had
 CONSTITUENT = {("FRA", 1945), ("FRA", 1946), ("PRT", 1975)}
 SMALL_PARTY = 0.03  # of the seats
 
+# What cuts a wait short: a court voids the election, a decree ends the seats, or power is seized.
+Interruption = Literal["annulled", "abolished", "coup"]
+
 
 @dataclass(frozen=True, slots=True)
 class Wait:
-    """The days from an election until a government has full powers, or until the next election.
+    """The days from an election until a government has full powers, or until none can come.
 
     Attributes
     ----------
@@ -59,6 +65,8 @@ class Wait:
         Whether no party won more than half of the seats, and how many won at least 3 %.
     days_to_dissolution
         For a wait without a government, if that day is on record; ``days`` run on to polling day.
+    interruption
+        What ended the wait, if that was neither a government nor the next election.
     """
 
     country: str
@@ -71,6 +79,14 @@ class Wait:
     party_count: int = 0
     formation: str = ""
     days_to_dissolution: int | None = None
+    interruption: Interruption | None = None
+
+    @property
+    def outcome(self) -> str:
+        """How it ended: ``government``, ``another election``, or its ``interruption``."""
+        if self.is_governed:
+            return "government"
+        return self.interruption or "another election"
 
     @property
     def days_in_search(self) -> int:
@@ -79,7 +95,9 @@ class Wait:
 
     @property
     def is_precedent(self) -> bool:
-        """True for a hung parliament that had a government to form."""
+        """True for a hung parliament that had a government to form, and was left to try."""
+        if self.interruption:
+            return False
         return self.is_hung and (self.country, self.election.year) not in CONSTITUENT
 
     @property
@@ -138,8 +156,13 @@ def waits_file_text() -> str:
 
 
 def _replayed_rows(polity_id: str) -> list[dict[str, Any]]:
-    waits = polity_waits(library_polity(polity_id))
-    return [asdict(wait) | {"election": str(wait.election)} for wait in waits]
+    rows = []
+    for wait in polity_waits(library_polity(polity_id)):
+        row = asdict(wait) | {"election": str(wait.election)}
+        if wait.interruption is None:  # as in nearly all
+            del row["interruption"]
+        rows.append(row)
+    return rows
 
 
 def _checksum(files: str, rows: list[Any]) -> str:
@@ -155,7 +178,8 @@ def resulting_cabinets(
 ) -> dict[date | None, CabinetSpell]:
     """Return by election the first cabinet that came of it, or the next if it was voted down.
 
-    An emergency cabinet is passed over. By default it looks ``among`` all the polity's cabinets.
+    An emergency cabinet is passed over, and so is one that follows an `Interruption`. By default
+    it looks ``among`` all the polity's cabinets.
 
     Examples
     --------
@@ -168,10 +192,36 @@ def resulting_cabinets(
     for cabinet in among:
         if cabinet.is_emergency or not cabinet.is_formed:
             continue
+        if cabinet.election and _find_interruption(polity, cabinet.election, cabinet.began):
+            continue
         earlier = results.get(cabinet.election)
         if earlier is None or _is_voted_down(polity, earlier, cabinet):
             results[cabinet.election] = cabinet
     return results
+
+
+def _find_interruption(
+    polity: Polity, election: date, until: date
+) -> tuple[date, Interruption] | None:
+    """Return the day and the kind of the first interruption after an ``election``, if any."""
+    for day, kind in _interruptions(polity):
+        if election < day <= until:
+            return day, kind
+    return None
+
+
+@lru_cache(maxsize=1)  # it is asked for each of a polity's cabinets
+def _interruptions(polity: Polity) -> list[tuple[date, Interruption]]:
+    found: list[tuple[date, Interruption]] = []
+    for entry in polity.log:
+        match entry.what:
+            case EarlyElection(void_election=True):
+                found.append((entry.day, "annulled"))
+            case EarlyElection(abolished=True):
+                found.append((entry.day, "abolished"))
+            case event if event.is_coup:
+                found.append((entry.day, "coup"))
+    return found
 
 
 def _is_voted_down(polity: Polity, cabinet: CabinetSpell, successor: CabinetSpell) -> bool:
@@ -201,11 +251,14 @@ def polity_waits(polity: Polity) -> Iterator[Wait]:
     for (day, result), (next_day, _) in pairwise([*elections, (date.max, Election())]):
         cabinet = first.get(day)
         end_day = cabinet.began if cabinet else next_day
+        interruption = None
+        if cabinet is None and (found := _find_interruption(polity, day, next_day)):
+            end_day, interruption = found
         if result.continues or end_day == date.max or (cabinet and cabinet.is_observed):
             continue
         chamber = first_chamber_of(polity, result)
         head = person_of(polity, cabinet) if cabinet else None
-        dissolution = None if cabinet else polity.on(next_day - timedelta(1)).state.dissolution
+        dissolution = None if cabinet else polity.on(end_day - timedelta(1)).state.dissolution
         yield Wait(
             polity.file.code,
             day,
@@ -217,14 +270,19 @@ def polity_waits(polity: Polity) -> Iterator[Wait]:
             party_count=sum(n >= SMALL_PARTY * chamber.members for n in chamber.seats.values()),
             formation=polity.range_on(day).id,
             days_to_dissolution=(dissolution.since - day).days if dissolution else None,
+            interruption=interruption,
         )
 
 
 def days_to_first_cabinet(polity: Polity) -> dict[date | None, int | None]:
     """Return by election the days until any cabinet that is no caretaker, however short-lived."""
-    return {
-        spell.election: spell.days_since_election for spell in cabinets(polity) if spell.is_first
-    }
+    days: dict[date | None, int | None] = {}
+    for spell in cabinets(polity):
+        if not (spell.is_first and spell.election):
+            continue
+        if not _find_interruption(polity, spell.election, spell.began):
+            days[spell.election] = spell.days_since_election
+    return days
 
 
 def days_to_confidence(cabinet: CabinetSpell, days: Sequence[Situation]) -> int | None:

@@ -1,10 +1,14 @@
 """Waits for a government since 1945: published figures, and no selection bias."""
 
+import re
+from statistics import median
+
 import pytest
 
 import formateur as fm
 from formateur.report.listings.wait_precedents import comparable_parliaments
 from formateur.report.world.wait_statistics import (
+    describe_trend,
     wait_groups,
     wait_statistics_report,
 )
@@ -45,3 +49,12 @@ def test_the_page_has_a_dot_for_each_parliament() -> None:
     assert sum(row["parliaments"] for row in wait_statistics_report().table("decade").rows) == dots
     assert 'href="denmark.html#governments-1975"' in waits_page()
     assert 'href="belgium-2010.html"' in waits_page()
+
+
+def test_the_trend_sets_the_last_decades_beside_all_earlier_parliaments() -> None:
+    parliaments = comparable_parliaments()
+    before = median(wait.days for wait in parliaments if wait.election.year < 2010)
+    since = median(wait.days for wait in parliaments if wait.election.year >= 2010)
+    title, (sample, _) = describe_trend()
+    assert re.findall(r"\d+", title) == [str(round(before)), "2010", str(round(since))]
+    assert f"{len(parliaments)} parliaments" in sample.text

@@ -30,7 +30,7 @@ from formateur.report.wording.fact_evidence import event_evidence, sourced_evide
 from formateur.report.wording.naming import Names, color_of
 from formateur.storage.endings import Ending, cabinet_endings
 from formateur.storage.succession import CabinetSpell, person_of, source_ids
-from formateur.storage.waits import resulting_cabinets
+from formateur.storage.waits import days_to_first_cabinet, resulting_cabinets
 
 MAX_EVENTS, MAX_VISITS = 20, 6
 NO_END: Row = {"cause": None, "end": None, "has_fallen": False}
@@ -160,9 +160,11 @@ def governments(situation: Situation) -> list[Row]:
     endings = cabinet_endings(polity, situation.day) if polity.history else []
     cabinets = [cabinet for cabinet, _ in endings]
     results = resulting_cabinets(polity, cabinets)
+    uninterrupted = days_to_first_cabinet(polity)
     rows: list[Row] = []
     for cabinet, end in endings:
-        is_result = results.get(cabinet.election) is cabinet
+        is_first = cabinet.is_first and cabinet.election in uninterrupted
+        is_result = is_first or results.get(cabinet.election) is cabinet
         rows.append(
             {**_government(cabinet, situation, is_result=is_result), **_end(end, situation)}
         )
@@ -189,7 +191,7 @@ def _government(cabinet: CabinetSpell, situation: Situation, *, is_result: bool)
         "surname": person and (person.surname or person.name.split(" (")[0].split()[-1]),
         "parties": ", ".join(labels),
         "color": party and color_of(party),
-        "wait": cabinet.days_since_election if cabinet.is_first or is_result else None,
+        "wait": cabinet.days_since_election if is_result else None,
     }
 
 

@@ -32,6 +32,7 @@ from formateur.storage.succession import (
     terms,
 )
 from formateur.storage.waits import (
+    Wait,
     days_to_confidence,
     days_to_first_cabinet,
     polity_waits,
@@ -226,7 +227,7 @@ def election_rows(polity: Polity, days: Sequence[Situation]) -> Iterator[WorldRo
     elections = elections_of(polity)
     previous: tuple[date, ChamberSeats] | None = None
     governments = resulting_cabinets(polity)
-    waits = {wait.election: wait.days for wait in polity_waits(polity)}
+    waits = {wait.election: wait for wait in polity_waits(polity)}
     first_cabinets = days_to_first_cabinet(polity)
     situations = {situation.day: situation for situation in days}
     for (entry, result), following in zip_longest(elections, elections[1:]):
@@ -244,8 +245,9 @@ def election_rows(polity: Polity, days: Sequence[Situation]) -> Iterator[WorldRo
         if previous:
             cells |= _interval_cells(polity, previous[0], entry.day)
             cells |= _swing_cells(polity, previous[1], chamber, entry.day)
-        waited, cabinet = waits.get(entry.day), governments.get(entry.day)
+        wait, cabinet = waits.get(entry.day), governments.get(entry.day)
         if cabinet and not result.continues:
+            waited = wait.days if wait else None
             cells |= _government_cells(polity, cabinet, chamber) | {
                 "is_assumed": cells["is_assumed"] or cabinet.is_own,
                 "days_waited": waited,
@@ -254,7 +256,7 @@ def election_rows(polity: Polity, days: Sequence[Situation]) -> Iterator[WorldRo
                 "new_leader": _is_new_leader(cabinet, entry.day, days),
             }
         else:
-            cells |= _ungoverned_cells(polity, entry.day, result, waited)
+            cells |= _ungoverned_cells(polity, entry.day, result, wait)
         if entry.day in first_cabinets and not result.continues:
             cells["days_to_first_cabinet"] = first_cabinets[entry.day]
         yield WorldRow(cells, str(entry.day), str(following[0].day if following else date.max))
@@ -340,15 +342,15 @@ def _result_cells(polity: Polity, chamber: ChamberSeats, day: date) -> Cells:
     }
 
 
-def _ungoverned_cells(polity: Polity, day: date, result: Election, waited: int | None) -> Cells:
+def _ungoverned_cells(polity: Polity, day: date, result: Election, wait: Wait | None) -> Cells:
     cells = WITHOUT_GOVERNMENT
     if result.continues and polity.file.system == "presidential":
         return cells | {"outcome": "no formation", "days_waited": NOT_APPLICABLE}
     if result.continues:
         return {}  # the government may have gone on, or its successor may not be on record
-    if waited is None:
+    if wait is None:
         return cells | {"outcome": "open", "days_waited": (polity.ends - day).days}
-    return cells | {"outcome": "another election", "days_waited": waited}
+    return cells | {"outcome": wait.outcome, "days_waited": wait.days}
 
 
 def _is_new_leader(cabinet: CabinetSpell, election: date, days: Sequence[Situation]) -> bool | None:

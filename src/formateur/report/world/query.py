@@ -73,7 +73,13 @@ VALUES = {
         "dissolution",
         *(str(fate) for fate in Fate if fate not in (Fate.ENDED, Fate.IMPEACHED)),
     ),
-    "outcome": ("government", "another election", "open", "no formation"),
+    "outcome": (
+        "government",
+        "another election",
+        *("annulled", "abolished", "coup"),
+        "open",
+        "no formation",
+    ),
     "risk": ("high", "medium", "low"),
     "type": (
         "majority",

@@ -1,15 +1,15 @@
 """How long parliaments have waited for a government since 1945, by decade, vote and country."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
-from functools import cache, partial
+from functools import cache
 from statistics import median
 
 from formateur.formatting import capitalize
 from formateur.record.catalog.countries import country_in_sentence
 from formateur.record.catalog.library import polity_id_of
-from formateur.report.document.messages import phrase, say, say_note, statement, table_evidence
+from formateur.report.document.messages import join, phrase, say, say_note, table_evidence
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Row, Sentence
 from formateur.report.document.tables import build_table, table_report
@@ -18,6 +18,7 @@ from formateur.report.world.polity_tables import polity_tables
 from formateur.storage.waits import Wait
 
 FEWEST = 5  # parliaments below which a group says nothing
+RECENT_DECADES = 2  # the last is incomplete, and too small to stand alone
 MANY, SOME = 7, 5  # parties
 VOTES = ("vote", "negative", "appointment")
 GROUPINGS = ("decade", "vote", "parties", "country")
@@ -90,14 +91,45 @@ def _party_count(wait: Wait) -> str:
     return phrase("waits-parties", size=size)
 
 
-def describe_trend() -> tuple[str, Sentence]:
-    """Return a title and a sentence on how much longer the last decade took than the quickest."""
+def describe_trend() -> tuple[str, tuple[Sentence, Sentence]]:
+    """Return a title and two sentences that set the recent waits beside all earlier ones.
+
+    The line between them is drawn by the calendar, and no wait is left out: against its quickest
+    decade alone, any series seems to have grown.
+    """
     decades = [group for group in wait_groups() if group.by == "decade"]
-    last, least = decades[-1], min(decades, key=lambda group: group.median_days)
-    days = {"least": round(least.median_days), "last": round(last.median_days)}
-    describe = partial(phrase, has_grown=last is not least, **days)
-    text = describe("waits-trend", quickest=least.name, latest=last.name)
-    return describe("waits-trend-title"), statement(text, "waits-trend", table_evidence())
+    earlier, recent = decades[:-RECENT_DECADES], decades[-RECENT_DECADES:]
+    year = str(recent[0].waits[0].election.year // 10 * 10)
+    title = phrase("waits-trend-title", before=_median(earlier), since=_median(recent), year=year)
+
+    parliaments = comparable_parliaments()
+    countries = {wait.country for wait in parliaments}
+    sample = say(
+        "waits-trend",
+        table_evidence(),
+        before=_median(earlier),
+        since=_median(recent),
+        year=year,
+        number=len(parliaments),
+        countries=len(countries),
+    )
+    medians = [round(group.median_days) for group in earlier]
+    by_decade = say(
+        "waits-decades",
+        table_evidence(),
+        least=min(medians),
+        most=max(medians),
+        recent=join(
+            phrase("waits-in-decade", days=round(group.median_days), decade=group.name)
+            for group in recent
+        ),
+    )
+    return title, (sample, by_decade)
+
+
+def _median(groups: Sequence[WaitGroup]) -> int:
+    """Return the median of all waits in some ``groups``, in whole days."""
+    return round(median(wait.days for group in groups for wait in group.waits))
 
 
 def wait_statistics_report() -> Report:
@@ -108,7 +140,7 @@ def wait_statistics_report() -> Report:
     slow, record = (country_in_sentence(wait.country) for wait in (slowest.longest, longest))
     year, number = str(longest.election.year), len(parliaments)
     lead = (
-        describe_trend()[1],
+        *describe_trend()[1],
         say("waits-slowest", table_evidence(), country=slow, days=round(slowest.median_days)),
         say(
             "waits-longest",

@@ -47,11 +47,14 @@ def _row(group: WaitGroup) -> dict[str, Any]:
 
 
 def _describe_wait(wait: Wait) -> str:
-    end = (wait.leader or "a government") if wait.is_governed else "then a new election"
     return (
         f"{capitalize(country_in_sentence(wait.country))} {wait.election.year}: "
-        f"{count(wait.days, 'day')}, {end}"
+        f"{count(wait.days, 'day')}, {_describe_end(wait)}"
     )
+
+
+def _describe_end(wait: Wait) -> str:
+    return wait.leader or phrase("waits-end", outcome=wait.outcome.replace(" ", "_"))
 
 
 def _data() -> dict[str, Any]:
@@ -60,11 +63,11 @@ def _data() -> dict[str, Any]:
         for by, members in groupby(wait_groups(), key=lambda group: group.by)
     }
     marks = [{"x": _position(days), "label": label} for days, label in MARKS]
-    title, text = describe_trend()
+    title, sentences = describe_trend()
     headings = {by: phrase("waits-by", by=by) for by in kinds}
     return {
         "title": title,
-        "description": text.text,
+        "description": " ".join(sentence.text for sentence in sentences),
         "kinds": kinds,
         "marks": marks,
         "headings": headings,
@@ -90,7 +93,8 @@ def _countries() -> Iterator[dict[str, Any]]:
     countries = {name: [*waits] for name, waits in by_country}
     for name, waits in countries.items():
         if any(wait.is_in_parlgov for wait in waits):
-            yield {"name": capitalize(name), "waits": [(wait, _address(wait)) for wait in waits]}
+            rows = [(wait, _address(wait), _describe_end(wait)) for wait in waits]
+            yield {"name": capitalize(name), "waits": rows}
 
 
 def _address(wait: Wait) -> str:

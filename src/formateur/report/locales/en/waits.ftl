@@ -18,15 +18,18 @@ waits-parties = { $size ->
     [some] 5 or 6
    *[many] 7 or more
 }
-waits-trend-title = { $has_grown ->
-    [yes] From { $least } days to { $last }: governments take longer to form
-   *[no] How long it takes to form a government
+waits-end = { $outcome ->
+    [government] a government
+    [annulled] the election was annulled
+    [abolished] parliament was abolished
+    [coup] a coup
+   *[another_election] a new election
 }
-waits-trend = { $has_grown ->
-    [yes] The median wait for a government was { $least } days in the { $quickest } and { $last } days in the { $latest }.
-   *[no] The median wait for a government was { $last } days in the { $latest }, the shortest of any decade.
-}
-waits-slowest = It is longest in { $country }, at { $days } days.
+waits-trend-title = Hung parliaments typically waited { $before } days for a government before { $year }, and { $since } since
+waits-trend = In { $number } parliaments without a single-party majority, in { $countries } countries that ParlGov covers until June 2023, the median wait was { $before } days before { $year } and { $since } since.
+waits-decades = By decade it lay between { $least } and { $most } days until then, and was { $recent }.
+waits-in-decade = { $days } in the { $decade }
+waits-slowest = The median wait is longest in { $country }, at { $days } days.
 waits-longest = The record among these { $number } parliaments is { $days } days, in { $country } after the election of { $year }.
 waits-note-sample = Counted are parliaments without a single-party majority, from the election to the first government in office, or to the next election if none came.
 waits-note-groups = Parties count if they hold at least 3% of the seats. The vote is known where the library has the rules of that day.
