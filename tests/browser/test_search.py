@@ -274,11 +274,17 @@ def test_without_script_there_is_a_list_and_old_addresses_lead_on(browser: Brows
 
 
 def test_a_misspelt_address_leads_to_the_nearest_page(page: Page) -> None:
-    for name, meant in {"swedn": "sweden", "iraq-2021-2022-02-06": "iraq-2021"}.items():
+    for name, meant in {
+        "swedn": "sweden",
+        "greenland": "denmark",
+        "iraq-2022-02-30": "iraq",
+        "iraq-2021-2022-02-06": "iraq-2021",
+    }.items():
         page.goto(f"{HOST}{name}.html")
         expect(page.locator("#nearest a").first).to_have_attribute("href", f"{meant}.html")
     for name, meant in {
         "Iraq_2021.htm": "iraq-2021.html",
+        "iraq-2022-2-7.html": "iraq-2022-02-07.html",
         "denmark-1976.html": "denmark.html#governments-1976",
     }.items():
         with page.expect_request(f"**/{meant.partition('#')[0]}"):

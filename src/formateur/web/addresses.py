@@ -12,7 +12,7 @@ DAY_PAGE = re.compile(r"(.+)-(\d{4}-\d\d-\d\d)")
 POLL_SUFFIX = "-poll"
 FEED_PREFIX = "follow-"
 WORLD_FEEDS = "feeds"  # the page that writes follow.atom and follow.ics
-RANGE_NAME = re.compile(r"(\D+)-(\d{4})(?:-(?:0[1-9]|1[0-2]))?", re.ASCII)
+RANGE_NAME = re.compile(r"(\D+)-([12]\d{3})(?:-(?:0[1-9]|1[0-2]))?", re.ASCII)
 # Days that had a page in a release, and keep it: the record ended there, or an event has moved.
 RELEASED_DAYS = {
     "berlin": ("2026-11-28",),

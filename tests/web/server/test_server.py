@@ -8,12 +8,14 @@ from html import unescape
 from pathlib import Path
 
 import pytest
+from bs4 import BeautifulSoup
 from httpx2 import Client
 from server_load import running
 
 import formateur as fm
 from formateur.cli import run
 from formateur.questions.arguments import today
+from formateur.record.catalog.countries import places
 from formateur.storage.files import load_period
 from formateur.web.server.tools import polled_parties
 from formateur.web.views.polity_page import PolityPage
@@ -212,7 +214,8 @@ def test_no_name_leads_to_a_file_or_to_another_site(client: Client, mine: Path) 
     ("address", "page"),
     [
         ("Deutschland", "germany.html"),
-        ("swedn.html", "sweden.html"),
+        ("Iraq_2021.html", "iraq-2021.html"),
+        ("iraq-2022-2-7.html?if=a", "iraq-2022-02-07.html?if=a"),
         ("laws", "laws.html"),
         ("old/iraq-2021.html", "iraq-2021.html"),
         ("iraq-2021.html?on=2022-02-06&if=a", "iraq-2022-02-06.html?if=a"),
@@ -224,8 +227,38 @@ def test_no_name_leads_to_a_file_or_to_another_site(client: Client, mine: Path) 
         ("germany-poll.html?if=Merz+resigns", "germany.html?if=Merz+resigns"),
     ],
 )
-def test_an_old_or_misspelt_address_leads_on(client: Client, address: str, page: str) -> None:
+def test_an_old_address_or_another_spelling_leads_on(
+    client: Client, address: str, page: str
+) -> None:
     assert client.get(f"/{address}").headers["location"].partition("#")[0] == f"/{page}"
+
+
+@pytest.mark.parametrize(
+    ("name", "offered"),
+    [
+        ("swedn", ["sweden.html"]),
+        ("greenland", ["denmark.html"]),
+        ("kashmir", []),
+        ("denmark-9999", ["denmark.html"]),
+        ("iraq-2022-02-30", ["iraq.html"]),
+        ("iraq-2022-13-1", ["iraq.html"]),
+        ("iraq-2021-notes", ["iraq.html", "iraqi-kurdistan.html"]),
+    ],
+)
+def test_an_unknown_address_is_not_found_and_offers_pages(
+    client: Client, name: str, offered: list[str]
+) -> None:
+    reply = client.get(f"/{name}.html")
+    links = BeautifulSoup(reply.text, "html.parser").select("#answer a")
+    assert reply.status_code == 404
+    assert [link["href"] for link in links] == [*offered, "index.html"]
+
+
+def test_no_place_without_a_record_opens_the_page_of_another(client: Client) -> None:
+    others = [place.slug for place in places() if not place.has_government]
+    led_on = [name for name in others if client.get(f"/{name}.html").status_code != 404]
+    assert others
+    assert led_on == []
 
 
 @pytest.mark.parametrize("option", ["--port", "--url"])

@@ -2,7 +2,7 @@
 
 import json
 from asyncio import create_task
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -24,7 +24,9 @@ from formateur.editing.change_log import Author
 from formateur.errors import FormateurError
 from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
 from formateur.questions.arguments import today
+from formateur.record.catalog.countries import name_polities
 from formateur.record.catalog.library import RECORD_DATE, polity_id_of
+from formateur.report.document.messages import as_heading
 from formateur.storage.archive import ARCHIVE_NAME
 from formateur.version import __version__
 from formateur.web.addresses import day_page, redirect_target
@@ -51,9 +53,10 @@ from formateur.web.server.inbox_page import INBOX_PAGE, inbox_page
 from formateur.web.server.replies import Reply, notice, page_address, redirect
 from formateur.web.server.routing import (
     Target,
+    explain_missing,
     find_target,
-    nearest_page,
     page_of_file,
+    page_spelled,
     site_pages,
 )
 from formateur.web.server.security import HEALTH, Guard
@@ -338,7 +341,7 @@ async def html_page(
     if new_address := await run_in_threadpool(redirect_target, name):
         return _respond(redirect(new_address))
     reply = await server.site_file(request, PurePosixPath(f"{name}.html"))
-    return _respond(reply or _redirect_to_nearest(name))
+    return _respond(reply or _unknown_page(name, query.assumptions))
 
 
 @routes.get("/{name}.json", response_model=dict[str, Any] | list[Any])
@@ -363,7 +366,7 @@ async def page_data(
     },
 )
 async def other_file(path: str, request: Request, server: ServerState) -> Response:
-    """The home page, a style, a script or a feed. Another address leads to the nearest page."""
+    """The home page, a style, a script or a feed. A page may be named without `.html`."""
     file = PurePosixPath(path or "index.html")
     if static := STATIC_FILES.get(path):
         response = StaticFiles().file_response(static, static.stat(), request.scope)
@@ -380,7 +383,7 @@ async def other_file(path: str, request: Request, server: ServerState) -> Respon
     is_page = find_target(path, server.files) or path in await run_in_threadpool(
         site_pages, server.url
     )
-    return _respond(redirect(page_address(path)) if is_page else _redirect_to_nearest(path))
+    return _respond(redirect(page_address(path)) if is_page else _unknown_page(path))
 
 
 def _is_api(request: Request) -> bool:
@@ -404,8 +407,15 @@ def _describe_invalid(error: RequestValidationError) -> str:
     return " ".join(sentences)
 
 
-def _redirect_to_nearest(name: str) -> Reply | None:
-    return redirect(page_address(page)) if (page := nearest_page(name)) else None
+def _unknown_page(name: str, assumptions: Iterable[str] = ()) -> Reply:
+    """Lead on if ``name`` is another spelling of a page; else say so, and offer similar ones."""
+    if page := page_spelled(name):
+        return redirect(page_address(page, assumptions))
+    reason, polities = explain_missing(name)
+    exits = {page_address(polity): as_heading(name_polities([polity])) for polity in polities}
+    exits["index.html"] = "All countries"
+    status = HTTPStatus.NOT_FOUND
+    return notice(status, TITLES[status], reason or NOT_FOUND, exits=exits)
 
 
 def _respond(reply: Reply | None) -> Response:

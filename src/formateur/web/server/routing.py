@@ -2,16 +2,15 @@
 
 import re
 from collections.abc import Mapping
-from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from functools import lru_cache
 
-from formateur.errors import FormateurError, nearest
+from formateur.formatting import capitalize
 from formateur.questions.arguments import today
-from formateur.record.catalog.countries import country, find_place
-from formateur.record.catalog.library import library_formations, library_polities, polity_id_of
-from formateur.storage.lookup import YEAR
+from formateur.record.catalog.countries import countries, country, place_named
+from formateur.record.catalog.library import library_formations, polity_id_of
+from formateur.storage.lookup import similar_polities
 from formateur.web.addresses import POLL_SUFFIX, WORLD_FEEDS, day_page, parse_day_page
 from formateur.web.server.user_files import UserFile, UserFiles
 from formateur.web.site.pages import Page, pages
@@ -22,6 +21,11 @@ MAX_NAME = 100  # characters
 SITE_FILE = re.compile(
     r"(.+)\.(?:html|json)|(names)(?:-latin|-other)?\.js|(llms)\.txt|(follow-.*)\.(?:atom|ics)"
     r"|(compare)-[a-z]+\.js|(country-rows|country-names)\.js"
+)
+# A place, perhaps with a year or a day, whose month and day may lack their zeros.
+DATED_NAME = re.compile(
+    r"(?P<place>.*?)"
+    r"(?:-(?P<date>(?P<year>[0-9]{4})(?:-(?P<month>[0-9]{1,2})-(?P<day>[0-9]{1,2}))?))?"
 )
 _page_table = lru_cache(maxsize=1)(pages)
 
@@ -77,17 +81,66 @@ def site_pages(url: str | None) -> Mapping[str, Page]:
     return _page_table(today(), url, is_served=True)
 
 
-def nearest_page(name: str) -> str | None:
-    """Return the page of the place that was probably meant.
+def page_spelled(name: str) -> str | None:
+    """Return the page that a name spells in another way; None if it only resembles one.
 
     Examples
     --------
-    >>> nearest_page("Deutschland"), nearest_page("swedn"), nearest_page("Denmark 1976")
-    ('germany', 'sweden', 'denmark-1976-12-31')
+    >>> page_spelled("Deutschland"), page_spelled("Danmark 1976"), page_spelled("iraq-2022-2-7")
+    ('germany', 'denmark-1976-12-31', 'iraq-2022-02-07')
+    >>> page_spelled("greenland"), page_spelled("swedn"), page_spelled("iraq-2022-02-30")
+    (None, None, None)
     """
-    name = name[:MAX_NAME].lower()
-    with suppress(FormateurError):  # several countries begin so
-        if (place := find_place(YEAR.sub("", name))) and place.has_government:
-            polity, year = country(place.code).slug, YEAR.search(name)
-            return day_page(polity, date(int(year[0]), 12, 31)) if year else polity
-    return nearest(re.sub(r"\W+", "-", name), (*library_polities(), *library_formations()))
+    if (as_id := _as_id(name)) in library_formations():
+        return as_id
+    parts = _split(name)
+    place = place_named(parts["place"])
+    if place is None or not place.has_government:
+        return None
+    if parts["year"] is None:
+        return place.slug
+    day = _day_in(parts)
+    return day_page(place.slug, day) if day else None
+
+
+def explain_missing(name: str) -> tuple[str | None, list[str]]:
+    """Return why a name has no page, if there is more to say, and the polities that may be meant.
+
+    Examples
+    --------
+    >>> explain_missing("greenland"), explain_missing("swedn")
+    (('Greenland has no record of its own.', ['denmark']), (None, ['sweden']))
+    >>> explain_missing("iraq-2022-02-30")
+    ('2022-02-30 is not a day of the calendar.', ['iraq'])
+    """
+    parts = _split(name)
+    place = place_named(parts["place"])
+    if place is None:
+        # "iraq-2021-notes" is nearer to Iraq than to any name of its length.
+        words = re.sub(r"-?\d.*", "", parts["place"])
+        return None, similar_polities(words)
+    if not place.has_government:
+        successors = [country(place.code).slug] if place.code in countries() else []
+        return f"{capitalize(place.name)} has no record of its own.", successors
+    if not FIRST_DAY.year <= int(parts["year"]) <= LAST_DAY.year:
+        return None, [place.slug]
+    return f"{parts['date']} is not a day of the calendar.", [place.slug]
+
+
+def _as_id(name: str) -> str:
+    return re.sub(r"[\W_]+", "-", name[:MAX_NAME].lower())
+
+
+def _split(name: str) -> re.Match[str]:
+    parts = DATED_NAME.fullmatch(_as_id(name))
+    assert parts  # noqa: S101 - the date is optional
+    return parts
+
+
+def _day_in(parts: re.Match[str]) -> date | None:
+    """Return the day in the ``parts`` of a name, or its year's last; None if there is none such."""
+    try:
+        day = date(int(parts["year"]), int(parts["month"] or 12), int(parts["day"] or 31))
+    except ValueError:
+        return None
+    return day if FIRST_DAY <= day <= LAST_DAY else None

@@ -26,8 +26,20 @@
 
   /** For a day without a page: the last published day of its formation, and its year's governments. */
   async function offerDay() {
-    const [, place, day] = name.match(/^(.+)-(\d{4}-\d\d-\d\d)$/) ?? [];
-    if (!day || Number.isNaN(Date.parse(day))) return false;
+    const [, place, ...numbers] = name.match(/^(.+)-(\d{4})-(\d\d?)-(\d\d?)$/) ?? [];
+    if (!place) return false;
+    const day = numbers.map(number => number.padStart(2, "0")).join("-");
+    // Date takes 30 February for 2 March.
+    if (!new Date(day).toJSON()?.startsWith(day)) {
+      document.getElementById("any-day").hidden = true;
+      document.getElementById("reason").textContent = `${day} is not a day of the calendar.`;
+      offer((await findElsewhere(place)).slice(0, 1));
+      return true;
+    }
+    if (!name.endsWith(day)) {
+      location.replace(`${place}-${day}.html${location.hash}`);
+      return true;
+    }
     const results = await findElsewhere(`${place} ${day}`);
     const title = Matching.polityNames.get(place);
     if (!title) return false;
@@ -47,7 +59,9 @@
       if (!results.length) continue;
       const [first, ...others] = results;
       const isSure = first.isExact && !others.some(other => other.isExact && other.title !== first.title);
-      if (attempt > 0 || !isSure) return offer(results);
+      // Greenland is in Denmark's record, and Merkel in Germany's, but neither is a name of that page.
+      const isOtherName = first.isPlaceAlone !== false;
+      if (attempt > 0 || !isSure || !isOtherName) return offer(results);
       return location.replace(first.href.includes("#") ? first.href : first.href + location.hash);
     }
   }
