@@ -2,6 +2,9 @@
 
 A mark is a button that opens a popover. That needs no script, so it works in a file that somebody
 has forwarded, and the browser handles the keyboard.
+
+A mark whose evidence is in doubt ends in `DOUBT`, with which the one notice on what to check
+begins. It takes the place of the word "unverified", which returns wherever the marks are left out.
 """
 
 from collections.abc import Iterable
@@ -16,16 +19,26 @@ from formateur.report.document.evidence import (
     Evidence,
     EvidenceItem,
     citations_in,
+    doubts_in,
     footnotes_of,
     statement_kind,
 )
 from formateur.report.document.layout import full_citation, short_citation
-from formateur.report.document.messages import format_day, name_fields, phrase
+from formateur.report.document.messages import (
+    format_day,
+    is_marked,
+    name_fields,
+    phrase,
+    unverified_mark,
+)
+from formateur.report.document.sections import Sentence
 from formateur.web.render import prose
 
 MAX_PUBLISHERS, SAVED_PUBLISHERS = 4, 2
 READING_ORDER = {SUM: -1, MODEL: -1, "rule": 1, "election": 2, "count": 2, "seats": 2}
 MARK = Markup('<sup class="s"><button popovertarget="e{}" aria-label="{}">{}</button></sup>')
+DOUBT = "?"
+SPELLED_OUT = Markup('<span class="doubt">{}</span>')
 
 
 class EvidencePanel(NamedTuple):
@@ -59,23 +72,54 @@ class Footnotes:
         panel = self.panels.setdefault(EvidencePanel(evidence), len(self.panels) + 1)
         footnotes = footnotes_of(evidence)
         label = self.number(citations_in(evidence)[footnotes[0]]) if footnotes else "i"
-        return MARK.format(panel, phrase("evidence-mark", label=str(label)), label)
+        is_doubted = bool(doubts_in(evidence))
+        name = phrase("evidence-mark", label=str(label), is_doubted=is_doubted)
+        if is_doubted:
+            return MARK.format(panel, name, Markup("{}<b>{}</b>").format(label, DOUBT))
+        return MARK.format(panel, name, label)
+
+    @staticmethod
+    def text(sentence: Sentence) -> Markup:
+        """Return the text of a sentence that gets a `mark`, which stands for "(unverified)"."""
+        text = prose(sentence.text)
+        if not (is_marked(sentence) and doubts_in(sentence.evidence)):
+            return text
+        words = prose(f" {unverified_mark()}")
+        return text.replace(words, SPELLED_OUT.format(words))
 
     def line(self, evidence: Iterable[EvidenceItem]) -> Markup:
         """Return the source line of a figure: each publisher once, leading to the page's list."""
         publishers: dict[str, Citation] = {}
         for source in citations_in(evidence).values():
             publishers.setdefault(short_citation(source), source)
-        link = Markup('<a class="publisher" href="#s{}">{}</a>')
-        links = [link.format(self.number(source), name) for name, source in publishers.items()]
-        if len(links) > MAX_PUBLISHERS + 1:
-            more = phrase("layout-more-sources", number=len(links) - MAX_PUBLISHERS)
-            links[MAX_PUBLISHERS:] = [Markup('<a href="#sources">{}</a>').format(more)]
+        sources = list(publishers.values())
+        for source in sources:
+            self.number(source)
+        shown = MAX_PUBLISHERS if len(sources) > MAX_PUBLISHERS + 1 else len(sources)
+        links = self._links(sources[:shown])
+        if shown < len(sources):
+            more = phrase("layout-more-sources", number=len(sources) - shown)
+            links.append(Markup('<a href="#sources">{}</a>').format(more))
         text = Markup.escape(phrase("page-source", publishers="{}" if links else None))
         # A saved picture has room for only the first few.
         further = Markup().join(Markup("; ") + link for link in links[SAVED_PUBLISHERS:])
         span = Markup('<span class="further-sources">{}</span>').format(further) if further else ""
         return text.format(Markup("; ").join(links[:SAVED_PUBLISHERS]) + span)
+
+    def _links(self, sources: list[Citation]) -> list[Markup]:
+        """Link to some ``sources``; those read at second hand come last, and are called so once."""
+        link = Markup('<a class="publisher" href="#s{}">{}</a>')
+        direct, second_hand = [], []
+        for source in sources:
+            if source.via and not source.is_unreliable:
+                name = source.publisher or source.label
+                second_hand.append(link.format(self.number(source), name))
+            else:
+                direct.append(link.format(self.number(source), short_citation(source)))
+        if second_hand:
+            opening = Markup.escape(phrase("page-second-hand", publisher="{}"))
+            second_hand[0] = opening.format(second_hand[0])
+        return direct + second_hand
 
     def number(self, source: Citation) -> int:
         """Return the place of a source in the page's list, where it is added if it is new."""

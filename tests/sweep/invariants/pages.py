@@ -10,7 +10,9 @@ from bs4 import BeautifulSoup
 
 import formateur as fm
 from formateur.analysis.counts.choices import IN_FAVOR, Choice, Split, truth_under
+from formateur.analysis.goals.required_votes import steps_to_government
 from formateur.analysis.stability import assess_stability
+from formateur.constitution.step_text import step_label
 from formateur.record.catalog.library import RECORD_DATE, is_library_polity
 from formateur.report.document.sections import Comparison, Routes, SeatCount, Sentence
 from formateur.report.lead.outlook import Outlook
@@ -272,10 +274,39 @@ def every_mark_and_figure_has_its_source(answers: Answers) -> None:
     panels = {panel["id"] for panel in html.select(".evidence")}
     for mark in html.select(".s button"):
         assert mark["popovertarget"] in panels
-        assert mark.text == "i" or f"#s{mark.text}" in listed
+        assert mark.contents[0] == "i" or f"#s{mark.contents[0]}" in listed
     for figure in html.select("figure"):
         (line,) = figure.select(":scope > figcaption.source")
         assert line.text.strip().startswith("Source: "), figure["id"]
+
+
+@invariant("page")
+def a_doubt_is_a_marked_footnote(answers: Answers) -> None:
+    """Below the headline the word is kept for saved figures, which have no footnotes."""
+    for text in answers.html.select(".standfirst, .story p, .background, .points li"):
+        for word in text.select(".doubt"):
+            assert word.find_next(class_="s").text.endswith("?"), text.text
+        if all(sentence.evidence for sentence in answers.page.report.sentences):
+            assert text.text.count("(unverified)") == len(text.select(".doubt")), text.text
+
+
+@invariant("page")
+def the_diagram_has_every_attempt(answers: Answers) -> None:
+    """Whatever vote a defeat on the way leads to is shown, and so is a limit on attempts."""
+    table, procedure = answers.page.sections.get("steps"), answers.situation.procedure
+    if table is None or table.rows[0]["state"] != "rule":
+        return
+    text = " ".join(f"{row['step']} {row['note']}" for row in table.rows).lower()
+    first = steps_to_government(procedure)
+    for name in procedure.reachable_steps(first[0]) if first else ():
+        step = procedure.steps[name]
+        if step.tries and (step.tries.at_most or 0) > 1:
+            assert "attempts" in text, (name, text)
+        for target in (step.failed, step.tries and step.tries.then):
+            following = procedure.steps.get(target) if isinstance(target, str) else None
+            if following and following.ballots and target not in first:
+                label = step_label(procedure, target).removeprefix("the ").lower()
+                assert label in text, (target, text)
 
 
 @invariant("page")

@@ -4,7 +4,7 @@ Iraq's cabinet needs 165 of 329 votes. But first a president is elected, at a si
 attend. That is the hardest vote on the path, so 329 - 220 + 1 = 110 members can block a government.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from formateur.analysis.goals.pending_votes import Vote, actor_of
@@ -14,6 +14,9 @@ from formateur.constitution.procedure import Procedure
 from formateur.voting.chamber import Composition, Size
 from formateur.voting.rules import MostVotes, Rule, thresholds_of
 from formateur.voting.tally import Action
+
+# The triggers of the transitions that are taken when a step brings no government.
+FAILURES = ("failed", "exhausted", "tries", "deadline", "mandates")
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,6 +139,55 @@ def steps_to_government(procedure: Procedure, start: str = "election") -> tuple[
         ]
         current = next((target for target in targets if leads[target]), None)
     return tuple(steps)
+
+
+def later_attempts(procedure: Procedure, first: Sequence[str]) -> list[tuple[str, ...]]:
+    """Return the steps of each further way to a government that opens if the ``first`` fail.
+
+    A failure that only leads back to an earlier step opens none: that step has its own limit.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> poland = fm.load("Poland").on("2023-11-27").procedure
+    >>> later_attempts(poland, steps_to_government(poland))
+    [('sejm_vote', 'sejm_oath'), ('last_appointment', 'last_vote')]
+    """
+    attempts = []
+    known = list(first)
+    for name in known:  # which grows, so that the failure of each new step is followed too
+        for edge in procedure.steps[name].transitions():
+            if edge.trigger not in FAILURES or edge.target in known:
+                continue
+            if attempt := _attempt_from(procedure, edge.target, known):
+                attempts.append(attempt)
+                known.extend(attempt)
+    return attempts
+
+
+def _attempt_from(procedure: Procedure, start: str, known: Sequence[str]) -> tuple[str, ...]:
+    """Return the new steps from ``start`` to a government; none if a ``known`` choice recurs."""
+    if not procedure.leads_to_government.get(start):
+        return ()
+    # Saxony-Anhalt's vote on ending the term leads to a government only by failing.
+    path = procedure.path_to_government(start)[:-1] or (start,)
+    if any(name in known and procedure.steps[name].chooses_person for name in path):
+        return ()
+    return tuple(name for name in path if name not in known)
+
+
+def steps_of_all_attempts(procedure: Procedure, first: Sequence[str]) -> list[str]:
+    """Return the ``first`` steps and those of the `later_attempts`, with what all share at the end.
+
+    In Slovenia the ministers are voted on after whichever round has elected the prime minister.
+    """
+    later = [name for attempt in later_attempts(procedure, first) for name in attempt]
+    shared = {step for name in later for step in procedure.path_to_government(name)}
+    for index, name in enumerate(first):
+        opens_attempt = any(target in later for target in procedure.successors(name))
+        if name in shared and not opens_attempt:
+            return [*first[:index], *later, *first[index:]]
+    return [*first, *later]
 
 
 def required_vote(procedure: Procedure, name: str, *, must_fail: bool = False) -> RequiredVote:

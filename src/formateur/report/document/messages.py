@@ -282,15 +282,16 @@ def with_evidence(sentence: Sentence, evidence: Evidence) -> Sentence:
 
 def is_marked(sentence: Sentence) -> bool:
     """True if the text of a sentence has the mark "(unverified)"."""
-    return sentence.is_unchecked and _unverified_mark() in sentence.text
+    return sentence.is_unchecked and unverified_mark() in sentence.text
 
 
 def without_mark(sentence: Sentence) -> Sentence:
     """Return a sentence without its mark, for a report that gives its doubts in another place."""
-    return replace(sentence, text=sentence.text.replace(f" {_unverified_mark()}", ""))
+    return replace(sentence, text=sentence.text.replace(f" {unverified_mark()}", ""))
 
 
-def _unverified_mark() -> str:
+def unverified_mark() -> str:
+    """Return the words that mark a sentence as unverified, with their brackets."""
     return phrase("common-unverified", text="").rstrip(".")
 
 

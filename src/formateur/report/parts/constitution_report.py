@@ -1,13 +1,19 @@
 """A constitution described for readers: each ballot and motion, with seats and article."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
-from itertools import chain
+from itertools import chain, groupby
 from typing import Any
 
 from formateur.analysis.findings.time_limits import TimeLimit
 from formateur.analysis.formation_rules import has_formation_deadline, is_path_read
-from formateur.analysis.goals.required_votes import FormationPath, formation_path, full_composition
+from formateur.analysis.goals.required_votes import (
+    FormationPath,
+    formation_path,
+    full_composition,
+    later_attempts,
+    steps_of_all_attempts,
+)
 from formateur.constitution.consequences import Sanction, dissolution_at, sanction_of
 from formateur.constitution.constitution import Constitution, PathError
 from formateur.constitution.decisions import DECISION_KINDS, Decision, DissolutionPower, Prohibition
@@ -22,9 +28,11 @@ from formateur.constitution.step_text import (
 from formateur.constitution.steps import (
     WITHOUT_LIMIT,
     ActAfterDeadline,
+    Ballot,
     Consequence,
     Deadline,
     End,
+    Mandate,
     Motion,
     Step,
     Transition,
@@ -33,7 +41,7 @@ from formateur.constitution.steps import (
 from formateur.formatting import capitalize, iso_date, sentence
 from formateur.record.polity import Situation
 from formateur.report.document.evidence import is_any_unchecked
-from formateur.report.document.messages import phrase, plain_note, say, say_note
+from formateur.report.document.messages import as_heading, phrase, plain_note, say, say_note
 from formateur.report.document.sections import Passage
 from formateur.report.parts.next_steps import describe_threshold, power_arguments
 from formateur.report.parts.upcoming import (
@@ -150,6 +158,7 @@ def constitution_data(constitution: Constitution) -> dict[str, Any]:
         "grade_why": base.grade_why,
         "summary": " ".join(summarize(procedure)),
         "path": [name for name in path.steps if not is_deputy_step(name, procedure)],
+        "diagram": diagram_titles(procedure, path.steps),
         **formation_provisions(procedure),
         "decisions": decision_provisions(procedure),
         "amendments": [a.model_dump(mode="json", by_alias=True, include=shown) for a in amendments],
@@ -293,7 +302,10 @@ def describe_investiture(procedure: Procedure, path: FormationPath) -> str:
 def describe_time(procedure: Procedure, path: FormationPath, day: date) -> str:
     """Say what follows if time runs out; that nothing does, only of rules complete on ``day``."""
     has_deadline = has_formation_deadline(procedure)
-    if has_deadline and path.sanction and path.sanction >= Sanction.UNKNOWN:
+    if later_attempts(procedure, path.steps) and _can_end_in_dissolution(procedure, path):
+        # The first deadline only opens the next attempt.
+        late = "last_attempt" if path.sanction is Sanction.DISSOLUTION else "attempts"
+    elif has_deadline and path.sanction and path.sanction >= Sanction.UNKNOWN:
         late = path.sanction.name.lower()
     elif not has_deadline and procedure.is_complete_on(day):
         late = "no_deadline"
@@ -342,22 +354,80 @@ def step_title(procedure: Procedure, step: str) -> str:
     return capitalize((office and office.plain) or step_label(procedure, step).removeprefix("the "))
 
 
+def diagram_titles(procedure: Procedure, first: Sequence[str]) -> dict[str, str]:
+    """Name the steps of a diagram by their ids, in order: the ``first``, and every later attempt.
+
+    Of a later attempt it has the votes and the choices of a person, and no formality.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> finland = fm.load("Finland").on("2023-06-01").procedure
+    >>> diagram_titles(finland, ["nomination", "vote"])["open_vote"]
+    'Failing that, the third ballot for prime minister'
+    """
+    in_order = steps_of_all_attempts(procedure, first)
+    titles = {}
+    for index, name in enumerate(in_order):
+        if name not in first or is_deputy_step(name, procedure):
+            continue
+        if index == first.index(name):
+            titles[name] = step_title(procedure, name)
+        else:  # after a later attempt, the name of the office would read as yet another
+            titles[name] = as_heading(step_label(procedure, name))
+    for attempt in later_attempts(procedure, first):
+        decisive = []
+        for name in attempt:
+            if procedure.steps[name].ballots or procedure.steps[name].chooses_person:
+                decisive.append(name)
+        opening, *others = decisive or attempt[:1]
+        titles[opening] = phrase("constitution-attempt", step=step_label(procedure, opening))
+        for name in others:
+            titles[name] = as_heading(step_label(procedure, name))
+    return {name: titles[name] for name in in_order if name in titles}
+
+
 def describe_step(procedure: Procedure, step: str, chamber: Composition | None = None) -> str:
     """Say briefly what a step requires, in ``chamber`` or else with every seat filled."""
     spec = procedure.steps[step]
     lasts = str(spec.deadline.lasts) if spec.deadline else None
     if spec.mandates and spec.mandates[0].within:
         lasts = str(spec.mandates[0].within)
-    if spec.kind != "ballots":
+    if spec.kind == "ballots":
+        needs = _describe_rounds(procedure, step, chamber)
+    else:
         who = acting_body(procedure, step) if spec.by else phrase("constitution-parties")
         needs = phrase("constitution-by", who=who, is_convention=spec.convention)
-        return phrase("constitution-step", needs=needs, is_eased=False, lasts=lasts)
-    chamber = chamber or full_composition(procedure, procedure.chamber_of(spec))
-    first, *later = (
-        _requirement(procedure, procedure.rule(step, item.id), chamber) for item in spec.ballots
-    )
-    is_eased = any(other != first for other in later)
-    return phrase("constitution-step", needs=first, is_eased=is_eased, lasts=lasts)
+    attempts = spec.tries.at_most if spec.tries else _count_times(spec.mandates)
+    return phrase("constitution-step", needs=needs, lasts=lasts, attempts=attempts or 1)
+
+
+def _count_times(rounds: Sequence[Ballot | Mandate]) -> int | None:
+    """Return how many ballots or mandates there can be in all; None if there is no limit."""
+    total = 0
+    for item in rounds:
+        if isinstance(item.times, str):
+            return None
+        total += item.times
+    return total
+
+
+def _describe_rounds(procedure: Procedure, step: str, chamber: Composition | None) -> str:
+    """Say what each ballot of a ``step`` requires; those that are alike are told together."""
+    spec = procedure.steps[step]
+    composition = chamber or full_composition(procedure, procedure.chamber_of(spec))
+
+    def requirement(ballot: Ballot) -> str:
+        return _requirement(procedure, procedure.rule(step, ballot.id), composition)
+
+    rounds = []
+    for needs, ballots in groupby(spec.ballots, requirement):
+        times = _count_times(list(ballots)) or 1
+        rounds.append(phrase("constitution-round", needs=needs, times=times))
+    text, *later = rounds
+    for following in later:
+        text = phrase("constitution-then", first=text, next=following)
+    return text
 
 
 def _requirement(procedure: Procedure, rule: Rule, chamber: Composition) -> str:

@@ -11,7 +11,6 @@ from formateur.analysis.results import Analysis
 from formateur.constitution.consequences import Sanction
 from formateur.constitution.decisions import DECISION_KINDS, DecisionKind
 from formateur.constitution.procedure import Procedure
-from formateur.constitution.step_text import is_deputy_step
 from formateur.constitution.steps import Motion
 from formateur.formatting import capitalize
 from formateur.record.catalog.library import LIBRARY, library_constitutions
@@ -24,6 +23,7 @@ from formateur.report.parts.constitution_report import (
     describe_investiture,
     describe_step,
     describe_time,
+    diagram_titles,
     step_title,
 )
 from formateur.report.parts.next_steps import describe_needs
@@ -63,11 +63,11 @@ def _row(step: str, note: str, state: State) -> Row:
     return {"step": step, "note": note, "article": None, "state": state, "is_unchecked": False}
 
 
-def _step_row(situation: Situation, step: str, state: State) -> Row:
+def _step_row(situation: Situation, step: str, title: str, state: State) -> Row:
     procedure, rule = situation.procedure, situation.procedure.steps[step]
     chamber = situation.composition(step) if rule.ballots else None
     note = describe_step(procedure, step, chamber if chamber and chamber.parties else None)
-    row = _row(step_title(procedure, step), note, state)
+    row = _row(title, note, state)
     return {**row, "article": rule.cite, "is_unchecked": rule.unchecked}
 
 
@@ -75,17 +75,24 @@ def _progress(situation: Situation) -> Iterator[Row]:
     """Yield the steps of the current formation as done, here or ahead."""
     procedure, state = situation.procedure, situation.state
     done, here = dict(state.completed), situation.stage
-    steps = [step for step in steps_to_government(procedure) if not is_deputy_step(step, procedure)]
+    first = steps_to_government(procedure)
+    titles = diagram_titles(procedure, first)
+    taken, ahead = {*done, *state.left}, procedure.reachable_steps(here or "")
+    steps = list(titles)
     if here and here not in steps and procedure.leads_to_government.get(here):
-        behind = [steps.index(step) for step in {*done, *state.left} if step in steps]
+        behind = [steps.index(step) for step in taken if step in steps]
         steps.insert(max(behind, default=-1) + 1, here)
     reached = steps.index(here) if here and here in steps else 0
     for index, step in enumerate(steps):
+        is_of_other_attempt = step not in first or (here in titles and here not in first)
+        if is_of_other_attempt and step not in taken and step not in ahead:
+            continue  # it was never reached, and no longer can be
+        title = titles.get(step) or step_title(procedure, step)
         if index < reached or (step in done and step != here):
             day = done.get(step) or state.left.get(step)
-            yield _row(step_title(procedure, step), format_day(day) if day else "", "done")
+            yield _row(title, format_day(day) if day else "", "done")
         else:
-            yield _step_row(situation, step, "here" if step == here else "ahead")
+            yield _step_row(situation, step, title, "here" if step == here else "ahead")
 
 
 def _describe_kind(procedure: Procedure) -> str:
@@ -99,7 +106,7 @@ def _describe_kind(procedure: Procedure) -> str:
 
 
 def _rules(situation: Situation) -> Iterator[Row]:
-    """Yield the general rules of formation: election, main steps, and what a deadlock brings."""
+    """Yield the general rules of formation: election, each attempt, and what a deadlock brings."""
     procedure, polity = situation.procedure, situation.polity
     is_whole = situation.period.is_day_by_day or procedure.constitution in library_constitutions()
     folder = PolityFolder(LIBRARY / polity.id, is_cached=True)
@@ -108,11 +115,19 @@ def _rules(situation: Situation) -> Iterator[Row]:
         return
     if years := polity.file.term_years:
         yield _row(phrase("page-law-election"), phrase("page-law-term", years=years), "rule")
-    yield from (_step_row(situation, step, "rule") for step in _main_steps(procedure))
+    first = _first_attempt(procedure)
+    titles = diagram_titles(procedure, first)
+    later = [step for step in titles if step not in first]
+    main = _main_steps(procedure, first, later)
+    for step, title in titles.items():
+        if step in main or step in later:
+            yield _step_row(situation, step, title, "rule" if step in main else "ahead")
     path, deadlock = formation_path(procedure), outline.says
-    if is_whole or procedure.is_complete_on(situation.day):
+    if later and path.sanction is Sanction.DISSOLUTION:
+        deadlock = phrase("page-law-new-election")
+    elif is_whole or procedure.is_complete_on(situation.day):
         deadlock = None
-        if path.sanction is not Sanction.NEXT_STEP:
+        if later or path.sanction is not Sanction.NEXT_STEP:
             deadlock = describe_time(procedure, path, situation.day)
     if not deadlock and outline.then == "dissolved":
         deadlock = phrase("page-law-new-election")
@@ -120,26 +135,34 @@ def _rules(situation: Situation) -> Iterator[Row]:
         yield _row(phrase("page-law-deadlock"), deadlock, "ahead")
 
 
-def _main_steps(procedure: Procedure) -> list[str]:
-    """Return who names somebody to govern, and the vote on them; without a vote, the last step."""
+def _first_attempt(procedure: Procedure) -> list[str]:
+    """Return the steps to a government in a hung parliament, if none of them fails."""
+    steps = steps_to_government(procedure)
+    if "the_people" in procedure.steps:
+        return list(steps)
     # From a vacancy, because after an election the incumbent may just stay.
+    after_vacancy = steps_to_government(procedure, f"vacancy of {procedure.leading_office}")
+    head_of_state = procedure.head_of_state_office
+    if head_of_state in (None, procedure.leading_office):
+        return list(after_vacancy or steps)
+    # Where each new parliament first elects the head of state, that comes before all else.
+    first = [name for name in steps if procedure.steps[name].fills == head_of_state]
+    return list(dict.fromkeys([*first[:1], *(after_vacancy or steps)]))
+
+
+def _main_steps(procedure: Procedure, steps: list[str], later: list[str]) -> list[str]:
+    """Return who names somebody to govern, and the vote on them; without a vote, the last step.
+
+    Another vote counts too if it elects the head of state, or if its failure opens ``later`` steps.
+    """
     office, known = procedure.leading_office, procedure.steps
-    start = next(iter(procedure.start_steps(f"vacancy of {office}")), None)
-    is_vacancy = start and "the_people" not in known
-    path = procedure.path_to_government(start) if is_vacancy else steps_to_government(procedure)
-    steps = [name for name in path if name in known and not is_deputy_step(name, procedure)]
     namings = [name for name in steps if known[name].whom or known[name].mandates]
     own = [name for name in steps if decides_on(procedure, known[name], office)]
     votes = [name for name in own if known[name].ballots]
     main = namings[:1] + (votes or steps)[-1:]
-    head_of_state = procedure.head_of_state_office
-    # Where each new parliament first elects the head of state, that comes before all else.
-    first = [
-        name
-        for name in steps_to_government(procedure)
-        if head_of_state not in (None, office) and known[name].fills == head_of_state
-    ]
-    return first[:1] + [name for name in steps if name in main]
+    if head_of_state := procedure.head_of_state_office:
+        main += [name for name in steps if known[name].fills == head_of_state][:1]
+    return main + [name for name in steps if known[name].failed in later]
 
 
 def threshold_table(situation: Situation) -> Table | None:

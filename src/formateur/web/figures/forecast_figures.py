@@ -270,6 +270,7 @@ class ForecastSection:
 def _paragraph(notes: Footnotes | None, sentences: Iterable[Sentence]) -> Markup:
     parts = []
     for sentence in sentences:
+        text = notes.text(sentence) if notes else prose(sentence.text)
         mark = notes.mark(sentence.evidence) if notes else ""
-        parts.append(prose(sentence.text + ASSUMED * sentence.is_assumed) + mark)
+        parts.append(text + ASSUMED * sentence.is_assumed + mark)
     return Markup(" ").join(parts)

@@ -26,7 +26,7 @@ def constitution_page(data: Mapping[str, Any], formations: Mapping[str, str]) ->
         constitution=data,
         unchecked=phrase("law-unchecked"),
         sources=[*map(_split_citation, data["sources"])],
-        ladder=[steps[name] for name in data["path"]],
+        ladder=[steps[name] | {"short": title} for name, title in data["diagram"].items()],
         formations=formations,
     )
 

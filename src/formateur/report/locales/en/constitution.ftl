@@ -15,6 +15,7 @@ constitution-late = { $late ->
     [act] if time runs out, the law says who is to act
     [unknown] the law sets deadlines, whose penalty is not on record
     [none] the law sets deadlines but no penalty
+    [last_attempt] if the last attempt fails, parliament is dissolved
     [attempts] repeated failure can lead to a new election
     [unread] whether time can run out is not on record
    *[no_deadline] there is no deadline for forming one
@@ -35,13 +36,19 @@ constitution-by = by { $who }{ $is_convention ->
    *[no] { "" }
 }
 constitution-quorum = { $number } of { $members } members must attend
-constitution-step = { $needs }{ $is_eased ->
-    [yes] { " " }at first
-   *[no] { "" }
-}{ $lasts ->
+constitution-round = { $needs }{ $times ->
+    [1] { "" }
+   *[other] { " " }in up to { SPELL($times) } ballots
+}
+constitution-then = { $first }, then { $next }
+constitution-step = { $needs }{ $lasts ->
     [none] { "" }
    *[other] , within { $lasts }
+}{ $attempts ->
+    [1] { "" }
+   *[other] ; up to { SPELL($attempts) } attempts
 }
+constitution-attempt = Failing that, { $step }
 
 ## A step in full
 

@@ -99,7 +99,10 @@ evidence-basis = { $basis ->
     [reported] reported
    *[stated] stated
 }
-evidence-mark = Evidence { $label }
+evidence-mark = Evidence { $label }{ $is_doubted ->
+    [yes] ? Unverified
+   *[no] { "" }
+}
 evidence-unchecked = { $fields ->
     [none] unverified
    *[other] { $is_used ->

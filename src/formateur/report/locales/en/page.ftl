@@ -11,6 +11,7 @@ page-mark = { $mark ->
     [both] assumed, or added by { common-you }
    *[assumed] not on record
 }
+page-second-hand = at second hand, { $publisher }
 page-source = { $publishers ->
     [none] Source: Formateur
    *[other] Source: Formateur, from { $publishers }
