@@ -64,3 +64,9 @@ def test_a_headline_on_an_unchecked_event_is_marked(*, is_marked: bool) -> None:
     doubted = f"    unchecked: {str(is_marked).lower()}\n{pledge}"
     formation = load_text(Path(path).read_text("utf-8").replace(pledge, doubted))
     assert ("(unverified)" in str(fm.brief(formation.on(day)).headline)) == is_marked
+
+
+def test_a_candidate_without_partners_is_told_with_the_proposal_and_the_refusal() -> None:
+    _, proposal, refusal = fm.brief("Germany", date="2025-02-24").lead
+    assert "328 of 630" in proposal.text
+    assert refusal.text.endswith("rule out governing with the AfD.")

@@ -310,3 +310,19 @@ def test_a_poll_may_have_changes_in_brackets_but_no_lower_limit() -> None:
 def test_members_move_between_parties_and_not_blocs(sentence: str) -> None:
     with pytest.raises(SentenceError, match="the CDU or the CSU"):
         fm.assume(situation_on(*GERMANY), sentence)
+
+
+@pytest.mark.parametrize("country", ["Spain", "Italy", "Israel", "Poland", "Greece"])
+def test_after_a_dissolution_a_fall_leads_to_the_election(country: str) -> None:
+    dissolved = fm.assume(situation_on(country, "2025-11-01"), "parliament is dissolved").after
+    scenario = fm.assume(dissolved, "the government resigns")
+    assert scenario.after.awaits_government
+    assert scenario.after.stage is None
+    keys = [sentence.key for sentence in fm.what_if(scenario).lead]
+    assert keys == ["scenario-falls", "scenario-election-next"]
+
+
+def test_a_chamber_that_sits_on_may_still_elect_a_successor() -> None:
+    scenario = fm.assume(situation_on("Germany", "2025-01-15"), "the government resigns")
+    assert scenario.after.stage == "proposal"
+    assert "scenario-election-next" in [sentence.key for sentence in fm.what_if(scenario).lead]

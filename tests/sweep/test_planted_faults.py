@@ -348,6 +348,18 @@ def a_source_is_not_listed(answers: Answers, patch: Patch) -> None:
     answers.html.select_one(".sources li").extract()
 
 
+@breaks(pages.a_doubt_is_a_marked_footnote, "germany 2025-02-24")
+def a_doubt_has_no_mark(answers: Answers, patch: Patch) -> None:
+    for mark in answers.html.select(".s b"):
+        mark.extract()
+
+
+@breaks(pages.the_diagram_has_every_attempt, LATEST)
+def only_the_first_attempt_is_drawn(answers: Answers, patch: Patch) -> None:
+    table = answers.page.sections["steps"]
+    answers.page.sections["steps"] = replace(table, rows=table.rows[:3])
+
+
 @breaks(pages.the_page_says_nothing_twice)
 def the_headline_is_repeated(answers: Answers, patch: Patch) -> None:
     add_to_page(answers, str(answers.html.h1))
@@ -441,6 +453,13 @@ def every_what_if_reads_like_the_brief(answers: Answers, patch: Patch) -> None:
 @breaks(wording.no_line_has_jargon_an_id_or_a_gap)
 def a_plural_is_wrong(answers: Answers, patch: Patch) -> None:
     answers.why = with_lead(answers.why, text="Feijóo lacks 1 votes.")
+
+
+@breaks(wording.a_day_that_has_passed_is_not_told_as_ahead, "spain 2023-06-01")
+def an_election_of_last_year_is_ahead(answers: Answers, patch: Patch) -> None:
+    later = answers.day + timedelta(days=365)
+    answers.brief = with_lead(answers.brief, text="Spain is heading for a new election.")
+    answers.situation = replace(answers.situation, requested_day=later)
 
 
 @breaks(wording.the_headline_is_short)

@@ -15,6 +15,7 @@ from functools import cached_property, lru_cache
 
 from formateur.analysis.agenda import Agenda, Phase, agenda_of
 from formateur.analysis.combinations import Combination
+from formateur.analysis.counts.positions import parties_in
 from formateur.analysis.decision_votes import DecisionOutlook, why_not_counted
 from formateur.analysis.findings.bloc_disputes import (
     DisputedSeats,
@@ -66,7 +67,9 @@ from formateur.analysis.findings.negotiations import (
     find_election_ahead,
     find_outgoing_coalition,
     find_parallel_talks,
+    find_proposed_coalition,
     find_provisional_count,
+    find_refused_partner,
     find_rival_deal,
     find_talks_obstacle,
     find_turn,
@@ -421,7 +424,7 @@ class Assessment:
     def obstacle(self) -> Finding | None:
         """The one obstacle or dependency of the day."""
         if self.vote:
-            return find_obstacle(self.vote)
+            return find_obstacle(self.vote) or self._proposal
         if self.phase is Phase.TALKS and not self.is_about_fall:
             return find_talks_obstacle(self.situation)
         if isinstance(self.standing, Crisis):
@@ -430,6 +433,26 @@ class Assessment:
             is_unconfirmed = find_unconfirmed_government(self.situation)
             return None if is_unconfirmed else find_dependency(self.stability)
         return None
+
+    @cached_property
+    def _parties_seeking_partners(self) -> tuple[str, ...]:
+        """The backers of a candidate to govern who lacks votes, while nobody else has declared."""
+        vote = self.vote
+        if vote is None or not (vote.person and vote.analysis.vote.leads):
+            return ()
+        if vote.analysis.is_secured or find_obstacle(vote):
+            return ()
+        return self.situation.parties_of((*vote.own_parties, *parties_in(vote.backers)))
+
+    @cached_property
+    def _proposal(self) -> Finding | None:
+        return find_proposed_coalition(self.situation, self._parties_seeking_partners)
+
+    @cached_property
+    def refused_partner(self) -> Finding | None:
+        """The party that would give a candidate without partners a majority, and is ruled out."""
+        parties = self._parties_seeking_partners
+        return find_refused_partner(self.situation, parties) if parties else None
 
     @cached_property
     def disputed_seats(self) -> DisputedSeats | LargestBloc | None:
@@ -555,7 +578,8 @@ class Assessment:
     @cached_property
     def findings(self) -> tuple[Finding, ...]:
         """All findings, each once."""
-        of_day = (self.standing, self.last_count, self.obstacle, *self.circumstances)
+        obstacles = (self.obstacle, self.refused_partner)
+        of_day = (self.standing, self.last_count, *obstacles, *self.circumstances)
         others = (self.stakes, self.turn, *self.causes, self.declarations, self.hurdle)
         attempt = self.wait.last_attempt if self.wait else None
         of_wait = (*self.reasons, attempt, *self.background, self.group_shortfall)

@@ -119,6 +119,7 @@ def apply_vacancy(state: State, context: Context, office: str) -> State:
     """Return the state after an office falls vacant, with a track opened to refill it.
 
     An office that is held jointly with it falls vacant too. The vacancy may begin a new formation.
+    If that needs a vote and the chamber is dissolved, no step is pending until the election.
     """
     procedure = context.procedure
     joint_office = procedure.offices[office].joint_with if office in procedure.offices else None
@@ -137,7 +138,19 @@ def apply_vacancy(state: State, context: Context, office: str) -> State:
             state = state.begin_formation(context.day, f"vacancy of {office}")
         elif state.government_track(procedure):
             starts = ()  # a caretaker has resigned while a government is already being formed
+        if starts and _awaits_new_chamber(state, procedure, starts[0]):
+            starts = ()
     return _open_tracks(_mark_vacancies(state, offices, context.day), context, starts)
+
+
+def _awaits_new_chamber(state: State, procedure: Procedure, start: str) -> bool:
+    """True if the way from ``start`` to a government needs the vote of a chamber that is gone."""
+    if state.dissolution is None:
+        return False
+    end = procedure.ends.get(state.dissolution.end)
+    if end and end.chamber_sits_on:
+        return False
+    return any(procedure.steps[name].ballots for name in procedure.path_to_government(start)[:-1])
 
 
 def _mark_vacancies(state: State, offices: Iterable[str], day: date) -> State:

@@ -17,6 +17,7 @@ JARGON = re.compile(
     r"enough would be|not wanted|election fixed|\d+ undeclared (members|lawmakers)|not without)\b",
     re.IGNORECASE,
 )
+AHEAD = re.compile(r"\b(is (heading|likely|set|due)|faces|goes into|has the numbers|could stop)\b")
 WRONG = {
     "jargon": JARGON,
     "a brace": re.compile(r"[{}]"),
@@ -104,3 +105,13 @@ def no_day_of_a_timeline_says_anything_twice(answers: Answers) -> None:
         if section["type"] == "chronology" and section["topic"] == "events":
             said += [(line["date"], line["sentences"][0]["text"]) for line in section["lines"]]
     assert len(set(said)) == len(said), [line for line in said if said.count(line) > 1]
+
+
+@invariant("forecast")  # which is asked on the site's day too, long after a record may have ended
+def a_day_that_has_passed_is_not_told_as_ahead(answers: Answers) -> None:
+    lead = answers.brief.lead
+    is_vote_past = any(sentence.key == "next-missed-vote" for sentence in lead)
+    dissolution = answers.situation.state.dissolution
+    is_election_past = dissolution and (dissolution.election_due or answers.day) < answers.day
+    if answers.situation.requested_day and (is_vote_past or is_election_past):
+        assert not AHEAD.search(answers.brief.headline), answers.brief.headline

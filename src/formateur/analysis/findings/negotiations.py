@@ -8,7 +8,7 @@ The result is the news for a fortnight, and then the length of the wait:
 ['election_lead', 'government_awaited']
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -49,6 +49,7 @@ from formateur.record.derived.party_sizes import (
     largest_parties,
     merge_blocs,
     outgoing_parties,
+    sort_by_size,
 )
 from formateur.record.model.commitment_terms import Commitment, Firmness
 from formateur.record.model.event import Entry, Subject
@@ -111,11 +112,15 @@ class GovernmentAwaited(Finding):
 
 
 class ElectionAhead(Finding):
-    """Parliament is dissolved; ``day`` is that of the election, if it is set."""
+    """Parliament is dissolved; ``day`` is that of the election, if it is set.
+
+    It ``is_past`` if the reader asks after the last day on which it was to be held.
+    """
 
     RESTS_ON = ()
 
     day: date | None
+    is_past: bool = False
 
 
 class ProvisionalCount(Finding):
@@ -256,9 +261,10 @@ def find_election_ahead(situation: Situation) -> ElectionAhead:
     for entry in situation.schedule:
         match entry.what:
             case events.Scheduled(what="election", latest=False, due=due) if due.precision == "day":
-                day = due.last_day if due.last_day >= today else None
-                return ElectionAhead(day, evidence=(entry,))
-    return ElectionAhead(None)
+                return ElectionAhead(due.last_day, due.last_day < today, evidence=(entry,))
+    dissolution = situation.state.dissolution
+    last_day = dissolution.election_due if dissolution else None
+    return ElectionAhead(None, is_past=last_day is not None and last_day < today)
 
 
 def find_provisional_count(situation: Situation) -> ProvisionalCount | None:
@@ -309,7 +315,7 @@ class CoalitionTalks(Finding):
 
 
 class Cordon(Finding):
-    """Who has ruled out governing with the largest ``party``, and who is presumed to."""
+    """Who has ruled out governing with a ``party``, and who is presumed to."""
 
     party: str
     declared: Parties
@@ -421,10 +427,22 @@ class ProposedTalks(Finding):
 
 def find_proposal(situation: Situation) -> ProposedTalks | None:
     """Return the latest proposal that is still open."""
+    talks = next(_open_proposals(situation), None)
+    return ProposedTalks(talks.parties, evidence=(talks.entry,)) if talks else None
+
+
+def find_proposed_coalition(situation: Situation, parties: Parties) -> CoalitionTalks | None:
+    """Return the latest open proposal that includes one of some ``parties``, with its seats."""
+    for talks in _open_proposals(situation):
+        if not set(parties).isdisjoint(situation.parties_of(talks.members)):
+            return _count_talks(talks, situation)
+    return None
+
+
+def _open_proposals(situation: Situation) -> Iterator[Round]:
     for talks in reversed(rounds_of_talks(situation)):
         if talks.status is RoundStatus.PROPOSED and len(merge_blocs(situation, talks.members)) > 1:
-            return ProposedTalks(talks.parties, evidence=(talks.entry,))
-    return None
+            yield talks
 
 
 def find_cordon(situation: Situation) -> Cordon | None:
@@ -432,19 +450,34 @@ def find_cordon(situation: Situation) -> Cordon | None:
     largest = largest_parties(situation)
     if len(largest) != 1 or has_majority(situation):
         return None
+    cordon, chamber = _cordon_around(largest[0], situation), situation.composition()
+    refusing = situation.seats_by_party(chamber, cordon.declared + cordon.presumed).total()
+    return cordon if chamber.whole.members - refusing < chamber.majority else None
+
+
+def find_refused_partner(situation: Situation, parties: Parties) -> Cordon | None:
+    """Return the largest party that would give some ``parties`` a majority, if they rule it out."""
+    chamber = situation.composition()
+    lacking = chamber.majority - situation.seats_by_party(chamber, parties).total()
+    for party in sort_by_size(situation, chamber.parties):
+        if party in parties or not 0 < lacking <= chamber.seats_of(party):
+            continue
+        cordon = _cordon_around(party, situation)
+        if not set(parties).isdisjoint(situation.parties_of(cordon.declared)):
+            return cordon
+    return None
+
+
+def _cordon_around(party: str, situation: Situation) -> Cordon:
     vetoes = [
         active
         for active in filter(_is_firm_exclusion, situation.commitments.values())
-        if largest[0] in situation.parties_of(active.commitment.targets)
+        if party in situation.parties_of(active.commitment.targets)
     ]
     seated = {*filter(partial(situation.seats_in, situation.composition()), authors_of(vetoes))}
-    chamber = situation.composition()
-    refusing = sum(chamber.seats_of(party) for party in situation.parties_of(seated))
-    if chamber.whole.members - refusing >= chamber.majority:
-        return None
     stated = {*authors_of(veto for veto in vetoes if veto.commitment.basis != "inferred")}
     declared, presumed = tuple(sorted(seated & stated)), tuple(sorted(seated - stated))
-    return Cordon(largest[0], declared, presumed, evidence=events_of(vetoes))
+    return Cordon(party, declared, presumed, evidence=events_of(vetoes))
 
 
 def _is_firm_exclusion(active: ActiveCommitment) -> bool:

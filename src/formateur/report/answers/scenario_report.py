@@ -10,7 +10,7 @@ from formateur.analysis.combinations import Origin, count_combination
 from formateur.analysis.decision_votes import why_not_counted
 from formateur.analysis.findings.key_vote import KeyVote
 from formateur.analysis.findings.legislation import OtherPath, find_suppliers_by_seats
-from formateur.analysis.findings.negotiations import find_chosen_leader
+from formateur.analysis.findings.negotiations import find_chosen_leader, find_election_ahead
 from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.goals.question import Goal
@@ -702,7 +702,17 @@ class ProcedureDifference:
         """Say who would have the mandate or which step is next, unless a new head is in office."""
         old, new = self.old, self.new
         has_new_head = new.government.head != old.government.head and not new.government.acting
-        if has_new_head or new.track is None:
+        if has_new_head:
+            return
+        if old.state.dissolution and new.awaits_government and not old.awaits_government:
+            election = find_election_ahead(new)
+            yield say_step(
+                "scenario-election-next",
+                is_next=new.track is None,
+                date=self.names.day(election.day) if election.day else None,
+                is_past=election.is_past,
+            )
+        if new.track is None:
             return
         nominee = self.names.known_person(new.track.nominee)
         if nominee and new.track.nominee != old.nominee:

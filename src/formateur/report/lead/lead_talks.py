@@ -21,7 +21,7 @@ from formateur.analysis.findings.negotiations import (
 )
 from formateur.constitution.step_text import verb_phrase
 from formateur.formatting import sentence
-from formateur.record.derived.party_sizes import outnumbering_independents
+from formateur.record.derived.party_sizes import largest_parties, outnumbering_independents
 from formateur.record.derived.provenance import naming_event
 from formateur.record.descriptions import describe_commitment
 from formateur.record.model.event import Aspect, Subject
@@ -139,7 +139,8 @@ def _wait(wait: GovernmentAwaited, words: Words) -> Draft:
 
 @word_finding.register
 def _election_ahead(ahead: ElectionAhead, words: Words) -> Draft:
-    day = words.day(ahead.day) if ahead.day else None
+    # The sentence on its missing outcome gives a day that has passed.
+    day = words.day(ahead.day) if ahead.day and not ahead.is_past else None
     evidence = event_evidence(words.situation, *ahead.evidence) + dissolution_evidence(
         words.situation
     )
@@ -151,7 +152,7 @@ def _election_ahead(ahead: ElectionAhead, words: Words) -> Draft:
             "talks-interim-office", status=words.situation.cabinet.status, office=office
         )
     message = draft("talks-dissolved", *ahead.evidence, who=words.head, office=office, date=day)
-    return message.taking(Aspect.DUE).resting_on(evidence)
+    return message.amend(is_past=ahead.is_past).taking(Aspect.DUE).resting_on(evidence)
 
 
 @word_finding.register
@@ -206,9 +207,15 @@ def _cordon(cordon: Cordon, words: Words) -> Draft:
         presumed=words.parties(cordon.presumed, limit=4) or None,
         is_hedged=True,
         party=words.party(cordon.party),
-        is_known=is_election_fresh(words.situation)
-        or bool(outnumbering_independents(words.situation)),
+        is_known=not _needs_introduction(cordon.party, words.situation),
     )
+
+
+def _needs_introduction(party: str, situation: Situation) -> bool:
+    """True if ``party`` is to be called the largest, which the result of the election has said."""
+    if is_election_fresh(situation) or outnumbering_independents(situation):
+        return False
+    return party in largest_parties(situation)
 
 
 @word_finding.register

@@ -94,9 +94,11 @@ class Words(Names):
         count, chamber = vote.count, vote.count.composition
         tally, threshold = vote.whip.tally, vote.whip.threshold
         is_small = chamber.whole.members < self.situation.composition().whole.members
+        today = self.situation.requested_day or self.situation.day
         return vote_arguments(self.situation, vote.step) | {
             "who": self.known_person(vote.person),
             "date": self.day(vote.day) if vote.day else None,
+            "is_past": vote.day is not None and vote.day < today,
             **threshold_arguments(threshold),
             "members": chamber.whole.members,
             "backing": tally.pledged,

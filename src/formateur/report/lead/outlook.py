@@ -65,6 +65,7 @@ from formateur.analysis.findings.obstacles import (
     Opponents,
     PartnerTalks,
     PivotalParty,
+    PresumedSupport,
     UndeclaredParties,
 )
 from formateur.analysis.findings.reasons import repeats_ending, repeats_veto
@@ -580,6 +581,8 @@ class Outlook:
             drafts = self._seats_in_talks(obstacle)
         elif obstacle and not (self._is_superfluous(obstacle) or self._is_in_news(obstacle)):
             drafts = [self._word(obstacle)]
+        if assessment.refused_partner:
+            drafts.append(self._word(assessment.refused_partner))
         if assessment.vote is None or not has_count(assessment) or not self._standing():
             return drafts
         told = [entry for message in drafts for entry in message.entries]
@@ -593,6 +596,8 @@ class Outlook:
             and all(entry in turn.entries for entry in obstacle.evidence)
         ):
             return [turn]
+        if isinstance(obstacle, PresumedSupport):  # a doubt about the count, and no cause of it
+            return [turn, *drafts]
         return [*drafts, turn]
 
     def _seats_in_talks(self, talks: CoalitionTalks) -> list[Draft]:

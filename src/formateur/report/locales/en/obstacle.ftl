@@ -21,7 +21,7 @@ obstacle-boycott-was = { $parties } had announced a boycott by { $seats } lawmak
 }
 obstacle-absent = { $parties } { AGREE($parties, one: "refuses", other: "refuse") } to take part, which leaves too few votes.
 obstacle-conditional = { $parties } will oppose { him }{ $condition }.
-obstacle-presumed = That counts on { $parties }, whose support is expected but not confirmed.
+obstacle-presumed = The count includes { $parties }, whose support is expected but not confirmed.
 obstacle-opposed-was = { $parties } had declared against { him }.
 obstacle-secret-was = Parties with { $backing } seats had pledged their votes in the secret ballot.
 obstacle-veto = { $parties } { $is_backing ->

@@ -117,6 +117,16 @@ scenario-holder = { $who ->
 scenario-repeated = { $vote } would have to be held again.
 scenario-mandate = { $who } would get the chance to form a government.
 scenario-next = the next step would be { $step }.
+scenario-election-next = { $is_next ->
+    [yes] parliament is dissolved, so the next step would be the election
+   *[no] there would be an election in any case
+}{ $date ->
+    [none] .
+   *[other] { $is_past ->
+        [yes] , which was set for { $date }; its outcome is not on record.
+       *[no] , on { $date }.
+    }
+}
 scenario-out = { $who } would be out of the race{ $rest ->
     [none] .
    *[other] , leaving { $rest }.

@@ -58,18 +58,27 @@ talks-interim-office = { $status ->
 } { $office }
 talks-dissolved = { $opens ->
     [yes] { $country } { $date ->
-        [none] is heading for a new election
+        [none] { $is_past ->
+            [yes] was
+           *[no] is
+        } heading for a new election
        *[other] elects a new parliament on { $date }
     }{ $who ->
         [none] .
        *[other] , with { $who } as { $office } until then.
     }
    *[no] { $date ->
-        [none] There will be a new election
+        [none] There { $is_past ->
+            [yes] was to be
+           *[no] will be
+        } a new election
        *[other] The election is on { $date }
     }{ $who ->
         [none] .
-       *[other] , and { $who } stays on as { $office } until a new government is formed.
+       *[other] , and { $who } { $is_past ->
+            [yes] was to stay on as { $office } until a new government was formed.
+           *[no] stays on as { $office } until a new government is formed.
+        }
     }
 }
 talks-chosen = { $opens ->
@@ -82,6 +91,7 @@ talks-coalition = { $has_seats ->
         [mentioned] Together the prospective partners { common-partners-have }
         [named] { $parties } together { common-partners-have }
         [agreed] { $parties } agreed { ON($date) } on a coalition, which would have
+        [proposed] A government of { $parties }, proposed { ON($date) }, would have
         [remaining] { $parties }, the parties left in the talks, { common-partners-have }
        *[other] { talks-stage }, and together { common-partners-have }
     } { $seats } of { $members } seats

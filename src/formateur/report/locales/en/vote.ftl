@@ -27,7 +27,40 @@ vote-pledged = { $is_inferred ->
     [yes] expected
    *[no] pledged
 }
-vote-secured = { vote-subject } is { $is_likely ->
+# $is_past: the day of the vote has passed, and its outcome is not on record.
+vote-is = { $is_past ->
+    [yes] was
+   *[no] is
+}
+vote-are = { $is_past ->
+    [yes] were
+   *[no] are
+}
+vote-faces = { $is_past ->
+    [yes] was to face
+   *[no] faces
+}
+vote-goes = { $is_past ->
+    [yes] was to go
+   *[no] goes
+}
+vote-lack = { $is_past ->
+    [yes] lacked
+   *[no] lack
+}
+vote-has = { $is_past ->
+    [yes] had
+   *[no] has
+}
+vote-plan = { $is_past ->
+    [yes] planned
+   *[no] plan
+}
+vote-could-stop = { $is_past ->
+    [yes] threatened to stop
+   *[no] could stop
+}
+vote-secured = { vote-subject } { vote-is } { $is_likely ->
     [yes] likely
    *[no] set
 } to win { vote-name }{ $is_later ->
@@ -35,10 +68,10 @@ vote-secured = { vote-subject } is { $is_likely ->
    *[no] {""}
 }{ $rule ->
     [absolute] , with { $backing } votes { vote-pledged }{ vote-conditions } and { $needed } needed.
-    [negative] : opponents lack the { $needed } votes it takes to block.
+    [negative] : opponents { vote-lack } the { $needed } votes it takes to block.
    *[other] , with { $backing } of { $members } lawmakers in favour{ vote-conditions }.
 }
-vote-open = { vote-subject } faces { vote-name } { $rule ->
+vote-open = { vote-subject } { vote-faces } { vote-name } { $rule ->
     [absolute] with { $backing } of the { $needed } votes needed{ vote-conditions }.
     [negative] with { $against ->
         [0] no pledges against on record
@@ -49,17 +82,17 @@ vote-open = { vote-subject } faces { vote-name } { $rule ->
        *[other] { $backing } lawmakers in favour{ vote-conditions } and { $against } against{ vote-against-conditions }.
     }
 }
-vote-blocked = { vote-subject } is set to lose { vote-name }{ $rule ->
+vote-blocked = { vote-subject } { vote-is } set to lose { vote-name }{ $rule ->
     [absolute] , with { SPELL($backing) } of the { SPELL($needed) } votes needed.
-    [negative] : { $against } lawmakers are against, and { $needed } are enough to block.
+    [negative] : { $against } lawmakers { vote-are } against, and { $needed } { vote-are } enough to block.
    *[other] , with { $against } lawmakers against and { $backing } in favour.
 }
-vote-race = { $who } goes into { vote-name } with { $backing } pledged votes{ vote-conditions }, against { $rival_votes } for { $rival }{ $rule ->
+vote-race = { $who } { vote-goes } into { vote-name } with { $backing } pledged votes{ vote-conditions }, against { $rival_votes } for { $rival }{ $rule ->
     [absolute] ; it takes { $needed } to win.
    *[other] .
 }
-vote-race-won = { $who } is set to win { vote-name } without a majority, by { $backing } { vote-pledged } votes{ vote-conditions } to { $rival_votes } for { $rival }.
-vote-due = { $parliament } is due to { $purpose ->
+vote-race-won = { $who } { vote-is } set to win { vote-name } without a majority, by { $backing } { vote-pledged } votes{ vote-conditions } to { $rival_votes } for { $rival }.
+vote-due = { $parliament } { vote-is } due to { $purpose ->
     [motion] vote on whether to { $task }
    *[other] { $task }
 } on { $date }.
@@ -67,15 +100,15 @@ vote-awaited = { $parliament } has yet to { $task }.
 
 ## Motions of no confidence
 
-vote-censure-secured = { vote-subject } is set to survive { vote-name }, unless at least { SPELL($deserters) } of its side { AGREE($deserters, one: "deserts", other: "desert") } it.
-vote-censure-open = { vote-subject } faces { vote-name }{ $against ->
+vote-censure-secured = { vote-subject } { vote-is } set to survive { vote-name }, unless at least { SPELL($deserters) } of its side { AGREE($deserters, one: "deserts", other: "desert") } it.
+vote-censure-open = { vote-subject } { vote-faces } { vote-name }{ $against ->
     [0] .
    *[other] { $rule ->
         [negative] , with { $against } of the { $needed } votes needed to topple it declared so far.
        *[other] , with { $backing } lawmakers behind it and { $against } against.
     }
 }
-vote-censure-blocked = { vote-subject } is set to fall in { vote-name }, with { $against } of { $members } lawmakers against it.
+vote-censure-blocked = { vote-subject } { vote-is } set to fall in { vote-name }, with { $against } of { $members } lawmakers against it.
 
 ## The threshold that binds; the shorter form follows a sentence that has given $needed.
 
@@ -113,14 +146,14 @@ vote-on-date = { $date ->
 }
 vote-quorum-blocked = A boycott { $date ->
     [none] prevents
-   *[other] is set to stop
+   *[other] { vote-is } set to stop
 } { $parliament } from meeting to { $task }{ vote-on-date }: at most { $at_most } lawmakers would attend, and the quorum is { $needed }.
-vote-quorum-open = A boycott could stop { $parliament } from meeting to { $task }{ vote-on-date }: { $away } lawmakers plan to stay away, and { $denying } absences{ vote-third } would deny the quorum of { $needed }.
-vote-quorum-secured = { $parliament } has the numbers to meet and { $task }{ vote-on-date }, with { $promised } lawmakers expected and a quorum of { $needed }.
+vote-quorum-open = A boycott { vote-could-stop } { $parliament } from meeting to { $task }{ vote-on-date }: { $away } lawmakers { vote-plan } to stay away, and { $denying } absences{ vote-third } would deny the quorum of { $needed }.
+vote-quorum-secured = { $parliament } { vote-has } the numbers to meet and { $task }{ vote-on-date }, with { $promised } lawmakers expected and a quorum of { $needed }.
 vote-quorum-winner = { $who } { $is_likely ->
     [yes] probably
    *[no] {""}
-} has the numbers to be elected { $office } by { $parliament }{ vote-on-date }{ $is_later ->
+} { vote-has } the numbers to be elected { $office } by { $parliament }{ vote-on-date }{ $is_later ->
     [yes] , though not on the first ballot
    *[no] {""}
 }, with { $backing } votes { vote-pledged } and enough lawmakers for the quorum of { $needed }.
