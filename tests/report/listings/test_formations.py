@@ -176,14 +176,12 @@ def test_the_path_has_the_consequence_of_its_strictest_deadline() -> None:
 @pytest.mark.parametrize(
     ("name", "late"),
     [
-        ("germany-1949", "the procedure moves on by itself"),
-        ("israel-2001", "parliament is dissolved"),
+        ("germany-1949", "repeated failure can lead to a new election"),
+        ("israel-2001", "if the last attempt fails, parliament is dissolved"),
     ],
 )
-def test_the_summary_includes_a_deadline_that_runs_only_after_a_failure(
-    name: str, late: str
-) -> None:
-    assert f"if time runs out, {late}" in constitution_data(fm.load_constitution(name))["summary"]
+def test_the_summary_says_what_follows_the_last_attempt(name: str, late: str) -> None:
+    assert late in constitution_data(fm.load_constitution(name))["summary"]
 
 
 def test_a_page_has_no_rule_that_has_ended() -> None:
@@ -204,10 +202,12 @@ def test_no_page_says_that_one_outcome_leads_to_two_places() -> None:
             assert len(outcomes) == len(set(outcomes)), (name, step["title"])
 
 
-def test_a_threshold_of_the_first_ballot_only_is_marked_at_first() -> None:
+def test_a_step_gives_the_threshold_of_each_ballot() -> None:
     steps = {
         step["id"]: step
         for step in constitution_data(fm.load_constitution("germany-1949"))["steps"]
     }
-    assert steps["speaker"]["needs"] == "316 of 630 votes at first, within 30 days"
+    assert steps["speaker"]["needs"] == (
+        "316 of 630 votes in up to two ballots, then a majority of the votes cast, within 30 days"
+    )
     assert steps["first_phase"]["needs"] == "316 of 630 votes"
