@@ -70,3 +70,5 @@ def test_a_candidate_without_partners_is_told_with_the_proposal_and_the_refusal(
     _, proposal, refusal = fm.brief("Germany", date="2025-02-24").lead
     assert "328 of 630" in proposal.text
     assert refusal.text.endswith("rule out governing with the AfD.")
+    with_partners = fm.brief("Norway", date="2021-10-08").lead
+    assert "talks-vetoes" not in [sentence.key for sentence in with_partners]

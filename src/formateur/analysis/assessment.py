@@ -436,11 +436,11 @@ class Assessment:
 
     @cached_property
     def _parties_seeking_partners(self) -> tuple[str, ...]:
-        """The backers of a candidate to govern who lacks votes, while nobody else has declared."""
+        """The backers of a candidate to govern who lacks votes, and is not yet in talks."""
         vote = self.vote
         if vote is None or not (vote.person and vote.analysis.vote.leads):
             return ()
-        if vote.analysis.is_secured or find_obstacle(vote):
+        if vote.analysis.is_secured or running_round(self.situation) or find_obstacle(vote):
             return ()
         return self.situation.parties_of((*vote.own_parties, *parties_in(vote.backers)))
 
