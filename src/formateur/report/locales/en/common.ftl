@@ -50,6 +50,11 @@ common-on-date = { $date ->
     [none] { "" }
    *[other] { " " }{ ON($date) }
 }
+# Before a sentence that ends in a date of its own.
+common-date-first = { $date ->
+    [none] { "" }
+   *[other] { ON($date) },{ " " }
+}
 common-cite = { $cite ->
     [none] { "" }
    *[other] { " " }({ $cite })

@@ -223,12 +223,12 @@ news-confidence-vote = { $motion ->
    *[confidence] a confidence vote
 }
 news-called = { $day ->
-    [none] { $vote } was announced
+    [none] { $vote } was announced{ common-on-date }
    *[other] { $cancels ->
-        [yes] { $vote }, set for { $day }, was called off
-       *[no] { $vote } was set for { $day }
+        [yes] { $vote }, set for { $day }, was called off{ common-on-date }
+       *[no] { common-date-first }{ $vote } was set for { $day }
     }
-}{ common-on-date }.
+}.
 
 ## Cabinets and parties
 

@@ -41,7 +41,7 @@ next-scheduled = { $date ->
     }
    *[other] { next-event } is { next-when }.
 }
-next-set = { next-event } was set for { $day }{ common-on-date }.
+next-set = { common-date-first }{ next-event } was set for { $day }.
 next-missed-date = { $what ->
     [election] { $title ->
         [none] A { common-parliamentary } election
