@@ -174,7 +174,8 @@ def test_the_page_draws_the_wait_up_to_its_day_and_the_blocs_between_votes() -> 
     visit = "02-05 contact: {who: An Envoy, patron: empire}, confidence: medium"
     record = arcadia(LOST, QUARREL, visit, "02-25 settles: oil", ELECTED)
     page = PolityPage(record.on("2024-02-20"))
-    assert (page.wait.sittings[0].row["number"], page.wait.sittings[0].row["line"]) == (209, 220)
+    (sitting,) = page.wait.votes[-1]
+    assert (sitting["number"], sitting["line"]) == (209, 220)
     assert [(bar.place, bar.width, bar.span.until) for bar in page.wait.disputes] == [
         (0.64, 0.36, None)
     ]

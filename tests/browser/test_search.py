@@ -48,8 +48,8 @@ QUESTIONS = {
     "former Austrian chancellors": "austria.html#history",
     "Who governs Germany": "germany.html",
     "Jordan Bardella": "france.html",
-    "Qaani": "iraq.html",
-    "Soleimani": "iraq-2019.html",
+    "Qaani": "iraq-2021.html#events-of-Esmail%20Qaani",
+    "Soleimani": "iraq-2014.html#events-of-Qassem%20Soleimani",
     "Iran's influence in Iraq": "iraq.html#history",
     "Northern Ireland assembly": "northern-ireland.html",
     "Feijóo investiture 27 September 2023": "spain-2023-09-27.html#vote=investiture",
@@ -178,6 +178,17 @@ def test_a_view_of_the_open_page_is_shown_at_once(page: Page) -> None:
     page.keyboard.press("Enter")
     expect(page.locator("#vote")).to_have_value("censure")
     expect(page.locator("#ballot")).to_be_visible()
+
+
+def test_a_person_leads_to_the_events_that_name_them(page: Page) -> None:
+    search(page, "Qaani")
+    page.keyboard.press("Enter")
+    lines = page.locator("#events .story li:visible")
+    expect(lines.first).to_be_in_viewport()
+    assert len(lines.all()) >= 8
+    assert all("Esmail Qaani" in text for text in lines.all_inner_texts())
+    page.get_by_role("link", name="Show all").click()
+    expect(lines.first).to_contain_text("10 Oct 2021")
 
 
 def test_those_in_office_lead_to_the_top_of_the_page(page: Page) -> None:

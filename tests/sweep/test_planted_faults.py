@@ -360,6 +360,27 @@ def only_the_first_attempt_is_drawn(answers: Answers, patch: Patch) -> None:
     answers.page.sections["steps"] = replace(table, rows=table.rows[:3])
 
 
+@breaks(pages.the_story_runs_from_the_first_day_to_the_day_shown)
+def the_story_has_a_later_day(answers: Answers, patch: Patch) -> None:
+    answers.html.select(".chapters time")[-1]["datetime"] = "2023-11-16"
+
+
+@breaks(pages.the_story_runs_from_the_first_day_to_the_day_shown)
+def the_story_lacks_the_election(answers: Answers, patch: Patch) -> None:
+    answers.html.select_one(".chapters li").extract()
+
+
+@breaks(pages.every_event_has_its_sources_or_leads_to_its_day)
+def an_event_has_no_link(answers: Answers, patch: Patch) -> None:
+    answers.html.select_one("#events time a").unwrap()
+
+
+@breaks(pages.no_date_is_followed_by_another)
+def two_dates_run_together(answers: Answers, patch: Patch) -> None:
+    text = "The vote was set for 27 September on or before 23 August."
+    patch.setitem(vars(answers.page), "report", with_lead(answers.page.report, text=text))
+
+
 @breaks(pages.the_page_says_nothing_twice)
 def the_headline_is_repeated(answers: Answers, patch: Patch) -> None:
     add_to_page(answers, str(answers.html.h1))

@@ -14,6 +14,9 @@ interface SiteContents {
   votes: Record<string, string>;
 }
 
+/** By polity and by a person's name, the formations whose events name them. */
+type NamedInEvents = Record<string, Record<string, string[]>>;
+
 interface PlaceContents {
   begins: string;
   ends: string;

@@ -160,8 +160,10 @@ def index_scripts(today: date) -> Iterator[tuple[str, str]]:
     }
     yield ".js", _script(entries) + _call("Destinations.add", site)
     others = other_entries()
-    yield "-latin.js", _script(_with_spellings(others, _is_latin))
-    yield "-other.js", _script(_with_spellings(others, lambda name: not _is_latin(name)))
+    by_polity = {key: names.events for key, names in _names_by_polity().items() if names.events}
+    events = _call("Destinations.addEvents", by_polity)
+    yield "-latin.js", _script(_with_spellings(others, _is_latin)) + events
+    yield "-other.js", _script(_with_spellings(others, lambda name: not _is_latin(name))) + events
 
 
 @cache  # both parts of the index ask of every name

@@ -1,14 +1,17 @@
 """The names that the search finds in one polity. They are cached, so that it loads no record."""
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from typing import Any, NamedTuple
 
 from pydantic import BaseModel
 
+from formateur.constitution.step_text import is_deputy_step
 from formateur.formatting import capitalize
 from formateur.record.derived.patron_acts import patron_acts
-from formateur.record.polity import Polity, Situation
+from formateur.record.events import Act, Incident, PutForward
+from formateur.record.polity import Formation, Polity, Situation
 from formateur.report.wording.naming import Names
 from formateur.storage.lookup import headers_of_polity
 from formateur.storage.polity_cache import cached_for_polity
@@ -50,6 +53,8 @@ class PolityNames(BaseModel, frozen=True):
         Pairs: the office and the name of who holds it; a name and the first day of their cabinet.
     in_formations, people
         The actors of its formations, the latest first; and the people of its own file.
+    events
+        By a person's name, the formations whose events name them, the most often first.
     """
 
     members: int
@@ -59,6 +64,7 @@ class PolityNames(BaseModel, frozen=True):
     past_leaders: list[tuple[str, str]]
     in_formations: list[PastActor]
     people: list[PastActor]
+    events: dict[str, list[str]]
 
 
 def polity_names(polity_id: str) -> PolityNames:
@@ -83,6 +89,7 @@ def _read(polity: Polity) -> dict[str, Any]:
         "past_leaders": list(_past_leaders(polity)),
         "in_formations": list(_formation_actors(polity)),
         "people": list(_people(polity)),
+        "events": _formations_by_person(polity),
     }
 
 
@@ -135,6 +142,36 @@ def _actors_in(header: Mapping[str, Any], envoys: Iterable[str]) -> Iterator[tup
             yield "Party", _spellings(party)
             if party.get("leader"):
                 yield "Politician", (party["leader"],)
+
+
+def _formations_by_person(polity: Polity) -> dict[str, list[str]]:
+    mentions: dict[str, Counter[str]] = {}
+    for formation in reversed([*polity.formations()]):
+        for name in _named_in_events(formation):
+            mentions.setdefault(name, Counter())[formation.id] += 1
+    ranked = {}
+    for name, pages in mentions.items():
+        ranked[name] = [page for page, _ in pages.most_common()]
+    return ranked
+
+
+def _named_in_events(formation: Formation) -> Iterator[str]:
+    """Yield those whom the page of a ``formation`` names among its events, without wording these.
+
+    They paid a visit that is no rumour, had a mandate, stood for an office, or made the news.
+    """
+    for act in patron_acts(formation):
+        if act.entry and act.confidence != "low":
+            yield from act.envoys
+    # Not "a nominee of the BSP"
+    people = {key: item.name for key, item in formation.people.items() if item.name[0].isupper()}
+    for entry in formation.entries:
+        match entry.what:
+            case Act(whom=str(key), step=step) | PutForward(candidate=key, step=step):
+                if key in people and not is_deputy_step(step or "", formation.constitution.base):
+                    yield people[key]
+            case Incident(text=text) if entry.event.news:
+                yield from (name for name in people.values() if name in text)
 
 
 def _people(polity: Polity) -> Iterator[PastActor]:

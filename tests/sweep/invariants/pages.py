@@ -1,6 +1,8 @@
 """What holds for every page: one count, presets that pass, and sources and links that lead on."""
 
+import json
 import re
+from calendar import month_name
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from copy import copy
@@ -17,6 +19,7 @@ from formateur.record.catalog.library import RECORD_DATE, is_library_polity
 from formateur.report.document.sections import Comparison, Routes, SeatCount, Sentence
 from formateur.report.lead.outlook import Outlook
 from formateur.report.polity.coalition_builder import CoalitionBuilder, create_builder
+from formateur.report.timeline.follow import evenings_of
 from formateur.web.addresses import POLL_SUFFIX, parse_day_page, published_days
 from formateur.web.figures.hemicycle import MARKS
 from formateur.web.figures.seating import Seating
@@ -30,6 +33,8 @@ FIGURE = re.compile(r"(?<![\w.-])\d+(?:,\d{3})*(?![\w%])")
 NO_FIGURE = re.compile(r"\b\d\d? [A-Z][a-z]+( \d{4})?|[\d,]+ (days|times)|\b(19|20)\d\d\b")
 # These quote the record's own words, or count something that no chart has.
 WITHOUT_COUNT = ("news-marked", "news-ruling", "news-talks", "news-withdrew")
+DAY = rf"\d+ (?:{'|'.join(month_name[1:])})"
+TWO_DATES = re.compile(rf"{DAY}( \d{{4}})? on (or before )?{DAY}")
 MIN_WORDS = 6  # of a sentence that must not be repeated
 
 
@@ -310,6 +315,32 @@ def the_diagram_has_every_attempt(answers: Answers) -> None:
 
 
 @invariant("page")
+def the_story_runs_from_the_first_day_to_the_day_shown(answers: Answers) -> None:
+    evenings = [item for item in evenings_of(answers.situation.period) if item.day <= answers.day]
+    with_news = [item for item in evenings if any(line.is_on_timeline for line in item.lines)]
+    first = str(with_news[0].day) if with_news else None
+    days = [str(time["datetime"]) for time in answers.html.select(".chapters > div > ol time")]
+    listed = [str(time["datetime"]) for time in answers.html.select(".chapters time")]
+    assert min(listed, default=None) == first, first
+    assert days == sorted(set(days)), days
+    rows = [json.loads(str(row["data-row"])) for row in answers.html.select("#wait [data-row]")]
+    listed += [day for row in rows for day in (row["date"], row["until"]) if day]
+    assert max(listed, default="") <= str(answers.day), max(listed)
+
+
+@invariant("page")
+def every_event_has_its_sources_or_leads_to_its_day(answers: Answers) -> None:
+    for line in answers.html.select(".chapters li, #events .story li"):
+        assert line.select("time a, .s"), line.text
+
+
+@invariant("page")
+def no_date_is_followed_by_another(answers: Answers) -> None:
+    for sentence in answers.page.report.sentences:
+        assert not TWO_DATES.search(sentence.text), sentence.text
+
+
+@invariant("page")
 def the_page_says_nothing_twice(answers: Answers) -> None:
     repeated = repeated_sentences(answers.html)
     assert repeated == [], repeated
@@ -319,7 +350,8 @@ def repeated_sentences(html: BeautifulSoup) -> list[str]:
     """Return what is said twice. Each route, provision and day of the history stands by itself."""
     main = copy(html.main)  # other invariants read the whole page
     for part in main.select(
-        ".s, .evidence, [hidden], figcaption, .routes .why, .partners, .camp, #history .story, #votes, #rules"
+        ".s, .evidence, [hidden], figcaption, .routes .why, .partners, .camp, #wait, .chapters, "
+        "#events, #rules"
     ):
         part.extract()
     blocks = main.select("h1, h2, h3, p, .points li, .names, .why")

@@ -14,7 +14,6 @@ from bs4 import BeautifulSoup
 import formateur as fm
 from formateur.report.document.sections import Chronology, Partners, Routes, Total
 from formateur.report.lead.outlook import Outlook
-from formateur.report.polity.polity_history import MAX_EVENTS
 from formateur.report.timeline.chronology import timeline_report
 from formateur.storage.files import load_period
 from formateur.web.figures.colors import assign_colors
@@ -163,14 +162,12 @@ def test_an_option_with_abstentions_has_a_lower_line() -> None:
 
 
 @pytest.mark.costly
-def test_a_page_has_the_latest_lines_of_the_timeline() -> None:
+def test_a_page_has_every_line_of_the_timeline() -> None:
     formation = load_period("germany-2017")
     html = PolityPage(formation.on(formation.ends)).html()
     lines = [line for year in timeline_report(formation).find(Chronology) for line in year.lines]
-    # The news of the last day is the headline's to tell.
-    earlier = [line for line in lines[-MAX_EVENTS:] if (formation.ends - line.date).days > 1]
-    assert len(earlier) > 5
-    assert [line for line in earlier if prose(line.sentences[0].text) not in html] == []
+    assert len(lines) > 20
+    assert [line for line in lines if prose(line.sentences[0].text) not in html] == []
 
 
 @pytest.mark.costly

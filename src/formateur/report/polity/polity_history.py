@@ -1,9 +1,9 @@
-"""A polity's history up to a day: the latest events, the votes, the governments and the waits."""
+"""A polity's history up to a day: its events, the votes, the governments and the waits."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
-from itertools import islice, zip_longest
+from itertools import zip_longest
 
 from formateur.analysis.goals.candidates import party_of
 from formateur.formatting import capitalize, title_in_sentence
@@ -11,7 +11,7 @@ from formateur.record.descriptions import describe_vote
 from formateur.record.model.event import Aspect, all_published_before
 from formateur.record.model.fates import Fate
 from formateur.record.model.schema import Person
-from formateur.record.polity import Period, Situation
+from formateur.record.polity import Situation
 from formateur.record.state.held_votes import HeldVote
 from formateur.report.document.messages import (
     as_heading,
@@ -21,36 +21,24 @@ from formateur.report.document.messages import (
     statement,
 )
 from formateur.report.document.sections import Chronology, DatedLine, Row, Section, Sentence, Table
-from formateur.report.events.patron_events import describe_visit
 from formateur.report.parts.counts import ballot_count
-from formateur.report.timeline.event_lines import EventLine
-from formateur.report.timeline.follow import Evening, evenings_of
-from formateur.report.wording.drafts import compose_line
+from formateur.report.timeline.follow import evenings_until
 from formateur.report.wording.fact_evidence import event_evidence, sourced_evidence, tenure_evidence
 from formateur.report.wording.naming import Names, color_of
 from formateur.storage.endings import Ending, cabinet_endings
 from formateur.storage.succession import CabinetSpell, person_of, source_ids
 from formateur.storage.waits import days_to_first_cabinet, resulting_cabinets
 
-MAX_EVENTS, MAX_VISITS = 20, 6
 NO_END: Row = {"cause": None, "end": None, "has_fallen": False}
 END_OF_WAR = date(1945, 9, 2)
 
 
-def history_sections(
-    situation: Situation, is_told: Callable[[EventLine], bool]
-) -> Iterator[Section]:
+def history_sections(situation: Situation) -> Iterator[Section]:
     """Yield the past as it was known on a day, the latest first.
 
-    The topics are ``events``, ``visits``, ``ballots``, ``seat_changes`` and ``governments``. The
-    news of the day and its eve is left out if it ``is_told`` further up the page.
+    The topics are ``events``, ``ballots``, ``seat_changes`` and ``governments``.
     """
-    lines = {
-        "events": islice(_events(situation, is_told), MAX_EVENTS),
-        "visits": _visits(situation),
-    }
-    for topic, dated in lines.items():
-        yield Chronology(topic, phrase("page-title", topic=topic), tuple(dated))
+    yield Chronology("events", phrase("page-title", topic="events"), tuple(_events(situation)))
     ballots = [_vote(vote, situation) for vote in reversed(situation.votes)]
     tables = (
         ("ballots", ballots, ("vote", "result")),
@@ -74,30 +62,11 @@ def _plain(row: Row) -> Row:
     return {key: cell.text if isinstance(cell, Sentence) else cell for key, cell in row.items()}
 
 
-def _evenings(period: Period) -> tuple[Evening, ...]:
-    """Return a period's days with events, cached, since the pages of all its days share them."""
-    if evenings_of not in period.answers:
-        period.answers[evenings_of] = tuple(evenings_of(period))
-    evenings: tuple[Evening, ...] = period.answers[evenings_of]
-    return evenings
-
-
-def _events(situation: Situation, is_told: Callable[[EventLine], bool]) -> Iterator[DatedLine]:
-    """Yield the lines of ``timeline``, the latest first."""
-    past = [evening for evening in _evenings(situation.period) if evening.day <= situation.day]
-    for evening in reversed(past):
-        is_fresh = (situation.day - evening.day).days <= 1
+def _events(situation: Situation) -> Iterator[DatedLine]:
+    """Yield the line of every event of the period so far, the latest first."""
+    for evening in reversed(evenings_until(situation)):
         for line in reversed(evening.lines):
-            if not (is_fresh and is_told(line)):
-                yield DatedLine(evening.day, format_day(evening.day), line.sentences)
-
-
-def _visits(situation: Situation) -> Iterator[DatedLine]:
-    """Yield the latest meetings with patrons' envoys, the latest first."""
-    visits = [*filter(None, (describe_visit(entry, situation) for entry in situation.entries))]
-    for visit in reversed(visits[-MAX_VISITS:]):
-        day = visit.entries[0].day
-        yield DatedLine(day, format_day(day), (compose_line(situation, visit.amend(date=None)),))
+            yield DatedLine(evening.day, format_day(evening.day), line.sentences)
 
 
 def _vote(held: HeldVote, situation: Situation) -> Row:

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
-from functools import partial
 
 from formateur.analysis.agenda import Phase
 from formateur.analysis.decision_votes import DecisionOutlook
@@ -24,7 +23,6 @@ from formateur.report.document.sections import (
     Section,
     Sentence,
     Tag,
-    walk,
 )
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.constitution_report import procedure_section
@@ -33,7 +31,6 @@ from formateur.report.parts.deal_report import deal_section
 from formateur.report.parts.upcoming import upcoming_dates
 from formateur.report.polity.polity_history import history_sections
 from formateur.report.polity.procedure_tables import step_table, threshold_table
-from formateur.report.timeline.event_lines import EventLine
 from formateur.report.timeline.latest import latest_section
 from formateur.report.wording.assemble import build_report
 from formateur.report.wording.fact_evidence import holder_evidence
@@ -81,21 +78,12 @@ def polity_report(outlook: Outlook) -> Report:
     sections.append(who_is_who(situation, sections))
     sections.append(latest_section(situation, sections))
     sections.append(context_section(outlook.assessment, said=tuple(filter(None, sections))))
-    above = [part for part in walk(tuple(sections)) if isinstance(part, Sentence)]
-    sections += history_sections(situation, partial(_is_told, outlook, above))
+    sections += history_sections(situation)
     if not situation.is_past:  # the site has a page for each day of the past
         sections.append(procedure_section(situation))
     return build_report(
         "page", situation, sections, outlook.assessment.pending, assessment=outlook.assessment
     )
-
-
-def _is_told(outlook: Outlook, above: list[Sentence], line: EventLine) -> bool:
-    """True if a fact ``above`` cites all sources of a ``line``, or the lead tells its event."""
-    sources = {*line.sentences[0].sources}
-    if sources and any(sources <= {*item.sources} for item in above if item.kind == "fact"):
-        return True
-    return any(entry.event == line.entry.event for entry in outlook.told_events)
 
 
 def _counts(outlook: Outlook) -> list[SeatCount]:

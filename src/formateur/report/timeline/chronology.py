@@ -111,15 +111,10 @@ def _timeline_job(period: Period, days: Sequence[date], with_answers: bool) -> l
     results: list[Row] = []
     for evening in evenings_of(replace(period)):
         if evening.day in days:
-            shown = filter(_is_on_timeline, evening.lines)
+            shown = [line for line in evening.lines if line.is_on_timeline]
             lines = [[str(evening.day), *plain_data(line.sentences)] for line in shown]
             results.append({"lines": lines, "row": _answer_row(evening) if with_answers else {}})
     return results
-
-
-def _is_on_timeline(line: EventLine) -> bool:
-    """False for the incidents of a formation: they are its editor's notes, often fragments."""
-    return bool(line.weight or line.entry.overlay or line.entry.is_history)
 
 
 def _load_line(line: list[Any]) -> DatedLine:

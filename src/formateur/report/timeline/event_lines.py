@@ -44,6 +44,11 @@ class EventLine:
     weight: Weight
     sentences: tuple[Sentence, ...]
 
+    @property
+    def is_on_timeline(self) -> bool:
+        """False for the incidents of a formation: they are its editor's notes, often fragments."""
+        return bool(self.weight or self.entry.overlay or self.entry.is_history)
+
 
 class Shift(NamedTuple):
     """How a count has moved overnight, from ``then`` to ``now`` seats.

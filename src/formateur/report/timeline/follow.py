@@ -43,9 +43,14 @@ class Evening:
         return event_lines(self.situation, self.entries)
 
     @property
+    def main_line(self) -> EventLine:
+        """The most important of the `lines`; the later one, if two are equal."""
+        return max(reversed(self.lines), key=lambda line: line.weight)
+
+    @property
     def main_news(self) -> Sentence:
-        """The sentence on the most important of these; the later one, if two are equal."""
-        return max(reversed(self.lines), key=lambda line: line.weight).sentences[0]
+        """The first sentence of the `main_line`."""
+        return self.main_line.sentences[0]
 
     @cached_property
     def outlook(self) -> Outlook:
@@ -142,6 +147,17 @@ def evenings_of(period: Period) -> Iterator[Evening]:
         day = min(max(entry.day, entry.fully_known, period.begins), period.file.until or date.max)
         days.setdefault(day, []).append(entry)
     return (Evening(period, day, tuple(days[day])) for day in sorted(days))
+
+
+def evenings_until(situation: Situation) -> list[Evening]:
+    """Return the evenings of the period of ``situation``, up to its day.
+
+    They are kept with the period, so that the pages of all its days replay each evening once.
+    """
+    period = situation.period
+    if evenings_of not in period.answers:
+        period.answers[evenings_of] = tuple(evenings_of(period))
+    return [evening for evening in period.answers[evenings_of] if evening.day <= situation.day]
 
 
 def follow(place: str | Polity, since: date, until: date) -> FollowedCountry:

@@ -86,7 +86,9 @@ class Seating:
     @property
     def unnamed(self) -> list[tuple[Sector, str]]:
         """The sectors whose parties are not on record, each with its mark as the data of a path."""
-        names = {entry.party.name if self.count.is_plain else entry.row.label for entry in self.entries}
+        names = {entry.row.label for entry in self.entries}
+        if self.count.is_plain:
+            names = {entry.party.name for entry in self.entries}
         sectors = [sector for sector in self.view.sectors if sector.label not in names]
         return [(sector, outline_of(sector.side)) for sector in sectors]
 

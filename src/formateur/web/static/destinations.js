@@ -89,6 +89,8 @@ const Destinations = (() => {
   ];
   const viewTitles = { forecast: "Forecast", procedure: "Procedure", history: "History", sources: "Sources" };
   const places = new Map();
+  /** @type {NamedInEvents} */
+  const namedInEvents = {};
 
   /** @param {SiteContents} site */
   function add(site) {
@@ -98,6 +100,9 @@ const Destinations = (() => {
       places.set(id, { ...contents, id, name: Matching.polityNames.get(id), formations: formations.reverse() });
     }
   }
+
+  /** @param {NamedInEvents} names */
+  const addEvents = names => Object.assign(namedInEvents, names);
 
   const meets = (concepts, needs) => Question.meets(concepts, needs); // which may load after this file
   const yearIn = text => text.match(/\d{4}/)[0];
@@ -202,6 +207,16 @@ const Destinations = (() => {
     return target.length === 4 ? result : { ...result, href: `${place.id}.html#government-${target}` };
   }
 
+  /** Lead to the events that name a person, in each formation that has some. */
+  function eventResults(place, { name }) {
+    const anchor = `events-of-${encodeURIComponent(name.split(" (")[0])}`;
+    return (namedInEvents[place.id]?.[name] ?? []).map(page => ({
+      href: `${page}.html#${anchor}`,
+      title: name,
+      notes: [`Events, ${place.name} ${yearIn(page)}`],
+    }));
+  }
+
   function undatedResults(place, actors, wanted) {
     /** @type {{href: string, title: string, notes: string[], lack?: string}[]} */
     const results = [todayResult(place, wanted)];
@@ -249,7 +264,13 @@ const Destinations = (() => {
     if (date && wanted.length) results.push(todayResult(place, wanted));
 
     const isNameAlone = !date && !wanted.length && others.length < 2;
-    const first = isNameAlone ? asName(results[0], others[0] ?? names[0], place) : withNames(results[0], others);
+    results[0] = isNameAlone ? asName(results[0], others[0] ?? names[0], place) : withNames(results[0], others);
+    if (isNameAlone && actors.length) {
+      // Whoever leads, or has led, is first looked for in their office.
+      const { entry } = actors[0];
+      results.splice(["Envoy", "Politician"].includes(entry.kind) ? 0 : 1, 0, ...eventResults(place, entry));
+    }
+    const [first] = results;
     first.notes.push(first.lack, ignoring(ignored));
     if (isDoubtful) return [asQuestion(first)];
     if (!ignored.length) {
@@ -257,7 +278,7 @@ const Destinations = (() => {
       first.isExact = !isOtherDay && names.every(name => name.isWhole);
       first.isPlaceAlone = !others.length && names.every(name => name.isWhole || name.beginsPolity);
     }
-    return [first, ...results.slice(1)];
+    return results;
   }
 
   function readingResults(reading, date, isServed) {
@@ -366,5 +387,5 @@ const Destinations = (() => {
       }));
   }
 
-  return { add, find, findCountries, formatDate };
+  return { add, addEvents, find, findCountries, formatDate };
 })();

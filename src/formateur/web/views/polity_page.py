@@ -49,6 +49,7 @@ from formateur.report.polity.coalition_builder import (
     create_builders,
 )
 from formateur.report.polity.polity_report import polity_report
+from formateur.report.polity.story import Story
 from formateur.report.wording.assemble import provenance_of
 from formateur.report.wording.fact_evidence import law_evidence, seat_evidence
 from formateur.report.wording.naming import Names
@@ -218,12 +219,6 @@ class PolityPage:
     def days(self) -> DayStrip | None:
         """The strip of days, for a formation that is followed day by day."""
         return None if self.scenario else day_strip(self.situation)
-
-    @cached_property
-    def wait(self) -> WaitStrip | None:
-        """The sittings, disputes and visits of the wait so far."""
-        ballots = self.sections["ballots"].display_rows if "ballots" in self.sections else ()
-        return None if self.scenario else wait_strip(self.situation, ballots)
 
     # --- seats and routes -------------------------------------------------------------------------
 
@@ -426,6 +421,19 @@ class PolityPage:
         """True if some rule in the tables rests on general knowledge."""
         tables = filter(None, map(self.sections.get, ("steps", "thresholds")))
         return any(row["is_unchecked"] for table in tables for row in table.rows)
+
+    @cached_property
+    def story(self) -> Story | None:
+        """The period so far, in one line a day; None in a scenario."""
+        return None if self.scenario else Story(self.situation)
+
+    @cached_property
+    def wait(self) -> WaitStrip | None:
+        """The strip above the `story`; None if that has no wait to draw."""
+        if self.story is None:
+            return None
+        ballots = self.sections["ballots"].display_rows if "ballots" in self.sections else ()
+        return wait_strip(self.story, ballots, self._colors)
 
     @property
     def ballot_bars(self) -> list[SeatBar]:

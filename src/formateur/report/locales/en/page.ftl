@@ -332,7 +332,6 @@ page-title = { $topic ->
     [dates] Later dates
     [thresholds] Votes between elections
     [events] What has happened
-    [visits] Visits from outside
     [ballots] The votes so far
     [seat_changes] Seats before the election, and now
    *[governments] Governments since 1945
@@ -435,10 +434,34 @@ page-end = { $cause ->
     [killed] killed
    *[ended] cause unknown
 }, { $date }
-page-span = { $until ->
-    [none] since { $since }
-   *[other] { $since } to { $until }
+page-span = { $label }{ $is_own ->
+    [yes] ‡
+   *[no] { $is_unchecked ->
+        [yes] { " " }(unverified)
+       *[no] { "" }
+    }
 }
+page-wait = { $state ->
+    [formed] { $days } days to a government
+    [waiting] { $days } days of waiting so far
+   *[other] The wait at a glance
+}
+page-like-ballots = The vote failed at { SPELL($number) } more sittings, the last on { $date }.
+page-line-of-law = { $since ->
+    [none] { $label }
+   *[other] from { $since }, { $label }
+}{ $counts ->
+    [against] , so abstentions count towards it
+   *[other] { "" }
+}
+page-overdue = { $task }: { $days ->
+    [one] one day
+   *[other] { $days } days
+} from { $due }
+page-envoys = { $who ->
+    [none] Envoys
+   *[other] { $who }
+} of { $patron }
 page-whose = { KEEPER() ->
     [desk] the desk's
    *[user] the user's
