@@ -32,6 +32,7 @@ from formateur.version import __version__
 from formateur.web.addresses import day_page, redirect_target
 from formateur.web.fingerprint import ALL, fingerprint
 from formateur.web.render import STATIC
+from formateur.web.search import country_script
 from formateur.web.server import api, edits, paste, views
 from formateur.web.server.access import Access
 from formateur.web.server.event_forms import PREFIX
@@ -146,6 +147,10 @@ class Server:
         """Return a file of the site that is not about one place on one day; None if it has none."""
         if not (name := page_of_file(file.name)):
             return None
+        if file.name == "country-names.js":  # it must not wait for a worker to start
+            _allow_only(request)
+            scripts = await run_in_threadpool(dict, country_script())
+            return Reply(scripts[file.suffix].encode(), media_type=MEDIA_TYPES[file.suffix])
         if page := (await run_in_threadpool(site_pages, self.url)).get(name):
             if file.suffix != ".html":
                 _allow_only(request)
