@@ -37,6 +37,7 @@ from formateur.web.render import prose
 MAX_PUBLISHERS, SAVED_PUBLISHERS = 4, 2
 READING_ORDER = {SUM: -1, MODEL: -1, "rule": 1, "election": 2, "count": 2, "seats": 2}
 MARK = Markup('<sup class="s"><button popovertarget="e{}" aria-label="{}">{}</button></sup>')
+LINK = Markup('<sup class="s"><a href="#s{0}" aria-label="Source {0}">{0}</a></sup>')
 DOUBT = "?"
 SPELLED_OUT = Markup('<span class="doubt">{}</span>')
 
@@ -77,6 +78,14 @@ class Footnotes:
         if is_doubted:
             return MARK.format(panel, name, Markup("{}<b>{}</b>").format(label, DOUBT))
         return MARK.format(panel, name, label)
+
+    def link(self, evidence: Evidence) -> Markup:
+        """Return a mark that only leads to the best source: it weighs half as much as a panel."""
+        footnotes = footnotes_of(evidence)
+        if not footnotes:
+            return self.mark(evidence)
+        number = self.number(citations_in(evidence)[footnotes[0]])
+        return LINK.format(number)
 
     @staticmethod
     def text(sentence: Sentence) -> Markup:

@@ -101,7 +101,7 @@ def style(*, in_site: bool) -> "Markup":
             Markup('<link rel="stylesheet" href="{}">').format(name) for name in STYLES
         )
     font = b64encode((STATIC / FONT).read_bytes()).decode()
-    text = SPACE_IN_STYLE.sub("", "".join(map(without_comments, STYLES)))
+    text = "".join(map(minified, STYLES))
     text = text.replace(f'url("{FONT}")', f"url(data:font/woff2;base64,{font})")
     return Markup(f"<style>\n{text}</style>")  # noqa: S704 - our own file
 
@@ -135,11 +135,10 @@ def security_policy(*scripts: str, in_site: bool) -> str:
 
 
 def _inline_scripts(names: tuple[str, ...]) -> list[str]:
-    return [
-        BREAK_IN_SCRIPT.sub("", without_comments(name)) for name in names if name not in SITE_ONLY
-    ]
+    return [minified(name) for name in names if name not in SITE_ONLY]
 
 
-def without_comments(name: str) -> str:
-    """Return a script or style sheet as readers get it: without comments and indentation."""
-    return COMMENT_OR_INDENT.sub("", (STATIC / name).read_text(encoding="utf-8"))
+def minified(name: str) -> str:
+    """Return a script or style sheet as readers get it: without comments and needless space."""
+    text = COMMENT_OR_INDENT.sub("", (STATIC / name).read_text(encoding="utf-8"))
+    return (SPACE_IN_STYLE if name.endswith(".css") else BREAK_IN_SCRIPT).sub("", text)

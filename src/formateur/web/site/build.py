@@ -13,7 +13,7 @@ from formateur.parallel import JobRunner
 from formateur.storage.formats.atomic_write import save
 from formateur.web.addresses import site_address
 from formateur.web.redirects import Redirects
-from formateur.web.render import STATIC, without_comments
+from formateur.web.render import STATIC, minified
 from formateur.web.site.pages import Page, archive_page, pages
 
 MANIFEST = "build-manifest.json"
@@ -125,7 +125,7 @@ def write_pages(
     manifest = Manifest(folder)
     static = {path.name: path.read_bytes() for path in STATIC.iterdir()}
     for path in (*STATIC.glob("*.css"), *STATIC.glob("*.js")):
-        static[path.name] = without_comments(path.name).encode()
+        static[path.name] = minified(path.name).encode()
     manifest.write(STATIC_FILES, "", static)
     selection = list(selection)
     outdated = [

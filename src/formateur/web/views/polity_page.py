@@ -60,7 +60,7 @@ from formateur.web.figures.bars import SeatBar, ballot_bar, count_bar, route_bar
 from formateur.web.figures.builder_data import builder_data, preset_address
 from formateur.web.figures.colors import ThemeColor
 from formateur.web.figures.forecast_figures import forecast_html
-from formateur.web.figures.hemicycle import BOX, draw
+from formateur.web.figures.hemicycle import BOX, draw, outline_of
 from formateur.web.figures.seating import Seating
 from formateur.web.figures.strips import DayStrip, GovernmentStrip, day_strip, government_strip
 from formateur.web.figures.wait_strip import WaitStrip, wait_strip
@@ -172,6 +172,7 @@ class PolityPage:
             as_of=self.shown.day,
             caveat=self.caveat,
             box=BOX,
+            outline_of=outline_of,
             **context,
         )
 
