@@ -56,7 +56,7 @@ class Chapter(NamedTuple):
     in_view: Sequence[StoryLine]
 
 
-class Wait(NamedTuple):
+class ShownWait(NamedTuple):
     """The days from ``start`` to ``end`` in which a government or an office was awaited."""
 
     start: date
@@ -150,7 +150,7 @@ class Story:
     # --- the wait ---------------------------------------------------------------------------------
 
     @cached_property
-    def wait(self) -> Wait | None:
+    def wait(self) -> ShownWait | None:
         """The wait of a formation that is followed; of any other period, the latest one."""
         wait, is_followed = None, self.situation.period.is_day_by_day
         for situation in self.days:
@@ -161,12 +161,12 @@ class Story:
                     start = _start_of_wait(situation)
                 else:
                     start = wait.start
-                wait = Wait(start, situation.day, is_over=False)
+                wait = ShownWait(start, situation.day, is_over=False)
             elif wait and not wait.is_over:
-                wait = Wait(wait.start, _end_of_wait(situation, wait.end), is_over=True)
+                wait = ShownWait(wait.start, _end_of_wait(situation, wait.end), is_over=True)
         return wait
 
-    def describe_wait(self, wait: Wait) -> tuple[str, date]:
+    def describe_wait(self, wait: ShownWait) -> tuple[str, date]:
         """Return a heading for ``wait``, and the day up to which that counts.
 
         It has a number only for one unbroken wait for a government. Like the table of governments,
@@ -181,7 +181,7 @@ class Story:
                 state, end = "formed", self._day_of_office(wait)
         return phrase("page-wait", state=state, days=(end - wait.start).days), end
 
-    def _day_of_office(self, wait: Wait) -> date:
+    def _day_of_office(self, wait: ShownWait) -> date:
         """Return the day on which the government that ended ``wait`` took office."""
         rows = [row for row in governments(self.situation) if row["first_day"] > wait.start]
         after_election = [row["first_day"] for row in rows if row["wait"] is not None]

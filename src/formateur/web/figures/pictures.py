@@ -80,8 +80,8 @@ def picture(situation: Situation, *, for_print: bool = False) -> Picture:
     report = brief(situation, routes=False)
     content = PictureContent(situation, report, Outlook(situation).headline_chart)
     members = situation.composition().whole.members
-    empty = Sector("boycotts", "", (Slice("", NEUTRAL, members),))
-    view = content.view or View(members, (empty,), Total(members, phrase("seats-size", upper=None)))
+    unknown = Sector("undeclared", "", (Slice("", NEUTRAL, members),))
+    view = content.view or View(members, (unknown,), Total(members, phrase("seats-size", upper=None)))
     is_plain = content.seating is not None and content.seating.count.is_plain
     key = []
     for outline, text in _key(view, is_plain=is_plain):

@@ -21,7 +21,7 @@ from formateur.report.document.messages import format_day, format_short_day, phr
 from formateur.report.document.sections import Row, Sentence, evidence_in
 from formateur.report.events.patron_events import describe_visit
 from formateur.report.parts.upcoming import deadline_task
-from formateur.report.polity.story import Story, TalksSpell, Wait
+from formateur.report.polity.story import ShownWait, Story, TalksSpell
 from formateur.report.wording.drafts import compose_line
 from formateur.report.wording.fact_evidence import event_evidence, rule_evidence
 from formateur.report.wording.naming import Names, color_of
@@ -49,7 +49,7 @@ class Pin(NamedTuple):
     narrow: float
 
 
-class Span(NamedTuple):
+class LaneSpan(NamedTuple):
     """Something that lasted from ``since``; ``until`` is None if it still does."""
 
     label: str
@@ -61,7 +61,7 @@ class Span(NamedTuple):
 class SpanBar(NamedTuple):
     """A ``span`` from ``place``, for a ``width``, in a row where its label has room."""
 
-    span: Span
+    span: LaneSpan
     place: float
     width: float
     wide_row: int
@@ -106,7 +106,7 @@ class WaitStrip:
     """The ``wait`` of a ``story``, as lanes."""
 
     story: Story = field(repr=False)
-    wait: Wait
+    wait: ShownWait
     ballots: Sequence[Row]  # the page's table, the latest first
     page_colors: Mapping[str, ThemeColor]
 
@@ -173,7 +173,7 @@ class WaitStrip:
                 due=format_short_day(deadline.due),
             )
             evidence = rule_evidence(situation, cite=deadline.cite)
-            spans.append(Span(label, deadline.due, late.until, evidence))
+            spans.append(LaneSpan(label, deadline.due, late.until, evidence))
         return self._lay_out(spans)
 
     @cached_property
@@ -185,12 +185,12 @@ class WaitStrip:
                 spans.append(self._span_of(item.entry, capitalize(item.dispute.about), item.until))
         return self._lay_out(spans)
 
-    def _span_of(self, entry: Entry, label: str, until: date | None) -> Span:
+    def _span_of(self, entry: Entry, label: str, until: date | None) -> LaneSpan:
         is_unchecked = entry.event.is_unchecked
         label = phrase("page-span", label=label, is_own=entry.is_own, is_unchecked=is_unchecked)
-        return Span(label, entry.day, until, event_evidence(self.situation, entry))
+        return LaneSpan(label, entry.day, until, event_evidence(self.situation, entry))
 
-    def _lay_out(self, spans: Sequence[Span]) -> list[SpanBar]:
+    def _lay_out(self, spans: Sequence[LaneSpan]) -> list[SpanBar]:
         """Return those of ``spans`` that touch the wait, each in the first row that is free."""
         wide, narrow, bars = list[float](), list[float](), []
         for span in spans:
