@@ -69,6 +69,26 @@ def test_a_day_has_a_page_its_json_and_a_canonical_address(client: Client) -> No
 
 
 @pytest.mark.costly
+def test_a_button_adds_the_routes_that_coalitions_finds(client: Client) -> None:
+    page = BeautifulSoup(client.get("/germany-2017-11-20.html").text, "html.parser")
+    assert (len(page.select("button[name=routes]")), page.select("#found")) == (1, [])
+    page = BeautifulSoup(client.get("/germany-2017-11-20.html?routes=1").text, "html.parser")
+    rows = fm.coalitions("Germany", date="2017-11-20", limit=12).table("routes").rows
+    assert page.select("#found li")
+    assert [int(n.text) for n in page.select(".routes .n")] == [row["votes_for"] for row in rows]
+
+
+@pytest.mark.costly
+def test_a_what_if_after_a_sitting_offers_its_eve(client: Client) -> None:
+    assumed = {"if": "the Sadrists end their boycott"}
+    page = BeautifulSoup(client.get("/iraq-2022-02-07.html", params=assumed).text, "html.parser")
+    assert page.select("#status")[0].text == "Sitting of 7 February, without a quorum"
+    assert page.select("#later a")[0]["href"] == "iraq-2022-02-06.html#vote=president"
+    eve = BeautifulSoup(client.get(f"/{page.select('.eve a')[0]['href']}").text, "html.parser")
+    assert [eve.select(part)[0].text for part in (".big", ".mid")] == ["247", "can attend"]
+
+
+@pytest.mark.costly
 def test_a_day_before_the_record_leads_to_its_first(client: Client) -> None:
     page = client.get("/denmark-1800-01-01.html")
     assert page.status_code == 404
