@@ -1,7 +1,10 @@
 """The page "Compare" selects as `list` does, from a disk; the home page opens with its graphics."""
 
 import csv
+import json
 import os
+import re
+from collections import Counter
 from collections.abc import Iterator
 from datetime import date
 from pathlib import Path
@@ -89,6 +92,37 @@ def test_it_opens_on_the_waits_with_a_dot_for_each_at_its_time(page: Page) -> No
     )
     assert earlier["x"] < later["x"]
     assert earlier["y"] > later["y"]
+
+
+@pytest.mark.parametrize(
+    ("search", "title"),
+    [("Netherlands", "Netherlands"), ("holland", "Netherlands"), ("Ireland", "Ireland")],
+)
+def test_one_country_has_its_name_its_own_notes_and_a_bar_for_each_wait(
+    page: Page, search: str, title: str
+) -> None:
+    visit(page, "compare.html")
+    page.fill("#view [name=q]", search)
+    page.locator(".export summary").click()
+    expect(page.get_by_label("Title", exact=True)).to_have_value(re.compile(f"^{title}: "))
+    assert not re.search("world|polit|row", page.get_by_label("Alt text").input_value())
+    query = Query.parse(table="elections", where=[f"name={title}"], sort="election")
+    waits = [row["days_waited"] for row in select(query, date(2999, 1, 1)).rows]
+    expect(page.locator(".chart b")).to_have_text([*map(str, waits)])
+    widths = [bar.bounding_box()["width"] for bar in page.locator(".chart i").all()]
+    scale = max(widths) / max(waits)
+    assert widths == pytest.approx([days * scale for days in waits], abs=1)
+
+
+def test_a_decade_with_few_elections_has_no_median(page: Page) -> None:
+    visit(page, "compare.html#table=elections&where=name=Hungary,Czechia")
+    expect(page.locator(".wait").first).to_be_visible()
+    decades = Counter(
+        json.loads(dot.get_attribute("data-row"))["date"][:3] for dot in page.locator(".wait").all()
+    )
+    large = sum(number >= 5 for number in decades.values())
+    assert 0 < large < len(decades)
+    expect(page.locator(".median")).to_have_count(large)
 
 
 def test_a_dozen_named_columns_come_first_and_a_phone_shows_the_sorted_one(page: Page) -> None:

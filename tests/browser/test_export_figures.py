@@ -4,6 +4,7 @@ import csv
 from collections.abc import Iterator
 from io import BytesIO
 from pathlib import Path
+from subprocess import check_output
 from xml.etree.ElementTree import fromstring
 
 import pytest
@@ -14,7 +15,7 @@ from resvg_py import svg_to_bytes
 
 import formateur as fm
 from formateur.record.catalog.library import RECORD_DATE
-from formateur.web.render import FONT, HERE, STATIC
+from formateur.web.render import FONT, STATIC
 from formateur.web.server.security import POLICY
 from formateur.web.views.polity_page import PolityPage
 
@@ -106,11 +107,86 @@ def test_another_program_draws_the_svg_as_the_browser_does(
     assert len(rows(page, figure)) > 3
     svg, ours = saved(page, figure, "SVG"), Image.open(BytesIO(saved(page, figure, "PNG")))
     assert expected in text_of(svg)
-    theirs = Image.open(
-        BytesIO(svg_to_bytes(svg_string=svg.decode(), font_dirs=[str(HERE / "fonts")]))
-    )
+    # Where there is no Arial, both must take the same font in its place.
+    font = check_output(["fc-match", "-f", "%{family[0]}", "Arial"], encoding="utf-8")  # noqa: S607
+    theirs = Image.open(BytesIO(svg_to_bytes(svg_string=svg.decode(), sans_serif_family=font)))
     difference = ImageChops.difference(ours.convert("L").reduce(16), theirs.convert("L").reduce(8))
     assert ImageStat.Stat(difference).mean[0] < 2
+
+
+# Return the smallest type of an SVG in its own units, and the texts that leave it or cover each other.
+MEASURE = """svg => {
+  const holder = document.body.appendChild(document.createElement("div"));
+  holder.innerHTML = svg;
+  const root = holder.firstChild, paper = root.getBoundingClientRect(), texts = [...root.querySelectorAll("text")];
+  const sizeOf = text => text.getAttribute("font-size") * Math.hypot(text.getScreenCTM().a, text.getScreenCTM().b);
+  const boxes = texts.map(text => text.getBoundingClientRect());
+  const covers = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2
+    && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > Math.min(a.height, b.height) / 2;
+  const isFaulty = box => box.left < paper.left - 1 || box.right > paper.right + 1 || box.bottom > paper.bottom + 1
+    || boxes.some(other => other !== box && covers(box, other));
+  const faults = texts.filter((_, index) => isFaulty(boxes[index])).map(text => text.textContent);
+  const smallest = Math.min(...texts.map(sizeOf));
+  holder.remove();
+  return { smallest, faults };
+}"""
+# In pixels of the screen, of which three quarters are points.
+SMALLEST_TYPE = {"desktop": 11, "phone": 11, "page": 7 / 0.75, "column": 7 / 0.75}
+WITH_FIGURES = (
+    *("index", "compare", "since-1945", "track-record", "law-iraq-2005", "reading"),
+    *("germany", "denmark", "iraq-2022-02-07", "iraq-2021", "israel-2020"),
+)
+UNFOLD = """() => {
+  for (const view of document.querySelectorAll(".other-view")) view.classList.remove("other-view");
+  for (const fold of document.querySelectorAll("details:has(figure)")) fold.open = true;
+}"""
+
+
+@pytest.mark.parametrize("name", WITH_FIGURES)
+def test_every_figure_is_legible_at_every_size(page: Page, name: str) -> None:
+    visit(page, f"{name}.html")
+    page.evaluate(UNFOLD)
+    figures = page.locator("figure:visible:not(:has(~ #builder))")  # that one is drawn anew
+    expect(figures.first).to_be_visible()
+    for figure in [item.get_attribute("id") for item in figures.all()]:
+        form = press(page, figure, "Cite")
+        subtitle = form.get_by_label("Subtitle").input_value()
+        assert len(form.get_by_label("Alt text").input_value()) > len(subtitle) + 40, figure
+        expect(form.get_by_alt_text("Preview")).to_have_js_property("naturalWidth", 600)
+        for size, smallest in SMALLEST_TYPE.items():
+            form.get_by_label("Size").select_option(size)
+            measured = page.evaluate(MEASURE, saved(page, figure, "SVG").decode())
+            assert measured["faults"] == [], (figure, size)
+            assert measured["smallest"] > smallest - 0.05, (figure, size)
+
+
+def test_a_picture_is_the_same_on_any_screen_and_in_any_theme(page: Page) -> None:
+    pictures = []
+    for width, theme in ((1360, "light"), (390, "dark")):
+        page.set_viewport_size({"width": width, "height": 800})
+        page.emulate_media(color_scheme=theme)
+        visit(page, "germany.html")
+        pictures.append(saved(page, "forecast-trend", "SVG"))
+    assert pictures[0] == pictures[1]
+
+
+def test_a_traced_figure_obeys_every_field(page: Page) -> None:
+    visit(page, "germany.html")
+    form = press(page, "forecast-trend", "Cite")
+    assert "Greens" in text_of(saved(page, "forecast-trend", "SVG"))
+    form.get_by_label("Subtitle").fill("My subtitle")
+    form.get_by_label("Alt text").fill("My description")
+    form.get_by_label("Size").select_option(label="Print, 85 mm")
+    form.get_by_label("Legend").uncheck()
+    form.get_by_label("Black and white").check()
+    svg = saved(page, "forecast-trend", "SVG")
+    root = fromstring(svg)  # noqa: S314
+    assert (root.get("width"), root.findtext("{*}desc")) == ("85mm", "My description")
+    assert ("My subtitle" in text_of(svg), "Greens" in text_of(svg)) == (True, False)
+    colors = {item.get(key, "") for item in root.iter() for key in ("fill", "stroke")}
+    assert all(color[1:3] == color[3:5] == color[5:] for color in colors if color.startswith("#"))
+    picture = Image.open(BytesIO(saved(page, "forecast-trend", "PNG")))
+    assert (picture.width, round(picture.info["dpi"][0])) == (1004, 300)
 
 
 def exports(page: Page, figure: str) -> list[str]:
@@ -164,7 +240,7 @@ def test_any_figure_takes_a_title_and_names_only_its_first_sources(page: Page) -
     visit(page, "germany.html")
     citation = press(page, "governments", "Cite").locator("samp").inner_text()
     last = page.locator("#governments .further-sources .publisher").last.inner_text()
-    page.get_by_label("Title").fill("Who <ruled>")
+    page.get_by_label("Title", exact=True).fill("Who <ruled>")
     picture = text_of(saved(page, "governments", "SVG"))
     assert "Who <ruled>" in picture
     assert (last in citation, last in picture) == (True, False)
@@ -215,7 +291,7 @@ def test_a_single_file_has_all_but_the_embed_and_never_tells_where_it_lies(
     line = press(page, "seats", "Cite")
     assert line.locator("samp").inner_text().endswith("CC BY 4.0.")
     assert "Embed" not in line.inner_text()
-    assert b"data:font" in saved(page, "governments", "SVG")
+    assert "Governments since 1945" in text_of(saved(page, "governments", "SVG"))
 
 
 @pytest.mark.parametrize(

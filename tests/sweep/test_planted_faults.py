@@ -338,6 +338,12 @@ def all_against(builder: CoalitionBuilder | BallotBuilder, settings: object) -> 
     return [{"against": unit.seats} for unit in builder.units]
 
 
+@breaks(pages.the_waits_are_those_known_on_the_day)
+def a_wait_runs_beyond_the_day(answers: Answers, patch: Patch) -> None:
+    waits = answers.page.waits
+    waits[-1] = replace(waits[-1], days=waits[-1].days + 1)
+
+
 @breaks(pages.every_link_leads_somewhere)
 def a_link_leads_to_a_day_without_a_page(answers: Answers, patch: Patch) -> None:
     add_to_page(answers, '<a href="spain-2013-05-05.html">That day</a>')

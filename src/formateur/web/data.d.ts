@@ -37,6 +37,7 @@ interface CompareTable {
   sort: string;
   shown: string[];
   main: string[];
+  remarks: Record<string, string>;
   postwar: string;
   maxVacancy: number;
   notEnded: Record<string, Cell>;

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from copy import copy
 from functools import cache
+from itertools import pairwise
 
 from bs4 import BeautifulSoup
 
@@ -236,6 +237,15 @@ def ballots_start_from_the_whip_count(answers: Answers) -> None:
     shows_vote = page.counts and page.counts[0].topic == "vote"  # none without seats by party
     if page.votes and shows_vote and not page.outlook.lost_ballot:
         assert page.builders or page.awaited_vote or len(page.shown.composition().parties) < 2
+
+
+@invariant("page")
+def the_waits_are_those_known_on_the_day(answers: Answers) -> None:
+    situation, waits = answers.situation, answers.page.waits
+    for wait, following in pairwise(waits):
+        assert 0 <= wait.days <= (following.election - wait.election).days, wait
+    for last in waits[-1:]:
+        assert 0 <= last.days <= (situation.day - last.election).days, last
 
 
 # --- the text -------------------------------------------------------------------------------------

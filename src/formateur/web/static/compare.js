@@ -6,6 +6,7 @@ const Compare = (() => {
   const MAX_BARS = 12;
   const PHONE_WIDTH = 860;
   const NAMED_WAITS = 6;
+  const FEWEST_FOR_MEDIAN = 5; // elections in a decade
   const WAIT_LEVELS = [0, 10, 30, 100, 200, 400, 700, 1000];
   const SIGNS = {
     "=": "is",
@@ -98,6 +99,7 @@ const Compare = (() => {
 
   // --- words ---------------------------------------------------------------------------------------------------------
 
+  const inSentence = text => text.replace(/^.(?![A-Z])/, first => first.toLowerCase());
   const signsOf = column => (isDate(column) ? DATE_SIGNS : SIGNS);
   const counted = (number, nouns) => `${number.toLocaleString("en")} ${nouns[number === 1 ? 0 : 1]}`;
 
@@ -142,47 +144,43 @@ const Compare = (() => {
     return column ? `${column.label} ${signsOf(column)[sign] ?? sign} ${value}` : text;
   }
 
+  function describeTests(conditions) {
+    const tests = conditions.map(text => inSentence(describeCondition(text)));
+    return tests.length && `where ${tests.join(" and ")}`;
+  }
+
   function describeCount({ query, rows, total }) {
-    const tests = view.where.map(text => describeCondition(text).replace(/^.(?![A-Z])/, first => first.toLowerCase()));
-    if (query.words.length) tests.push(`the row has “${view.q}”`);
     return [
+      query.named && `${query.named.name}:`,
       rows.length < total && `${rows.length ? rows.length.toLocaleString("en") : "None"} of`,
       `${counted(total, NOUNS[view.table])} on record`,
       view.region && `in ${view.region.replace(/^(EU|Americas|Caribbean)$/, "the $1")}`,
       describePeriod(query),
-      tests.length && `where ${tests.join(" and ")}`,
+      query.words.length && `with “${view.q}”`,
+      describeTests(view.where),
     ]
       .filter(Boolean)
       .join(" ");
   }
 
   /** Return what could not be judged: pairs of a sentence and the places. */
-  function gapsOf({ query, rows, unjudged, missing, late, interrupted, ruled }) {
+  function gapsOf({ query, places, rows, unjudged, missing, late, interrupted, ruled }) {
+    const noun = NOUNS[view.table];
     const placesOf = some => [...new Set(some.map(row => row.place.name))];
+    const namesOf = some => some.map(place => place.name);
+    const where = some => (places.length === 1 ? "" : ` for ${counted(some.length, NOUNS.countries)}`);
     const unsorted = rows.filter(row => isUnknown(row.cells[query.sort.name]));
     return [
+      [`${counted(unjudged.length, noun)} could not be judged, as a value is not known.`, placesOf(unjudged)],
+      [`The chart leaves out ${counted(unsorted.length, noun)} whose value is not known.`, placesOf(unsorted)],
+      [`Nothing of that time is on record${where(missing)}.`, namesOf(missing)],
       [
-        `${counted(unjudged.length, ["row", "rows"])} could not be judged, as a value is not known.`,
-        placesOf(unjudged),
-      ],
-      [`${counted(unsorted.length, ["row has", "rows have"])} no known value to sort by.`, placesOf(unsorted)],
-      [
-        `Nothing of that time is on record for ${counted(missing.length, NOUNS.countries)}.`,
-        missing.map(place => place.name),
-      ],
-      [
-        `Earlier rows may be missing for ${counted(late.length, NOUNS.countries)}.`,
+        `Earlier ${noun[1]} may be missing${where(late)}.`,
         late.map(place => `${place.name} (from ${place.rows[0].first.slice(0, 4)})`),
       ],
-      [
-        `For months, no government is on record in ${counted(interrupted.length, NOUNS.countries)}.`,
-        interrupted.map(place => place.name),
-      ],
-      [
-        `For some years, only who ruled is on record in ${counted(ruled.length, NOUNS.countries)}.`,
-        ruled.map(place => place.name),
-      ],
-    ].filter(([, places]) => places.length);
+      [`For months, no government is on record${where(interrupted)}.`, namesOf(interrupted)],
+      [`For some years, only who ruled is on record${where(ruled)}.`, namesOf(ruled)],
+    ].filter(([, names]) => names.length);
   }
 
   function drawSummary() {
@@ -222,40 +220,81 @@ const Compare = (() => {
     $("#gaps").replaceChildren(
       ...gaps.map(([text, names]) => create("details", {}, create("summary", {}, text), names.join(", "))),
     );
-    chart.dataset.key = [`${describeCount(found)}.`, ...gaps.map(([text]) => text)].join(" ");
-    chart.dataset.assumption = rows.some(row => row.cells.is_assumed) ? "With events of your own." : "";
   }
 
   // --- the chart: numbers as they are; of anything else, how many rows have each value --------------------------------
 
-  function labelOf({ cells, first }) {
-    if (view.table === "countries") return cells.name;
+  const marksOf = cells => (cells.unchecked || cells.cause_unchecked ? "*" : "") + (cells.is_assumed ? "‡" : "");
+  const isNumber = column => ["integer", "number"].includes(column.type);
+  const isWait = column => view.table === "elections" && /^days_(waited|to_)/.test(column.name);
+
+  /** Return the place that all the rows are of, if there is one. */
+  function onlyPlace() {
+    const [first] = found.rows;
+    return found.rows.every(row => row.place === first.place) ? first?.place : undefined;
+  }
+
+  /** Return when a row began: the year, and the month too if another row of its place has that year. */
+  function whenOf(row) {
+    const year = row.first.slice(0, 4);
+    const isShared = row.place.rows.some(other => other.first !== row.first && other.first.startsWith(year));
+    return isShared ? formatDate(row.first.slice(0, 7)) : year;
+  }
+
+  /** Return the name of a row's bar. The chart of one place has that in its title. */
+  function labelOf(row, isOfOnePlace = false) {
+    const { cells } = row;
+    if (view.table === "countries") return cells.name + marksOf(cells);
     const who = "person" in cells && cells.leader ? `${cells.leader}, ` : "";
-    const isRunning =
-      !found.query.day && (cells.outcome === "open" || cells.in_office) && found.query.sort.name.startsWith("days");
+    const where = isOfOnePlace ? "" : `${cells.name} `;
     const office = cells.waited_for && cells.waited_for !== "government" ? `, for a ${cells.waited_for}` : "";
-    return `${who}${cells.name} ${first.slice(0, 4)}${office}${isRunning ? " (so far)" : ""}`;
+    return `${who}${where}${whenOf(row)}${office}${marksOf(cells)}`;
+  }
+
+  /** Return what a row's number of days needs beside it, if they did not end as the others. */
+  function remarkOf({ cells }) {
+    const { table, sort, day } = found.query;
+    if (sort.name === "days_waited") return table.remarks[cells.outcome] || undefined;
+    return sort.name === "days_in_office" && cells.in_office && !day ? table.remarks.open : undefined;
+  }
+
+  function numberBar(row, isOfOnePlace) {
+    const value = row.cells[found.query.sort.name];
+    return { label: labelOf(row), shortLabel: labelOf(row, isOfOnePlace), value, remark: remarkOf(row) };
   }
 
   function tally(labels) {
     const counts = new Map();
     for (const label of labels) counts.set(label, (counts.get(label) ?? 0) + 1);
-    return [...counts];
+    return [...counts].map(([label, value]) => ({ label, value }));
   }
 
-  /** Return the chart's title, and its bars as pairs of label and number. */
-  function barsOf({ query: { sort }, rows }) {
-    const known = rows.filter(row => !isBlank(row.cells[sort.name]));
-    const cells = known.map(row => row.cells[sort.name]);
-    if (["integer", "number"].includes(sort.type))
-      return [sort.label, known.map((row, index) => [labelOf(row), cells[index]])];
-    const title = `${sort.label}: number of ${NOUNS[view.table][1]}`;
-    if (isDate(sort)) {
+  /** Return a bar for each value of a column that is no number, as long as the rows that have it are many. */
+  function talliedBars(rows, column) {
+    const cells = rows.map(row => row.cells[column.name]);
+    if (isDate(column)) {
       const years = tally(cells.map(cell => cell.slice(0, 4)));
-      return [title, years.length <= MAX_BARS ? years : tally(cells.map(cell => `${cell.slice(0, 3)}0s`))];
+      return years.length <= MAX_BARS ? years : tally(cells.map(cell => `${cell.slice(0, 3)}0s`));
     }
-    const labels = sort.type === "list" ? cells.flat() : known.map(row => formatCell(row.cells, sort));
-    return [title, tally(labels).sort((a, b) => b[1] - a[1])];
+    const labels = column.type === "list" ? cells.flat() : rows.map(row => formatCell(row.cells, column));
+    return tally(labels).sort((a, b) => b.value - a.value);
+  }
+
+  function drawBars(bars) {
+    const values = bars.map(bar => bar.value);
+    const low = Math.min(0, ...values);
+    const span = Math.max(0, ...values) - low || 1;
+    for (const { label, shortLabel = label, value, remark } of bars) {
+      const number = value.toLocaleString("en", { maximumFractionDigits: found.query.sort.decimals });
+      const bar = create("div", {}, create("i"), create("b", {}, number));
+      if (remark) bar.append(create("small", {}, remark));
+      const name = create("span", {}, shortLabel);
+      const item = create("li", { className: value < 0 ? "negative" : "" }, name, bar);
+      item.style.setProperty("--x", (Math.min(value, 0) - low) / span);
+      item.style.setProperty("--w", Math.abs(value) / span);
+      item.dataset.row = JSON.stringify({ label, value, remark });
+      chart.querySelector("ol").append(item);
+    }
   }
 
   // --- the chart of waits: a dot for each election, at its day and as high as the wait was long ------------------------
@@ -273,10 +312,12 @@ const Compare = (() => {
     return (sorted[Math.floor(middle)] + sorted[Math.ceil(middle)]) / 2;
   }
 
+  /** Draw the dots, and return the rows that have their names beside them. */
   function drawWaits(rows, column) {
     const yearOf = row => 1970 + Date.parse(row.first) / (365.25 * 24 * 3600 * 1000);
     const decadeOf = row => 10 * Number(row.first.slice(0, 3));
     const daysOf = row => row.cells[column.name];
+    const describe = row => Export.joined(" ", `${labelOf(row)}: ${daysOf(row).toLocaleString("en")}`, remarkOf(row));
     const decades = [...new Set(rows.map(decadeOf))].sort();
     const start = decades[0];
     const end = decades.at(-1) + 10;
@@ -291,64 +332,111 @@ const Compare = (() => {
     for (let year = start; year < end; year += 10) marks.push(placed("span", "decade", x(year), 0, year));
     for (const row of rows) {
       const dot = placed("span", "wait", x(yearOf(row)), y(daysOf(row)));
-      dot.title = `${labelOf(row)}: ${counted(daysOf(row), ["day", "days"])}`;
-      dot.dataset.row = JSON.stringify({ label: labelOf(row), date: row.first, value: daysOf(row) });
+      dot.title = describe(row);
+      dot.dataset.row = JSON.stringify({
+        label: labelOf(row),
+        date: row.first,
+        value: daysOf(row),
+        remark: remarkOf(row),
+      });
       marks.push(dot);
     }
+    const medians = [];
     for (const decade of decades) {
-      const middle = median(rows.filter(row => decadeOf(row) === decade).map(daysOf));
+      const waits = rows.filter(row => decadeOf(row) === decade).map(daysOf);
+      if (waits.length < FEWEST_FOR_MEDIAN) continue;
+      const middle = median(waits);
+      medians.push(`${decade}s ${Math.round(middle)}`);
       const line = placed("span", "median", x(decade), y(middle), create("b", {}, Math.round(middle)));
       line.style.width = `${(100 * 10) / (end - start)}%`;
       marks.push(line);
     }
-    let lastNamed = Infinity;
+    const named = [];
     for (const row of longest.slice(0, NAMED_WAITS)) {
-      if (y(lastNamed) - y(daysOf(row)) < 0.06) continue; // the two names would touch
+      if (named.length && y(daysOf(named.at(-1))) - y(daysOf(row)) < 0.06) continue; // the two names would touch
       const at = x(yearOf(row));
-      marks.push(
-        placed("span", at > 0.5 ? "name before" : "name", at, y(daysOf(row)), `${labelOf(row)}: ${daysOf(row)}`),
-      );
-      lastNamed = daysOf(row);
+      marks.push(placed("span", at > 0.5 ? "name before" : "name", at, y(daysOf(row)), describe(row)));
+      named.push(row);
     }
-    const key = "A dot is an election, and a line the median of its decade. The scale is compressed towards the top.";
-    chart.dataset.title = "Days of waiting for a government";
-    chart.querySelector(".over-time").replaceChildren(create("p", {}, key), create("div", {}, ...marks));
+    const key = [
+      "A dot is an election.",
+      medians.length && `A line is the median of a decade with ${FEWEST_FOR_MEDIAN} or more.`,
+      "The scale is compressed towards the top.",
+    ];
+    const legend = create("p", { className: "legend" }, Export.joined(" ", ...key));
+    chart.querySelector(".over-time").append(legend, create("div", {}, ...marks));
+    chart.dataset.alt = Export.joined(
+      " ",
+      `The longest: ${longest.slice(0, NAMED_WAITS).map(describe).join("; ")}.`,
+      medians.length && `Medians: ${medians.join("; ")}.`,
+    );
+    return named;
+  }
+
+  // --- the chart with its title and notes ----------------------------------------------------------------------------
+
+  /** Draw the rows that have a value; return what the chart is of, and the rows that it names. */
+  function drawRows(rows, place) {
+    const { sort } = found.query;
+    const subject = sort.name === "days_waited" && isWait(sort) ? "Days from election to government" : sort.label;
+    if (isWait(sort) && place) {
+      const inTurn = rows.toSorted((a, b) => a.first.localeCompare(b.first));
+      drawBars(inTurn.map(row => numberBar(row, true)));
+      return { subject, named: rows };
+    }
+    if (isWait(sort) && rows.length > MAX_BARS) {
+      return { subject, named: drawWaits(rows, sort) };
+    }
+    const bars = isNumber(sort) ? rows.map(row => numberBar(row, Boolean(place))) : talliedBars(rows, sort);
+    drawBars(bars.slice(0, MAX_BARS));
+    const counting = isNumber(sort) ? "" : ` (number of ${NOUNS[view.table][1]})`;
+    const cut = bars.length > MAX_BARS ? `, the first ${MAX_BARS} of ${bars.length.toLocaleString("en")}` : "";
+    return { subject: subject + counting + cut, named: isNumber(sort) ? rows.slice(0, MAX_BARS) : [] };
+  }
+
+  /** Return the caveats that concern the places of the chart, and what the marks of its named rows mean. */
+  function notesOf(named, place) {
+    const places = new Set(found.rows.map(row => row.place));
+    const own = some => some.filter(other => places.has(other));
+    const gaps = gapsOf({
+      ...found,
+      places: [...places],
+      unjudged: found.unjudged.filter(row => places.has(row.place)),
+      missing: [],
+      late: place ? [] : own(found.late), // the subtitle of one place says when its rows begin
+      interrupted: own(found.interrupted),
+      ruled: own(found.ruled),
+    });
+    const notes = gaps.map(([text]) => text);
+    if (named.some(row => marksOf(row.cells).includes("*"))) notes.push("* Not wholly checked against a source.");
+    return notes.join(" ");
+  }
+
+  /** Return how many rows one place has and of which years, and what they were chosen by. */
+  function describeRowsOfPlace() {
+    const years = found.rows.map(row => row.first.slice(0, 4)).sort();
+    const range = [...new Set([years[0], years.at(-1)])].join(" to ");
+    const span = ["leaders", "cabinets"].includes(view.table) ? `begun ${range}` : range;
+    const tests = describeTests(view.where.filter(text => !text.startsWith("name=")));
+    const chosenBy = Export.joined(" ", found.query.words.length && `with “${view.q}”`, tests);
+    return Export.joined(", ", `${counted(years.length, NOUNS[view.table])} on record`, span, chosenBy);
   }
 
   function drawChart() {
-    const { sort } = found.query;
-    const known = found.rows.filter(row => !isBlank(row.cells[sort.name]));
-    const isOverTime = view.table === "elections" && sort.name.startsWith("days_") && known.length > MAX_BARS;
+    const known = found.rows.filter(row => !isBlank(row.cells[found.query.sort.name]));
+    const place = view.table === "countries" ? undefined : onlyPlace();
     for (const drawing of chart.querySelectorAll("ol, .over-time")) drawing.replaceChildren();
+    delete chart.dataset.alt;
     chart.hidden = !known.length;
-    if (isOverTime) drawWaits(known, sort);
-    else drawBars();
-    chart.querySelector("p").textContent = chart.dataset.title;
-  }
+    if (chart.hidden) return;
 
-  function drawBars() {
-    const [title, every] = barsOf(found);
-    const bars = every.slice(0, MAX_BARS);
-    const values = bars.map(bar => bar[1]);
-    const low = Math.min(0, ...values);
-    const span = Math.max(0, ...values) - low || 1;
-    chart.dataset.title =
-      every.length > MAX_BARS ? `${title}, the first ${MAX_BARS} of ${every.length.toLocaleString("en")}` : title;
-    chart.querySelector("ol").replaceChildren(
-      ...bars.map(([label, value]) => {
-        const bar = create(
-          "div",
-          {},
-          create("i"),
-          create("b", {}, value.toLocaleString("en", { maximumFractionDigits: found.query.sort.decimals })),
-        );
-        const item = create("li", { className: value < 0 ? "negative" : "" }, create("span", {}, label), bar);
-        item.style.setProperty("--x", (Math.min(value, 0) - low) / span);
-        item.style.setProperty("--w", Math.abs(value) / span);
-        item.dataset.row = JSON.stringify({ label, value });
-        return item;
-      }),
-    );
+    const { subject, named } = drawRows(known, place);
+    chart.dataset.title = place ? `${place.name}: ${inSentence(subject)}` : subject;
+    chart.dataset.key = `${place ? describeRowsOfPlace() : describeCount(found)}.`;
+    chart.dataset.note = notesOf(named, place);
+    chart.dataset.assumption = known.some(row => row.cells.is_assumed) ? "‡ With events of your own." : "";
+    chart.querySelector("p").textContent = chart.dataset.title;
+    document.body.dataset.place = place?.name ?? (view.region || "The world");
   }
 
   // --- the table -----------------------------------------------------------------------------------------------------
@@ -387,12 +475,11 @@ const Compare = (() => {
         ),
       );
     const classOf = column => `${column.type} of-${column.name}${column === query.sort ? " sorted" : ""}`;
-    const marks = cells => (cells.unchecked || cells.cause_unchecked ? "*" : "") + (cells.is_assumed ? "‡" : "");
     const line = row =>
       create(
         "tr",
         {},
-        create("th", { scope: "row" }, create("a", { href: linkOf(row) }, row.cells.name), marks(row.cells)),
+        create("th", { scope: "row" }, create("a", { href: linkOf(row) }, row.cells.name), marksOf(row.cells)),
         ...columns.slice(1).map(column => create("td", { className: classOf(column) }, formatCell(row.cells, column))),
       );
     if (focused && columns[1] === query.sort) $("#rows").parentElement.scrollLeft = 0; // on a phone, the sorted column has moved there
@@ -417,7 +504,7 @@ const Compare = (() => {
     const option = column => new Option(column.label, column.name);
     const main = table.main.map(name => Select.columnOf(table, name));
     const others = table.columns
-      .filter(column => !main.includes(column))
+      .filter(column => !main.includes(column) && !column.isMissing)
       .sort((a, b) => a.label.localeCompare(b.label, "en"));
     menu.replaceChildren(...main.map(option), create("optgroup", { label: "More" }, ...others.map(option)));
   }

@@ -3,8 +3,33 @@
 (() => {
   const $ = query => document.querySelector(query);
   const all = (query, root = document) => [...root.querySelectorAll(query)];
-  const { embeddedId, address, framing, create } = Export;
+  const { LICENCE, embeddedId, home, address, metadata, sourceLine, hasOwnLicence, create, joined } = Export;
   if (!embeddedId) return;
+
+  /** Return what stands above a figure, and what stands below it. */
+  function framing(figure) {
+    const { title, key, dateline, assumption, note, source } = metadata(figure);
+    const line = (className, text) => text && create("p", { className }, text);
+    const link = (href, text) => create("a", { href, target: "_blank" }, text);
+    return [
+      create(
+        "div",
+        { className: "framing" },
+        line("dateline", dateline),
+        title && create("h1", {}, title),
+        line("assumption", assumption),
+        line("lede", key),
+      ),
+      create(
+        "p",
+        { className: "framing credit" },
+        note && `${note} `,
+        !source && `${sourceLine(figure)} `,
+        link(address(figure), joined(" · ", "Formateur", home.replace(/^.*?\/\//, ""))),
+        ...(hasOwnLicence(figure) ? [] : [" · Data: ", link(LICENCE, "CC BY 4.0")]),
+      ),
+    ];
+  }
 
   function showAlone() {
     for (const old of all(".framing")) old.remove();

@@ -1,7 +1,9 @@
 "use strict";
 /* What goes with a figure that leaves its page. The formats and their form are in saving.js.
-   A figure is a <figure id> whose rows carry JSON in data-row. The body says where and when: data-place, data-dated,
-   and data-hash, the address of what is shown. A page that changes its figures fires "shown" on the document. */
+   A figure is a <figure id> whose rows carry JSON in data-row. It may have data-title, data-key (its subtitle),
+   data-note (caveats on its rows), data-alt (what it shows, if its rows have no words), and a legend of that class.
+   The body says where and when: data-place, data-dated, and data-hash, the address of what is shown.
+   A page that changes its figures fires "shown" on the document. */
 const Export = (() => {
   const LICENCE = "https://creativecommons.org/licenses/by/4.0/";
   const $ = query => document.querySelector(query);
@@ -53,6 +55,7 @@ const Export = (() => {
       key: figure.dataset.key ?? key,
       dateline: joined(", ", page.place, page.dated || `retrieved ${today()}`),
       assumption: caveat && own.startsWith(caveat) ? own : joined(" ", caveat, own),
+      note: figure.dataset.note,
       source: figure.querySelector(":scope > figcaption.source")?.cloneNode(true),
     };
   }
@@ -62,29 +65,6 @@ const Export = (() => {
     const hidden = figure.matches(".counting") ? ".of-brief" : "#ballot-source";
     for (const part of line?.querySelectorAll(`${without}, ${hidden}`) ?? []) part.remove();
     return line?.textContent.replace(/\s+/g, " ").trim() ?? "Source: Formateur.";
-  }
-
-  function framing(figure, title = metadata(figure).title) {
-    const { key, dateline, assumption, source } = metadata(figure);
-    const line = (className, text) => text && create("p", { className }, text);
-    const link = (href, text) => create("a", { href, target: "_blank" }, text);
-    return [
-      create(
-        "div",
-        { className: "framing" },
-        line("dateline", dateline),
-        title && create("h1", {}, title),
-        line("assumption", assumption),
-        line("lede", key),
-      ),
-      create(
-        "p",
-        { className: "framing credit" },
-        !source && `${sourceLine(figure)} `,
-        link(address(figure), joined(" · ", "Formateur", home.replace(/^.*?\/\//, ""))),
-        ...(hasOwnLicence(figure) ? [] : [" · Data: ", link(LICENCE, "CC BY 4.0")]),
-      ),
-    ];
   }
 
   // --- tables --------------------------------------------------------------------------------------------------------
@@ -119,7 +99,7 @@ const Export = (() => {
     const menu = create("details", { className: "export" }, create("summary", {}, "Save, copy or cite"));
     menu.ontoggle = async () => {
       if (!menu.open) return;
-      loading ??= Promise.all(["trace.js", ...($("#builder") ? ["chart.js"] : []), "saving.js"].map(load));
+      loading ??= Promise.all(["trace.js", "sheet.js", ...($("#builder") ? ["chart.js"] : []), "saving.js"].map(load));
       await loading;
       Saving.open(figure, menu);
     };
@@ -140,14 +120,11 @@ const Export = (() => {
   return {
     LICENCE,
     embeddedId,
-    isSite,
-    isServed,
     home,
     caveat,
     address,
     metadata,
     sourceLine,
-    framing,
     hasOwnLicence,
     csvOf,
     download,

@@ -1,72 +1,65 @@
 "use strict";
 /* The form under a figure, and its formats: a picture, a table, an embed or a citation. The chart of seats is drawn
-   from its data (chart.js), and any other figure is traced from the page (trace.js). A typed title is only ever text. */
+   from its data (chart.js), and any other figure is traced from the page (sheet.js). A typed title is only ever text. */
 const Saving = (() => {
-  const { LICENCE, isSite, isServed, home, caveat, address, metadata, sourceLine, framing, hasOwnLicence } = Export;
+  const { LICENCE, home, caveat, address, metadata, sourceLine, hasOwnLicence } = Export;
   const { csvOf, download, create, joined, textOf, today } = Export;
   const $ = query => document.querySelector(query);
   const all = (query, root) => [...root.querySelectorAll(query)];
   const page = document.body.dataset;
   const DOTS_PER_METRE = 11811; // 300 dpi
+  const POINTS_PER_MM = 72 / 25.4;
+  const TYPING_PAUSE = 250; // milliseconds; tracing a thousand dots after each letter would hold up the next
+  const MAX_DESCRIBED = 600; // letters of alt text that the rows may take
+  // Lengths are in pixels, and for print in points. A traced figure is laid out in `layout` pixels, and then scaled.
+  const SIZES = {
+    desktop: { label: "Screen, 600 px", width: 600, layout: 600, title: 22, text: 14, small: 12 },
+    phone: { label: "Screen, 360 px", width: 360, layout: 360, title: 18, text: 13, small: 11 },
+    column: {
+      label: "Print, 85 mm",
+      mm: 85,
+      width: 85 * POINTS_PER_MM,
+      layout: 400,
+      title: 11.5,
+      text: 7.5,
+      small: 7.1,
+    },
+    page: { label: "Print, 175 mm", mm: 175, width: 175 * POINTS_PER_MM, layout: 800, title: 15, text: 9, small: 7.5 },
+  };
+  const asSentence = text => text.replace(/(?<![.?])$/, ".");
   const isChart = figure => figure.matches("figure.count:has(~ #builder)");
 
   // --- pictures ------------------------------------------------------------------------------------------------------
 
-  async function font() {
-    if (!isSite) return $("style").textContent.match(/data:font[^)]+/)[0];
-    const response = isServed && (await fetch("libre-franklin.woff2").catch(() => null));
-    if (!response?.ok) return null;
-    return `data:font/woff2;base64,${btoa(String.fromCharCode(...new Uint8Array(await response.arrayBuffer())))}`;
-  }
-
-  // Only text can be traced, not the words that a style adds.
-  function spellOut(sheet) {
-    for (const node of all("details:not([open]) > :not(summary)", sheet)) node.remove();
-    for (const node of all("b", sheet)) {
-      const { content, display } = getComputedStyle(node, "::before");
-      if (content.startsWith('"')) node.prepend(create(display === "block" ? "div" : "span", {}, content.slice(1, -1)));
-    }
-    sheet.classList.add("spelled-out");
-  }
-
-  async function traced(figure, { title }) {
-    const [face] = await Promise.all([font(), document.fonts.ready]);
-    const [head, foot] = framing(figure, title);
-    const sheet = create("div", { className: "sheet exported" }, head, figure.cloneNode(true), foot);
-    figure.after(sheet);
-    try {
-      spellOut(sheet);
-      return Trace.page(sheet, title || metadata(figure).title, face);
-    } finally {
-      sheet.remove();
-    }
-  }
-
   // No option takes away the line that names a scenario, a presumption or a doubt.
-  const noteOf = figure => joined(" ", metadata(figure).assumption, isChart(figure) && Builder.view().doubts);
+  function noteOf(figure) {
+    const { assumption, note } = metadata(figure);
+    return joined(" ", assumption, isChart(figure) ? Builder.view().doubts : note);
+  }
 
+  /** Return the wordings of the source line, the fullest first. */
   function sourcesOf(figure) {
-    if (!isChart(figure)) return [sourceLine(figure, ".control, .further-sources")];
     const licence = hasOwnLicence(figure) ? "" : " CC BY 4.0.";
+    if (!isChart(figure)) return [sourceLine(figure, ".control, .further-sources") + licence];
     const publishers = $(".poll") ? [] : Builder.view().publishers; // the seats of a poll are the reader's
     return Counts.sourceLines({ publishers }).flatMap(line => [`${line}.${licence}`, `${line}.`]);
   }
 
-  const drawn = (figure, options) =>
-    Chart.draw(Builder.view(), { ...options, note: noteOf(figure), sources: sourcesOf(figure) });
-
-  async function svg(figure, options) {
-    return new Blob([await (isChart(figure) ? drawn : traced)(figure, options)], { type: "image/svg+xml" });
+  async function svg(figure, chosen) {
+    const options = { ...chosen, size: SIZES[chosen.size], note: noteOf(figure), sources: sourcesOf(figure) };
+    const drawing = isChart(figure) ? Chart.draw(Builder.view(), options) : await Sheet.draw(figure, options);
+    return new Blob([drawing], { type: "image/svg+xml" });
   }
 
   async function png(figure, options) {
     const image = create("img", { src: URL.createObjectURL(await svg(figure, options)) });
     await image.decode();
-    const mm = isChart(figure) && Chart.SIZES[options.size].mm;
+    const { mm } = SIZES[options.size];
     const width = mm ? Math.round((mm * DOTS_PER_METRE) / 1000) : 2 * image.width;
     const canvas = create("canvas", { width, height: Math.round((width * image.height) / image.width) });
     const context = canvas.getContext("2d");
-    if (isChart(figure)) Object.assign(context, { fillStyle: "#fff" }).fillRect(0, 0, canvas.width, canvas.height);
+    context.fillStyle = "#fff";
+    context.fillRect(0, 0, canvas.width, canvas.height);
     context.drawImage(image, 0, 0, canvas.width, canvas.height);
     URL.revokeObjectURL(image.src);
     const file = await new Promise(done => canvas.toBlob(done));
@@ -94,7 +87,8 @@ const Saving = (() => {
   }
 
   function csv(figure, { title }) {
-    const assumption = noteOf(figure);
+    const { note } = metadata(figure);
+    const assumption = isChart(figure) ? noteOf(figure) : metadata(figure).assumption;
     const [source] = sourcesOf(figure);
     const dated = isChart(figure) && { date: Counts.data.day };
     const rows = rowsOf(figure).map(row => ({
@@ -102,15 +96,45 @@ const Saving = (() => {
       ...dated,
       ...(title && { "chart title": title }),
       ...(assumption && { assumption }),
+      ...(note && { note }),
       source,
     }));
     const columns = [...new Set(rows.flatMap(Object.keys))];
     return csvOf([columns, ...rows.map(row => columns.map(column => row[column]))]);
   }
 
+  /** Return the words of an element as they are read out, without footnotes and controls. */
+  function wordsOf(node) {
+    if (node instanceof Text) return node.data;
+    if (node.matches(".s, .only-js, title, [aria-hidden]")) return "";
+    const parts = [...node.childNodes].map(wordsOf).filter(words => words.trim());
+    return parts
+      .join(node.matches("tr, li") ? ", " : " ")
+      .replace(/\s+/g, " ")
+      .replace(/ ,/g, ",")
+      .trim();
+  }
+
+  /** Return what a traced figure shows: in its own words, or else those of its rows, or of its legend. */
+  function describeFigure(figure) {
+    if (figure.dataset.alt) return figure.dataset.alt;
+    const linesOf = query =>
+      all(query, figure)
+        .map(row => row.getAttribute("title") || wordsOf(row))
+        .filter(Boolean);
+    let lines = linesOf("[data-row], tr");
+    if (!lines.length) lines = linesOf("ul.legend > li, :not(ul).legend");
+    const told = [];
+    for (const line of lines) {
+      if (told.join("").length < MAX_DESCRIBED) told.push(line.replace(/\.$/, ""));
+    }
+    if (lines.length > told.length) told.push(`and ${lines.length - told.length} more`);
+    return told.length ? `${told.join("; ")}.` : "";
+  }
+
   function citation(figure) {
     const { title, dateline, assumption } = metadata(figure);
-    const what = `Formateur: “${title.replace(/(?<![.?])$/, ".")}”`;
+    const what = `Formateur: “${asSentence(title)}”`;
     const record = `Record of ${$("[data-record-date]").dataset.recordDate}.`;
     const retrieved = page.dated && `Retrieved ${today()}.`;
     const licence = !hasOwnLicence(figure) && "Data: CC BY 4.0.";
@@ -168,18 +192,12 @@ const Saving = (() => {
     const field = (label, tag, fields, ...children) => create("label", {}, label, create(tag, fields, ...children));
     const box = (label, fields) =>
       create("label", { className: "box" }, create("input", { type: "checkbox", ...fields }), label);
-    const title = field("Title", "input", { name: "title", maxLength: 300, autocomplete: "off" });
-    if (!isChart(figure)) return [title];
+    const sizes = Object.entries(SIZES).map(([key, { label }]) => new Option(label, key));
     return [
-      title,
+      field("Title", "input", { name: "title", maxLength: 300, autocomplete: "off" }),
       field("Subtitle", "input", { name: "subtitle", maxLength: 300, autocomplete: "off" }),
-      field(
-        "Size",
-        "select",
-        { name: "size" },
-        ...Object.entries(Chart.SIZES).map(([key, { label }]) => new Option(label, key)),
-      ),
-      box("Legend", { name: "hasLegend", checked: true }),
+      field("Size", "select", { name: "size" }, ...sizes),
+      (isChart(figure) || Sheet.hasLegend(figure)) && box("Legend", { name: "hasLegend", checked: true }),
       box("Black and white", { name: "isGrey" }),
       field("Alt text", "textarea", { name: "alt", rows: 4 }),
     ];
@@ -211,36 +229,42 @@ const Saving = (() => {
 
   /** Return what the fields say until a reader types in them. */
   function defaultsOf(figure) {
-    const { title } = metadata(figure);
-    if (!isChart(figure)) return { title };
-    const view = Builder.view();
-    const subtitle = `${page.place}, ${page.dated}. ${view.subtitle}`;
-    return { title, subtitle, alt: joined(" ", Chart.describe(view, subtitle), noteOf(figure)) };
+    const { title, key } = metadata(figure);
+    const isPlaceInTitle = title.startsWith(`${page.place}:`);
+    const dateline = page.dated && (isPlaceInTitle ? `As of ${page.dated}.` : `${page.place}, ${page.dated}.`);
+    const subtitle = joined(" ", dateline, isChart(figure) ? Builder.view().subtitle : key);
+    const description = isChart(figure)
+      ? Chart.describe(Builder.view(), subtitle)
+      : joined(" ", asSentence(title), subtitle, describeFigure(figure));
+    return { title, subtitle, alt: joined(" ", description, noteOf(figure)) };
   }
 
-  function showPreview(image, drawing) {
-    image.onload = ({ target }) => URL.revokeObjectURL(target.src);
-    image.src = URL.createObjectURL(new Blob([drawing], { type: "image/svg+xml" }));
+  function showPreview(image, file) {
+    URL.revokeObjectURL(image.src);
+    image.src = URL.createObjectURL(file);
   }
 
   function createForm(figure, menu) {
     const status = create("p", { ariaLive: "polite" });
-    const preview = isChart(figure) && create("img", { alt: "Preview of the chart" });
+    const preview = create("img", { alt: "Preview of the chart" });
     const form = create("div", { className: "options" }, ...createFields(figure));
     const fields = all("[name]", form);
     const typed = new Set();
     const options = () =>
       Object.fromEntries(fields.map(field => [field.name, field.type === "checkbox" ? field.checked : field.value]));
-    function refresh() {
-      if (!menu.open) return;
+    async function refresh() {
+      if (!menu.open || figure.closest("[hidden]")) return;
       const defaults = defaultsOf(figure);
       for (const field of fields.filter(({ name }) => name in defaults && !typed.has(name)))
         field.value = defaults[field.name];
-      if (preview) showPreview(preview, drawn(figure, options()));
+      showPreview(preview, await svg(figure, options()));
     }
+    let timer;
     form.oninput = ({ target }) => {
       typed.add(target.name);
-      refresh();
+      clearTimeout(timer);
+      if (isChart(figure)) refresh();
+      else timer = setTimeout(refresh, TYPING_PAUSE);
     };
     document.addEventListener("shown", () => {
       status.replaceChildren(); // it was of another day or scenario

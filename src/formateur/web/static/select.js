@@ -170,6 +170,13 @@ const Select = (() => {
 
   const isInEu = ({ eu: [joined, left] }, first, last) => Boolean(joined) && joined <= last && first <= left;
 
+  /** Return the place whose name is all that was searched for. In a table of events, Iran may be another's patron. */
+  function placeNamed(table, search) {
+    if (table.isOfEvents || table.name === "countries") return undefined;
+    const name = fold(search);
+    return table.places.find(place => fold(place.name) === name || place.aliases.includes(name));
+  }
+
   function parseQuery(table, view) {
     const [dayBegins, until] = view.date ? daysOf(view.date) : [FIRST_DAY, OPEN_END];
     const since = view.since ? daysOf(view.since)[0] : dayBegins;
@@ -181,6 +188,7 @@ const Select = (() => {
     const missing = [...conditions.map(({ column }) => column), sortColumn].find(column => column.isMissing);
     if (missing) throw new Problem(missing.credit);
     const bounds = conditions.filter(({ column, sign }) => column.isOwnDate && ["=", ">", ">="].includes(sign));
+    const named = placeNamed(table, view.q);
     return {
       table,
       since,
@@ -189,7 +197,8 @@ const Select = (() => {
       region: view.region,
       day: since === until && since,
       earliest: bounds.map(condition => condition.firstDay).reduce(later, since),
-      words: fold(view.q).split(" ").filter(Boolean),
+      named,
+      words: named ? [] : fold(view.q).split(" ").filter(Boolean),
       sort: sortColumn,
       isDescending: sort.startsWith("-"),
     };
@@ -249,9 +258,9 @@ const Select = (() => {
   }
 
   /** Return the places in the region that no condition on the place itself rules out. */
-  function placesOf({ table, region, since, until, conditions }) {
+  function placesOf({ table, region, since, until, conditions, named }) {
     const onPlace = conditions.filter(({ column }) => column.name in table.places[0].cells);
-    return table.places
+    return (named ? [named] : table.places)
       .filter(place => !region || place.regions.includes(region))
       .filter(place => region !== "EU" || isInEu(place, table.name === "countries" ? OPEN_END : since, until))
       .filter(place => onPlace.every(condition => test(condition, { cells: place.cells, place })));

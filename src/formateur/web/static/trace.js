@@ -2,7 +2,9 @@
 /* Trace what the browser has laid out as a plain SVG: boxes, lines of text, and the drawings within.
    It knows no kind of figure, and writes only what drawing programs read: no classes, no variables, no HTML. */
 const Trace = (() => {
-  const FONT = "'Libre Franklin', Helvetica, Arial, sans-serif";
+  const FONT = "Arial, Helvetica, sans-serif";
+  const GAMMA = 2.2;
+  const SVG = "http://www.w3.org/2000/svg";
   const SHAPE = /^(id|d|[xy][12]?|c[xy]|r|width|height|pattern\w+)$/;
   // XML has no way to write most control characters.
   const escapeXml = text =>
@@ -13,6 +15,8 @@ const Trace = (() => {
   const formatValue = value => (typeof value === "number" ? +value.toFixed(2) : escapeXml(value));
   const place = ({ x, y, width, height }) => ({ x, y, width, height });
   const context = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
+
+  let pageWidth;
 
   function tag(name, fields, inside = "") {
     const given = Object.entries(fields).filter(([, value]) => value != null);
@@ -29,9 +33,16 @@ const Trace = (() => {
     return alpha ? `#${((red << 16) | (green << 8) | blue).toString(16).padStart(6, "0")}` : "none";
   }
 
+  /** Return the grey that is as bright as a colour #rrggbb, so that every contrast stays. */
+  function greyOf(color) {
+    const [red, green, blue] = color.match(/\w\w/g).map(part => (parseInt(part, 16) / 255) ** GAMMA);
+    const level = Math.round(255 * (0.2126 * red + 0.7152 * green + 0.0722 * blue) ** (1 / GAMMA));
+    return `#${level.toString(16).padStart(2, "0").repeat(3)}`;
+  }
+
   const fontFields = style => ({
     "font-size": parseFloat(style.fontSize),
-    "font-weight": Math.round(style.fontWeight / 100 - 0.01) * 100,
+    "font-weight": style.fontWeight > 500 ? 700 : 400,
     "letter-spacing": parseFloat(style.letterSpacing) || null,
   });
 
@@ -75,7 +86,7 @@ const Trace = (() => {
   function lines(node) {
     const ranges = [];
     for (const { 0: letter, index } of node.data.matchAll(/\S/gu)) {
-      const range = new Range();
+      const range = node.ownerDocument.createRange();
       range.setStart(node, index);
       range.setEnd(node, index + letter.length);
       const top = [...range.getClientRects()].at(-1)?.top;
@@ -87,7 +98,8 @@ const Trace = (() => {
 
   // A line keeps its length in a program that lacks the font.
   function text(line, style, floor) {
-    const { x, y, width, bottom } = line.getBoundingClientRect();
+    const { left, y, width, bottom } = line.getBoundingClientRect();
+    const x = Math.max(0, Math.min(left, pageWidth - width)); // the first and last label of an axis may jut out
     if (bottom > floor) return "";
     context.font = `${style.fontSize} ${style.fontFamily}`;
     const bounds = { x, y: y + context.measureText("").fontBoundingBoxAscent };
@@ -95,23 +107,26 @@ const Trace = (() => {
     return tag("text", { ...bounds, ...fontFields(style), ...length, fill: paint(style.color) }, escapeXml(line));
   }
 
-  const layer = node => (node instanceof Element && +getComputedStyle(node).zIndex) || 0;
+  // The nodes are in a frame, whose classes are not those of this window.
+  const isText = node => node.nodeType === Node.TEXT_NODE;
+  const layer = node => (!isText(node) && +getComputedStyle(node).zIndex) || 0;
   const children = node => [...node.childNodes].sort((a, b) => layer(a) - layer(b));
 
-  // Text below the floor is cut off on the page.
+  // What lies below the floor is cut off on the page.
   function element(node, floor = Infinity) {
     const style = getComputedStyle(node);
     const bounds = place(node.getBoundingClientRect());
     if (style.display === "none" || style.visibility === "hidden" || style.opacity === "0") return "";
+    if (bounds.y >= floor) return "";
     if (style.overflow === "hidden") floor = bounds.y + bounds.height;
     const child = item =>
-      item instanceof Text
+      isText(item)
         ? lines(item)
             .map(line => text(line, style, floor))
             .join("")
         : element(item, floor);
     const background = (style.borderRadius === "50%" ? dot : box)(bounds, style);
-    const inside = node instanceof SVGElement ? drawing(node, bounds, style) : children(node).map(child).join("");
+    const inside = node.namespaceURI === SVG ? drawing(node, bounds, style) : children(node).map(child).join("");
     return +style.opacity < 1 ? tag("g", { opacity: style.opacity }, background + inside) : background + inside;
   }
 
@@ -152,14 +167,18 @@ const Trace = (() => {
     return tag(name, { ...fields, ...fontFields(style), "text-anchor": style.textAnchor }, escapeXml(node.textContent));
   }
 
-  function page(root, title, font) {
-    const { x, y, width, height } = root.getBoundingClientRect();
-    const size = { width, height: Math.floor(height) };
-    const face = `@font-face { font-family: "Libre Franklin"; font-weight: 100 900; src: url(${font}); }`;
-    const head = tag("title", {}, escapeXml(title)) + (font ? tag("style", {}, face) : "");
-    const fields = { xmlns: "http://www.w3.org/2000/svg", ...size, viewBox: `${x} ${y} ${width} ${size.height}` };
-    return tag("svg", { ...fields, "font-family": FONT }, head + element(root));
+  /** Return the text of an SVG of an element at the top left of its window. The options are those of Sheet.draw. */
+  function page(root, { size, title, subtitle, alt, isGrey }) {
+    const width = root.offsetWidth;
+    const height = root.offsetHeight;
+    const onPaper = size.mm && { width: `${size.mm}mm`, height: `${((size.mm * height) / width).toFixed(2)}mm` };
+    const fields = { xmlns: SVG, width, height, ...onPaper, viewBox: `0 0 ${width} ${height}`, role: "img" };
+    const head = tag("title", {}, escapeXml(title || subtitle)) + tag("desc", {}, escapeXml(alt));
+    pageWidth = width;
+    let picture = element(root);
+    if (isGrey) picture = picture.replace(/(?<=(?:fill|stroke)=")#\w{6}/g, greyOf);
+    return tag("svg", { ...fields, "font-family": FONT }, head + picture);
   }
 
-  return { page, tag, escapeXml };
+  return { page, greyOf, tag, escapeXml };
 })();

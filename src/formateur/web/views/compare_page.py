@@ -16,6 +16,7 @@ from formateur.record.catalog.party_classes import Classification
 from formateur.record.polity import Polity
 from formateur.report.document.columns import Column
 from formateur.report.document.messages import phrase
+from formateur.report.polity.election_waits import describe_outcome
 from formateur.report.world.class_columns import (
     describe_classification,
     is_class_column,
@@ -158,8 +159,8 @@ def compare_page(table: str, formations: Sequence[ListedFormation], today: date)
     return render(
         "compare.html.j2",
         "select.js",
-        "compare.js",
         *EXPORT_SCRIPTS,
+        "compare.js",
         in_site=True,
         title="Compare countries, leaders, cabinets and elections",
         description="Who has governed where and for how long, what ended it, and the wait for it.",
@@ -231,6 +232,7 @@ def _script(
         "sort": DEFAULT_SORTS[table],
         "shown": shown,
         "main": MAIN_COLUMNS[table],
+        "remarks": {outcome: describe_outcome(outcome) for outcome in VALUES["outcome"]},
         "postwar": POSTWAR,
         "maxVacancy": MAX_VACANCY_DAYS,
         "notEnded": NOT_ENDED,

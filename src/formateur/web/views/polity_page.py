@@ -48,6 +48,7 @@ from formateur.report.polity.coalition_builder import (
     counted_vote,
     create_builders,
 )
+from formateur.report.polity.election_waits import LabelledWait, election_waits
 from formateur.report.polity.polity_report import polity_report
 from formateur.report.polity.story import Story
 from formateur.report.wording.assemble import provenance_of
@@ -446,6 +447,12 @@ class PolityPage:
         """The strip of governments."""
         return government_strip(self.sections["governments"].display_rows, self.situation.day)
 
+    @cached_property
+    def waits(self) -> list[LabelledWait]:
+        """The wait after each election, if there are several to compare."""
+        waits = election_waits(self.situation)
+        return waits if len(waits) > 1 else []
+
     @property
     def formations(self) -> dict[str, str]:
         """The pages of the polity's formations that had begun, with when; the latest first."""
@@ -511,6 +518,13 @@ class PageSources:
     def other_counts(self) -> Evidence:
         """That for the seats in `PolityPage.other_counts`."""
         return seat_evidence(self.page.shown, self.page.counts[1].chamber)
+
+    @property
+    def waits(self) -> Evidence:
+        """That for the governments that ended a wait, the oldest first, and for the seats."""
+        rows = reversed(self.page.sections["governments"].display_rows)
+        heads = [row["head"] for row in rows if row["wait"] is not None]
+        return evidence_in(*heads) + self.page.seat_sources
 
     @property
     def rules(self) -> Evidence:

@@ -6,16 +6,18 @@ from typing import Any
 
 from formateur.report.document.reports import Report
 from formateur.report.document.sections import Passage
-from formateur.web.render import render
+from formateur.web.render import EXPORT_SCRIPTS, render
 
 
 def reform_page(report: Report) -> str:
     """Render a page on what a reform would have done, as one file."""
     return render(
         "reform.html.j2",
+        *EXPORT_SCRIPTS,
         in_site=False,
         title=report.headline,
         description=" ".join(map(str, report.lead[1:])),
+        about=report.title,
         page=report,
         passages=report.find(Passage),
         bands=[*_bands(report)],

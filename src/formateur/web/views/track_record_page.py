@@ -7,7 +7,7 @@ from formateur.report.document.layout import Typesetter, numeric_columns
 from formateur.report.document.messages import phrase
 from formateur.report.document.sections import Passage, Table
 from formateur.report.listings.track_record_report import track_record_report
-from formateur.web.render import render
+from formateur.web.render import EXPORT_SCRIPTS, render
 
 MAX_RADIUS = 4  # in per cent of an axis
 
@@ -21,8 +21,9 @@ def _plot(table: Table, cells_by_row: list[list[str]]) -> dict[str, Any]:
         radius = round(max(MAX_RADIUS * sqrt(row["n"] / most), 1), 1)
         text = phrase("track-plot-dot", forecast=cells[0], observed=cells[1], number=row["n"])
         low, high = (round(100 * (1 - row[key]), 1) for key in ("low", "high"))
-        dots.append({"x": x, "y": y, "low": low, "high": high, "radius": radius, "text": text})
-    return {"title": table.title, "dots": dots}
+        place = {"x": x, "y": y, "low": low, "high": high, "radius": radius}
+        dots.append({**place, "text": text, "row": row})
+    return {"id": table.topic.replace("_", "-"), "title": table.title, "dots": dots}
 
 
 def track_record_page() -> str:
@@ -38,6 +39,7 @@ def track_record_page() -> str:
     limits, exceptions, saved, notes = report.find(Passage)
     return render(
         "track-record.html.j2",
+        *EXPORT_SCRIPTS,
         in_site=True,
         here="track-record.html",
         about=report.title,

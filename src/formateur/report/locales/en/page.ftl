@@ -336,6 +336,14 @@ page-title = { $topic ->
     [seat_changes] Seats before the election, and now
    *[governments] Governments since 1945
 }
+page-wait-remark = { $outcome ->
+    [open] so far
+    [another_election] until a new election
+    [annulled] until it was annulled
+    [abolished] until parliament was abolished
+    [coup] until a coup
+   *[government] {""}
+}
 page-column = { $column ->
     [step] Step
     [note] What it takes
