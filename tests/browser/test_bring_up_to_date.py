@@ -58,6 +58,7 @@ def check_layout(page: Page, heading: str) -> None:
 
 def test_two_countries_are_fetched_reviewed_and_kept(page: Page) -> None:
     page.goto("austria.html")
+    page.get_by_text("Edit", exact=True).click()
     page.get_by_role("link", name="Bring it up to date").click()
     check_layout(page, "Which countries?")
     page.get_by_text("More countries").click()

@@ -102,6 +102,7 @@ def test_two_editors_and_a_reader_share_one_record(
     anna, ben, rita = (log_in(browser, client, name) for name in ("anna", "ben", "rita"))
     enter_defection(anna, 2)
     press(anna, "Keep it")
+    anna.get_by_text("Edit", exact=True).click()
     anna.get_by_text("The desk’s events 1").click()
     press(anna, "Correct:", "link")
     seats = anna.locator("#server-add").get_by_label("Seats")
@@ -120,6 +121,7 @@ def test_two_editors_and_a_reader_share_one_record(
     assert press(anna, "Keep it") == 200
     # Ben's page reloads by itself, and `press` must not take that for the page that it waits for.
     expect(ben.locator("#server-events li")).to_contain_text("Added by anna", timeout=TIMEOUT_MS)
+    ben.get_by_text("Edit", exact=True).click()
     press(ben, "Who changed what", "link")
     assert Axe().run(ben).violations_count == 0
     press(ben, "Undo: Corrected by anna")

@@ -35,6 +35,8 @@ def test_a_reader_keeps_an_event_breaks_the_file_and_takes_the_event_back(
         page.goto(f"{site}slovakia.html", timeout=TIMEOUT_MS)
         headline, tools = page.locator("h1"), page.locator("#server-tools")
         before = headline.inner_text()
+        expect(tools.get_by_text("Add what happened")).to_be_hidden()
+        tools.get_by_text("Edit", exact=True).click()
         tools.get_by_text("Add what happened").click()
         tools.get_by_label("What happened, in one sentence").fill("Fico resigns")
         tools.get_by_label("Where you read it").fill("https://example.org/report")
@@ -64,10 +66,36 @@ def test_a_reader_keeps_an_event_breaks_the_file_and_takes_the_event_back(
         file.write_text(text, encoding="utf-8")
         expect(problems).to_be_hidden()
 
+        tools.get_by_text("Edit", exact=True).click()
         tools.get_by_text("Your events").click()
         tools.get_by_role("button", name="Take back").click()
         expect(headline).to_have_text(before)
         assert errors == []
+
+
+def test_analysis_comes_first_and_a_link_opens_what_is_behind_the_button(
+    browser: Browser, site: str
+) -> None:
+    with browser.new_page() as page:
+        page.goto(f"{site}iraq-2022-02-07.html", timeout=TIMEOUT_MS)
+        analysis, tools = (
+            page.locator(name).bounding_box() for name in ("#routes", "#server-tools")
+        )
+        assert analysis["y"] + analysis["height"] <= tools["y"]
+        editing = "#server-add, a[href^='history.html'], a[href^='update.html']"
+        expect(page.locator(editing).filter(visible=True)).to_have_count(0)
+        page.get_by_role("link", name="History", exact=True).click()
+        expect(page.locator("#server-tools")).to_be_hidden()
+
+        page.goto(f"{site}slovakia.html?form=overdue#server-add", timeout=TIMEOUT_MS)
+        expect(page.get_by_text("Add what happened", exact=True)).to_be_in_viewport()
+        expect(page.get_by_label("Where you read it")).to_be_visible()
+
+
+def test_an_old_link_to_a_day_leads_to_that_day(browser: Browser, site: str) -> None:
+    with browser.new_page() as page:
+        page.goto(f"{site}germany.html#1975-06-01", timeout=TIMEOUT_MS)
+        expect(page.locator("h1")).to_contain_text("Schmidt", timeout=TIMEOUT_MS)
 
 
 def test_a_change_of_the_file_does_not_cancel_a_link(browser: Browser, site: str) -> None:
@@ -112,7 +140,7 @@ def test_scenarios_and_days_need_no_script(browser: Browser, site: str) -> None:
         page.get_by_role("button", name="Assume it").click()
         page.get_by_role("link", name="The SPD leaves the cabinet").click()
         expect(page.locator("h1")).to_contain_text("208 of 630")
-        tools.get_by_role("link", name="Take back").click()
+        page.locator("#server-assumptions").get_by_role("link", name="Take back").click()
         tools.get_by_text("Go to another day").click()
         tools.get_by_label("Day to show").fill("1975-06-01")
         tools.get_by_role("button", name="Show that day").click()

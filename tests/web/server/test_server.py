@@ -106,7 +106,7 @@ def test_the_other_pages_and_the_static_files_are_those_of_the_site(client: Clie
 @pytest.mark.costly
 def test_each_assumption_can_be_taken_back(client: Client) -> None:
     page = client.get("/germany.html?if=SPD+leaves+the+cabinet&if=Merz+resigns&if=")
-    assert links_after(page.text, "server-tools")[:2] == [
+    assert links_after(page.text, "server-assumptions")[:2] == [
         "germany.html?if=Merz+resigns",
         "germany.html?if=SPD+leaves+the+cabinet",
     ]
