@@ -32,7 +32,7 @@ from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import format_day, phrase, say, say_note, table_evidence
 from formateur.report.document.reports import Report
-from formateur.report.document.sections import Passage, Sentence, Table
+from formateur.report.document.sections import Passage, Sentence, Table, Tag
 from formateur.report.document.tables import build_table, table_report
 from formateur.storage.files import load_formation, load_period
 from formateur.storage.lookup import find_constitution, find_polity, formation_headers
@@ -770,7 +770,7 @@ def _remaining_deadlocks(spans: Sequence[Row]) -> Passage:
         return passage
     longest = max(deadlocked, key=itemgetter("days"))
     hint = say_note("reform-why", formation=longest["formation"], date=longest["from"])
-    return replace(passage, sentences=(*passage.sentences, hint))
+    return replace(passage, sentences=(*passage.sentences, hint.tagged(Tag.COMMAND)))
 
 
 def _describe_periods(spans: Sequence[Row], actual: set[str], reformed: set[str]) -> list[Sentence]:

@@ -142,9 +142,11 @@ def test_an_old_address_without_a_table_is_of_the_countries(page: Page) -> None:
 
 
 @pytest.mark.parametrize("view", ["where=far_right=yes", "table=cabinets&sort=populist"])
-def test_a_site_says_how_to_get_the_classes_and_shows_no_empty_list(page: Page, view: str) -> None:
+def test_a_site_says_why_it_lacks_the_classes_and_shows_no_empty_list(
+    page: Page, view: str
+) -> None:
     visit(page, f"compare.html#{view}")
-    expect(page.locator("#problem")).to_contain_text("formateur update --from populist")
+    expect(page.locator("#problem")).to_contain_text("may not be passed on")
     expect(page.locator("#result")).to_be_hidden()
 
 

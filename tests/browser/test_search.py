@@ -314,7 +314,7 @@ def test_a_misspelt_address_leads_to_the_nearest_page(page: Page) -> None:
 def test_a_day_without_a_page_offers_the_one_before(name: str, nearest: str, page: Page) -> None:
     page.goto(f"{HOST}{name}.html")
     expect(page.locator("#nearest a").first).to_have_attribute("href", re.compile(nearest))
-    expect(page.locator("#any-day")).to_contain_text(f"--date {name[-10:]}")
+    expect(page.locator("#any-day")).to_contain_text("formateur serve")
 
 
 def test_the_key_of_the_map_opens_its_list(page: Page) -> None:

@@ -387,6 +387,11 @@ def two_dates_run_together(answers: Answers, patch: Patch) -> None:
     patch.setitem(vars(answers.page), "report", with_lead(answers.page.report, text=text))
 
 
+@breaks(pages.the_page_sends_nobody_to_the_terminal)
+def an_answer_names_an_option(answers: Answers, patch: Patch) -> None:
+    add_to_page(answers, "<p>The others are listed with --full.</p>")
+
+
 @breaks(pages.the_page_says_nothing_twice)
 def the_headline_is_repeated(answers: Answers, patch: Patch) -> None:
     add_to_page(answers, str(answers.html.h1))

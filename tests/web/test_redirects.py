@@ -73,4 +73,4 @@ def test_a_single_file_links_to_no_site_and_says_where_the_method_is() -> None:
     html = render("list.html.j2", in_site=False, title="", description="", rows=[])
     page = BeautifulSoup(html, "html.parser")
     assert not page.select("[role=search], footer a, script[src]")
-    assert "formateur list --coverage" in page.select("footer")[0].text
+    assert "formateur serve" in page.select("footer")[0].text

@@ -36,6 +36,11 @@ NO_FIGURE = re.compile(r"\b\d\d? [A-Z][a-z]+( \d{4})?|[\d,]+ (days|times)|\b(19|
 WITHOUT_COUNT = ("news-marked", "news-ruling", "news-talks", "news-withdrew")
 DAY = rf"\d+ (?:{'|'.join(month_name[1:])})"
 TWO_DATES = re.compile(rf"{DAY}( \d{{4}})? on (or before )?{DAY}")
+# A command other than that which starts the server, or an option.
+TERMINAL = re.compile(
+    r"\bformateur (?:add|brief|check|coalitions|export|forecast|list|new|page|read|timeline|update|why)\b"
+    r"|(?<![\w-])--[a-z]+"
+)
 MIN_WORDS = 6  # of a sentence that must not be repeated
 
 
@@ -354,6 +359,12 @@ def no_date_is_followed_by_another(answers: Answers) -> None:
 def the_page_says_nothing_twice(answers: Answers) -> None:
     repeated = repeated_sentences(answers.html)
     assert repeated == [], repeated
+
+
+@invariant("page")
+def the_page_sends_nobody_to_the_terminal(answers: Answers) -> None:
+    named = TERMINAL.findall(answers.html.get_text(" "))
+    assert named == [], named
 
 
 def repeated_sentences(html: BeautifulSoup) -> list[str]:

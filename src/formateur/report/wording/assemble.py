@@ -398,4 +398,5 @@ def _describe_additions(situation: Situation) -> Iterator[Sentence]:
     if disputed:
         files = {event.file for event in merged} - {str(user_record(polity.id))}
         place = " --overlay ".join([polity.id, *sorted(Path(file).name for file in files)])
-        yield say_note("record-review", number=len(disputed[:-MAX_NOTICES]), place=place)
+        review = say_note("record-review", number=len(disputed[:-MAX_NOTICES]), place=place)
+        yield review.tagged(Tag.COMMAND)

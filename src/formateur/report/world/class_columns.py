@@ -25,7 +25,8 @@ def is_class_column(name: str) -> bool:
 def describe_classification(classification: Classification | None) -> str:
     """Say who classes the parties, where and for which years; or else how to get that."""
     if classification is None:
-        return phrase("compare-no-classes", command=FETCH_COMMAND)
+        remedy = phrase("compare-fetch-classes", command=FETCH_COMMAND)
+        return f"{phrase('compare-no-classes')} {remedy}"
     return phrase(
         "compare-classes",
         edition=classification.edition,

@@ -1,6 +1,5 @@
 """The page on which one pastes a report, and its answer. Nothing of the report is kept."""
 
-import re
 from datetime import date
 
 from formateur.errors import FormateurError
@@ -11,6 +10,7 @@ from formateur.record.catalog.library import is_shared
 from formateur.storage.files import load_period
 from formateur.storage.lookup import find_period
 from formateur.web.render import render, templates
+from formateur.web.server.remedies import for_browser
 from formateur.web.views.report_page import report_page
 
 
@@ -40,6 +40,4 @@ def reading_page(text: str, file: bytes | None, day: date | None, country: str, 
         )
         return report_page(read_article(article, period=period, day=day, today=today), in_site=True)
     except FormateurError as error:
-        refusal = re.sub(r"add --place.*", "give its country and day below", str(error))
-        refusal = refusal.partition(", or write:")[0]
-        return form_page(refusal=refusal, text=text, day=day or "", country=country)
+        return form_page(refusal=for_browser(str(error)), text=text, day=day or "", country=country)

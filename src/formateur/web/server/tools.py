@@ -1,7 +1,6 @@
 """The tools that the server adds to a page: what ``server-tools.html.j2`` shows."""
 
 import json
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
@@ -30,21 +29,11 @@ from formateur.web.addresses import day_page
 from formateur.web.server.event_forms import PREFIX, EventForm, FormKind, Values
 from formateur.web.server.forms import MAX_SENTENCE, NewEvent, PageQuery
 from formateur.web.server.inbox_page import InboxItem
+from formateur.web.server.remedies import for_browser
 from formateur.web.server.replies import page_address
 from formateur.web.server.user_files import UserFile
 
 OPENING_SENTENCES = 2
-# Messages are written for the command line; a page has other remedies.
-PAGE_WORDING = {
-    r"'formateur list --sentences' lists what can be said": (
-        "say who does what: a party leaves the cabinet, stays away, or backs somebody; "
-        "or begin with 'Note:'"
-    ),
-    r"^--source:": "The source",
-    r" or with: formateur add --replaces \S+": "",
-    r"with --if": "under “What if”",
-    r"an --if of its own": "a sentence of its own",
-}
 
 
 @dataclass(frozen=True, slots=True)
@@ -217,8 +206,7 @@ def describe_error(error: Exception) -> str:
         text = f"the file {error.filename} cannot be used: {error.strerror}"
     else:
         text = str(error)
-    for pattern, wording in PAGE_WORDING.items():
-        text = re.sub(pattern, wording, text)
+    text = for_browser(text)
     return text if text.endswith(":") else sentence(text)
 
 

@@ -7,7 +7,6 @@ from formateur.editing.change_log import Author
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize, fold_text
 from formateur.importers.contact import (
-    CONTACT_VARIABLE,
     WHY_CONTACT,
     read_contact,
     save_contact,
@@ -20,22 +19,13 @@ from formateur.report.listings.stale import overdue_items
 from formateur.web.render import render, templates
 from formateur.web.server.forms import Review, UpdateQuery, UpdateRequest
 from formateur.web.server.offers import read_offers, withdraw_offers
+from formateur.web.server.remedies import for_browser
 from formateur.web.server.replies import Reply, page_address, redirect
 from formateur.web.server.tools import describe_error
 from formateur.web.server.update_job import STEPS, Updater, UpdateRun
 from formateur.web.server.views import refusal
 
 UPDATE_PAGE = "update"
-# The remedies of the command line, as they apply in a browser.
-REMEDIES = {
-    "use formateur add": "enter it under “Add what happened” on the country’s page",
-    "if its polls stand in another article, run": (
-        "you can try a poll under “Enter a poll” on its page, or import another article with"
-    ),
-    "add --with-discarded": "tick “Offer again what was discarded”",
-    "add --anyway": "run: formateur update --from polls --anyway",
-    f" ({CONTACT_VARIABLE})": "",
-}
 
 
 def start_update(updater: Updater, form: UpdateRequest, author: Author, today: date) -> Reply:
@@ -124,7 +114,6 @@ def _heading(place: str) -> str:
 
 def _reword(line: str) -> str:
     """Return a ``line`` of an update as the page shows it."""
-    for remedy, wording in REMEDIES.items():
-        line = line.replace(remedy, wording)
+    line = for_browser(line)
     begins_with_address = re.match(r"\S+[.:]\S", line)
     return line if begins_with_address else capitalize(line.strip())

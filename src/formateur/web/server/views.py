@@ -50,6 +50,7 @@ from formateur.web.server.event_forms import (
 )
 from formateur.web.server.forms import PageQuery
 from formateur.web.server.inbox_page import InboxItem, find_item, read_report, recent_polling_day
+from formateur.web.server.remedies import for_browser
 from formateur.web.server.replies import Reply, notice, page_address, redirect
 from formateur.web.server.routing import Target
 from formateur.web.server.tools import (
@@ -72,7 +73,7 @@ CORRECTABLE_DAYS = 15  # with events, in the list to choose from
 def site_files(page: Page, url: str | None) -> dict[str, bytes]:
     """Return the files of a page of the site by their names."""
     own = (name for name in library_polities() if user_record(name).is_file())
-    faults = list(filter(None, map(own_fault, own)))
+    faults = [for_browser(fault) for fault in map(own_fault, own) if fault]
     templates().globals.update(is_served=True, own_faults=faults, report_counts=report_counts())
     try:
         return dict(page.files(url))
@@ -397,4 +398,4 @@ def _describe_problems(error: Exception) -> list[str]:
 
 def _describe_problem(problem: Problem) -> str:
     kind = " (a warning)" if problem.warning else ""
-    return f"{Path(problem.file).name}, line {problem.line}{kind}: {problem.message}"
+    return f"{Path(problem.file).name}, line {problem.line}{kind}: {for_browser(problem.message)}"

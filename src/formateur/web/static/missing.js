@@ -45,7 +45,6 @@
     if (!title) return false;
     offer(results);
     document.querySelector("h1").textContent = `${title} has no page for ${Destinations.formatDate(day)}.`;
-    document.getElementById("any-day-command").textContent = `formateur page ${place} --date ${day}`;
     document.getElementById("any-page").hidden = true;
     return true;
   }

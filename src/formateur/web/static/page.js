@@ -91,7 +91,8 @@
       .join("&");
     const isEarlier = day && Date.parse(day) < Date.parse(`${document.body.dataset.dated} UTC`);
     const pages = all(".band a").map(link => link.getAttribute("href"));
-    const page = isEarlier ? (pages.findLast(href => href.slice(-15, -5) <= day) ?? pages[0]) : null;
+    let page = isEarlier ? (pages.findLast(href => href.slice(-15, -5) <= day) ?? pages[0]) : null;
+    if (isEarlier && !page && "served" in main.dataset) page = `${main.dataset.served}-${day}.html`;
     const search = [location.search.slice(1), query].filter(Boolean).join("&");
     if (page || query) location.replace((page ?? "") + (search && `?${search}`));
     else if (isEarlier) showNotice(`This link is of ${day}, which has no page here. For any day, run: formateur serve`);

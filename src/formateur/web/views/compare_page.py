@@ -258,9 +258,15 @@ def _column(table: str, column: Column, classification: Classification | None) -
         "isComplete": column.name not in NEVER_COMPLETE,
         "isParty": column.name in PARTY_COLUMNS,
         "isOwnDate": column.name in OWN_DATES,
-        "credit": describe_classification(classification) if is_class else "",
+        "credit": _credit(classification) if is_class else "",
         "isMissing": is_class and classification is None,
     }
+
+
+def _credit(classification: Classification | None) -> str:
+    if classification is None:
+        return phrase("compare-no-classes")
+    return describe_classification(classification)
 
 
 def _place(

@@ -486,7 +486,7 @@ class PolityPage:
         unmarked = [sentence for sentence in self.report.sentences if not is_marked(sentence)]
         above = [*self.report.find(Lead), *self.counts[:1], *unmarked]
         notes = [item for note in self.report.find(RecordNote) for item in note.sentences]
-        others = [item for item in notes if item.tag is not Tag.DOUBTS]
+        others = [item for item in notes if item.tag not in (Tag.DOUBTS, Tag.COMMAND)]
         return [*describe_doubts(above, self.shown), *others]
 
     @cached_property

@@ -48,7 +48,7 @@ evidence-scenario = The count on record, compared with the count under the assum
 evidence-record = Counted from the events on record.
 evidence-table = Counted from the rows of this answer's tables.
 evidence-deadlock = By the talks, votes and pledges on record, an attempt has failed or lacks the votes, and no other with a way to win has begun.
-evidence-waits = Counted from the elections and governments on record: formateur list --table elections.
+evidence-waits = Counted from the elections and governments on record.
 evidence-polls = A weighted average of the polls. { $credits }
 evidence-model = Formateur's model of { $model ->
     [vote] votes on their eve

@@ -41,7 +41,7 @@ reform-vote = { $date }: { $vote } { $would ->
     [need_a_successor] would have needed a successor
    *[go_to_a_run-off] would have gone to a run-off
 } ({ $why }).
-reform-more = And { SPELL($number) } more; --format json has all.
+reform-more = And { SPELL($number) } more, which the JSON has.
 reform-hardest = the hardest vote on the way, that for a speaker included
 reform-quota = { $is_same ->
     [yes] For { $vote }, it still takes { $after } of { $members } to be sure of winning, and { $stop } can block.
