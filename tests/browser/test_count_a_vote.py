@@ -237,10 +237,11 @@ def test_the_script_paints_a_chamber_as_python_does(visit: Visit) -> None:
 
 OUTSIDE = """svg => {
   const holder = document.body.appendChild(document.createElement("div"));
-  holder.innerHTML = svg;
-  const { width, height } = holder.firstChild.viewBox.baseVal;
-  const isOutside = box => box.x < 0 || box.y < 0 || box.x + box.width > width || box.y + box.height > height;
-  const texts = [...holder.querySelectorAll("text")].filter(text => isOutside(text.getBBox()));
+  const own = holder.attachShadow({ mode: "open" });  // with ids of its own
+  own.innerHTML = svg;
+  const paper = own.firstChild.getBoundingClientRect();
+  const isOutside = box => box.left < paper.left || box.top < paper.top || box.right > paper.right || box.bottom > paper.bottom;
+  const texts = [...own.querySelectorAll("text")].filter(text => isOutside(text.getBoundingClientRect()));
   holder.remove();
   return texts.map(text => text.textContent);
 }"""

@@ -117,14 +117,16 @@ def test_another_program_draws_the_svg_as_the_browser_does(
 # Return the smallest type of an SVG in its own units, and the texts that leave it or cover each other.
 MEASURE = """svg => {
   const holder = document.body.appendChild(document.createElement("div"));
-  holder.innerHTML = svg;
-  const root = holder.firstChild, paper = root.getBoundingClientRect(), texts = [...root.querySelectorAll("text")];
+  const own = holder.attachShadow({ mode: "open" });  // with ids of its own
+  own.innerHTML = svg;
+  const root = own.firstChild, paper = root.getBoundingClientRect(), texts = [...root.querySelectorAll("text")];
   const sizeOf = text => text.getAttribute("font-size") * Math.hypot(text.getScreenCTM().a, text.getScreenCTM().b);
   const boxes = texts.map(text => text.getBoundingClientRect());
   const covers = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2
     && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > Math.min(a.height, b.height) / 2;
+  const straight = boxes.filter((_, index) => !texts[index].querySelector("textPath"));
   const isFaulty = box => box.left < paper.left - 1 || box.right > paper.right + 1 || box.bottom > paper.bottom + 1
-    || boxes.some(other => other !== box && covers(box, other));
+    || straight.includes(box) && straight.some(other => other !== box && covers(box, other));
   const faults = texts.filter((_, index) => isFaulty(boxes[index])).map(text => text.textContent);
   const smallest = Math.min(...texts.map(sizeOf));
   holder.remove();

@@ -164,7 +164,14 @@ const Trace = (() => {
       transform: node.getAttribute("transform") ?? (style.transform === "none" ? null : style.transform),
     };
     if (name !== "text") return tag(name, fields, shapes(node));
-    return tag(name, { ...fields, ...fontFields(style), "text-anchor": style.textAnchor }, escapeXml(node.textContent));
+    return tag(name, { ...fields, ...fontFields(style), "text-anchor": style.textAnchor }, wordsOf(node));
+  }
+
+  function wordsOf(node) {
+    const words = escapeXml(node.textContent);
+    const curve = node.querySelector("textPath");
+    if (!curve) return words;
+    return tag("textPath", { href: curve.getAttribute("href"), startOffset: curve.getAttribute("startOffset") }, words);
   }
 
   /** Return the text of an SVG of an element at the top left of its window. The options are those of Sheet.draw. */
