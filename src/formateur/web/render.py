@@ -21,8 +21,8 @@ FONT = "libre-franklin.woff2"
 STYLES = ("formateur.css", "site.css", "polity.css", "forecast.css", "export.css")
 # The scripts of a page with figures. Such a page says what they are ``about``, and ``as_of`` when.
 EXPORT_SCRIPTS = ("trace.js", "export.js", "sheet.js", "saving.js", "embedded.js")
-# In a site, export.js loads these when a reader first wants to save a figure.
-ON_DEMAND = ("trace.js", "sheet.js", "chart.js", "saving.js")
+# In a site, export.js loads these when a reader first wants to save a figure, or for an embed.
+ON_DEMAND = ("trace.js", "sheet.js", "chart.js", "saving.js", "embedded.js")
 SITE_ONLY = ("embedded.js",)  # a single file cannot be embedded
 # A comment begins a line or follows a space, and a space follows its opening. No string does.
 COMMENT_OR_INDENT = re.compile(

@@ -4,7 +4,6 @@
   const $ = query => document.querySelector(query);
   const all = (query, root = document) => [...root.querySelectorAll(query)];
   const { LICENCE, embeddedId, home, address, metadata, sourceLine, hasOwnLicence, create, joined } = Export;
-  if (!embeddedId) return;
 
   /** Return what stands above a figure, and what stands below it. */
   function framing(figure) {

@@ -113,7 +113,9 @@ const Export = (() => {
   }
 
   const embeddedId = isSite && new URLSearchParams(location.search).get("embed");
-  if (!embeddedId) {
+  if (embeddedId) {
+    load("embedded.js");
+  } else {
     document.addEventListener("shown", addExportMenus);
     addExportMenus();
   }
