@@ -73,7 +73,8 @@ def test_a_button_adds_the_routes_that_coalitions_finds(client: Client) -> None:
     page = BeautifulSoup(client.get("/germany-2017-11-20.html").text, "html.parser")
     assert (len(page.select("button[name=routes]")), page.select("#found")) == (1, [])
     page = BeautifulSoup(client.get("/germany-2017-11-20.html?routes=1").text, "html.parser")
-    rows = fm.coalitions("Germany", date="2017-11-20", limit=12).table("routes").rows
+    limit = len(page.select("#bars .routes > li")) + 10
+    rows = fm.coalitions("Germany", date="2017-11-20", limit=limit).table("routes").rows
     assert page.select("#found li")
     assert [int(n.text) for n in page.select(".routes .n")] == [row["votes_for"] for row in rows]
 

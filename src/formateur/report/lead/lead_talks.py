@@ -151,8 +151,8 @@ def _election_ahead(ahead: ElectionAhead, words: Words) -> Draft:
         office = phrase(
             "talks-interim-office", status=words.situation.cabinet.status, office=office
         )
-    message = draft("talks-dissolved", *ahead.evidence, who=words.head, office=office, date=day)
-    return message.amend(is_past=ahead.is_past).taking(Aspect.DUE).resting_on(evidence)
+    message = draft("talks-dissolved", *ahead.evidence, who=words.head, office=office, date=day, is_past=ahead.is_past)
+    return message.taking(Aspect.DUE).resting_on(evidence)
 
 
 @word_finding.register

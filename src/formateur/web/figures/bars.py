@@ -87,7 +87,7 @@ def count_bar(
 
 
 def _color_of(party: PartySeats, page_colors: Mapping[str, ThemeColor]) -> ThemeColor:
-    if party.id in page_colors:
+    if party.id and party.id in page_colors:
         return page_colors[party.id]
     return assign_colors([party.color])[0] if party.id and party.color else NEUTRAL
 

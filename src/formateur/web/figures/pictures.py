@@ -81,7 +81,8 @@ def picture(situation: Situation, *, for_print: bool = False) -> Picture:
     content = PictureContent(situation, report, Outlook(situation).headline_chart)
     members = situation.composition().whole.members
     unknown = Sector("undeclared", "", (Slice("", NEUTRAL, members),))
-    view = content.view or View(members, (unknown,), Total(members, phrase("seats-size", upper=None)))
+    size = Total(members, phrase("seats-size", upper=None))
+    view = content.view or View(members, (unknown,), size)
     is_plain = content.seating is not None and content.seating.count.is_plain
     key = []
     for outline, text in _key(view, is_plain=is_plain):
