@@ -94,6 +94,14 @@ def test_it_opens_on_the_waits_with_a_dot_for_each_at_its_time(page: Page) -> No
     assert earlier["y"] > later["y"]
 
 
+def test_several_countries_are_searched_for_with_commas(page: Page) -> None:
+    visit(page, "compare.html")
+    page.fill("#view [name=q]", "Belgium, holland")
+    query = Query.parse(table="elections", where=["name=Belgium,Netherlands"])
+    rows = select(query, date(2999, 1, 1)).rows
+    expect(page.locator("main")).to_contain_text(f"Belgium, Netherlands: {len(rows)} elections")
+
+
 @pytest.mark.parametrize(
     ("search", "title"),
     [("Netherlands", "Netherlands"), ("holland", "Netherlands"), ("Ireland", "Ireland")],

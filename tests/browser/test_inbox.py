@@ -81,6 +81,6 @@ def test_news_goes_from_the_inbox_to_the_brief_and_a_scenario_needs_no_sentence(
     expect(page.locator("h1")).to_contain_text("208 of 630")
     expect(page.locator("#server-assumptions")).to_contain_text("SPD leaves the cabinet.")
     page.goto("iraq-2022-02-06.html")
-    page.locator("#routes > details.more > summary").first.click()
+    page.locator("#routes > details.more:has(.obstacles) > summary").click()
     click(page, "link", "What if they drop this?", within="#routes")
     expect(page.locator("#server-assumptions")).to_contain_text("boycott")

@@ -376,6 +376,13 @@ def the_story_lacks_the_election(answers: Answers, patch: Patch) -> None:
     answers.html.select_one(".chapters li").extract()
 
 
+@breaks(pages.no_pledge_tells_on_which_later_day_it_ended)
+def a_pledge_has_its_end(answers: Answers, patch: Patch) -> None:
+    item = answers.why.lead[0].evidence[0]
+    pledge = replace(item, kind="commits", text="Vox will back Feijóo until 16 November 2023")
+    answers.why = with_lead(answers.why, evidence=(pledge,))
+
+
 @breaks(pages.every_event_has_its_sources_or_leads_to_its_day)
 def an_event_has_no_link(answers: Answers, patch: Patch) -> None:
     answers.html.select_one("#events time a").unwrap()

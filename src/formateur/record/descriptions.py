@@ -64,13 +64,17 @@ def describe_office(office: str, situation: Situation) -> str:
 # --- what somebody has said -----------------------------------------------------------------------
 
 
+def describe_end(terms: Commitment) -> str:
+    """Return the words for the last day of a commitment, after a space; empty if it has none."""
+    return f" until {format_date(terms.until)}" if terms.until else ""
+
+
 def describe_terms(terms: Commitment, situation: Situation) -> str:
     """Return a commitment as a verb phrase that follows *will*, with its dates and conditions."""
     text = fill_template(terms.promise_template, terms, situation)
     if terms.sitting:
         text += f" on {format_date(terms.sitting)}"
-    if terms.until:
-        text += f" until {format_date(terms.until)}"
+    text += describe_end(terms)
     if terms.ballots:
         text += f", at the {join_list(terms.ballots)} ballot"
     if terms.except_:

@@ -15,6 +15,7 @@ WORLD_FEEDS = "feeds"  # the page that writes follow.atom and follow.ics
 RANGE_NAME = re.compile(r"(\D+)-([12]\d{3})(?:-(?:0[1-9]|1[0-2]))?", re.ASCII)
 # Days that had a page in a release, and keep it: the record ended there, or an event has moved.
 RELEASED_DAYS = {
+    "austria": ("2024-10-15",),
     "berlin": ("2026-11-28",),
     "bosnia": ("2018-10-22", "2026-11-13"),
     "bulgaria": ("2022-07-13", "2025-01-07"),

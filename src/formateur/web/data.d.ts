@@ -180,7 +180,13 @@ interface CoalitionData {
   counts: string;
   line: { seats: number; label: string } | null;
   lineLabel: string;
-  text: { caption: string; counted: string; verdicts: Record<string, string>; labels: Record<string, string> };
+  text: {
+    caption: string;
+    counted: string;
+    spare: string;
+    verdicts: Record<string, string>;
+    labels: Record<string, string>;
+  };
 }
 
 interface GroupData {

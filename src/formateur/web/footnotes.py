@@ -125,6 +125,8 @@ class Footnotes:
                 second_hand.append(link.format(self.number(source), name))
             else:
                 direct.append(link.format(self.number(source), short_citation(source)))
+        if not direct:  # "from at second hand" is no English
+            return [link.format(self.number(source), short_citation(source)) for source in sources]
         if second_hand:
             opening = Markup.escape(phrase("page-second-hand", publisher="{}"))
             second_hand[0] = opening.format(second_hand[0])

@@ -108,7 +108,7 @@ def figures(answers: Answers) -> Iterator[tuple[str, set[int]]]:
                 # The talks are the first option, which may be counted in the other chamber.
                 is_charted = bar.rows[0].key == "coalition" and row is options[0]
                 if is_charted and inside & {*row.supporters}:
-                    yield "seats in talks", {bar.rows[0].seats, view.total, row.votes_for}
+                    yield "seats in talks", {bar.rows[0].seats, view.total.seats, row.votes_for}
 
 
 @invariant()

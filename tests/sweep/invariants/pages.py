@@ -6,6 +6,7 @@ from calendar import month_name
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from copy import copy
+from datetime import datetime
 from functools import cache
 from itertools import pairwise
 
@@ -17,7 +18,7 @@ from formateur.analysis.goals.required_votes import steps_to_government
 from formateur.analysis.stability import assess_stability
 from formateur.constitution.step_text import step_label
 from formateur.record.catalog.library import RECORD_DATE, is_library_polity
-from formateur.report.document.sections import Comparison, Routes, SeatCount, Sentence
+from formateur.report.document.sections import Comparison, Routes, SeatCount, Sentence, evidence_in
 from formateur.report.lead.outlook import Outlook
 from formateur.report.polity.coalition_builder import CoalitionBuilder, create_builder
 from formateur.report.timeline.follow import evenings_of
@@ -341,6 +342,14 @@ def the_story_runs_from_the_first_day_to_the_day_shown(answers: Answers) -> None
     rows = [json.loads(str(row["data-row"])) for row in answers.html.select("#wait [data-row]")]
     listed += [day for row in rows for day in (row["date"], row["until"]) if day]
     assert max(listed, default="") <= str(answers.day), max(listed)
+
+
+@invariant("brief")
+def no_pledge_tells_on_which_later_day_it_ended(answers: Answers) -> None:
+    for item in evidence_in(*answers.brief.sections, *answers.why.sections):
+        for day in re.findall(rf" until ({DAY} \d{{4}})", item.text):
+            is_later = datetime.strptime(day, "%d %B %Y").date() > answers.day  # noqa: DTZ007
+            assert not (is_later and item.kind in ("commits", "changes")), item.text
 
 
 @invariant("page")

@@ -29,6 +29,47 @@ people:
   strasser: {name: Georg Strasser, pronoun: he, party: ovp}
   muchitsch: {name: Josef Muchitsch, pronoun: he, party: spo}
 events:
+  - date: 2024-09-29
+    commits:
+      id: ovp-no-kickl
+      by: [ovp]
+      refuses: {candidate: [kickl], office: chancellor}
+      firmness: red line
+      basis: reported
+      says: no coalition with an FPÖ under Kickl
+      depth: vote
+    # with hindsight: repeated after a meeting with Kickl on 15 October
+    sources: [dlf-2024-09-29, kurier-chronology, onvista-2024-10-22, suedtirol-2024-10-21]
+  - date: 2024-09-29
+    commits:
+      id: spo-no-kickl
+      by: [spo]
+      refuses: {candidate: [kickl], office: chancellor}
+      basis: reported
+      says: no cooperation with an FPÖ under Kickl
+      depth: vote
+    note: reported on polling day of all the other parties
+    sources: [br-2024-09-29]
+  - date: 2024-09-29
+    commits:
+      id: neos-no-kickl
+      by: [neos]
+      refuses: {candidate: [kickl], office: chancellor}
+      basis: reported
+      says: no cooperation with an FPÖ under Kickl
+      depth: vote
+    note: reported on polling day of all the other parties
+    sources: [br-2024-09-29]
+  - date: 2024-09-29
+    commits:
+      id: gruene-no-kickl
+      by: [gruene]
+      refuses: {candidate: [kickl], office: chancellor}
+      basis: reported
+      says: no cooperation with an FPÖ under Kickl
+      depth: vote
+    note: reported on polling day of all the other parties
+    sources: [br-2024-09-29]
   - date: 2024-10-02
     notice: {}
     note: it is of ÖVP and Greens; the President charges it with carrying on
@@ -45,17 +86,6 @@ events:
       about: Herbert Kickl as chancellor
       says: the far-right FPÖ, which came first, will govern only with Herbert Kickl as chancellor, and no other party will serve under him
     sources: [profil-2024-10-09, kurier-chronology, kleine-chronology, onvista-2024-10-22, freilich-2024-10-22]
-  - date: 2024-10-15
-    commits:
-      id: ovp-no-kickl
-      by: [ovp]
-      refuses: {candidate: [kickl], office: chancellor}
-      firmness: red line
-      basis: reported
-      says: no coalition with an FPÖ under Kickl
-      depth: vote
-    known_why: said after the meeting that day
-    sources: [kurier-chronology, onvista-2024-10-22, suedtirol-2024-10-21]
   - date: 2024-10-18
     commits:
       id: spo-never-with-fpo
@@ -425,6 +455,8 @@ events:
     sources: [suedtirol-2025-03-07]
 sources:
   apa-2025-01-05: {title: "Christian Stocker wird interimistischer ÖVP-Parteichef", description: "Stocker succeeds Nehammer as leader of the ÖVP", publisher: "APA", date: 2025-01-05, url: "https://apa.at/news/christian-stocker-wird-interimistischer-oevp-parteichef-3"}
+  dlf-2024-09-29: {description: "The FPÖ comes first, and Nehammer repeats that the ÖVP will form no coalition under Kickl", publisher: "Deutschlandfunk", date: 2024-09-29, url: "https://www.deutschlandfunk.de/rechtspopulistische-fpoe-bekommt-mit-rund-29-prozent-die-meisten-stimmen-bei-parlamentswahl-in-oeste-106.html"}
+  br-2024-09-29: {description: "On polling day, the other parties have ruled out working with the FPÖ under Kickl", publisher: "Bayerischer Rundfunk", date: 2024-09-29, url: "https://www.br.de/nachrichten/meldung/kanzler-nehammer-zeigt-sich-bei-wahl-in-oesterreich-zuversichtlich%2C3006bb701"}
   kurier-chronology: {description: "Why the talks of FPÖ and ÖVP failed, with a chronology since the election", publisher: "Kurier", date: 2025-02-12, url: "https://kurier.at/politik/inland/blau-tuerkis-koalitionsverhandlungen-chronologie-herbert-kickl-christian-stocker/403010001"}
   kleine-chronology: {description: "Chronology of the formation", publisher: "Kleine Zeitung", url: "https://www.kleinezeitung.at/politik/innenpolitik/19357571/chronologie-der-regierungsbildung"}
   onvista-2024-10-22: {description: "The President charges the ÖVP", publisher: "Reuters", date: 2024-10-22, via: {kind: copy, name: "onvista", url: "https://www.onvista.de/news/2024/10-22-oesterreichs-bundespraesident-beauftragt-oevp-mit-regierungsbildung-0-20-26321902"}}

@@ -76,7 +76,7 @@ milestones:
   councillors_choice: the choice of a prime minister by the House of Councillors
 deadlines:
   # Days of recess do not count.
-  councillors: {name: the choice of a prime minister by the House of Councillors, lasts: 10 days, from: designation, until: councillors_choice, late: appointment, cite: art. 67(2)}
+  councillors: {name: "the choice of a prime minister by the House of Councillors (if the houses differ, the lower one prevails)", lasts: 10 days, from: designation, until: councillors_choice, late: appointment, cite: art. 67(2)}
 dissolution:
   censure: {by: the cabinet, when: "within ten days of losing its confidence, instead of resigning", cite: "art. 69"}
   any_time: {by: the cabinet, when: "at any time, through the emperor", convention: true, cite: "art. 7"}

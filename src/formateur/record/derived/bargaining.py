@@ -122,7 +122,7 @@ def rounds_of_talks(situation: Situation) -> list[Round]:
             if event.fails_mandate(situation.procedure):
                 rounds = _after_failure(rounds, event.whom, situation)
         if isinstance(event, CabinetChange) and entry.day == situation.incoming.since:
-            rounds = [_as_amended(item, situation) for item in rounds]
+            rounds = [_as_amended(item, event, situation) for item in rounds]
         if not isinstance(event, Talks | Agreement):
             continue
         # A deal on the next government may be older than the fall of the last.
@@ -171,12 +171,20 @@ def _without_withdrawn_leader(item: Round, situation: Situation) -> Round:
     return item
 
 
-def _as_amended(item: Round, situation: Situation) -> Round:
+def _as_amended(item: Round, change: CabinetChange, situation: Situation) -> Round:
     """Return an agreed round with the parties that have joined, left or backed it since."""
     deal = situation.incoming
-    if item.status is not RoundStatus.AGREED or not deal.agreed:
+    if item.status is not RoundStatus.AGREED:
         return item
-    return replace(item, parties=deal.parties, support=deal.support, blocs=())
+    if deal.agreed:
+        return replace(item, parties=deal.parties, support=deal.support, blocs=())
+    # Its cabinet has been presented since, and whoever leaves that has left the deal.
+    gone = situation.parties_of(change.parties) if change.fate and not change.group else ()
+    if item.members.isdisjoint(gone):
+        return item
+    parties = tuple(party for party in item.parties if party not in gone)
+    support = tuple(party for party in item.support if party not in gone)
+    return replace(item, parties=parties, support=support, blocs=())
 
 
 def _after_unseen_mandate(rounds: list[Round], person: str, situation: Situation) -> list[Round]:

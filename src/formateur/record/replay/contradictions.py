@@ -51,12 +51,19 @@ def supersedes(new: Commitment, old: Commitment, procedure: Procedure) -> bool:
 
 
 def _is_newer_word(new: Commitment, old: Commitment, procedure: Procedure) -> bool:
-    """True if ``new`` takes another position on every candidate of ``old``."""
+    """True if ``new`` takes another position on every candidate, or the motion, of ``old``."""
+    if isinstance(new, Votes) and isinstance(old, Votes):
+        return _withholds_every_vote(new, old)
     kinds = (Backs, Refuses, Tolerates, Abstains)
     if not (isinstance(new, kinds) and isinstance(old, kinds)) or new.kind == old.kind:
         return False
     is_on_same = bool(old.targets) and {*old.targets} <= {*new.targets}
     return is_on_same and _is_same_office(new.subject, old.subject, procedure)
+
+
+def _withholds_every_vote(new: Votes, old: Votes) -> bool:
+    """True if ``new`` casts no vote on anything, and so not the one that ``old`` promises."""
+    return new.motion is None and new.votes in ("abstain", "absent") and old.votes != new.votes
 
 
 def is_breach(new: Commitment, old: Commitment, situation: Situation) -> bool:
@@ -77,6 +84,8 @@ def is_breach(new: Commitment, old: Commitment, situation: Situation) -> bool:
     if isinstance(new, Backs | Tolerates | Abstains) and _is_forbidden_help(new, old, situation):
         return True
     match new, old:
+        case Votes(), Votes() if _withholds_every_vote(new, old):
+            return True
         case Refuses() | StaysAway(), Together():
             return not {*situation.parties_of(old.together)} <= {*situation.parties_of(new.by)}
         case Attends(), Backs() | Refuses():  # attending does not change how a party votes

@@ -19,7 +19,7 @@ from formateur.report.document.messages import Argument, join, phrase, sum_evide
 from formateur.report.document.sections import SeatCount, Sentence, Tag
 from formateur.report.lead.lead_causes import describe_aim
 from formateur.report.parts.counts import vote_count
-from formateur.report.parts.totals import FIGURES
+from formateur.report.parts.totals import FIGURES, with_margin
 from formateur.report.wording.count_evidence import threshold_arguments
 from formateur.report.wording.naming import Names
 from formateur.report.wording.pledges import describe_subject
@@ -65,7 +65,10 @@ def count_shift(shift: VoteShift) -> tuple[SeatCount | None, SeatCount]:
     if shift.before:
         is_same_rule = shift.before.threshold.kind == shift.after.threshold.kind
         before = vote_count(shift.before, figure if is_same_rule else None)
-    return before, vote_count(shift.after, figure)
+    after = vote_count(shift.after, figure)
+    if after.total.is_short and KeyVote(shift.after.analysis).later_win:
+        after = with_margin(after, phrase("seats-later"))  # which is the headline
+    return before, after
 
 
 def _describe_verdict(shift: VoteShift) -> list[Sentence]:

@@ -151,7 +151,14 @@ def _election_ahead(ahead: ElectionAhead, words: Words) -> Draft:
         office = phrase(
             "talks-interim-office", status=words.situation.cabinet.status, office=office
         )
-    message = draft("talks-dissolved", *ahead.evidence, who=words.head, office=office, date=day, is_past=ahead.is_past)
+    message = draft(
+        "talks-dissolved",
+        *ahead.evidence,
+        who=words.head,
+        office=office,
+        date=day,
+        is_past=ahead.is_past,
+    )
     return message.taking(Aspect.DUE).resting_on(evidence)
 
 

@@ -758,7 +758,7 @@ class Outlook:
         if self._drafts[0].tag is Tag.RESULT:
             chart = election_result(situation)
         elif self.headline_vote and not self.lost_ballot:
-            chart = held_count(self.headline_vote, situation)
+            chart = held_count(self.headline_vote, self._day_of_headline)
         elif self._drafts[0].is_standing and isinstance(standing, EarlierHurdle) and vote and count:
             chart = hurdle_count(vote.whip, count)
         return chart or count
@@ -767,8 +767,17 @@ class Outlook:
     def headline_vote(self) -> HeldVote | None:
         """The vote whose outcome the headline tells, if it tells one."""
         entry = self._told_vote()
-        votes = [vote for vote in self.situation.votes if entry and vote.entry.event == entry.event]
+        votes = [
+            vote
+            for vote in self._day_of_headline.votes
+            if entry and vote.entry.event == entry.event
+        ]
         return votes[-1] if votes else None
+
+    @property
+    def _day_of_headline(self) -> Situation:
+        """The day of the headline's events, which may be in the period before."""
+        return self._drafts[0].origin or self.situation
 
     def _told_vote(self) -> Entry | None:
         """Return the event of the headline; of several ballots, the one whose figures it gives."""
@@ -786,7 +795,7 @@ class Outlook:
         if not ballot.candidate or ballot.recorded == "passed":
             return ballot
         rivals = []
-        for other in self.situation.ballots:
+        for other in self._day_of_headline.ballots:
             if other.candidate and (other.day, other.step) == (ballot.day, ballot.step):
                 rivals.append(other)
         return max(rivals, key=_votes_for, default=ballot)
@@ -806,9 +815,7 @@ class Outlook:
     def _standing_counts(self) -> Iterator[SeatCount | None]:
         situation, vote = self.situation, self.assessment.vote
         if vote and self._shows_positions(vote):
-            # A bid is told by its backers, even where the votes against decide.
-            figure = "pledged" if isinstance(self.assessment.standing, Bid) else None
-            yield vote_count(vote.whip, figure)
+            yield vote_count(vote.whip, _figure_of(self.assessment.standing))
         elif self.assessment.is_forming:
             yield formation_count(self.assessment)
         elif situation.is_presidential:
@@ -840,6 +847,15 @@ class Outlook:
         status = phrase("seats-status", kind="eve", date=Names(self.situation).day(ballot.day))
         title = phrase("seats-title-eve", title=count.title)
         return replace(count, title=title, total=replace(count.total, status=status))
+
+
+def _figure_of(standing: Finding) -> str | None:
+    """Return the figure by which the lead tells a ``standing``, unless that is the deciding one."""
+    if isinstance(standing, Bid):
+        return "pledged"  # even where the votes against decide
+    if isinstance(standing, CensureMotion) and standing.outlook == "secured":
+        return "with_presumed"  # from which it counts how many would have to desert
+    return None
 
 
 def _with_seats_after_talks(opening: list[Draft]) -> list[Draft]:

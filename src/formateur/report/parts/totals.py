@@ -34,12 +34,13 @@ def with_vote_total(count: SeatCount, whip: WhipCount, figure: str | None = None
     if figure == "available":
         rows = _rows(count, "attends", "undeclared")
         return with_total(count, rows, "can_attend", "present", status)
-    if figure == "against":
+    has_presumed = any(row.key == "presumed" for row in count.rows)
+    if figure == "against" or (figure == "with_presumed" and not has_presumed):
         return with_total(count, _rows(count, "against"), "against", "against", status)
     if figure == "with_presumed":
         rows = [row for row in count.rows if row.side == "against" or row.key == "presumed"]
         count = with_total(count, rows, "at_most_against", "against", status)
-        return _with_margin(count, phrase("seats-pledged", seats=count.seats("against")))
+        return with_margin(count, phrase("seats-pledged", seats=count.seats("against")))
 
     backers = _rows(count, "for", "conditional")
     pledged = [row for row in backers if row.key not in PARTNER_ROWS]
@@ -48,9 +49,9 @@ def with_vote_total(count: SeatCount, whip: WhipCount, figure: str | None = None
     if pledged:
         count = with_total(count, pledged, "in_favour", "in_favour", status)
         seats = count.seats("for", "conditional")
-        return _with_margin(count, phrase("seats-partners", seats=seats))
+        return with_margin(count, phrase("seats-partners", seats=seats))
     count = with_total(count, backers, "partners", "in_favour", status)
-    return _with_margin(count, phrase("seats-pledged", seats=0))
+    return with_margin(count, phrase("seats-pledged", seats=0))
 
 
 def _deciding_figure(count: SeatCount, whip: WhipCount) -> str:
@@ -123,7 +124,8 @@ def with_total(
     return replace(count, rows=rows, total=total)
 
 
-def _with_margin(count: SeatCount, margin: str) -> SeatCount:
+def with_margin(count: SeatCount, margin: str) -> SeatCount:
+    """Return ``count`` with other words under its total, which then is not short."""
     return replace(count, total=replace(count.total, margin=margin, is_short=False))
 
 

@@ -18,7 +18,7 @@ from itertools import groupby
 from typing import NamedTuple, TypeVar
 
 from formateur.analysis.assessment import assess
-from formateur.analysis.findings.deadlock import is_waiting
+from formateur.analysis.findings.deadlock import find_appointed_head, is_waiting
 from formateur.analysis.wait_course import active_talks
 from formateur.record import events
 from formateur.record.model.event import Entry
@@ -175,7 +175,8 @@ class Story:
         last = next(situation for situation in self.days if situation.day >= wait.end)
         end, state = wait.end, "other"
         if last.state.formation_start == wait.start:
-            if not wait.is_over and last.awaits_government:
+            # A head who is in office before the vote has stopped the count, though not the wait.
+            if not wait.is_over and last.awaits_government and not find_appointed_head(last):
                 state = "waiting"
             elif last.state.government_since == wait.end:
                 state, end = "formed", self._day_of_office(wait)

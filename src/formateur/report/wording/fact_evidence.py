@@ -15,7 +15,7 @@ from formateur.record.derived.provenance import (
     steps_on,
     upper_house_count,
 )
-from formateur.record.descriptions import describe_event
+from formateur.record.descriptions import describe_end, describe_event
 from formateur.record.events import Commit
 from formateur.record.model.commitments import Custom
 from formateur.record.model.event import Aspect, Entry, Event, Subject
@@ -127,9 +127,13 @@ def _event_item(situation: Situation, entry: Entry, aspect: Aspect) -> EvidenceI
     terms = situation.commitment_versions.get(entry.key)
     if isinstance(event.what, Commit):
         terms = event.what.terms
+    text = describe_event(entry, situation)
+    # The library often has the end of a pledge from hindsight, and its day must not show it.
+    if terms and terms.until and terms.until > situation.day and not entry.is_own:
+        text = text.replace(describe_end(terms), "")
     return EvidenceItem(
         kind=event.kind,
-        text=describe_event(entry, situation),
+        text=text,
         date=entry.day,
         id=entry.id or None,
         basis=event.basis or (terms.basis if terms else None),

@@ -295,6 +295,7 @@ def _coalition_wording(builder: CoalitionBuilder, kind: str) -> Data:
         "counted": phrase("page-counted", kind=kind, who=who) if who else caption,
         "verdicts": {key: phrase(f"page-verdict-{key}", kind=rule) for key in VERDICTS},
         "labels": {key: phrase(f"page-label-{key}", kind=rule) for key in VERDICTS},
+        "spare": phrase("page-label-spare"),
     }
 
 

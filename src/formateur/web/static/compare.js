@@ -151,7 +151,7 @@ const Compare = (() => {
 
   function describeCount({ query, rows, total }) {
     return [
-      query.named && `${query.named.name}:`,
+      query.named.length && `${query.named.map(place => place.name).join(", ")}:`,
       rows.length < total && `${rows.length ? rows.length.toLocaleString("en") : "None"} of`,
       `${counted(total, NOUNS[view.table])} on record`,
       view.region && `in ${view.region.replace(/^(EU|Americas|Caribbean)$/, "the $1")}`,

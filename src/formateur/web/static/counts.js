@@ -106,6 +106,7 @@ const Counts = (() => {
     const { total, line, blocking, verdict } = outcome;
     const counted = Object.keys(model.choices).filter(choice => model.choices[choice].isCounted);
     const isBlocking = model.decisive && !model.line && model.counts === "against";
+    const hasSpare = verdict === "passes" && outcome.short < 0 && !counted.includes("against");
     /** @type {ChartView} */
     const view = {
       ...captionsOf(model),
@@ -114,7 +115,7 @@ const Counts = (() => {
       lineLabel: model.line?.label ?? fill(model.lineLabel, outcome),
       total,
       caption: model.text.caption,
-      margin: fill(model.text.labels[verdict], outcome),
+      margin: hasSpare ? fill(model.text.spare, { spare: -outcome.short }) : fill(model.text.labels[verdict], outcome),
       isShort: ["fails", "unmet"].includes(verdict),
       doubts: model.doubts,
     };

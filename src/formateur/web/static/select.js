@@ -170,11 +170,14 @@ const Select = (() => {
 
   const isInEu = ({ eu: [joined, left] }, first, last) => Boolean(joined) && joined <= last && first <= left;
 
-  /** Return the place whose name is all that was searched for. In a table of events, Iran may be another's patron. */
-  function placeNamed(table, search) {
-    if (table.isOfEvents || table.name === "countries") return undefined;
-    const name = fold(search);
-    return table.places.find(place => fold(place.name) === name || place.aliases.includes(name));
+  /** Return the places whose names, between commas, are all that was searched for.
+   * In a table of events, Iran may be another's patron. */
+  function placesNamed(table, search) {
+    if (table.isOfEvents || table.name === "countries") return [];
+    const find = name => table.places.find(place => fold(place.name) === name || place.aliases.includes(name));
+    const whole = find(fold(search));
+    const listed = whole ? [whole] : search.split(",").map(fold).filter(Boolean).map(find);
+    return listed.every(Boolean) ? [...new Set(listed)] : [];
   }
 
   function parseQuery(table, view) {
@@ -188,7 +191,7 @@ const Select = (() => {
     const missing = [...conditions.map(({ column }) => column), sortColumn].find(column => column.isMissing);
     if (missing) throw new Problem(missing.credit);
     const bounds = conditions.filter(({ column, sign }) => column.isOwnDate && ["=", ">", ">="].includes(sign));
-    const named = placeNamed(table, view.q);
+    const named = placesNamed(table, view.q ?? "");
     return {
       table,
       since,
@@ -198,7 +201,7 @@ const Select = (() => {
       day: since === until && since,
       earliest: bounds.map(condition => condition.firstDay).reduce(later, since),
       named,
-      words: named ? [] : fold(view.q).split(" ").filter(Boolean),
+      words: named.length ? [] : fold(view.q).split(" ").filter(Boolean),
       sort: sortColumn,
       isDescending: sort.startsWith("-"),
     };
@@ -260,7 +263,7 @@ const Select = (() => {
   /** Return the places in the region that no condition on the place itself rules out. */
   function placesOf({ table, region, since, until, conditions, named }) {
     const onPlace = conditions.filter(({ column }) => column.name in table.places[0].cells);
-    return (named ? [named] : table.places)
+    return (named.length ? named : table.places)
       .filter(place => !region || place.regions.includes(region))
       .filter(place => region !== "EU" || isInEu(place, table.name === "countries" ? OPEN_END : since, until))
       .filter(place => onPlace.every(condition => test(condition, { cells: place.cells, place })));

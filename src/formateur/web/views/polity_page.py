@@ -6,6 +6,8 @@ from datetime import date, timedelta
 from functools import cached_property
 from typing import Any
 
+from formateur.analysis.assessment import assess_coalitions
+from formateur.analysis.findings.key_vote import has_refusals
 from formateur.analysis.routing.route_search import LISTED
 from formateur.formatting import capitalize
 from formateur.record.catalog.library import library_constitutions
@@ -352,6 +354,12 @@ class PolityPage:
     def camps(self) -> list[Partners]:
         """Who could supply the rest, for each camp."""
         return self.coalitions.find(Partners) if self.coalitions else []
+
+    @property
+    def has_refusals(self) -> bool:
+        """True if any party's refusal is on record; otherwise the rows are only arithmetic."""
+        analysis = assess_coalitions(self.shown).analysis
+        return analysis is not None and has_refusals(analysis)
 
     @property
     def coalition_notes(self) -> list[Sentence]:

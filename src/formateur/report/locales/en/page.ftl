@@ -103,6 +103,7 @@ page-label-fails = { $kind ->
     [groups] not enough
    *[other] [short] short
 }
+page-label-spare = [spare] to spare
 page-label-later = enough later
 page-label-unmet = not enough
 page-line = [line] needed

@@ -126,6 +126,7 @@ seats-pledged = { $seats ->
     [0] none
    *[other] { $seats }
 } pledged
+seats-later = enough at a later ballot
 seats-status = { $kind ->
     [held] Vote held on { $date }
     [lost_sitting] Sitting of { $date }, without a quorum
