@@ -180,13 +180,15 @@ interface CoalitionData {
   counts: string;
   line: { seats: number; label: string } | null;
   lineLabel: string;
-  text: {
-    caption: string;
-    counted: string;
-    spare: string;
-    verdicts: Record<string, string>;
-    labels: Record<string, string>;
-  };
+  text: CoalitionWording;
+}
+
+interface CoalitionWording {
+  caption: string;
+  counted: string;
+  spare: string;
+  verdicts: Record<string, string>;
+  labels: Record<string, string>;
 }
 
 interface GroupData {

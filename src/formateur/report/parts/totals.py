@@ -134,6 +134,7 @@ def _describe_vote_day(whip: WhipCount) -> str:
     situation, question = whip.analysis.situation, whip.analysis.question
     called = called_vote(situation)
     if called and called.step == whip.vote.step:
-        return phrase("seats-status", kind="called", date=Names(situation).day(called.day))
+        kind = "passed" if called.day < (situation.requested_day or situation.day) else "called"
+        return phrase("seats-status", kind=kind, date=Names(situation).day(called.day))
     is_due = question.goal.kind != "successor" and whip.vote.step in situation.procedure.steps
     return phrase("seats-status", kind="due" if is_due else "uncalled", date=None)

@@ -32,7 +32,8 @@ from formateur.web.figures.seating import Seating
 from formateur.web.render import HERE, STATIC, templates, typeset
 
 HEADLINE_LETTERS, KEY_LETTERS, NOTE_LETTERS = 36, 56, 84  # in a line
-BLACK, GREY = ThemeColor("#000", "#000"), ThemeColor("#999", "#999")
+BLACK, DARK_GREY, GREY = (ThemeColor(shade, shade) for shade in ("#000", "#555", "#999"))
+SMALL_SHARE = 0.02  # of the seats
 MAX_NAMED, MAX_PUBLISHERS = 8, 4
 # The box of a preview's headline in pixels: narrower if a hemicycle stands beside it.
 FULL_WIDTH, SHARED_WIDTH, HEIGHT = 1080, 510, 370
@@ -156,7 +157,10 @@ def _in_greys(view: View, *, is_plain: bool) -> View:
     greys = cycle((BLACK, GREY) if is_plain else (BLACK,))
     sectors = []
     for sector in view.sectors:
-        slices = tuple(replace(part, color=next(greys)) for part in sector.slices)
+        # A few seats would not keep two large parties of one grey apart, so they take no turn.
+        is_small = is_plain and sector.seats < SMALL_SHARE * view.members
+        color = DARK_GREY if is_small else next(greys)
+        slices = tuple(replace(part, color=color) for part in sector.slices)
         sectors.append(replace(sector, slices=slices))
     return replace(view, sectors=tuple(sectors))
 

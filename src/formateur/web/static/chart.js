@@ -8,6 +8,8 @@ const Chart = (() => {
   const RED = "#c8350c";
   const POINTS_PER_MM = 72 / 25.4;
   const MAX_NAMED = 8; // parties of one sector in the legend
+  const MAX_TEXT = 27; // in the units of the hemicycle: a larger caption would touch the seats
+  const SMALL_SHARE = 0.02; // of the seats
   const { FRAME, seatsIn } = Hemicycle;
   const ruler = document.createElement("canvas").getContext("2d");
   const { tag, escapeXml } = Trace;
@@ -72,8 +74,11 @@ const Chart = (() => {
     // Without colours, neighbours differ by two greys in turn, and the legend has them in the same order.
     colorOf(sector, slice) {
       if (!this.options.isGrey) return slice.color[0];
-      const place = this.view.isPlain ? this.view.sectors.indexOf(sector) : sector.slices.indexOf(slice);
-      return place % 2 ? "#858585" : "#000000";
+      const neighbours = this.view.isPlain ? this.view.sectors.flatMap(other => other.slices) : sector.slices;
+      // A few seats would not keep two large parties of one grey apart, so they take no turn.
+      const large = neighbours.filter(other => other.seats >= SMALL_SHARE * this.view.members);
+      if (!large.includes(slice)) return "#555555";
+      return large.indexOf(slice) % 2 ? "#949494" : "#000000";
     }
 
     /** Return the attributes that take the place of the page's style sheet, for text of a size. */
@@ -110,7 +115,9 @@ const Chart = (() => {
       const top = view.line === null ? 0 : FRAME.top; // which is room for the label of the line
       const x = (size.width - FRAME.width * scale) / 2 - FRAME.left * scale;
       const transform = `translate(${x.toFixed(2)} ${(this.y - top * scale).toFixed(2)}) scale(${scale.toFixed(4)})`;
-      this.parts.push(this.group("chart", { transform }, [Hemicycle.draw(view, this.styleOf(size.text / scale))]));
+      this.parts.push(
+        this.group("chart", { transform }, [Hemicycle.draw(view, this.styleOf(Math.min(size.text / scale, MAX_TEXT)))]),
+      );
       this.y += (FRAME.top + FRAME.height - top) * scale;
     }
 

@@ -95,7 +95,7 @@ seats-total = { $kind ->
     [voted_against] voted against
     [voted_for] voted in favour
     [for_motion] for the motion
-    [government] back the government
+    [government] back the cabinet
     [coalition] in the coalition
     [partners] with partners
    *[in_favour] in favour
@@ -132,6 +132,7 @@ seats-status = { $kind ->
     [lost_sitting] Sitting of { $date }, without a quorum
     [eve] Before the vote held on { $date }
     [called] Vote to come on { $date }
+    [passed] Vote set for { $date }; no outcome is on record
     [due] Vote to come; no day is on record
     [election] Election of { $date }
    *[uncalled] If it came to a vote
