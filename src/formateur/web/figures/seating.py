@@ -229,7 +229,6 @@ class Seating:
     def _describe_basis(self, party: PartySeats) -> str:
         notes = [format_short_day(party.since, self.situation.day)] if party.since else []
         marks = {
-            "inferred": party.is_inferred,
             "conditional": party.is_conditional,
             marks_of(self.situation): party.is_assumed,
         }

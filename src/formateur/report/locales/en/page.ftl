@@ -5,7 +5,6 @@
 page-key-chamber = From the left
 page-key-others = the rest
 page-mark = { $mark ->
-    [inferred] inferred
     [conditional] on conditions
     [added] added by { common-you }
     [both] assumed, or added by { common-you }
