@@ -68,6 +68,17 @@ def test_a_what_if_draws_the_number_of_its_headline() -> None:
     assert (total.seats, total.caption) == (247, "can attend")
 
 
+@pytest.mark.past_record
+def test_a_users_own_vote_is_drawn_under_its_headline(tmp_path: Path) -> None:
+    vote = "{outcome: lost, for_government: 300, against_government: 320}"
+    event = f"{{date: 2025-12-10, confidence_vote: {vote}, unchecked: true}}"
+    file = tmp_path / "mine.yaml"
+    file.write_text(f"format: 2\noverlay: mine\npolity: germany\nevents: [{event}]\n", "utf-8")
+    page = PolityPage(fm.load("Germany", overlays=[file]).on("2025-12-11"))
+    assert "300" in page.headline
+    assert (page.counts[0].total.seats, page.counts[0].total.caption) == (300, "voted in favour")
+
+
 def test_every_seat_is_drawn_once() -> None:
     view = seating_of("iraq-2021", "2022-02-06").view
     seats = BeautifulSoup(draw(view), "html.parser").select(".seats path")

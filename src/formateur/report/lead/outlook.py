@@ -782,8 +782,11 @@ class Outlook:
     def _told_vote(self) -> Entry | None:
         """Return the event of the headline; of several ballots, the one whose figures it gives."""
         first, vote = self._drafts[0], self.assessment.vote
-        if first.is_standing:  # only a bid is told by a ballot: that which gave the mandate
-            is_bid = isinstance(self.assessment.standing, Bid)
+        standing = self.assessment.standing
+        if first.is_standing and isinstance(standing, Crisis):
+            return standing.evidence[0]
+        if first.is_standing:  # a bid is told by the ballot that gave the mandate
+            is_bid = isinstance(standing, Bid)
             return vote.won_ballot.entry if is_bid and vote and vote.won_ballot else None
         for item in self._all_news:
             if item.draft.entries == first.entries:
@@ -854,7 +857,7 @@ def _figure_of(standing: Finding) -> str | None:
     if isinstance(standing, Bid):
         return "pledged"  # even where the votes against decide
     if isinstance(standing, CensureMotion) and standing.outlook == "secured":
-        return "with_presumed"  # from which it counts how many would have to desert
+        return "unpledged"  # from which it counts how many would have to desert
     return None
 
 

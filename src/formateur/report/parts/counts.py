@@ -31,6 +31,7 @@ from formateur.record.derived.party_sizes import (
     larger_independents,
     largest_parties,
     merge_blocs,
+    second_chambers,
 )
 from formateur.record.derived.provenance import side_events
 from formateur.record.polity import Situation
@@ -493,7 +494,9 @@ def held_count(vote: HeldVote, situation: Situation) -> SeatCount | None:
     composition, cells = situation.composition(), _tally_cells(vote.tally)
     rows = tuple(SeatRow(side, label, seats) for side, label, seats in cells if seats)
     members = composition.whole.members
-    is_first_chamber = vote.chamber == "lower" or len(situation.procedure.chambers) == 1
+    # Where the record names none, it is the only one that decides who governs.
+    is_only_one = vote.is_on_government and not second_chambers(situation)
+    is_first_chamber = vote.chamber == "lower" or (vote.chamber is None and is_only_one)
     if not is_first_chamber or not 0 < sum(row.seats for row in rows) <= members:
         return None
     day = Names(situation).day(vote.day)

@@ -26,7 +26,8 @@ FIGURES = ("pledged", "against", "with_presumed", "attending", "available")  # o
 def with_vote_total(count: SeatCount, whip: WhipCount, figure: str | None = None) -> SeatCount:
     """Return the ``count`` of a vote to come, with its total.
 
-    ``figure`` is the one of the `FIGURES` that a lead gives; by default it is that which decides.
+    ``figure`` is the one of the `FIGURES` that a lead gives, or ``unpledged`` for all who may still
+    vote against. By default it is that which decides.
     """
     figure, status = figure or _deciding_figure(count, whip), _describe_vote_day(whip)
     if figure == "attending":
@@ -34,13 +35,8 @@ def with_vote_total(count: SeatCount, whip: WhipCount, figure: str | None = None
     if figure == "available":
         rows = _rows(count, "attends", "undeclared")
         return with_total(count, rows, "can_attend", "present", status)
-    has_presumed = any(row.key == "presumed" for row in count.rows)
-    if figure == "against" or (figure == "with_presumed" and not has_presumed):
-        return with_total(count, _rows(count, "against"), "against", "against", status)
-    if figure == "with_presumed":
-        rows = [row for row in count.rows if row.side == "against" or row.key == "presumed"]
-        count = with_total(count, rows, "at_most_against", "against", status)
-        return with_margin(count, phrase("seats-pledged", seats=count.seats("against")))
+    if figure in ("against", "with_presumed", "unpledged"):
+        return _with_opponents(count, figure, status)
 
     backers = _rows(count, "for", "conditional")
     pledged = [row for row in backers if row.key not in PARTNER_ROWS]
@@ -52,6 +48,19 @@ def with_vote_total(count: SeatCount, whip: WhipCount, figure: str | None = None
         return with_margin(count, phrase("seats-partners", seats=seats))
     count = with_total(count, backers, "partners", "in_favour", status)
     return with_margin(count, phrase("seats-pledged", seats=0))
+
+
+def _with_opponents(count: SeatCount, figure: str, status: str) -> SeatCount:
+    """Count who has declared against; by ``figure``, also the presumed, or all who still may."""
+    declared = rows = _rows(count, "against")
+    if figure == "with_presumed":
+        rows = declared + [row for row in count.rows if row.key == "presumed"]
+    elif figure == "unpledged":
+        rows = _rows(count, "against", "others", "undeclared")
+    if rows == declared:
+        return with_total(count, declared, "against", "against", status)
+    count = with_total(count, rows, "at_most_against", "against", status)
+    return with_margin(count, phrase("seats-pledged", seats=count.seats("against")))
 
 
 def _deciding_figure(count: SeatCount, whip: WhipCount) -> str:

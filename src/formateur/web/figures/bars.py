@@ -11,6 +11,7 @@ from formateur.report.document.sections import (
     RouteItem,
     Row,
     SeatCount,
+    SeatRow,
     Sentence,
 )
 from formateur.web.figures.colors import NEUTRAL, ThemeColor, assign_colors
@@ -65,25 +66,29 @@ def count_bar(
 
     Partners who have pledged nothing follow them in pale; so does who abstains, where that helps.
     """
-    threshold = count.threshold
-    line, label = (threshold.seats, threshold.label) if threshold else (None, "")
     counted = [row for row in count.rows if row.is_counted]
     pale = [row for row in count.rows if row.key in PARTNER_ROWS and not row.is_counted]
-    if any(row.side == "against" or row.key == "presumed" for row in counted):
+    line, label = None, ""
+    if threshold := count.threshold:
+        line, label = threshold.seats, threshold.label
+    if any(row.side in ("against", "others") for row in counted):
         pale = []
     elif threshold and threshold.counts == "against":  # beyond the line, the others are too few
         line = sum(row.seats for row in count.rows) - threshold.seats + 1
         pale += [row for row in count.rows if row.side == "abstains"]
-    pieces = []
-    for row in counted + pale:
-        is_pale = row in pale or row.key == "support"
-        if not row.parties:
-            pieces.append(Piece("", row.seats))
-        for party in row.parties:
-            color = _color_of(party, page_colors)
-            pieces.append(Piece(party.name, party.seats, color, is_pale, row.is_counted))
+    pieces = [piece for row in counted + pale for piece in _pieces(row, page_colors)]
     title = title or plain_note(count.title)
     return SeatBar(title, pieces, count.members, line, label, sentences)
+
+
+def _pieces(row: SeatRow, page_colors: Mapping[str, ThemeColor]) -> list[Piece]:
+    if not row.parties:
+        return [Piece("", row.seats)]
+    is_pale = row.key == "support" or not row.is_counted
+    return [
+        Piece(party.name, party.seats, _color_of(party, page_colors), is_pale, row.is_counted)
+        for party in row.parties
+    ]
 
 
 def _color_of(party: PartySeats, page_colors: Mapping[str, ThemeColor]) -> ThemeColor:
