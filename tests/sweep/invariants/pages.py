@@ -20,6 +20,7 @@ from formateur.constitution.step_text import step_label
 from formateur.record.catalog.library import RECORD_DATE, is_library_polity
 from formateur.report.document.sections import Comparison, Routes, SeatCount, Sentence, evidence_in
 from formateur.report.lead.outlook import Outlook
+from formateur.report.parts.counts import held_count
 from formateur.report.polity.coalition_builder import CoalitionBuilder, create_builder
 from formateur.report.timeline.follow import evenings_of
 from formateur.web.addresses import POLL_SUFFIX, parse_day_page, published_days
@@ -33,7 +34,10 @@ from sweep.invariants.registry import invariant
 SENTENCE_END = re.compile(r"(?<=\.)(?<!\bart\.) ")
 FIGURE = re.compile(r"(?<![\w.-])\d+(?:,\d{3})*(?![\w%])")
 NO_FIGURE = re.compile(r"\b\d\d? [A-Z][a-z]+( \d{4})?|[\d,]+ (days|times)|\b(19|20)\d\d\b")
-# These quote the record's own words, or count something that no chart has.
+# The headlines that speak of a count; others have the seats of a party that splits, say.
+ON_A_COUNT = ("candidate-", "vote-", "government-", "talks-won", "talks-hung", "talks-alliance")
+ON_A_VOTE = re.compile(r"\d (votes|in favour|lawmakers attended)")
+# These quote the record's own words.
 WITHOUT_COUNT = ("news-marked", "news-ruling", "news-talks", "news-withdrew")
 DAY = rf"\d+ (?:{'|'.join(month_name[1:])})"
 TWO_DATES = re.compile(rf"{DAY}( \d{{4}})? on (or before )?{DAY}")
@@ -67,7 +71,8 @@ def assert_builder_starts_from_its_count(builder: CoalitionBuilder) -> None:
 def assert_one_number(outlook: Outlook, seating: Seating) -> None:
     """Wherever the headline gives the government's seats, the hemicycle has the same."""
     view, (headline, *others) = seating.view, outlook.lead
-    if outgoing := [sentence for sentence in others if sentence.key == "government-outgoing"]:
+    outgoing = [sentence for sentence in others if sentence.key == "government-outgoing"]
+    if outgoing and seating.count.topic != "election":
         headline = outgoing[0]  # the first sentence is on a chamber that does not sit yet
         assert "until the new one" in seating.count.title
     stated = re.search(r"([\d,]+) of (?:the )?([\d,]+) seats", headline.text)
@@ -103,10 +108,15 @@ def assert_large_number(sentences: Sequence[Sentence], count: SeatCount) -> None
 @invariant("brief")
 def the_large_number_is_the_count_of_the_headline(answers: Answers) -> None:
     outlook = Outlook(answers.situation)
-    if count := outlook.headline_chart:
-        assert_large_number(outlook.lead[:1], count)
-        is_vote = count.topic in ("vote", "result")
-        assert count.total.status or not is_vote, count.title
+    count, headline, vote = outlook.headline_chart, outlook.lead[0], outlook.headline_vote
+    if count is None:
+        return
+    assert count.total.status or count.topic not in ("vote", "result"), count.title
+    if vote and vote.ballot is None and count.topic != "result":
+        # It cannot be drawn without the size of its chamber.
+        assert vote.chamber != "lower" or held_count(vote, answers.situation) is None
+    elif headline.key.startswith(ON_A_COUNT) or ON_A_VOTE.search(headline.text):
+        assert_large_number([headline], count)
 
 
 @invariant("what_ifs")

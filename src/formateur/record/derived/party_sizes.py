@@ -1,5 +1,6 @@
 """Parties and blocs by their seats in the first chamber."""
 
+from collections import Counter
 from collections.abc import Iterable, Mapping
 
 from formateur.record.events import Election
@@ -100,14 +101,14 @@ def group_as_elected(
     These are parties, but for `joint_groups` and one ``alliance``. A bloc that has formed since
     would hide the gains and losses of its parties.
     """
-    group_of: dict[str, str] = {}
-    for bloc in filter(None, (*joint_groups(situation), alliance)):
-        group_of |= dict.fromkeys(situation.members_of(bloc), bloc)
-    groups: dict[str, dict[str, int]] = {}
-    for party, seats in won.items():
+    left, groups = Counter(won), dict[str, dict[str, int]]()
+    for bloc in filter(None, (alliance, *joint_groups(situation))):
+        members = situation.members_of(bloc).items()
+        seats = left & Counter({party: number or left[party] for party, number in members})
         if seats:
-            groups.setdefault(group_of.get(party, party), {})[party] = seats
-    return groups
+            groups[bloc] = dict(seats)
+            left -= seats
+    return groups | {party: {party: seats} for party, seats in left.items() if seats}
 
 
 def is_joint_group(pledge: Commitment, situation: Situation) -> bool:

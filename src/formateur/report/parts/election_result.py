@@ -162,7 +162,10 @@ def _earlier_lists(
     claims = Counter(key for keys in claimed.values() for key in keys)
     lists = {}
     for actor, keys in claimed.items():
-        is_shared = any(claims[key] > 1 and key not in groups[actor] for key in keys)
+        # A party keeps its own earlier seats, even if a splinter names it as its predecessor.
+        others = {key for other in groups if other != actor for key in groups[other]}
+        own = groups[actor].keys() - others
+        is_shared = any(claims[key] > 1 and key not in own for key in keys)
         if keys <= earlier.seats.keys() and not is_shared:
             lists[actor] = keys
     return lists
