@@ -160,11 +160,11 @@ def _earlier_lists(
             is_same = key in earlier.seats or not parties[key].predecessors
             claimed[actor].update([key] if is_same else parties[key].predecessors)
     claims = Counter(key for keys in claimed.values() for key in keys)
+    seated = Counter(key for members in groups.values() for key in members)
     lists = {}
     for actor, keys in claimed.items():
         # A party keeps its own earlier seats, even if a splinter names it as its predecessor.
-        others = {key for other in groups if other != actor for key in groups[other]}
-        own = groups[actor].keys() - others
+        own = [key for key in groups[actor] if seated[key] == 1]
         is_shared = any(claims[key] > 1 and key not in own for key in keys)
         if keys <= earlier.seats.keys() and not is_shared:
             lists[actor] = keys
