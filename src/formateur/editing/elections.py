@@ -6,7 +6,7 @@ from dataclasses import replace
 from difflib import get_close_matches
 from typing import Any
 
-from formateur.editing.table_rows import VACANT
+from formateur.editing.table_rows import NOT_CALLED, VACANT
 from formateur.errors import ModelError
 from formateur.formatting import fold_text, join_list, make_id
 from formateur.record.events import Election, SeatsHeld
@@ -51,7 +51,8 @@ def read_election(
     """Return the election of the first chamber from the seats by name; an unknown name is new.
 
     Without ``members``, a total that differs from the chamber's size is among the doubts. Where
-    the rules count by groups, a name may have its group behind it: ``PVDA (dutch)``.
+    the rules count by groups, a name may have its group behind it: ``PVDA (dutch)``. The names
+    ``vacant`` and ``not yet called`` are for the seats that no party has.
 
     Raises
     ------
@@ -84,6 +85,8 @@ def read_election(
         result = joint_seats(situation, {elected_chamber(situation).chamber: seats})
     if vacant := result["seats"].pop(VACANT, 0):
         result[VACANT] = vacant
+    if not_called := result["seats"].pop(NOT_CALLED, 0):
+        result["not_called"] = not_called
     event = {"election": with_aftermath(result, situation)}
     validate_event({"date": situation.day, "unchecked": True, **event}, "the election")
     return ParsedSentence((event,), parties=new, doubts=tuple(doubts))
@@ -98,8 +101,9 @@ def _seats_by_party(
     for written, number in results:
         name, _, group = written.removesuffix(")").rpartition(" (")
         name, group = (name, group.lower()) if group.lower() in groups else (written, "")
-        party = VACANT if name.lower() == VACANT else _find_party(name, situation, new)
-        if groups and not group and party != VACANT:
+        is_party = name.lower() not in (VACANT, NOT_CALLED)
+        party = _find_party(name, situation, new) if is_party else name.lower()
+        if groups and not group and is_party:
             group = _usual_group(party, name, situation)
         if (
             group in seats.setdefault(party, {})

@@ -11,6 +11,7 @@ from formateur.record.catalog.countries import code_of, countries, country, near
 
 Cells = Mapping[str, str]
 VACANT = "vacant"  # in place of a party's id
+NOT_CALLED = "not yet called"  # likewise, for the seats of an unfinished count
 COMMON_COLUMNS = ("country", "as_of", "source", "source_title", "source_publisher", "source_date")
 SEAT_COLUMNS = (
     "party", "seats", "members", "chamber", "election", "name", "short", "colour", "wikidata",

@@ -1,5 +1,6 @@
 """Seats: elections, counts, moves, and parties and blocs that form, change or end."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import date
@@ -155,10 +156,12 @@ class SeatList(EventBody):
     """The seats of every party."""
     vacant: Seats = 0
     """Seats that nobody holds."""
+    not_called: Seats = 0
+    """Seats whose winner is not yet known, while the votes of an election are being counted."""
 
     @model_validator(mode="after")
     def _check_total(self) -> "SeatList":
-        numbers = [*self.seats.values(), self.vacant]
+        numbers = [*self.seats.values(), self.vacant, self.not_called]
         are_plain = all(isinstance(number, int) for number in numbers)
         total = sum(sum(split_of(number).values()) for number in numbers)
         total += getattr(self, "not_listed", 0)
@@ -167,18 +170,24 @@ class SeatList(EventBody):
                 f"has {size} members, and no chamber has more than {MAX_MEMBERS}; "
                 "correct the number"
             )
-        if self.seats and self.members is not None and are_plain and total != self.members:
+        is_listed = bool(self.seats or self.not_called)
+        if is_listed and self.members is not None and are_plain and total != self.members:
             raise ValueError(self._describe_wrong_total(total))
         return self
+
+    @property
+    def seats_not_called(self) -> int:
+        """The number of seats that are not yet called, in all groups and houses together."""
+        return sum(split_of(self.not_called).values())
 
     def _describe_wrong_total(self, total: int) -> str:
         return (
             f"the seats add up to {total}, and the chamber has {self.members} members; "
-            "correct a party's seats, 'vacant' or 'members'"
+            "correct a party's seats, 'vacant', 'not_called' or 'members'"
         )
 
     def check(self, inspection: "Inspection") -> None:
-        if not inspection.are_names_valid or not self.seats:
+        if not inspection.are_names_valid or not (self.seats or self.seats_not_called):
             return
         procedure = inspection.builder.constitution.on(inspection.day, known=date.max)
         parties = {**inspection.period.known_parties, **inspection.builder.parties}
@@ -186,11 +195,12 @@ class SeatList(EventBody):
         for party in self.seats:
             if fault := describe_ungrouped_seats(procedure, parties[party], seats[party]):
                 inspection.add("seats", party, message=fault, key=True)
-        total = first_chamber_seats(procedure, [*seats.values(), vacant])
+        unheld = Counter(vacant) + Counter(split_of(self.not_called))
+        total = first_chamber_seats(procedure, [*seats.values(), unheld])
         if self.members is None:
             unknown = () if inspection.period.is_day_by_day else (UPPER,)
             for fault in seat_problems(
-                procedure, inspection.day, parties, seats, vacant, may_be_unknown=unknown
+                procedure, inspection.day, parties, seats, unheld, may_be_unknown=unknown
             ):
                 remedy = f"if the chamber's size has changed, add 'members: {total}'"
                 inspection.add("seats", message=f"{fault}; {remedy}", key=True)
@@ -230,7 +240,8 @@ class SeatList(EventBody):
         procedure = builder.procedure_on(day)
         sizes = {key or next(iter(procedure.chambers)): self.members}
         if not key:
-            sizes = chamber_sizes(procedure, [*builder.seats.values(), builder.vacant]) | sizes
+            splits = [*builder.seats.values(), builder.vacant, split_of(self.not_called)]
+            sizes = chamber_sizes(procedure, splits) | sizes
         builder.constitution = builder.constitution.resized(sizes, day)
 
     def describe_seats(self, situation: Situation) -> str:
@@ -368,6 +379,8 @@ class SeatsHeld(SeatList):
             raise ValueError(f"the remainder {self.remainder!r} has no seats; give them too")
         if self.not_listed and self.chamber != UPPER:
             raise ValueError("'not_listed' goes only with an upper chamber; give every seat")
+        if self.not_called and self.chamber == UPPER:
+            raise ValueError("'not_called' goes only with the lower chamber; use 'not_listed'")
         return self
 
     def subjects_on(self, day: date) -> tuple[Subject, ...]:

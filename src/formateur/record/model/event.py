@@ -81,7 +81,9 @@ class Subject(StrEnum):
 
 
 _DETAILS = frozenset({"note", "how", "vote", "portfolios", "name", "ids", "why", "party"})
-_COMPOSITION = frozenset({"cabinet", "support", "members", "seats", "vacant", "first_sitting"})
+_COMPOSITION = frozenset(
+    {"cabinet", "support", "members", "seats", "vacant", "not_called", "first_sitting"}
+)
 _DATES = frozenset({"date", "since"})
 
 
@@ -558,7 +560,7 @@ class Entry:
         """Return it as known on ``day``: an election has no seats until they are reported."""
         if self.event.kind != "election" or self.fully_known <= day:
             return self
-        voting = self.what.model_copy(update={"seats": {}, "vacant": 0})
+        voting = self.what.model_copy(update={"seats": {}, "vacant": 0, "not_called": 0})
         return replace(self, event=self.event.model_copy(update={"what": voting, "note": None}))
 
     @property
