@@ -245,7 +245,8 @@ def _add_round(rounds: list[Round], new: Round) -> list[Round]:
 
 def _is_second_track(old: Round, new: Round, situation: Situation) -> bool:
     """True if a user has two sets of parties begin talks on one day, as a kingmaker does."""
-    is_same_day = new.entry.day == old.entry.day and new.entry.overlay in situation.period.overlays
+    is_entered = new.entry.is_added and new.entry.overlay in situation.period.overlays
+    is_same_day = new.entry.day == old.entry.day and is_entered
     have_begun = all(getattr(item.entry.what, "do", None) == "begin" for item in (old, new))
     return is_same_day and have_begun and not old.members <= new.members
 

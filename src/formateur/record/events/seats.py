@@ -278,7 +278,8 @@ class Election(SeatList):
 
     def check(self, inspection: "Inspection") -> None:
         inspection.warn_of_stale_commitments()
-        if self.presidential and (self.seats or inspection.entry.origin):
+        is_in_formation = not inspection.entry.origin or inspection.entry.replaced
+        if self.presidential and (self.seats or not is_in_formation):
             message = "only begins a formation without seats; record the winner as a government"
             inspection.add("presidential", message=message)
         if self.first_sitting and self.first_sitting < inspection.day:

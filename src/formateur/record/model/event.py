@@ -569,6 +569,11 @@ class Entry:
         return bool(self.overlay) and not self.overlay.startswith(PUBLISHED)
 
     @property
+    def is_added(self) -> bool:
+        """True if an overlay adds it, and does not only put it in the place of another event."""
+        return bool(self.overlay) and not self.replaced
+
+    @property
     def position(self) -> LogPosition:
         """Its `order` and its `key`, which together identify it among all events of its polity."""
         return LogPosition(*self.order, *self.key)
@@ -676,9 +681,10 @@ def sort_entries(entries: Iterable[Entry]) -> tuple[Entry, ...]:
 def is_earlier(entry: Entry, other: Entry, log: Iterable[Entry]) -> bool:
     """True if ``entry`` is known to precede ``other`` in a ``log``.
 
-    A user enters a day's events as they come. The library's are in no such order.
+    A user enters a day's events as they come. The library's are in no such order, and nor is a
+    correction that takes the place of one.
     """
-    if entry.day != other.day or not other.overlay:
+    if entry.day != other.day or not other.is_added:
         return entry.day < other.day
     keys = [item.key for item in log]
     return entry.key not in keys[keys.index(other.key) :]

@@ -213,7 +213,7 @@ class StateBuilder:
             self.forbid(entry, str(error), getattr(error, "cite", None))
         if Subject.GOVERNMENT not in entry.what.SUBJECTS:  # those events set the cabinet themselves
             self._take_office(before)
-        if entry.overlay and entry.event.kind != "cabinet":
+        if entry.is_added and entry.event.kind != "cabinet":
             self._keep_reappointed_cabinet(before, cabinet)
         if self.setback and self.setback.needs_successor:
             self.begin_formation()

@@ -9,7 +9,7 @@ from formateur.errors import Problem, RecordError
 from formateur.record.derived.opening import is_opening_event
 from formateur.record.model.event import Entry, Subject
 from formateur.record.model.merged_events import MergeStatus
-from formateur.record.model.ranges import ONE_DAY
+from formateur.record.model.ranges import ONE_DAY, DayRange
 from formateur.record.polity import Period, Polity
 from formateur.storage.checks.validation import raise_on_errors, record_problems
 from formateur.storage.overlays.overlay import PendingEvent
@@ -53,13 +53,27 @@ def _changed_periods(polity: Polity, base: Polity) -> Iterator[Period]:
         if (days.until or date.max) < first_day:
             continue
         period = polity.period(days.id)
-        elections = [
-            item for item in polity.added if following and is_opening_event(item, following)
-        ]
-        period = replace(period, entries=(*period.entries, *elections))
+        if following:
+            elections = _opening_elections(period, following, base)
+            period = replace(period, entries=(*period.entries, *elections))
         is_trusted = days in base.ranges and period.documents[""].shipped
         if not (is_trusted and period == base.period(days.id)):
             yield period
+
+
+def _opening_elections(period: Period, following: DayRange, base: Polity) -> list[Entry]:
+    """Return the users' elections that open the ``following`` range, to be checked in ``period``.
+
+    One that corrects the election of other houses is left to the header that is derived from it.
+    """
+    elections = []
+    for entry in period.polity.added:
+        if not is_opening_event(entry, following):
+            continue
+        houses = period.constitution.on(entry.day).chambers.keys()
+        if not entry.replaced or houses == base.on(entry.day).procedure.chambers.keys():
+            elections.append(entry)
+    return elections
 
 
 def _problems_of(entry: Entry, errors: Sequence[Problem], period: Period) -> list[Problem]:
