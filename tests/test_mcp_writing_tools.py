@@ -13,6 +13,8 @@ from mcp import Client, StdioServerParameters
 
 import formateur as fm
 from formateur.mcp import build_server
+from formateur.mcp.inputs import SourcedEvent
+from formateur.mcp.keeper import Keeper
 from formateur.record.catalog.library import user_record
 from formateur.storage.inbox import NewsReport, add_reports
 from invented_news import NEWS, SOURCE, assert_right_before_and_after_a_release
@@ -166,3 +168,20 @@ def test_an_assistant_is_told_to_ask_about_a_new_list(answers: Any, is_asked: bo
     events = [{"day": "2025-12-20", "event": election, "source": SOURCE}]
     notes = call("preview_events", place="Austria", events=events).structured_content["notes"]
     assert any("which party Dawn succeeds" in note for note in notes) is is_asked
+
+
+@pytest.mark.parametrize(
+    ("event", "understood"),
+    [
+        ({"leader": {"party": "SPD", "who": "Ann Sample"}}, "Ann Sample"),
+        ({"seats": {"Greens": -2, "vacant": 2}}, "2 seats of the Greens fall vacant"),
+        ({"split": {"party": "SPD", "members": 5, "into": "New Dawn"}}, "New Dawn"),
+        ({"minister": {"who": "Bo Muster (CSU)", "appointed": True}}, "Bo Muster"),
+        ({"commits": {"by": ["AfD", "Left"], "refuses": {"candidate": "Merz"}}}, "Friedrich Merz"),
+    ],
+)
+def test_any_kind_takes_names(event: dict[str, object], understood: str) -> None:
+    sourced = SourcedEvent(day="2025-12-01", event={"kind": "event", "event": event}, source=SOURCE)
+    assert (
+        understood in Keeper(allow_write=False).preview_events("Germany", [sourced]).understood[0]
+    )

@@ -18,7 +18,7 @@ from formateur.editing.change_log import (
     read_history,
 )
 from formateur.editing.corrections import find_original, situation_before
-from formateur.editing.form_values import as_typed
+from formateur.editing.form_values import as_form
 from formateur.editing.undo import delete_events, undo_change, user_events
 from formateur.editing.writing import FileDraft
 from formateur.polling.poll_average import last_election
@@ -118,7 +118,7 @@ def test_a_correction_is_set_aside_when_its_original_has_changed() -> None:
 def resubmit(draft: FileDraft, reference: str, day: date) -> Proposal:
     """Send an event's form as it is filled in, under a day."""
     original = find_original(draft, reference)
-    typed, _ = as_typed(original.event.what, situation_before(draft, original, original.event.day))
+    typed = as_form(original.event.what, situation_before(draft, original, original.event.day))
     return propose_event(draft.name, day, typed, {"url": URL}, today=DAY, replaces=reference)
 
 

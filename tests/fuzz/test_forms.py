@@ -9,7 +9,10 @@ from fuzzing import NUMBERS, SCRAPS, seeds
 from server_load import running
 
 import formateur as fm
-from formateur.web.server.event_forms import FORMS, EventForm, FormField
+from formateur.editing.field_types import event_models
+from formateur.web.server.controls import FormField, all_controls
+from formateur.web.server.event_forms import FORMS, open_form
+from formateur.web.server.full_forms import FULL
 
 pytestmark = pytest.mark.slow
 
@@ -34,18 +37,26 @@ def fill(control: FormField, rng: Random) -> list[str]:
         return [choice for choice in control.choices if rng.random() < 0.4]
     if control.name == "e-results":
         return [str(rng.randrange(60)) for _ in range(3)]
-    usual = {"date": ["2026-12-28"], "number": ["1", "40"]}.get(control.widget, ["Ann Sample"])
+    usual = {"flag": ["true"], "date": ["2026-12-28"], "number": ["1", "40"]}.get(
+        control.widget, ["Ann Sample"]
+    )
     return [rng.choice([*control.values, *(control.choices or usual)])]
 
 
-@pytest.mark.parametrize("kind", FORMS)
+@pytest.mark.parametrize("kind", [*FORMS, *(FULL + kind for kind in event_models())])
 def test_a_form(kind: str, client: httpx.Client) -> None:
     for seed in seeds(18):
         rng, place = Random(f"{kind}{seed}"), PLACES[seed % len(PLACES)]
-        form = EventForm(kind, fm.load(place).on(DAY))
-        query = {control.name: fill(control, rng) for control in form.fields()}
+        form = open_form(kind, fm.load(place).on(DAY), {})
+        query = {}
+        for control in all_controls(form.fields()):
+            is_used = control.is_required or kind in FORMS or rng.random() < 0.25
+            if is_used and not control.children:
+                query[control.name] = fill(control, rng)
         if "e-results" in query:
             query["e-list"] = [*list(form.parties)[:2], "Dawn"]
         query |= {"form": kind, "day": DAY, "source": "https://example.org/a"}
+        if seed % 3 == 0:
+            query["assume"] = "now"
         reply = client.get(f"{place}.html", params=query)
         assert reply.status_code < 500, (place, query)

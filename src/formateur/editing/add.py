@@ -17,6 +17,7 @@ from formateur.editing.corrections import (
     find_original,
     is_later_deal,
     is_recount,
+    keep_implied_terms,
     overlapping_deals,
     similar_originals,
     situation_before,
@@ -41,6 +42,7 @@ from formateur.record.descriptions import (
     describe_entry,
     describe_last_step,
 )
+from formateur.record.events import HeldBallot
 from formateur.record.model.event import KINDS
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import Lapse, decides_on
@@ -175,7 +177,7 @@ def propose_event(
         if original:
             before = _without_misspelt(sentence, before, draft, original)
         wording, parsed = _interpret(sentence, before)
-        parsed = _awaiting_oath(place_new_lists(parsed, new_lists or {}, before), before)
+        parsed = _awaiting_oath(place_new_lists(parsed, new_lists or {}, before), before, original)
         is_complete = isinstance(sentence, RecordEvent)
         if not (original or is_complete):
             parsed = complete_government(parsed, before)
@@ -199,6 +201,7 @@ def propose_event(
         elif is_later_deal(original, build_event(parsed.events[0], day)):
             return propose_on(draft, day, sentence, None)  # the replay ends the earlier one
         else:
+            keep_implied_terms(events, parsed.events, original, before)
             addition, notes = as_correction(addition, original, before, is_complete=is_complete)
             parsed = _as_written(parsed, addition)
         hints = [*parsed.notes, *_open_ended_hints(parsed, given_keys, before), *notes]
@@ -303,11 +306,16 @@ def _unanswered_lists(
     return tuple(name for name in names if fold_text(name) not in folded)
 
 
-def _awaiting_oath(parsed: ParsedSentence, situation: Situation) -> ParsedSentence:
+def _awaiting_oath(
+    parsed: ParsedSentence, situation: Situation, original: Original | None
+) -> ParsedSentence:
     """Mark a ballot that elects a head of government, so that it does not also install them.
 
     Many rules on record end with that vote, although the oath may follow only days later.
     """
+    corrected = original and original.event.what
+    if isinstance(corrected, HeldBallot) and corrected.outcome == "passed":
+        return parsed  # the original has said whether an oath follows
     procedure, events = situation.procedure, []
     for event in parsed.events:
         ballot = event.get("ballot", {})

@@ -12,14 +12,21 @@ from itertools import takewhile
 from pathlib import Path
 
 from formateur.editing.change_log import StaleEditError
-from formateur.editing.form_values import as_typed, fields_of
+from formateur.editing.field_types import written_fields
+from formateur.editing.form_values import untyped_details
 from formateur.editing.undo import changes_to, user_events
 from formateur.editing.writing import Addition, Data, FileDraft, entries_on
 from formateur.errors import FormateurError
 from formateur.formatting import format_date, join_list
 from formateur.record.derived.bargaining import RoundStatus, rounds_of_talks
 from formateur.record.descriptions import describe_event
-from formateur.record.events import Agreement, Election, GovernmentChange, OfficeChange, SeatMove
+from formateur.record.events import (
+    Agreement,
+    Election,
+    GovernmentChange,
+    OfficeChange,
+    SeatMove,
+)
 from formateur.record.model.commitments import KINDS as COMMITMENTS
 from formateur.record.model.event import Event, day_of_reference, entries_of
 from formateur.record.polity import Situation
@@ -34,6 +41,7 @@ from formateur.storage.overlays.pairing import (
 # If a correction changes one of these fields, the original's details are about somebody else.
 SUBJECT_FIELDS = ("head", "who", "whom", "candidate", "step", "outcome", "by", *COMMITMENTS)
 LASTING_KEYS = ("id", "terms", "note", "news")  # of an event, beside its kind
+EVIDENCE_KEYS = ("basis", "confidence")
 
 
 @dataclass(frozen=True, slots=True)
@@ -200,6 +208,25 @@ def is_recount(original: Original, event: Event) -> bool:
     return event.day > original.event.day and differs(event.what, original.event.what)
 
 
+def keep_implied_terms(
+    entries: list[Data], given: Sequence[Data], original: Original, situation: Situation
+) -> None:
+    """Let the ``entries`` of a correction mean what the ``original`` meant by leaving a key out.
+
+    A pledge left open how far it goes, and an election kept the size that its period began with.
+    The events as ``given`` may say otherwise.
+    """
+    kind = original.event.kind
+    for entry, event in zip(entries, given, strict=True):
+        if kind not in event or kind not in ("commits", "election"):
+            continue
+        stated = written_fields(original.event.what) | event[kind]
+        if kind == "commits" and "depth" not in stated:
+            entry[kind].pop("depth", None)
+        if kind == "election" and "seats" in event[kind] and "members" not in stated:
+            entry[kind] = {"members": situation.composition().whole.members, **entry[kind]}
+
+
 def as_correction(
     addition: Addition, original: Original, situation: Situation, *, is_complete: bool
 ) -> tuple[Addition, list[str]]:
@@ -223,6 +250,8 @@ def as_correction(
             notes = _take_over_details(entry, old, situation)
         if old.what.ref:
             entry[kind] = entry[kind] | {"id": old.what.ref}
+        if situation.day == old.day:
+            _keep_evidence(entry, original)
     if not original.indices:
         entry["replaces"] = original.reference
         return replace(addition, events=entries), notes
@@ -232,15 +261,28 @@ def as_correction(
     return replace(addition, events=entries, position=position, removes=original.indices), notes
 
 
+def _keep_evidence(entry: Data, original: Original) -> None:
+    """If an ``entry`` says just what the ``original`` does, leave it as well founded as it was."""
+    old = original.event
+    if written_fields(validate_event(entry, "the correction").what) != written_fields(old.what):
+        return
+    data = old.to_data()
+    for key in EVIDENCE_KEYS:
+        if key in data:
+            entry.setdefault(key, data[key])
+    if original.indices:
+        entry["sources"] = [*dict.fromkeys([*old.sources, *entry["sources"]])]
+
+
 def _take_over_details(entry: Data, old: Event, situation: Situation) -> list[str]:
     """Give an ``entry`` the fields of the ``old`` event that nobody could type; say which."""
-    before = fields_of(old.what)
+    before = written_fields(old.what)
     if not isinstance(before, dict) or isinstance(old.what, SeatMove | OfficeChange):
         return []
-    after = fields_of(validate_event(entry, "the correction").what)
+    after = written_fields(validate_event(entry, "the correction").what)
     details = {}
     if all(before.get(key) == after[key] for key in SUBJECT_FIELDS if key in after):
-        untyped = as_typed(old.what, situation)[1]
+        untyped = untyped_details(old.what, situation)
         details = {key: value for key, value in untyped.items() if key not in after}
         details.pop("provisional", None)  # that was said of the old figures
     notes = []

@@ -1,6 +1,6 @@
 """An event of the record as one would enter it, so that its form can be filled in to correct it."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from typing import Any
 
@@ -8,6 +8,8 @@ from pydantic import TypeAdapter, ValidationError
 
 from formateur.editing import typed_events as typed
 from formateur.editing.elections import elected_chamber
+from formateur.editing.field_types import written_fields
+from formateur.editing.reference_names import ReferenceNames
 from formateur.errors import FormateurError
 from formateur.record import events
 from formateur.record.model.event import EventBody
@@ -16,6 +18,7 @@ from formateur.syntax.parser import build_event, drop_none
 
 Data = dict[str, Any]
 TYPED_EVENT: TypeAdapter[typed.TypedEvent] = TypeAdapter(typed.AnyEvent)
+FILLED_IN = (("depth", "vote"), ("awaits_oath", True))  # what an entry gets without being asked
 
 
 def read_typed(text: str) -> typed.TypedEvent:
@@ -26,43 +29,61 @@ def read_typed(text: str) -> typed.TypedEvent:
         raise FormateurError("that is no event; fill in the form again") from None
 
 
-def fields_of(event: EventBody) -> Any:
-    """Return what a file has under the key of an event's kind, without defaults."""
-    fields = event.model_dump(mode="json", by_alias=True, exclude_defaults=True)
-    return fields[event.PLAIN] if event.PLAIN else fields
+def as_form(event: EventBody, situation: Situation) -> typed.TypedEvent:
+    """Return an event as its short form has it, if that holds it whole; else with all its fields.
 
-
-def as_typed(event: EventBody, situation: Situation) -> tuple[typed.TypedEvent, Data]:
-    """Return an event as a typed one, and those of its fields which that cannot express.
-
-    A form's event is tried first, and then a sentence. Either is taken only if it reads back as the
-    event in the ``situation`` before it. Failing both, the result has the keys of a file.
+    ``situation`` is that before the event.
 
     Examples
     --------
     >>> import formateur as fm
-    >>> leaving = events.CabinetChange(parties=("fdp",), do="leave")
-    >>> as_typed(leaving, fm.load("Germany").on("2024-11-01"))
-    (CabinetMove(kind='cabinet', party='fdp', move='leaves'), {})
+    >>> germany = fm.load("Germany").on("2024-11-01")
+    >>> as_form(events.CabinetChange(parties=("fdp",), do="leave"), germany)
+    CabinetMove(kind='cabinet', party='fdp', move='leaves')
+    >>> as_form(events.Departure(who="scholz"), germany).event
+    {'minister': {'who': 'Olaf Scholz'}}
     """
-    fields = fields_of(event)
-    for data in _candidates(event, situation):
-        with suppress(FormateurError, ValidationError):
+    for candidate, left_out in _readings(_short_forms(event, situation), event, situation):
+        if all(key == "id" or (key, value) in FILLED_IN for key, value in left_out.items()):
+            return candidate
+    return as_full_form(event, situation)
+
+
+def as_full_form(event: EventBody, situation: Situation) -> typed.RecordEvent:
+    """Return an event with all its fields, and with people by their names."""
+    named = ReferenceNames(situation).with_names({event.KEY: written_fields(event)})
+    return typed.RecordEvent(kind="event", event=named)
+
+
+def untyped_details(event: EventBody, situation: Situation) -> Data:
+    """Return the fields of an event for which its short form, or else its sentence, has no room."""
+    candidates = [*_short_forms(event, situation)]
+    with suppress(LookupError):  # it names somebody whom the record does not have
+        candidates.append({"kind": "sentence", "text": event.describe(situation)})
+    for _, left_out in _readings(candidates, event, situation):
+        return left_out
+    return {}
+
+
+def _readings(
+    candidates: Iterable[Data], event: EventBody, situation: Situation
+) -> Iterator[tuple[typed.TypedEvent, Data]]:
+    """Yield the ``candidates`` that read back as the event, with the fields that each lacks."""
+    fields = written_fields(event)
+    for data in candidates:
+        try:
             candidate = TYPED_EVENT.validate_python(drop_none(data))
             parsed = candidate.interpret(situation)
             read = build_event(parsed.events[0], situation.day).what
-            if len(parsed.events) > 1 or read.KEY != event.KEY or parsed.parties:
-                continue
-            if read == event:
-                return candidate, {}
-            if isinstance(fields, dict) and _agrees(given := fields_of(read), fields):
-                return candidate, {key: fields[key] for key in fields if key not in given}
-    return as_keys(event), {}
-
-
-def as_keys(event: EventBody) -> typed.RecordEvent:
-    """Return an event with all the keys that a file has."""
-    return typed.RecordEvent(kind="event", event={event.KEY: fields_of(event)})
+        except (FormateurError, ValidationError):
+            continue
+        if len(parsed.events) > 1 or read.KEY != event.KEY or parsed.parties:
+            continue
+        given = written_fields(read)
+        if given == fields:
+            yield candidate, {}
+        elif isinstance(fields, dict) and _agrees(given, fields):
+            yield candidate, {key: fields[key] for key in fields if key not in given}
 
 
 def _agrees(given: Data, fields: Data) -> bool:
@@ -75,16 +96,14 @@ def _agrees(given: Data, fields: Data) -> bool:
     )
 
 
-def _candidates(event: EventBody, situation: Situation) -> Iterator[Data]:
+def _short_forms(event: EventBody, situation: Situation) -> Iterator[Data]:
+    """Yield the short forms that may have given an event."""
     with suppress(LookupError):  # it names somebody whom the record does not have
         for form in (_seat_form, _government_form, _bid_form, _other_form):
             if data := form(event, situation):
                 yield data
         if isinstance(event, events.Commit):
-            yield from _position_forms(fields_of(event), situation)
-        if isinstance(event, events.Incident):
-            yield {"kind": "sentence", "text": f"Note: {event.text}"}
-        yield {"kind": "sentence", "text": event.describe(situation)}
+            yield from _position_forms(written_fields(event), situation)
 
 
 def _seat_form(event: EventBody, situation: Situation) -> Data | None:
@@ -170,8 +189,9 @@ def _other_form(event: EventBody, situation: Situation) -> Data | None:
         case events.Talks():
             talks = event.model_dump(include={"parties", "do", "stage", "nickname"})
             by = event.by and situation.name(event.by)
-            others = "continue" if event.parallel else None
-            return {"kind": "talks", "by": by, "others": others, "because": event.why, **talks}
+            talks["others"] = "continue" if event.parallel else None
+            talks["head"] = event.under and situation.name(event.under)
+            return {"kind": "talks", "by": by, "because": event.why, **talks}
         case events.Dispute():
             return {
                 "kind": "dispute",

@@ -7,6 +7,7 @@ conversation: keep them short.
 import datetime as dt
 import re
 from abc import abstractmethod
+from dataclasses import replace
 from typing import Annotated, Any, Literal, cast
 
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field
@@ -21,6 +22,8 @@ from formateur.editing.elections import (
     read_election,
     read_upper_house,
 )
+from formateur.editing.field_types import unpack_event
+from formateur.editing.reference_names import ReferenceNames
 from formateur.editing.resolution import NameResolver, call_event, in_round, only_event, vote_event
 from formateur.errors import FormateurError, SentenceError, UnknownNameError
 from formateur.record.events.governments import TalksAction, TalksStage
@@ -366,14 +369,29 @@ class ResignationInput(TypedEvent):
 
 
 class RecordEvent(TypedEvent):
-    """Any event in the record's form, {KEY: fields}, with ids as names: see `event_schema`."""
+    """Any event in the record's form, {KEY: fields}, with names or ids: see `event_schema`."""
 
     kind: Literal["event"]
     event: dict[str, Any] = Field(min_length=1, max_length=1)
 
     def interpret(self, situation: Situation) -> ParsedSentence:
-        """Return the event, once its fields and parties are known to exist."""
-        return ParsedSentence((checked_event_data(self.event, situation),))
+        """Return the event with ids, once its fields and names are known to exist."""
+        names = ReferenceNames(situation)
+        events = _by_author(names.with_ids(self.event), situation)
+        checked = [checked_event_data(event, situation) for event in events]
+        return replace(names.resolver.parsed(), events=tuple(checked))
+
+
+def _by_author(event: Data, situation: Situation) -> list[Data]:
+    """Return a pledge of several parties as one of each, as a sentence does; else the event."""
+    kind, terms = unpack_event(event) or ("", {})
+    authors = terms.get("by")
+    is_shared = kind.startswith("commits.") and isinstance(authors, list) and len(authors) > 1
+    if not is_shared or terms.keys() & {"id", "members", "except", "claims"}:
+        return [event]
+    checked_event_data({"commits": terms | {"by": terms["by"][:1]}}, situation)
+    groups = group_authors(kind.removeprefix("commits."), terms)
+    return [{"commits": terms | {"by": group}} for group in groups]
 
 
 class FreeSentence(TypedEvent):

@@ -17,6 +17,8 @@ from pydantic import BaseModel, Field, TypeAdapter
 import formateur as fm
 from formateur.analysis.coalition_table import NUMBERED
 from formateur.constitution.decisions import DecisionKind
+from formateur.editing.field_types import event_models
+from formateur.editing.template import read_json_schema
 from formateur.editing.typed_events import DroppedCommitment, Figures
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.mcp.inputs import MAX_ASSUMPTIONS, Assumption, Assumptions, as_assumption
@@ -25,8 +27,7 @@ from formateur.questions.arguments import LibraryName, situation_of, today
 from formateur.questions.day_questions import mark_if_assumed
 from formateur.record.catalog.countries import normalize_name
 from formateur.record.catalog.library import library_polities, polity_id_of
-from formateur.record.model.commitments import KINDS as COMMITMENTS
-from formateur.record.model.event import KINDS
+from formateur.record.model.commitments import NewTerms
 from formateur.record.polity import Situation
 from formateur.report.document.messages import phrase
 from formateur.report.document.reports import Report
@@ -248,24 +249,17 @@ class Assistant:
 
         place: add the ids of its parties, people, offices and steps.
         """
-        bodies = {
-            **KINDS,
-            **{f"commits.{name}": commitment for name, commitment in COMMITMENTS.items()},
-        }
-        del bodies["commits"]  # all kinds of commitment in one schema would be too long
-        if kind and kind not in bodies:
-            raise UnknownNameError("kind of event", kind, bodies, f"choose {', '.join(bodies)}")
+        models = event_models()
+        if kind and kind not in models:
+            raise UnknownNameError("kind of event", kind, models, f"choose {', '.join(models)}")
         data: dict[str, Any] = {}
-        if not kind:
-            data["kinds"] = {
-                name: (body.__doc__ or "").split("\n")[0] for name, body in bodies.items()
-            }
+        if kind:
+            data = {"key": kind.partition(".")[0], "fields": _fields_schema(models[kind])}
+            data["names"] = "A name will do for any id; somebody new is 'Ann Sample (PARTY)'."
         else:
-            plain = getattr(bodies[kind], "PLAIN", None)
-            fields = (
-                bodies[kind].model_fields[plain].rebuild_annotation() if plain else bodies[kind]
-            )
-            data = {"key": kind.partition(".")[0], "fields": TypeAdapter(fields).json_schema()}
+            data["kinds"] = {
+                name: (model.__doc__ or "").split("\n")[0] for name, model in models.items()
+            }
         if place:
             data["ids"] = _ids(_load_situation(place, day))
         return json.dumps(data, ensure_ascii=False, separators=(",", ":"))
@@ -303,6 +297,20 @@ def _result(report: Report, ending: str = "") -> CallToolResult:
         text = f"{phrase('assistant-quotations')}\n\n{text}"
     content = TextContent(type="text", text=text)
     return CallToolResult(content=[content], structured_content=report.to_data())
+
+
+def _fields_schema(model: type[BaseModel]) -> dict[str, Any]:
+    """Return the JSON schema of what stands under a kind's key, with what each field means."""
+    if plain := getattr(model, "PLAIN", None):
+        return TypeAdapter(model.model_fields[plain].rebuild_annotation()).json_schema()
+    schema = model.model_json_schema()
+    described = json.loads(read_json_schema("overlay"))["$defs"][model.__name__]["properties"]
+    for name, field in schema["properties"].items():
+        field.pop("title", None)
+        # A change has the fields of all pledges, which their own kinds explain.
+        if (description := described[name].get("description")) and model is not NewTerms:
+            field["description"] = description
+    return schema
 
 
 def _ids(situation: Situation) -> dict[str, Any]:

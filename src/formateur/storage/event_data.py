@@ -8,9 +8,10 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from formateur.errors import SentenceError, UnknownNameError
+from formateur.errors import FormateurError, SentenceError, UnknownNameError
 from formateur.formatting import make_id
 from formateur.record.descriptions import list_events_to_name
+from formateur.record.events import Change
 from formateur.record.model.commitments import KINDS as COMMITMENTS
 from formateur.record.model.event import Event, find_named
 from formateur.record.polity import Situation
@@ -85,11 +86,9 @@ def checked_event_data(data: Mapping[str, Any], situation: Situation) -> Data:
         fields["commits"] = {"id": "new", **terms}
     event = validate_event(fields, json.dumps(data, ensure_ascii=False, default=str))
     # Seats are moved before names are validated, so an unknown party must not get that far.
-    for name, kind, path, _ in find_references(event.what):
-        is_new = not {"forms", "into"}.isdisjoint(path)
-        if event.kind in ("election", "count"):  # they may seat any party of the polity
-            is_new = name in situation.period.known_parties
-        if kind is ReferenceKind.PARTY and name not in situation.parties and not is_new:
+    for name, kind, _, _ in find_references(event.what):
+        is_known = name in situation.parties or name in situation.period.known_parties
+        if kind is ReferenceKind.PARTY and not is_known:
             raise UnknownNameError("party", name, situation.parties)
         if kind is ReferenceKind.EVENT and not find_named(name, situation.entries):
             raise UnknownNameError("event", name, (), list_events_to_name(situation))
@@ -98,7 +97,20 @@ def checked_event_data(data: Mapping[str, Any], situation: Situation) -> Data:
             and name not in situation.procedure.elements
         ):
             raise UnknownNameError(str(kind), name, situation.procedure.elements)
+    if isinstance(event.what, Change) and event.what.commitment_id in situation.commitments:
+        _require_fitting_terms(event.what, situation)
     body = event.to_data()[event.kind]
     if event.kind == "commits" and "id" not in data["commits"]:
         del body["id"]
     return {event.kind: body}
+
+
+def _require_fitting_terms(change: Change, situation: Situation) -> None:
+    """Refuse terms that the changed pledge cannot have, since it could not even be described."""
+    old = situation.commitments[change.commitment_id].commitment
+    try:
+        change.update_terms(old)
+    except ValidationError as error:
+        first = error.errors()[0]
+        reason = first.get("ctx", {}).get("error") or f"it has no {first['loc'][-1]!r}"
+        raise FormateurError(f"that pledge cannot change so: {reason}") from None

@@ -37,6 +37,15 @@ class ReferenceKind(StrEnum):
     AMENDMENT = "amendment"
     EVENT = "event"
     SOURCE = "source"
+    PLEDGE = "pledge in force"
+    MILESTONE = "milestone"
+    CHALLENGE = "challenge"
+
+
+class SelfChecked(NamedTuple):
+    """Marks a reference that its model checks by a rule of its own; `find_references` skips it."""
+
+    kind: ReferenceKind
 
 
 PartyId = Annotated[Id, ReferenceKind.PARTY]
@@ -51,6 +60,8 @@ VoteId = Annotated[Text, ReferenceKind.VOTE]
 GroupId = Annotated[Id, ReferenceKind.GROUP]
 SourceId = Annotated[FileId, ReferenceKind.SOURCE]
 Sources = tuple[SourceId, ...]
+PledgeId = Annotated[FileId, SelfChecked(ReferenceKind.PLEDGE)]
+ChamberOrGroup = Annotated[Id, SelfChecked(ReferenceKind.GROUP)]
 
 
 class Reference(NamedTuple):

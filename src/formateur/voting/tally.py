@@ -12,10 +12,11 @@ from pydantic import GetJsonSchemaHandler, model_validator
 from pydantic_core import CoreSchema
 
 from formateur.voting.references import (
+    ChamberOrGroup,
     Sources,
     VotedFor,
 )
-from formateur.voting.scalars import FrozenModel, Id, Int, Text
+from formateur.voting.scalars import FrozenModel, Int, Text
 
 
 class OtherFigure(FrozenModel):
@@ -170,7 +171,7 @@ class Tally(CellCounts):
 
     votes: dict[VotedFor, Figure] = {}
     scattered: Figure | None = None
-    groups: dict[Id, CellCounts] = {}
+    groups: dict[ChamberOrGroup, CellCounts] = {}
 
 
 # The keys of a tally in a file: one for each ``Cell``, plus ``blank`` and ``present``.

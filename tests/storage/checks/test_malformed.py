@@ -60,9 +60,12 @@ def test_every_file_of_messages_has_its_malformed_file() -> None:
 def test_every_kind_of_reference_is_checked() -> None:
     formation = load_unchecked(FOLDER / "sound.yaml")
     collector = ProblemCollector(formation)
-    references = [Reference("nobody_knows", kind, (kind.name,)) for kind in ReferenceKind]
+    # Only fields that are marked `SelfChecked` name these, and their events check them.
+    by_events = (ReferenceKind.PLEDGE, ReferenceKind.CHALLENGE)
+    kinds = [kind for kind in ReferenceKind if kind not in by_events]
+    references = [Reference("nobody_knows", kind, (kind.name,)) for kind in kinds]
     check_names(Inspection(formation, collector, lambda *_: []), references)
-    assert len(collector.problems) == len(ReferenceKind)
+    assert len(collector.problems) == len(kinds)
 
 
 def test_ten_mistakes_get_ten_messages_in_one_run(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -20,6 +20,7 @@ from formateur.voting.references import (
     OfficeId,
     PersonId,
     ReferenceKind,
+    SelfChecked,
     StepId,
 )
 from formateur.voting.scalars import Day, EventName, FileId, Id, Text
@@ -83,7 +84,7 @@ class Ruling(EventBody):
     """The office it is about; all if not given."""
     sets: dict[Text, Any] = {}
     """What it changes for this formation only: {president.quorum: …}."""
-    dismisses: Text | None = None
+    dismisses: Annotated[Text, SelfChecked(ReferenceKind.CHALLENGE)] | None = None
     """The challenge that fails, by the id of its event, or its day and kind."""
     stays: Text | None = None
     """What it suspends until judgment, in words: the decree dissolving parliament."""
@@ -97,10 +98,12 @@ class Ruling(EventBody):
     @model_validator(mode="after")
     def _check_single_effect(self) -> "Ruling":
         given = [verb for verb in VERBS if getattr(self, verb)]
-        if len(given) > 1 or not (given or self.says):
+        if len(given) > 1:
             raise ValueError(
-                f"a ruling does exactly one of {', '.join(VERBS)}; got {', '.join(given) or 'none'}"
+                f"a ruling does exactly one of {', '.join(VERBS)}; got {', '.join(given)}"
             )
+        if not (given or self.says):
+            raise ValueError("a ruling needs 'says', or what it does, such as 'annuls' or 'bars'")
         if (self.event or self.until) and not self.stays:
             raise ValueError("'event' and 'until' belong to a stay; add 'stays', or remove them")
         return self
@@ -333,7 +336,7 @@ class MilestoneReached(EventBody):
     KEY, PLAIN = "milestone", "id"
     CHANGES_NO_ANSWER = True
 
-    id: Id
+    id: Annotated[Id, SelfChecked(ReferenceKind.MILESTONE)]
     """The entry of the constitution's milestones; or, under any rules, results."""
 
     @property

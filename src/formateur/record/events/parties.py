@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Collection
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Annotated
 
 from formateur.errors import suggest
 from formateur.formatting import join_list
@@ -19,6 +19,8 @@ from formateur.record.state.situation_parts import Cabinet
 from formateur.voting.references import (
     PartyId,
     PersonId,
+    ReferenceKind,
+    SelfChecked,
 )
 from formateur.voting.scalars import Bool, Id, Int, Text
 
@@ -31,7 +33,7 @@ class PartySwitch(EventBody):
 
     SUBJECTS = (Subject.SEATS,)
 
-    into: Id
+    into: Annotated[Id, SelfChecked(ReferenceKind.PARTY)]
     """The party that they go to."""
     name: Text | None = None
     """Its name, if it is new."""

@@ -4,7 +4,7 @@ They change its standing until the next cabinet, and after a fall that cabinet i
 that names the ``offices`` that fall vacant also opens the steps to fill them.
 """
 
-from typing import TYPE_CHECKING, Literal, Self
+from typing import TYPE_CHECKING, Annotated, Literal, Self
 
 from pydantic import model_validator
 
@@ -19,7 +19,7 @@ from formateur.record.model.fates import Fate, Gravity
 from formateur.record.polity import Situation
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.state.held_votes import HeldVote, tally_of
-from formateur.voting.references import OfficeId, PersonId
+from formateur.voting.references import OfficeId, PersonId, ReferenceKind, SelfChecked
 from formateur.voting.scalars import Bool, Day, Int, Text
 
 if TYPE_CHECKING:
@@ -69,6 +69,8 @@ class TenureEvent(EventBody):
         head = inspection.builder.state.heads[-1].who
         if self.title or self.concerns(head) or not inspection.are_names_valid:
             return
+        if inspection.entry.replaced and inspection.builder.state.heads[-1].since == inspection.day:
+            return  # a period that begins with a government has it before the day's other events
         fault = f"on {inspection.day} the head of government is {head or 'not on record'}"
         if start := self._next_start(inspection):
             fault += f", and {self.who} takes office only on {start.day}"
@@ -244,13 +246,13 @@ class OfficeExit(TenureEvent, OfficeChange):
 
     PLAIN = None
 
-    offices: dict[OfficeId, Text] = {}
+    offices: dict[OfficeId, Annotated[Text, SelfChecked(ReferenceKind.HOLDER)]] = {}
     """{OFFICE: vacant}, if the procedure to fill it is to be followed."""
 
     def check(self, inspection: "Inspection") -> None:
         if not self.offices:
             super().check(inspection)
-        if not (inspection.entry.overlay and self.who):
+        if not (inspection.entry.is_added and self.who):
             return
         holders = inspection.builder.state.holders
         for office in self.offices:

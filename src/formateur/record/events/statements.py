@@ -36,9 +36,10 @@ from formateur.record.replay.lapses import ended_part, superseded_by, without_ta
 from formateur.record.state.chambers import build_composition
 from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.references import (
+    PledgeId,
     ReferenceKind,
 )
-from formateur.voting.scalars import Bool, FileId, FrozenModel, Id, Text
+from formateur.voting.scalars import Bool, FrozenModel, Id, Text
 
 if TYPE_CHECKING:
     from formateur.record.replay.inspection import Inspection
@@ -205,7 +206,7 @@ class Lift(CommitmentUpdate):
 
     KEY = "lifts"
 
-    id: FileId
+    id: PledgeId
     """The commitment that is withdrawn."""
     towards: Holders = ()
     """Only as to these of the parties or people that it names; for the others it stays."""

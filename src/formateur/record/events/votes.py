@@ -34,6 +34,8 @@ from formateur.voting.evaluation import BallotOutcome, evaluate_condition
 from formateur.voting.references import (
     ActorId,
     PersonId,
+    ReferenceKind,
+    SelfChecked,
     StepId,
     VotedFor,
     VoteId,
@@ -55,7 +57,7 @@ class HeldBallot(Tally, EventBody):
 
     step: VoteId
     """The step voted at, or a motion: motions.ID."""
-    ballot: Id | None = None
+    ballot: Annotated[Id, SelfChecked(ReferenceKind.BALLOT)] | None = None
     candidate: VotedFor | None = None
     outcome: Literal["passed", "failed", "no_quorum", "tie", "void"]
     """What the record says: passed, failed, no_quorum, tie or void (declared so by the chair)."""

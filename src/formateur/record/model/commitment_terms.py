@@ -13,6 +13,7 @@ from pydantic import BeforeValidator, Discriminator, Field, Tag, WithJsonSchema,
 from formateur.constitution.decisions import DecisionKind
 from formateur.errors import UnknownNameError
 from formateur.voting.references import (
+    ChamberOrGroup,
     OfficeId,
     ReferenceKind,
     find_references,
@@ -255,7 +256,7 @@ class Commitment(FrozenModel):
     members: Annotated[Int, Field(gt=0)] | None = None
     """Binds only so many members of its one author, and frees them from what their party has said
     on the same vote."""
-    chamber: Id | None = None
+    chamber: ChamberOrGroup | None = None
     """Binds only the author's members in this chamber; with members, the default is the first."""
     ballots: Annotated[tuple[Id, ...], ReferenceKind.BALLOT] = ()
     """Only these ballots of the step."""

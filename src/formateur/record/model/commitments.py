@@ -47,6 +47,7 @@ from formateur.record.model.commitment_terms import (
 )
 from formateur.voting.references import (
     PartyId,
+    PledgeId,
     Sources,
     StepId,
 )
@@ -551,7 +552,7 @@ else:
         "NewTerms",
         __base__=FrozenModel,
         __doc__="Terms of a commitment that change from a date on.",
-        id=(FileId, ...),
+        id=(PledgeId, ...),
         **{
             key: (_HINTS[key] | None, Field(default=None, alias=field.alias))
             for key, field in _KEYS.items()

@@ -3,11 +3,13 @@
 from collections.abc import Collection, Iterable
 from difflib import SequenceMatcher
 
-from formateur.constitution.steps import MOTION_PREFIX
+from formateur.constitution.procedure import Procedure
+from formateur.constitution.steps import MOTION_PREFIX, RESULTS
 from formateur.errors import nearest, suggest
 from formateur.record.descriptions import list_events_to_name
 from formateur.record.model.event import find_named
 from formateur.record.model.schema import LOWER
+from formateur.record.polity import Period
 from formateur.record.replay.inspection import Inspection
 from formateur.record.state.chambers import UPPER, seat_keys
 from formateur.voting.references import Reference, ReferenceKind
@@ -37,12 +39,12 @@ def check_names(inspection: Inspection, mentions: Iterable[Reference], overlay: 
         True if there were no errors; warnings do not count.
     """
     is_valid = True
-    valid_names: dict[tuple[ReferenceKind, str | int], Collection[str]] = {}  # by kind and section
+    known_names: dict[tuple[ReferenceKind, str | int], Collection[str]] = {}  # by kind and section
     for mention in mentions:
         key = (mention.kind, mention.path[0])
-        if key not in valid_names:
-            valid_names[key] = _valid_names(mention, inspection, overlay)
-        message = _describe_problem(mention, inspection, valid_names[key])
+        if key not in known_names:
+            known_names[key] = _names_at(mention, inspection, overlay)
+        message = _describe_problem(mention, inspection, known_names[key])
         if not message:
             continue
         is_warning = _is_warning_only(mention, inspection)
@@ -88,20 +90,36 @@ def _describe_problem(
     return f"unknown {kind.partition(', or')[0]} {name!r}; {suggest(name, valid_names)}"
 
 
-def _valid_names(mention: Reference, inspection: Inspection, overlay: str) -> Collection[str]:
+def _names_at(mention: Reference, inspection: Inspection, overlay: str) -> Collection[str]:
     """Return the ids that are valid for this kind of mention on the day being inspected."""
-    record, builder, procedure = inspection.period, inspection.builder, inspection.procedure
+    if mention.kind is ReferenceKind.EVENT:
+        return inspection.events
+    record, builder = inspection.period, inspection.builder
     future_parties = inspection.forming if mention.path[0] in UNDATED_SECTIONS else ()
     # A history or an overlay brings in a party by naming it.
     is_derived = overlay or mention.path[0] in ("earlier", "people")
     known_parties = record.known_parties if is_derived else ()
     parties = [*builder.parties, *future_parties, *known_parties]
+    return valid_ids(mention.kind, record, inspection.procedure, parties, builder.blocs)
+
+
+def valid_ids(
+    kind: ReferenceKind,
+    record: Period,
+    procedure: Procedure,
+    parties: Collection[str],
+    blocs: Collection[str],
+) -> Collection[str]:
+    """Return the ids that a ``kind`` of reference may have, unless it names an event or a pledge.
+
+    Checks and forms both read this, so that a form offers what is accepted.
+    """
     people = record.people
-    actors = [*parties, *builder.blocs]
+    actors = [*parties, *blocs]
     ballots = [ballot.id for step in procedure.steps.values() for ballot in step.ballots]
     names_by_kind: dict[ReferenceKind, Collection[str]] = {
         ReferenceKind.PARTY: parties,
-        ReferenceKind.BLOC: builder.blocs,
+        ReferenceKind.BLOC: blocs,
         ReferenceKind.ACTOR: actors,
         ReferenceKind.SEATED: [*parties, "vacant"],
         ReferenceKind.PERSON: people,
@@ -116,18 +134,18 @@ def _valid_names(mention: Reference, inspection: Inspection, overlay: str) -> Co
         ReferenceKind.ACT: [*procedure.steps, *procedure.ends],
         ReferenceKind.VOTE: procedure.elements,
         ReferenceKind.BALLOT: ballots,
-        ReferenceKind.GROUP: {
+        ReferenceKind.GROUP: [
             *seat_keys(procedure),
             *([LOWER] if UPPER in procedure.chambers else []),
-        },
+        ],
         ReferenceKind.DEADLINE: procedure.deadlines,
         ReferenceKind.AMENDMENT: [
             amendment.id for amendment in record.constitution.base.amendments
         ],
-        ReferenceKind.EVENT: inspection.events,
+        ReferenceKind.MILESTONE: [RESULTS, *procedure.milestones],
         ReferenceKind.SOURCE: record.sources,
     }
-    return names_by_kind[mention.kind]
+    return names_by_kind[kind]
 
 
 def _describe_unknown_event(name: str, inspection: Inspection) -> str | None:

@@ -35,7 +35,7 @@ from formateur.web.render import STATIC
 from formateur.web.search import country_script
 from formateur.web.server import api, edits, paste, views
 from formateur.web.server.access import Access
-from formateur.web.server.event_forms import PREFIX
+from formateur.web.server.controls import PREFIX
 from formateur.web.server.forms import (
     Day,
     Dismissal,
@@ -136,7 +136,7 @@ class Server:
             request,
             lambda: fingerprint(scope, view, target.file.version(), as_json),
             view.json if as_json else replace(view, valid_text=valid_texts.get(path)).html,
-            "scenario" if query.assumptions or query.party or query.routes else "page",
+            "scenario" if query.is_scenario else "page",
             is_lasting=lambda reply: as_json or reply.valid_text is not None,
         )
         if reply.valid_text is not None:

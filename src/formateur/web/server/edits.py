@@ -70,7 +70,7 @@ def keep_event(target: Target, form: NewEvent, author: Author, today: date) -> R
 def _conflict(target: Target, form: NewEvent, today: date) -> Reply:
     """Return the page with the ``form`` as it was typed, previewed on the record as it is now."""
     shown, values = filled_in(form.what())
-    sent = form.model_dump(include={"source", "day", "replaces", "is_new", "item", "ends"})
+    sent = form.model_dump(exclude={"page", "event", "typed", "objections", "version"})
     query = PageQuery.model_validate(sent | shown)
     return PlaceView(
         target, query, today, filled=values, conflict=describe_latest_change(target.file.path)

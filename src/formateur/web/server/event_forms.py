@@ -1,4 +1,7 @@
-"""The forms that add an event: a typed event's fields, with the polity's names to choose."""
+"""The short forms: a typed event's fields, with the polity's names to choose; and the list of all.
+
+``full_forms.py`` has the forms for every other kind and field.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -11,21 +14,21 @@ from formateur.analysis.goals.pending_votes import unreported_vote
 from formateur.constitution.step_text import step_label
 from formateur.editing import typed_events as typed
 from formateur.editing.elections import UNKNOWN, elected_chamber, has_upper_house, upper_house_size
+from formateur.editing.field_types import unpack_event
+from formateur.editing.reference_names import ReferenceNames, pledge_labels
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize
-from formateur.record.events import Commit
 from formateur.record.polity import Situation
 from formateur.report.listings.stale import PassedDate, passed_dates
 from formateur.report.parts.upcoming import is_mandate
-from formateur.storage.formats.yaml_edit import to_yaml_line
-from formateur.storage.formats.yaml_reader import parse_yaml
 from formateur.syntax.dispute_patterns import open_disputes
 from formateur.syntax.step_slots import enterable_milestones, voting_steps_for_office
+from formateur.voting.references import ReferenceKind
+from formateur.web.server.controls import PREFIX, FormField, Values, ticked_first
+from formateur.web.server.full_forms import FULL, FullForm, form_labels, values_of
 
-PREFIX = "e-"  # of an event's fields in the query of a page
 OVERDUE = "overdue"  # in place of a form's kind: the one for the outcome that is not on record
 CORRECT = "correct"  # the same, for the list of events that can be corrected
-KEYS = "event"  # the form for correcting an event that no other can express
 NEW_PARTY_ROWS = 3
 # Where a new list may be said to stand, from 0 to 10.
 PLACES = {
@@ -38,7 +41,6 @@ PLACES = {
     "9": "Far right",
     UNKNOWN: "Not known",
 }
-Values = Mapping[str, Sequence[str]]
 
 
 class FormKind(NamedTuple):
@@ -170,7 +172,9 @@ FORMS = {
     ),
     "settles": FormKind("A dispute ends", typed.SettlementInput, {"dispute": "Which"}),
     "milestone": FormKind(
-        "A step with a deadline", typed.MilestoneInput, {"milestone": "What took place"}
+        "Results are ratified, or parliament meets",
+        typed.MilestoneInput,
+        {"milestone": "What took place"},
     ),
     "dissolution": FormKind(
         "An early election", typed.DissolutionInput, {"election": "Polling day, if it is set"}
@@ -194,7 +198,6 @@ FORMS = {
         "A new name", typed.PartyRenaming, {"party": "Party", "name": "Its new name"}
     ),
     "complete": FormKind("Nothing else happened", typed.NothingElse, {}),
-    KEYS: FormKind("As a file has it", typed.RecordEvent, {"event": "The event, in keys and ids"}),
 }
 # The values of the typed events that do not speak for themselves.
 CHOICE_LABELS = {
@@ -234,19 +237,7 @@ PERSON_FIELDS = ("person", "head", "candidate")
 TEXT_WIDGETS = dict.fromkeys((*PERSON_FIELDS, "to", "by", "bloc"), "name") | dict.fromkeys(
     ("about", "says", "because", "nickname", "name"), "text"
 )
-TEXT_WIDGETS[KEYS] = "keys"
 WIDGETS = {"integer": "number", "array": "checkboxes", "object": "seats"}
-
-
-class FormField(NamedTuple):
-    """A control: ``select``, ``checkboxes``, ``seats``, ``name``, ``keys``, or an input's type."""
-
-    name: str
-    label: str
-    widget: str
-    choices: Mapping[str, str]
-    values: Sequence[str]
-    is_required: bool
 
 
 @dataclass(frozen=True)
@@ -259,6 +250,15 @@ class EventForm:
     day: date | None = None
     places = PLACES
 
+    @property
+    def title(self) -> str:
+        """What the list of forms calls it."""
+        return FORMS[self.kind].title
+
+    def in_its_words(self, message: str) -> str:
+        """Return the ``message`` of a refusal, in which a typed event has named no keys."""
+        return message
+
     def fields(self) -> Iterator[FormField]:
         """Yield its controls, as the schema of its typed event gives them."""
         schema = FORMS[self.kind].model.model_json_schema()
@@ -267,12 +267,13 @@ class EventForm:
             choices = _enum_choices(name, definition) or self._record_choices(name)
             widget = definition.get("format") or WIDGETS.get(definition["type"], "select")
             default = self._default(name) or definition.get("default") or ""
+            values = self.values.get(name, self._offered(name) or [default])
             yield FormField(
                 PREFIX + name,
                 label,
                 TEXT_WIDGETS.get(name, widget),
-                choices,
-                self.values.get(name, self._offered(name) or [default]),
+                ticked_first(choices, values) if widget == "checkboxes" else choices,
+                values,
                 name in schema["required"] or bool(definition.get("default")),
             )
 
@@ -314,15 +315,16 @@ class EventForm:
         if name == "between":
             return {key: self.situation.name(key) for key in self.situation.blocs} | self.parties
         if name == "id":
-            return self._pledges()
+            return pledge_labels(self.situation)
         if name == "on":
             return self._votes()
         if name == "milestone":
             return self._step_labels(enterable_milestones(self.situation.procedure))
         # The event that is corrected may name a party without seats, or a bloc.
-        known = {*self.situation.parties, *self.situation.blocs}
+        situation, names = self.situation, ReferenceNames(self.situation)
+        known = {*situation.parties, *situation.period.known_parties, *situation.blocs}
         filled = [key for key in self.values.get(name, ()) if key in known]
-        return self.parties | {key: self.situation.name(key) for key in filled}
+        return self.parties | {key: names.label(ReferenceKind.ACTOR, key) for key in filled}
 
     @property
     def parties(self) -> dict[str, str]:
@@ -335,12 +337,6 @@ class EventForm:
         for key in self.parties:
             names.update(self.situation.parties[key].leaders)
         return sorted(names)
-
-    def _pledges(self) -> dict[str, str]:
-        return {
-            key: Commit(terms=active.commitment).describe(self.situation)
-            for key, active in self.situation.commitments.items()
-        }
 
     def _step_labels(self, steps: Iterable[str]) -> dict[str, str]:
         return {step: capitalize(step_label(self.situation.procedure, step)) for step in steps}
@@ -392,8 +388,6 @@ class EventForm:
             )
             if control.widget == "seats":
                 data[name] = self._seats()
-            elif control.widget == "keys" and given:
-                data[name] = parse_yaml(given[0], "The event").data
             elif given:
                 data[name] = given if control.widget == "checkboxes" else given[0]
         if self.kind == "election" and self._new_lists():
@@ -414,8 +408,10 @@ class EventForm:
 
 def _enum_choices(name: str, definition: Mapping[str, Any]) -> dict[str, str]:
     """Return the label of each value that the schema of the field ``name`` lists, if any."""
-    choices = {}
-    for key in definition.get("enum", ()):
+    choices, values = {}, definition.get("enum", [])
+    if "const" in definition:  # the schema's way to list one value
+        values = [definition["const"]]
+    for key in values:
         plain = capitalize(key.replace("_", " "))
         choices[key] = CHOICE_LABELS.get(f"{name}.{key}") or CHOICE_LABELS.get(key, plain)
     return choices
@@ -433,6 +429,9 @@ def filled_in(event: str | typed.TypedEvent) -> tuple[dict[str, str], Values]:
         event = event.text
     if isinstance(event, str):
         return {"form": "sentence", "event": event}, {}
+    if isinstance(event, typed.RecordEvent):
+        kind, fields = unpack_event(event.event) or ("incident", {})
+        return {"form": FULL + kind}, values_of(kind, fields)
     data = event.model_dump(mode="json", exclude_none=True)
     query, values = {"form": data.pop("kind")}, {}
     if answers := data.pop("new_lists", None):
@@ -440,21 +439,49 @@ def filled_in(event: str | typed.TypedEvent) -> tuple[dict[str, str], Values]:
     for name, value in data.items():
         if name == "results":
             values["list"], values[name] = list(value), [f"{seats:g}" for seats in value.values()]
-        elif name == KEYS:
-            values[name] = [to_yaml_line(kind, fields) for kind, fields in value.items()]
         else:
             values[name] = value if isinstance(value, list) else [str(value)]
     return query, values
 
 
-def form_kinds(situation: Situation) -> dict[str, FormKind]:
-    """Return those of the `FORMS` that fit a polity."""
-    forms = dict(FORMS)
+AnyForm = EventForm | FullForm
+
+
+def open_form(name: str, situation: Situation, values: Values) -> AnyForm | None:
+    """Return the short or derived form of that ``name``; None if there is none."""
+    if name in FORMS:
+        return EventForm(name, situation, values)
+    if name.startswith(FULL) and name.removeprefix(FULL) in form_labels()["forms"]:
+        return FullForm(name, situation, values)
+    return None
+
+
+def form_title(name: str) -> str:
+    """Return the title of a short or derived form."""
+    if name in FORMS:
+        return FORMS[name].title
+    return str(form_labels()["forms"][name.removeprefix(FULL)]["title"])
+
+
+def forms_by_subject(situation: Situation) -> dict[str, dict[str, str]]:
+    """Return by subject the titles of the forms that fit a polity, by their names."""
+    unfit = []
     if not has_upper_house(situation):
-        del forms["upper_house"]
+        unfit.append("upper_house")
     if not enterable_milestones(situation.procedure):
-        del forms["milestone"]
-    return forms
+        unfit.append("milestone")
+    subjects = {}
+    for subject, names in form_labels()["subjects"].items():
+        subjects[subject] = {name: form_title(name) for name in names if name not in unfit}
+    return subjects
+
+
+def fuller_form(name: str) -> str | None:
+    """Return the derived form that has the fields which the short form ``name`` lacks, if any."""
+    for kind, words in form_labels()["forms"].items():
+        if name in words.get("short", ()):
+            return FULL + str(kind)
+    return None
 
 
 def overdue_form(situation: Situation, today: date) -> EventForm:

@@ -1,7 +1,7 @@
 """What a reader can send: the query of a page and the forms that write, with their limits."""
 
 import datetime as dt
-from typing import Annotated, Any
+from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, Field, field_validator, model_validator
 
@@ -50,12 +50,21 @@ class PageQuery(ScenarioQuery):
     share: list[Name] = Field([], max_length=MAX_POLLED, description="The per cent of each.")
     event: Sentence = Field("", description="An event, whose effect is shown.")
     form: Name = Field("", description="The kind of a typed event, whose fields begin with `e-`.")
+    assume: Literal["", "form", "now"] = Field(
+        "", description="The typed event is a what-if: its form is shown, or it is assumed now."
+    )
+    news: bool = Field(default=False, description="The note leads the brief of its day.")
     source: SourceAddress = ""
     day: Day | None = None
     replaces: Name = Field("", description="The event that is to be corrected.")
     is_new: bool = Field(default=False, description="The event corrects no similar one.")
     item: Name = Field("", description="The item of the inbox that is being entered.")
     ends: list[Name] = Field([], max_length=MAX_ENDED, description="What is ticked as over.")
+
+    @property
+    def is_scenario(self) -> bool:
+        """True if it asks for more than the record's own page."""
+        return bool(self.assumptions or self.assume or self.party or self.routes)
 
     @property
     def poll_rows(self) -> list[tuple[str, str]]:
@@ -70,6 +79,7 @@ class NewEvent(BaseModel):
     page: PageName
     event: Sentence = ""
     typed: str = Field("", description="In place of a sentence: a typed event, as JSON.")
+    news: bool = Field(default=False, description="The note leads the brief of its day.")
     source: SourceAddress
     day: Day
     objections: int = Field(0, description="How many objections the preview showed.")

@@ -10,7 +10,7 @@ from datetime import date, timedelta
 from typing import NamedTuple
 
 from formateur.editing.elections import complete_election
-from formateur.editing.form_values import as_typed
+from formateur.editing.form_values import as_form
 from formateur.editing.typed_events import FreeSentence, RecordEvent, TypedEvent
 from formateur.errors import FormateurError
 from formateur.news.text import sentence_spans
@@ -124,16 +124,16 @@ def read_report(
         with suppress(FormateurError):
             day, sentence = extract_date(text, reported)
             situation = polity.period_on(day).open_until(day).on(day, known=date.max)
-            return day, _as_form(sentence, situation)
+            return day, _as_typed(sentence, situation)
     return None
 
 
-def _as_form(sentence: str, situation: Situation) -> TypedEvent:
+def _as_typed(sentence: str, situation: Situation) -> TypedEvent:
     """Return a ``sentence`` as the event of a form, if one holds all that was read in it."""
     parsed = complete_election(parse_free_text(sentence, situation), situation)
     if len(parsed.events) == 1 and not parsed.parties and "assume" not in parsed.events[0]:
         event = build_event(parsed.events[0], situation.day).what
-        typed, left_out = as_typed(event, add_people(situation, parsed.people))
-        if not (left_out or isinstance(typed, RecordEvent | FreeSentence)):
+        typed = as_form(event, add_people(situation, parsed.people))
+        if not isinstance(typed, RecordEvent):
             return typed
     return FreeSentence(kind="sentence", text=sentence)

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from http import HTTPStatus
 from urllib.parse import urlencode
@@ -10,30 +10,34 @@ from urllib.parse import urlencode
 from formateur.editing.add import Proposal, propose_event
 from formateur.editing.corrections import Original, PossibleCorrectionError
 from formateur.editing.doubts import Doubt
-from formateur.editing.typed_events import TypedEvent
+from formateur.editing.reference_names import pledge_labels
+from formateur.editing.typed_events import RecordEvent, TypedEvent
 from formateur.editing.undo import UserEvent
 from formateur.errors import RecordError, SentenceError
-from formateur.formatting import format_date, sentence
+from formateur.formatting import capitalize, format_date, sentence
 from formateur.polling.electoral_law import electoral_system_of, known_parties, reference_polity
 from formateur.polling.list_names import list_label
 from formateur.polling.poll_average import average_on
 from formateur.record.catalog.library import is_shared
-from formateur.record.events import Commit
 from formateur.record.model.polls import list_members
 from formateur.record.polity import Situation
+from formateur.report.answers.assumptions import is_typed
 from formateur.report.answers.scenario_report import describe_effect
 from formateur.report.document.sections import Quotations, Sentence, Table
 from formateur.report.lead.outlook import Outlook
 from formateur.syntax.normalization import extract_date
 from formateur.web.addresses import day_page
-from formateur.web.server.event_forms import PREFIX, EventForm, FormKind, Values
+from formateur.web.server.controls import PREFIX, Values, all_controls
+from formateur.web.server.event_forms import AnyForm, form_title, fuller_form
 from formateur.web.server.forms import MAX_SENTENCE, NewEvent, PageQuery
+from formateur.web.server.full_forms import FULL
 from formateur.web.server.inbox_page import InboxItem
 from formateur.web.server.remedies import for_browser
 from formateur.web.server.replies import page_address
 from formateur.web.server.user_files import UserFile
 
 OPENING_SENTENCES = 2
+NOTES = ("incident", "statement")
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,6 +104,8 @@ class Tools:
         Who added the events that the page rests on, if the server is shared.
     filled
         The values of the event's form, by field.
+    subjects
+        See `forms_by_subject`.
     wordings
         How each of the assumptions that is a typed event was understood.
     pledges
@@ -126,14 +132,14 @@ class Tools:
     rejected_poll: Rejection | None = None
     preview: Preview | None = None
     rejected_event: Rejection | None = None
-    form: EventForm | None = None
+    form: AnyForm | None = None
     original: Original | None = None
     correctable: Sequence[Original] = ()
     doubt: PossibleCorrectionError | None = None
     conflict: str = ""
     authors: str | None = None
     filled: Values = field(default_factory=dict)
-    form_kinds: Mapping[str, FormKind] = field(default_factory=dict)
+    subjects: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     wordings: dict[str, str] = field(default_factory=dict)
     pledges: Mapping[str, tuple[str, str]] = field(default_factory=dict)
     reports: Quotations | None = None
@@ -164,12 +170,53 @@ class Tools:
         note = f"Note: {rejection.text}"
         return note if len(note) <= MAX_SENTENCE and not rejection.text.startswith("Note") else None
 
+    def reject_event(self, error: Exception) -> None:
+        """Note why the sentence, or what is in the open form, was not accepted."""
+        rejection = Rejection.of(self.query.event, error)
+        reason = self.form.in_its_words(rejection.reason) if self.form else rejection.reason
+        self.rejected_event = replace(rejection, reason=capitalize(reason))
+
     def event_address(self, **changes: str) -> str:
         """Return the address that previews the typed event again, with some other parameters."""
-        names = {"form", "event", "source", "day", "replaces", "item"}
+        names = {"form", "event", "source", "day", "replaces", "item", "news"}
         query = self.query.model_dump(include=names, exclude_defaults=True) | changes
         query |= {PREFIX + name: values for name, values in self.filled.items()}
         return f"{self.page}.html?{urlencode(query, doseq=True)}"
+
+    def form_address(self, name: str) -> str:
+        """Return the address of a blank form that keeps the sentence, the day and the source."""
+        kept = {"event", "source", "day", "replaces", "item"}
+        query = {"form": name} | self.query.model_dump(include=kept, exclude_defaults=True)
+        return f"{self.page}.html?{urlencode(query)}#server-add"
+
+    def what_if_address(self, name: str = "") -> str:
+        """Return the address of a form for one more assumption; without a name, of their list."""
+        query = {"if": self.assumptions, "assume": "form", "form": name, "event": self.own_words}
+        given = {key: value for key, value in query.items() if value}
+        return f"{self.page}.html?{urlencode(given, doseq=True)}#server-assume"
+
+    @property
+    def own_words(self) -> str:
+        """The sentence for which a form is sought; empty if none was typed."""
+        rejection = self.rejected_assumption
+        return rejection.text if rejection and not is_typed(rejection.text) else self.query.event
+
+    @property
+    def fuller(self) -> tuple[str, str] | None:
+        """The name and title of the form that has more fields than the open one, if any has."""
+        name = self.form and fuller_form(self.form.kind)
+        return (name, form_title(name)) if name else None
+
+    @property
+    def suggestions(self) -> dict[str, Mapping[str, str]]:
+        """The names that the controls of the open form suggest, by the id of their list."""
+        controls = all_controls(self.form.fields()) if self.form else []
+        return {item.suggestions_id: item.choices for item in controls if item.widget == "name"}
+
+    @property
+    def takes_news(self) -> bool:
+        """True if the open form is that of a note, which may lead the brief of its day."""
+        return self.form is not None and self.form.kind.removeprefix(FULL) in NOTES
 
     def pledges_beside(self, tables: Sequence[Table]) -> dict[str, str]:
         """Return by id what each pledge says, unless a row of the page's ``tables`` drops it."""
@@ -180,6 +227,10 @@ class Tools:
         """Return the page's address without some pledges; None unless one of them is in force."""
         dropping = [self.pledges[key][0] for key in pledge_ids if key in self.pledges]
         return page_address(self.page, [*self.assumptions, *dropping]) if dropping else None
+
+    def address_with(self, assumption: str) -> str:
+        """Return the page's address with one more ``assumption``, after the others."""
+        return page_address(self.page, [*self.assumptions, assumption])
 
     def address_on(self, day: date) -> str:
         """Return the address of another ``day`` under the same assumptions."""
@@ -253,11 +304,14 @@ def propose(
     draft = file.open()
     if isinstance(event, str):
         day, event = extract_date(event, day)
+    is_note = isinstance(event, RecordEvent) and next(iter(event.event)) in NOTES
+    says_if_news = is_note and (sent.news or sent.replaces)  # a correction may take that back
     return propose_event(
         draft.name,
         day,
         event,
         {"url": sent.source},
+        {"news": str(sent.news).lower()} if says_if_news else None,
         today=today,
         overlay=draft.path,
         replaces=sent.replaces,
@@ -289,7 +343,6 @@ def _opening(situation: Situation) -> str:
 def droppable_pledges(situation: Situation) -> dict[str, tuple[str, str]]:
     """Return each pledge in force by its id: the assumption that drops it, and what it says."""
     pledges = {}
-    for key, active in situation.commitments.items():
-        dropping = json.dumps({"kind": "drop", "id": key})
-        pledges[key] = dropping, sentence(Commit(terms=active.commitment).describe(situation))
+    for key, text in pledge_labels(situation).items():
+        pledges[key] = json.dumps({"kind": "drop", "id": key}), sentence(text)
     return pledges

@@ -17,7 +17,7 @@ from formateur.editing.corrections import (
     situation_before,
     successor_of,
 )
-from formateur.editing.form_values import as_keys, as_typed
+from formateur.editing.form_values import as_form, as_full_form
 from formateur.editing.undo import user_events
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, Problem, RecordError
@@ -36,19 +36,19 @@ from formateur.storage.polities import library_polity
 from formateur.storage.polity_cache import own_fault
 from formateur.web.addresses import day_page
 from formateur.web.render import templates
+from formateur.web.server.controls import Values
 from formateur.web.server.event_forms import (
     CORRECT,
     FORMS,
-    KEYS,
     OVERDUE,
-    EventForm,
-    Values,
+    AnyForm,
     filled_in,
     form_for_date,
-    form_kinds,
+    forms_by_subject,
+    open_form,
     overdue_form,
 )
-from formateur.web.server.forms import PageQuery
+from formateur.web.server.forms import MAX_ASSUMPTIONS, MAX_TYPED, PageQuery
 from formateur.web.server.inbox_page import InboxItem, find_item, read_report, recent_polling_day
 from formateur.web.server.remedies import for_browser
 from formateur.web.server.replies import Reply, notice, page_address, redirect
@@ -182,7 +182,7 @@ class PlaceView:
     def _render(self, situation: Situation, tools: Tools) -> Reply:
         target, query = self.target, self.query
         offers_poll = not self._is_past and takes_polls(situation)
-        poll = self._typed_poll() if offers_poll else None
+        poll = self._typed_poll() if offers_poll and not query.assume else None
         if target.is_poll and (not offers_poll or (query.assumptions and poll is None)):
             return redirect(page_address(tools.page, query.assumptions))
         self._fill_tools(situation, tools)
@@ -190,7 +190,14 @@ class PlaceView:
             tools.polled = polled_parties(situation)
         if poll is not None:
             return self._reply_to_poll(situation, poll, tools)
-        _try_assumptions(situation, query.assumptions, tools)
+        assumed = _try_assumptions(situation, query.assumptions, tools)
+        if query.assume:
+            tools.form = open_form(query.form, assumed, self.filled)
+        if query.assume == "now" and tools.form:
+            try:
+                return redirect(tools.address_with(_as_assumption(tools.form, situation, tools)))
+            except FormateurError as error:
+                tools.reject_event(error)
         return self._page_reply(situation, tools)
 
     @property
@@ -202,10 +209,10 @@ class PlaceView:
         if self._is_past:
             tools.day = self.target.day or situation.day
         tools.problems = tools.problems or _warnings(situation.period, self.target.file.path)
-        tools.authors, tools.form_kinds = authors_of(situation), form_kinds(situation)
+        tools.authors, tools.subjects = authors_of(situation), forms_by_subject(situation)
         tools.reports = reports_section(situation)
         tools.confirmation = confirmation(situation)
-        if self.may_write:
+        if self.may_write and not self.query.assume:
             self._fill_editor_tools(situation, tools)
 
     def _fill_editor_tools(self, situation: Situation, tools: Tools) -> None:
@@ -223,8 +230,14 @@ class PlaceView:
         if self.query.replaces:
             situation = _begin_correction(tools) or situation
         tools.form = self._form(situation, tools)
-        if self.query.event or (tools.form and self.query.source):
+        if self._is_sent(tools.form):
             self._preview_event(tools)
+
+    def _is_sent(self, form: AnyForm | None) -> bool:
+        """True unless the sentence or the ``form`` has only been opened, with what came before."""
+        if form is None:
+            return bool(self.query.event) and self.query.form != CORRECT
+        return bool(self.query.source) and bool(self.filled or not [*form.fields()])
 
     def _open_item(self, item: InboxItem, situation: Situation, tools: Tools) -> None:
         """Fill in the form for an ``item`` of the inbox; preview it if its report could be read."""
@@ -239,7 +252,7 @@ class PlaceView:
             sent |= {"day": day, **shown}
         elif not self.query.form:
             kind = kind_of_news(report.quoted_text) if report else None
-            sent["form"] = kind if kind in tools.form_kinds else "sentence"
+            sent["form"] = kind if kind in FORMS else "sentence"
         kind = str(sent.get("form", self.query.form))
         if polling_day := recent_polling_day(kind, situation, item.day):
             sent["day"] = polling_day
@@ -289,11 +302,11 @@ class PlaceView:
                 tools.rejected_assumption = Rejection.of(poll, error)
             return None
 
-    def _form(self, situation: Situation, tools: Tools) -> EventForm | None:
+    def _form(self, situation: Situation, tools: Tools) -> AnyForm | None:
         kind = tools.query.form
         if kind == OVERDUE:
             return overdue_form(situation, self.today)
-        return EventForm(kind, situation, tools.filled) if kind in FORMS else None
+        return open_form(kind, situation, tools.filled)
 
     def _preview_event(self, tools: Tools) -> None:
         query = tools.query
@@ -304,7 +317,7 @@ class PlaceView:
         except PossibleCorrectionError as doubt:
             tools.doubt = doubt
         except (FormateurError, OSError) as error:
-            tools.rejected_event = Rejection.of(query.event, error)
+            tools.reject_event(error)
 
 
 def _begin_correction(tools: Tools) -> Situation | None:
@@ -325,22 +338,43 @@ def _begin_correction(tools: Tools) -> Situation | None:
         return None
     event = original.event
     situation = situation_before(draft, original, event.day)
-    if query.source:
-        return situation
-    update: dict[str, object] = {"day": event.day}
-    if original.indices and event.sources:  # the library's source says what is to be corrected
-        source = draft.sources_on(event.day).get(event.sources[0])
-        update["source"] = (source and source.address) or event.sources[0]
-    if query.form in ("", KEYS):
-        typed = as_keys(event.what) if query.form else as_typed(event.what, situation)[0]
-        shown, tools.filled = filled_in(typed)
-        update |= shown
-    tools.query = tools.query.model_copy(update=update)
+    if not (tools.filled or query.event):
+        _fill_in_original(original, situation, draft, tools)
     return situation
 
 
-def _try_assumptions(situation: Situation, assumptions: Sequence[str], tools: Tools) -> None:
-    """Note in the tools what is assumed, and the first sentence that fails, if any does."""
+def _fill_in_original(
+    original: Original, situation: Situation, draft: FileDraft, tools: Tools
+) -> None:
+    """Set the day, the source and the form of an event, unless another kind's is asked for."""
+    event, query = original.event, tools.query
+    update: dict[str, object] = {"day": query.day or event.day, "news": event.news}
+    # The library's source says what is to be corrected, and so is not offered.
+    if original.indices and event.sources and not query.source:
+        source = draft.sources_on(event.day).get(event.sources[0])
+        update["source"] = (source and source.address) or event.sources[0]
+    for typed in (as_form(event.what, situation), as_full_form(event.what, situation)):
+        shown, values = filled_in(typed)
+        if query.form in ("", shown["form"]):
+            update, tools.filled = update | shown, values
+            break
+    tools.query = query.model_copy(update=update)
+
+
+def _as_assumption(form: AnyForm, situation: Situation, tools: Tools) -> str:
+    """Return a ``form`` as an address keeps it; raise `FormateurError` if it cannot be assumed."""
+    text = form.event().model_dump_json(exclude_defaults=True)
+    if len(text) > MAX_TYPED or len(tools.assumptions) >= MAX_ASSUMPTIONS:
+        raise FormateurError("that is more than a page can assume; leave something out")
+    assume(situation, *tools.assumptions, text)
+    return text
+
+
+def _try_assumptions(situation: Situation, assumptions: Sequence[str], tools: Tools) -> Situation:
+    """Note in the tools what is assumed, and the first sentence that fails, if any does.
+
+    Return the situation under the assumptions before that one.
+    """
     tools.assumptions, assumed = assumptions, situation
     failure: FormateurError | None = None
     # The longest beginning that holds is followed by the sentence at fault.
@@ -358,6 +392,7 @@ def _try_assumptions(situation: Situation, assumptions: Sequence[str], tools: To
         index = tools.rejected_index
         tools.rejected_assumption = Rejection.of(assumptions[index], failure)
         tools.assumptions = [*assumptions[:index], *assumptions[index + 1 :]]
+    return assumed
 
 
 def _load(draft: FileDraft) -> Polity:

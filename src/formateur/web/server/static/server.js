@@ -1,5 +1,5 @@
 /* The server's tools work without script. This adds four things: the page says that it is working,
-   an error stays in view, an election gets more rows, and the page reloads when the user's file is saved. */
+   an error stays in view, a form gets more rows, and the page reloads when the user's file is saved. */
 
 const tools = document.getElementById("server-tools");
 const isShared = "shared" in tools.dataset;
@@ -49,6 +49,14 @@ function addPartyRow({ target }) {
   row.querySelector("input").focus();
 }
 
+/* The names of a row's controls begin with its own, which ends in its number. */
+function addRow(button) {
+  const last = button.previousElementSibling;
+  const next = last.dataset.row.replace(/\d+$/, number => Number(number) + 1);
+  last.insertAdjacentHTML("afterend", last.outerHTML.replaceAll(`"${last.dataset.row}`, `"${next}`));
+  last.nextElementSibling.querySelector("input, select").focus();
+}
+
 /* A slow browser scrolls to the focus before the other scripts have added their controls above it. */
 function scrollToFocus() {
   const focused = document.activeElement;
@@ -61,6 +69,10 @@ scrollToFocus();
 const moreParties = document.getElementById("server-more-parties");
 moreParties?.removeAttribute("hidden");
 moreParties?.addEventListener("click", addPartyRow);
+tools.classList.add("server-has-script");
+tools.addEventListener("click", ({ target }) => {
+  if (/** @type {Element} */ (target).matches(".server-more-rows")) addRow(target);
+});
 document.querySelector("main").addEventListener("submit", event => {
   isSubmitting = true;
   /** @type {Element} */ (event.target).after(statusLine);
