@@ -1,8 +1,11 @@
 """A sentence that is not understood gets others that hold that day; alliances have their initials."""
 
+from itertools import product
+
 import pytest
 
 import formateur as fm
+from samples import sampled
 
 
 def choices(place: str, day: str, sentence: str) -> list[str]:
@@ -82,3 +85,49 @@ def test_an_alliance_is_unknown_before_the_record_has_it() -> None:
     assert fm.assume(day, "Congress backs Vajpayee").after.added_entries
     with pytest.raises(fm.SentenceError):
         fm.assume(day, "NDA backs Vajpayee")
+
+
+UNRELATED = [
+    "holds a congress",
+    "is fined by the election commission",
+    "is indicted",
+    "wins a regional election",
+    "publishes a manifesto on pensions",
+    "is hacked",
+    "moves to new headquarters",
+    "has most followers in the capital",
+]
+
+
+@pytest.mark.parametrize(
+    "place", sampled(["Germany", "India", "Iraq", "Italy", "Poland", "Spain"], quick=["Spain"])
+)
+@pytest.mark.costly
+def test_no_suggestion_shares_only_a_name(place: str) -> None:
+    situation, offered = fm.load(place).on(), {}
+    seats = situation.composition().parties
+    subjects = [situation.government.head, *sorted(seats, key=seats.get)[-2:]]
+    for subject, deed in product(map(situation.name, subjects), UNRELATED):
+        if found := choices(place, str(situation.day), f"{subject} {deed}"):
+            offered[f"{subject} {deed}"] = found
+    assert offered == {}
+
+
+@pytest.mark.parametrize(
+    ("place", "sentence", "first"),
+    [
+        ("Britain", "Labour loses 10 by-elections to Reform", "10 seats go from Labour to Reform"),
+        ("Britain", "Reform wins 10 by-elections from Labour", "10 seats go from Labour to Reform"),
+        ("Germany", "the AfD is banned and loses its seats", "The AfD resigns from parliament"),
+        ("Iraq", "the Kurds boycott parliament", "Justice Group stay away"),
+    ],
+)
+def test_the_first_suggestion_is_what_was_meant(place: str, sentence: str, first: str) -> None:
+    assert first in choices(place, "2026-10-01", sentence)[0]
+
+
+def test_who_leaves_only_the_governments_bloc_is_said_to_stay_on_its_side() -> None:
+    scenario = fm.assume(fm.load("India").on("2026-10-01"), "TDP and JD(U) both quit the NDA")
+    assert "still includes the Telugu Desam Party and the JD(U)" in fm.what_if(scenario).render(
+        "md"
+    )

@@ -131,6 +131,10 @@ def _is_broken_pipe(error: Exception) -> bool:
 
 
 def _describe_error(error: Exception) -> str:
+    from formateur.errors import SentenceError
+
+    if isinstance(error, SentenceError):
+        return f"{error}\nWhat no sentence says, a form takes: run 'formateur serve'."
     if not isinstance(error, OSError):
         return str(error)
     remedy = "name another file or folder"

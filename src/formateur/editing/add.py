@@ -41,6 +41,7 @@ from formateur.record.descriptions import (
     describe_commitment,
     describe_entry,
     describe_last_step,
+    describe_staying,
 )
 from formateur.record.events import HeldBallot
 from formateur.record.model.event import KINDS
@@ -218,6 +219,7 @@ def propose_event(
             (
                 *hints,
                 *_office_hints(parsed, checked),
+                *describe_staying(checked.before, checked.after),
                 *_ending_hints(checked),
                 *_new_warnings(checked.before, checked.after),
             ),

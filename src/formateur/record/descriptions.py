@@ -268,6 +268,28 @@ def describe_skipped(before: Situation, after: Situation) -> list[str]:
     return [f"This passes over {join_list(skipped)}."] if skipped else []
 
 
+def describe_staying(before: Situation, after: Situation) -> list[str]:
+    """Say who has left the bloc of the head of government, but not the government with it.
+
+    ``before`` and ``after`` are the situations without and with some added or assumed events.
+    """
+    own = after.party_of(after.government.head)
+    staying = []
+    for name, bloc in before.blocs.items():
+        if own not in bloc.members or name not in after.blocs or after.awaits_government:
+            continue
+        for party in bloc.members:
+            if party not in after.blocs[name].members and party != own and after.side_of(party):
+                staying.append(party)
+    if not staying:
+        return []
+    names = describe_names(list(dict.fromkeys(staying)), after)
+    return [
+        f"Leaving a bloc is not leaving the government, whose side still includes {names}. "
+        "If that changes too, say so as well."
+    ]
+
+
 def list_events_to_name(situation: Situation) -> str:
     """List the latest events that another can refer to, each after its name, for an error."""
     entries = [entry for entry in situation.valid_entries if not entry.is_note]

@@ -47,6 +47,7 @@ from formateur.record.descriptions import (
     describe_authors,
     describe_event,
     describe_skipped,
+    describe_staying,
     describe_terms,
 )
 from formateur.record.events import Commit, Ruling
@@ -328,7 +329,7 @@ def _assume_or_suggest(scenario: Scenario, text: str) -> Scenario:
         if error.choices or is_typed_poll(text):
             raise
         refuse_undoing(text, scenario.after)
-        close = [item for item in rank_suggestions(text, scenario.after) if item.hints]
+        close = rank_suggestions(text, scenario.after)
         # If its first clause is impossible, a later one may still be what is wanted.
         later = [Suggestion(clause, 1, 1) for clause in _later_clauses(text, scenario.after)]
         raise _with_suggestions(error, scenario, later + close) from None
@@ -337,7 +338,7 @@ def _assume_or_suggest(scenario: Scenario, text: str) -> Scenario:
     refuse_undoing(text, scenario.after)
     refusal = _build_refusal(scenario, text)
     ranked = rank_suggestions(text, scenario.after, refusal.choices)
-    raise _with_suggestions(refusal, scenario, [item for item in ranked if item.score])
+    raise _with_suggestions(refusal, scenario, ranked)
 
 
 def _later_clauses(text: str, situation: Situation) -> list[str]:
@@ -352,15 +353,11 @@ def _with_suggestions(
 ) -> SentenceError:
     """Return an ``error`` that offers the first of the ``ranked`` sentences which hold that day."""
     by_meaning: dict[tuple[str, ...], str] = {}
-    has_hinted = False
     for suggestion in ranked[:MAX_TRIED]:
-        if has_hinted and not suggestion.hints:  # a guess from names alone is the last resort
-            break
         with suppress(FormateurError):
             tried = _assume_clauses(scenario, suggestion.text)
             if tried and tried.after is not scenario.after:  # else it only repeats the record
                 by_meaning.setdefault(tried.assumptions, suggestion.text)
-                has_hinted |= bool(suggestion.hints)
         if len(by_meaning) == MAX_SUGGESTIONS:
             break
     if not by_meaning:
@@ -486,7 +483,12 @@ def _assume_events(scenario: Scenario, parsed: ParsedSentence, text: str) -> Sce
     # Commitments also end when their vote has been held, and those are not broken.
     if all(COMMITMENT_BREAKERS & event.keys() for event in parsed.events):
         broken += _ended_commitments(situation, after)
-    notes = [*parsed.notes, *describe_skipped(situation, after), *_note_vacancies(situation, after)]
+    notes = [
+        *parsed.notes,
+        *describe_skipped(situation, after),
+        *describe_staying(situation, after),
+        *_note_vacancies(situation, after),
+    ]
     return replace(
         scenario,
         after=after,

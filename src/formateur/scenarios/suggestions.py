@@ -4,7 +4,8 @@
 have a pledge. So sentences are built about that party: it drops the pledge, leaves the cabinet,
 abstains, and so on. Each is ranked by the words that it shares with the typed one, and by how many
 of the names it uses. The first is "The Sadrists' boycott … ends". `scenario` then tries them in
-that order, and offers those that can be assumed on the day.
+that order, and offers those that can be assumed on the day. One that shares only a name with the
+typed sentence is never offered: "the AfD is banned" does not mean that it joins the cabinet.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -36,6 +37,8 @@ DROPPING = "drop end lift off abandon give relent reverse stop longer cancel min
 DEALING = "deal coalition agree form together govern team join sit"
 AGAINST = "against oppose reject block down no topple oust"
 BACKING = "back support endorse behind favour yes make elect prop stick stuck loyal"
+# Words that any sentence may have, and that so hint at none.
+EMPTY_WORDS = (FILLERS | LINKING_WORDS) - {"no", "government", "cabinet", "coalition"}
 VERBS = {token.stem for token in tokenize(f"{LEAVING} {DEALING} {BACKING}")}
 # What some parties may do, and words by which a typed sentence may hint at it.
 OF_PARTIES = {
@@ -50,7 +53,8 @@ OF_PARTIES = {
     "abstain on the budget": "abstain budget",
     "vote for the budget": f"{BACKING} budget",
     "abstain": "abstain abstention neutral",
-    "stay away": "away absent skip",
+    "stay away": "away absent skip boycott",
+    "resign from parliament": "ban banned outlaw expel disqualify forfeit vacate",
     "attend": "attend come show turn return",
 }
 # By a word in the description of a pledge, how its end may be put.
@@ -74,12 +78,12 @@ OF_PERSON = {
 }
 OF_NOBODY = {
     "The government resigns": "resign fall collapse step quit",
-    "Parliament is dissolved": "election snap early dissolve",
+    "Parliament is dissolved": "snap early fresh dissolve",
     "The government loses a vote of no confidence": "confidence censure topple",
     "The government survives a vote of no confidence": "survive confidence",
     "The quorum is half of the members": "quorum",
     "No quorum is needed": "quorum",
-    "The largest list names the prime minister": "list most biggest largest winner",
+    "The largest list names the prime minister": "list biggest largest winner",
 }
 
 
@@ -155,9 +159,10 @@ def rank_suggestions(
             shared = max(len(own.stems & named.stems), 1) + REPAIR_BONUS
         suggestions.append(Suggestion(sentence, shared, names))
     for sentence, hints, names in _candidates(named, situation):
-        shared = len({token.stem for token in tokenize(hints)} & named.stems)
-        suggestions.append(Suggestion(f"{capitalize(sentence)}.", shared, names))
-    return sorted(suggestions, key=lambda item: (not item.hints, -item.score))
+        stems = {token.stem for token in tokenize(hints) if token.folded not in EMPTY_WORDS}
+        if shared := len(stems & named.stems):
+            suggestions.append(Suggestion(f"{capitalize(sentence)}.", shared, names))
+    return sorted(suggestions, key=lambda item: -item.score)
 
 
 def find_mentions(text: str, situation: Situation) -> TextMentions:
@@ -309,6 +314,10 @@ def _members(named: TextMentions, situation: Situation) -> Iterator[Candidate]:
     leaving, hints = f"{number} members leave {party}", f"{LEAVING} defect cross switch split join"
     for target in _actors(named.objects)[:1]:
         yield f"{leaving} to join {situation.name_with_article(target)}", hints, 3
+        other = situation.name_with_article(target)
+        yield f"{number} seats go from {party} to {other}", "lose", 3
+        yield f"{number} seats go from {other} to {party}", "win gain take", 3
+    yield f"{number} seats of {party} fall vacant", "lose vacate vacant disqualify die", 2
     yield f"{leaving} to sit as independents", f"{hints} independents", 2
     members = f"{number} members of {party}"
     yield f"{members} rebel", f"rebel revolt {AGAINST}", 2 + bool(_people(named.objects))

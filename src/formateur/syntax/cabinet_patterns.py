@@ -489,9 +489,11 @@ def _interpret_confidence_result(sentence: TokenizedSentence, slots: Data) -> In
     """Yield the ballot for a government winning or losing a vote of confidence or no confidence."""
     procedure = sentence.situation.procedure
     survives, is_censure = "stands" in slots, "against" in slots
-    # "By 281 votes" may be a margin. "With 281 votes" are the ayes of a motion that has passed.
+    # "By 281 votes" may be a margin. "With 281 votes" are the ayes of a motion that has passed
+    # or "fails"; a government that "survives" with them may have had them itself.
     has_passed = survives != is_censure
-    if has_passed and "with" in slots and "noes" not in slots:
+    has_failed = is_censure and stem("fail") in sentence.stems
+    if (has_passed or has_failed) and "with" in slots and "noes" not in slots:
         slots = dict(slots)
         slots["counts"] = {"in_favour": slots.pop("ayes")}
     steps = no_confidence_motions(procedure) if is_censure else confidence_votes(sentence)

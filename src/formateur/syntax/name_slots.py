@@ -28,7 +28,7 @@ from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
 
 from formateur.arabic import LATIN_ARTICLES
-from formateur.formatting import NUMBER_WORDS, make_id
+from formateur.formatting import make_id
 from formateur.record.catalog.countries import code_of, place_of_demonym
 from formateur.record.descriptions import describe_office
 from formateur.record.model.schema import Person
@@ -41,6 +41,7 @@ from formateur.record.state.party_names import (
 from formateur.record.state.person_names import GENERATIONAL_SUFFIX
 from formateur.syntax.alliances import find_alliance, groups_of_independents, parties_of_community
 from formateur.syntax.grammar import Match, TokenizedSentence, escape_pattern, slot
+from formateur.syntax.number_slots import is_number_word
 from formateur.syntax.vocabulary import (
     CHAMBER_PATTERN,
     FILLERS,
@@ -162,7 +163,7 @@ def _is_ignorable(sentence: TokenizedSentence, position: int) -> bool:
         return False
     if word in DESCRIPTIVE_WORDS - FILLERS:
         return True
-    if sentence.is_assumption or word in NUMBER_WORDS:
+    if sentence.is_assumption or is_number_word(word):
         return is_country_word(word, sentence.situation)
     token = sentence.tokens[position]
     follows_hyphen = sentence.text[: token.start].endswith("-")

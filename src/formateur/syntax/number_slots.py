@@ -25,7 +25,14 @@ RECENT_DAYS = 60
 NEGATIVE = re.compile(r"(?:^|\s)[-−]$")  # what stands before such a number
 TEENS = ("thirteen", "fourteen", "fifteen", "sixteen", "seventeen", "eighteen", "nineteen")
 TENS = ("twenty", "thirty", "forty", "fifty", "sixty", "seventy", "eighty", "ninety")
+LARGE_NUMBERS = ("dozen", "hundred", "thousand")
 MAX_DIGITS, MAX_DATE_LENGTH = 6, 40  # characters
+
+
+def is_number_word(word: str) -> bool:
+    """Return whether a lower-case ``word`` is a number or part of one, in digits or spelt out."""
+    is_spelt = word in (*NUMBER_WORDS[1:], *TEENS, *TENS, *LARGE_NUMBERS)
+    return is_spelt or word.replace(".", "").isdecimal()
 
 
 @slot("number")

@@ -22,7 +22,7 @@ that would work: with a typo corrected, or with some words dropped.
 
 The three entry points differ in what they forgive. `parse_sentence` forgives nothing.
 `parse_assumption` accepts titles and variant spellings. `parse_free_text` also ignores asides and
-trailing clauses.
+trailing clauses, unless they have a figure.
 """
 
 import re
@@ -37,7 +37,7 @@ from pydantic import ValidationError
 
 from formateur.constitution.step_text import step_label
 from formateur.errors import ModelError, SentenceError, suggest
-from formateur.formatting import capitalize
+from formateur.formatting import capitalize, join_list
 from formateur.formatting import sentence as format_sentence
 from formateur.record.descriptions import describe_office
 from formateur.record.model.commitment_terms import Commitment
@@ -45,6 +45,7 @@ from formateur.record.model.commitments import commitment
 from formateur.record.model.event import Event
 from formateur.record.model.schema import Party, Person
 from formateur.record.polity import Situation
+from formateur.syntax.figures import dropped_figures
 from formateur.syntax.grammar import SENTENCE_PATTERNS, Data, SentencePattern, TokenizedSentence
 from formateur.syntax.name_slots import name_with_party
 from formateur.syntax.normalization import (
@@ -70,7 +71,9 @@ ASSUMPTION = "assume"  # the key, in place of an event kind, of a rule change or
 MAX_TOKENS = 150
 # Limits on the search for a suggestion by dropping words.
 MAX_SHORTENED_WORDS, MAX_GAP_WORDS = 30, 10
-TYPO_SIMILARITY = 0.65  # the least difflib ratio at which a word may be a typo of another
+# The least difflib ratio at which a name may be a typo of another ("SDP"), and any other word:
+# "fined" is no slip for "fired".
+NAME_SIMILARITY, WORD_SIMILARITY = 0.65, 0.81
 
 
 @dataclass(frozen=True)
@@ -211,16 +214,33 @@ def parse_free_text(text: str, situation: Situation) -> ParsedSentence:
     Raises
     ------
     SentenceError
-        If no form of the sentence matches, or it contradicts the record, or is ambiguous.
+        If no form of the sentence matches, or it contradicts the record, or is ambiguous; or if
+        a figure would be ignored.
     """
     for form, unread in normalized_forms(text, situation):
         try:
-            if parsed := _parse_unambiguous(form, situation, {}, lenient=True):
-                return replace(parsed, unread=unread)
+            parsed = _parse_unambiguous(form, situation, {}, lenient=True)
         except SentenceError as error:
             error.text = text
             raise
+        if parsed is None:
+            continue
+        if figures := dropped_figures(text, form, situation):
+            raise _build_figure_error(text, figures, parsed, situation)
+        return replace(parsed, unread=unread)
     raise _build_syntax_error(text, situation)
+
+
+def _build_figure_error(
+    text: str, figures: list[str], rest: ParsedSentence, situation: Situation
+) -> SentenceError:
+    """Return the error for a sentence of which the ``rest`` is understood, but not ``figures``."""
+    problem = (
+        f"what is said with {join_list(f'“{figure}”' for figure in figures)} is not understood"
+    )
+    if {ASSUMPTION, "election"} & rest.events[0].keys():  # a result is nothing without a party
+        return SentenceError(text, f"{problem}; a form takes any name with its seats")
+    return SentenceError(text, f"{problem}; this would work:", [rest.as_suggestion(situation)])
 
 
 def parse_assumption(text: str, situation: Situation) -> ParsedSentence | None:
@@ -478,7 +498,7 @@ def _build_syntax_error(text: str, situation: Situation) -> SentenceError:
         ),
     )
     advice = "'formateur list --sentences' lists what can be said"
-    if _count_shared_stems(stems, nearest_pattern.example):
+    if _count_shared_stems(stems, nearest_pattern.example) > 1:  # one word may be chance
         advice = f"the nearest sentence is like {nearest_pattern.example!r}; {advice}"
     parties = [situation.name(party) for party in situation.parties]
     if token and token.text[0].isupper() and any(party in continuations for party in parties):
@@ -494,12 +514,22 @@ def _parse_with_typo_fixed(
     for name in continuations:
         for part in (name, *name.split(), *re.findall(r"\bal-(\w+)", name)):
             spellings[part.lower()] = part
-    for correction in get_close_matches(token.folded, spellings, 5, TYPO_SIMILARITY):
+    for correction in get_close_matches(token.folded, spellings, 5, NAME_SIMILARITY):
+        is_word = spellings[correction].islower()
+        if is_word and not _is_slip(token.folded, correction):
+            continue
         with suppress(SentenceError):
             corrected = text[: token.start] + spellings[correction] + text[token.end :]
             if parsed := _parse_unambiguous(corrected, situation, {}):
                 return parsed
     return None
+
+
+def _is_slip(typed: str, word: str) -> bool:
+    """Return whether ``typed`` is ``word`` misspelt, rather than another word that is like it."""
+    if sorted(typed) == sorted(word):
+        return True
+    return bool(get_close_matches(typed, [word, f"{word}s"], 1, WORD_SIMILARITY))
 
 
 def _parse_with_words_dropped(text: str, situation: Situation) -> ParsedSentence | None:
