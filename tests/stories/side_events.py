@@ -18,15 +18,8 @@ Data = dict[str, Any]
 IN_STEPS = {
     "act", "agreement", "announces", "attempts", "ballot", "cabinet", "calls", "commits",
     "confidence_vote", "dispute", "dissolves", "election", "government", "lifts", "lost_sitting",
-    "milestone", "nominates", "notice", "resigns", "ruling", "talks", "tenure", "withdraws",
+    "milestone", "nominates", "notice", "resigns", "talks", "tenure", "withdraws",
 }  # fmt: skip
-EXCLUDED = {
-    "complete": "it lets deadlines pass, and what they bring is tested with each constitution",
-    "deadline": "it needs a running deadline and an authority that may move it; see test_entries",
-    "elected": "a scenario installs the winner, so it is the one kind that must differ there",
-    "office": "it is what 'resigns' and 'government' write where no name is known",
-    "term": "only some presidents have a term that starts a step; see the worked examples of Lebanon",
-}
 
 
 def pledge_terms(kind: str, story: "Story") -> Data | None:
@@ -123,19 +116,77 @@ def _referendum(story: "Story") -> list[Data]:
     return [{"scheduled": {"what": "referendum", "due": str(story.day + timedelta(days=300))}}]
 
 
+def _side_offices(story: "Story") -> list[str]:
+    """Return the offices besides the head's own whose changes begin no formation."""
+    procedure, offices = story.procedure, []
+    for office in procedure.offices:
+        has_own_start = procedure.start_steps(f"vacancy of {office}")
+        if office not in (procedure.leading_office, procedure.joint_office) and not has_own_start:
+            offices.append(office)
+    return offices
+
+
+def _election_to_office(story: "Story") -> list[Data]:
+    """Somebody of the record who holds no office is elected to one, and then takes it."""
+    situation = story.situation
+    busy = {situation.government.head, situation.formateur, *situation.state.holders.values()}
+    free = [person for person in situation.period.people if person not in busy]
+    offices = _side_offices(story)
+    if not (free and offices and story.truth.is_governed):
+        return []
+    return [
+        {"elected": {"who": free[0], "office": offices[-1]}},
+        {"office": {offices[-1]: free[0]}},
+    ]
+
+
+def _term(story: "Story") -> list[Data]:
+    ends = str(story.day + timedelta(days=900))
+    return [{"term": {"office": office, "ends": ends}} for office in _side_offices(story)[-1:]]
+
+
+def _moved_deadline(story: "Story") -> list[Data]:
+    running = [item for item in story.situation.deadlines if item.id in story.procedure.steps]
+    limit = {"due": str(story.day + timedelta(days=400)), "by": "the court"}
+    return [{"deadline": {"step": item.id, **limit}} for item in running[:1]]
+
+
+def _nothing_else(story: "Story") -> list[Data]:
+    """Vouch for the record, unless a deadline would pass: that is tested with each constitution."""
+    return [] if story.situation.deadlines or not story.truth.is_governed else [{"complete": True}]
+
+
+def _rulings(story: "Story") -> list[Data]:
+    situation = story.situation
+    others = [key for key in situation.period.people if key not in situation.state.holders.values()]
+    effects: list[Data] = [
+        {"says": "the budget law is void"},
+        {"stays": "the decree on tolls", "until": str(story.day + timedelta(days=3))},
+        {"dismisses": "a suit against the tolls"},
+    ]
+    for person in others[:1]:
+        effects += [{"bars": person}, {"suspends": person}, {"restores": person}]
+    return [{"ruling": {"by": "The Supreme Court", **effect}} for effect in effects]
+
+
 SUIT = {"who": "a voter", "what": "act", "claim": "it came too late", "before": "the court"}
 SIDE_EVENTS: dict[str, Callable[["Story"], list[Data]]] = {
     "bloc": _bloc,
     "changes": _changed_pledge,
+    "complete": _nothing_else,
     "contact": lambda story: [{"contact": {"who": "an envoy", "meets": story.some_parties()[:1]}}],
     "contests": lambda story: [{"contests": SUIT}],
     "count": _count,
+    "deadline": _moved_deadline,
+    "elected": _election_to_office,
     "head_of_state": _head_of_state,
     "incident": lambda story: [{"incident": "A crowd gathered before parliament"}],
     "leader": _with_head("leader", lambda who, story: {"party": story.party_of_head, "who": who}),
     "merger": _split_and_merger,
     "minister": lambda story: [{"minister": {"title": "fisheries minister"}}],
+    "office": _election_to_office,
     "party": _renaming,
+    "ruling": _rulings,
     "scheduled": _referendum,
     "seats": _defection_and_return,
     "settles": _settlement,
@@ -143,4 +194,5 @@ SIDE_EVENTS: dict[str, Callable[["Story"], list[Data]]] = {
     "sittings": lambda story: [{"sittings": {"do": "suspend"}}, {"sittings": {"do": "resume"}}],
     "split": _split_and_merger,
     "statement": lambda story: [{"statement": "The speaker called for calm"}],
+    "term": _term,
 }

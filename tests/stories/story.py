@@ -24,6 +24,7 @@ from formateur.editing.typed_events import RecordEvent
 from formateur.formatting import format_date, join_list
 from formateur.record.model.commitments import KINDS as PLEDGES
 from formateur.record.polity import awaited_election
+from formateur.report.wording.fact_evidence import event_evidence
 from formateur.syntax.step_slots import voting_steps_for_office
 
 PEOPLE = [
@@ -182,6 +183,20 @@ class Story(RuleBasedStateMachine):
         self.proposal.write()
         self.read_answers()
         self.expect_same(assumed, has_endings="ends" in options)
+        self.expect_told()
+
+    def expect_told(self) -> None:
+        """Check that the brief's lead rests on the last event, unless that changes no answer."""
+        last = self.situation.entries[-1]
+        if last.is_note or last.day != self.day or last.event.kind == "complete":
+            return
+        (told,) = event_evidence(self.situation, last)
+        cited = [item.identity for sentence in self.brief.lead for item in sentence.evidence]
+        is_overshadowed = sum(entry.day == last.day for entry in self.situation.entries) > 1
+        if is_overshadowed:
+            self.expect_news(self.brief)
+        else:
+            self.expect(told.identity in cited, "the only event of a day is in its lead")
 
     def expect_same(self, assumed: fm.Situation | None, *, has_endings: bool) -> None:
         """Compare the situation with the one in which the last event is only ``assumed``."""
@@ -191,7 +206,8 @@ class Story(RuleBasedStateMachine):
         last = self.situation.entries[-1]
         if has_endings or last.event.kind == "commits":
             found.pop("pledges", None)  # what a preview asks about, a scenario takes as given up
-        if not getattr(last.what, "awaits_oath", False):  # "is elected" installs the winner there
+        # "Is elected" installs the winner there.
+        if not (getattr(last.what, "awaits_oath", False) or last.event.kind == "elected"):
             self.expect(not found, f"added and assumed are the same, but for {found}")
 
     def read_answers(self) -> None:
@@ -598,6 +614,7 @@ class Story(RuleBasedStateMachine):
     def side_event(self, kind: str) -> None:
         before = self.situation
         for event in SIDE_EVENTS[kind](self):
+            self.day += timedelta(days=not self.truth.vote_day)
             self.notes += event.keys() <= {"contact", "incident", "statement"}
             self.type_in(event)
         is_unmoved = (self.situation.government.head, self.situation.stage)
@@ -691,6 +708,36 @@ class Story(RuleBasedStateMachine):
         self.expect(not self.situation.state.dissolution, "an annulled dissolution is undone")
         for words in ("The The", "was dissolved"):
             self.expect(words not in lead_of(self.brief), "the annulment is told, once")
+
+    @step(lambda truth, story: truth.is_governed and story.situation.government.head)
+    def suspension_and_return(self) -> None:
+        """A court suspends the head, somebody stands in, and the court lets the head return."""
+        before, court = self.situation.government, "the Constitutional Court"
+        self.type_in({"tenure": {"change": "suspended", "who": before.head, "by": court}})
+        self.day += timedelta(days=1)
+        self.type_in(f"{next(self.people)} becomes acting {self.title}")
+        self.day += timedelta(days=30)
+        self.type_in({"tenure": {"change": "reinstated", "who": before.head, "by": court}})
+        after = self.situation.government
+        is_back = (after.head, after.acting) == (before.head, False)
+        self.expect(is_back, "who is reinstated governs again")
+        self.expect(after.cabinet.parties == before.cabinet.parties, "with the same cabinet")
+
+    @step(lambda truth, story: truth.is_governed and story.has_president)
+    def fall_of_the_president(self) -> None:
+        president = self.situation.head_of_state
+        for change in ("impeached", "removed"):
+            self.day += timedelta(days=9)
+            self.type_in({"tenure": {"change": change, "who": president}})
+            self.expect(self.situation.name(president) in self.brief.headline, "it is the news")
+        self.expect(self.situation.head_of_state is None, "who is removed holds no office")
+
+    @property
+    def has_president(self) -> bool:
+        """True for a head of state who does not govern, and whose vacancy begins no formation."""
+        office, situation = self.procedure.head_of_state_office, self.situation
+        is_apart = situation.head_of_state not in (None, situation.government.head)
+        return is_apart and not self.procedure.start_steps(f"vacancy of {office}")
 
     # --- what holds after every step
 

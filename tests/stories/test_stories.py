@@ -8,7 +8,7 @@ from zlib import crc32
 import pytest
 from hypothesis import HealthCheck, Phase, seed, settings
 from hypothesis.stateful import run_state_machine_as_test
-from side_events import EXCLUDED, IN_STEPS, SIDE_EVENTS
+from side_events import IN_STEPS, SIDE_EVENTS
 from story import POSSIBLE, Story, lead_of
 from twins import differences
 
@@ -28,7 +28,7 @@ LONG_STORY = [
 CRISES = [
     ("resignation", 0), ("deal", 0), ("second_deal", 0), ("oath", 2), ("rebellion", 0),
     ("won_confidence", 1), ("withdrawn_notice", 0), ("annulled_dissolution", 0),
-    ("toppled_and_succeeded", 0),
+    ("suspension_and_return", 0), ("fall_of_the_president", 0), ("toppled_and_succeeded", 0),
 ]  # fmt: skip
 # To shrink a story would take many minutes; it is printed with its answers instead.
 SHORT_RUN = settings(
@@ -87,8 +87,8 @@ def test_a_story_of_crises_is_told_rightly(place: str) -> None:
         take_steps(story, CRISES)
 
 
-def test_every_kind_of_event_is_drawn_or_excluded_with_a_reason() -> None:
-    assert sorted([*IN_STEPS, *SIDE_EVENTS, *EXCLUDED]) == sorted(KINDS)
+def test_every_kind_of_event_is_drawn() -> None:
+    assert sorted([*IN_STEPS, *SIDE_EVENTS]) == sorted(KINDS)
 
 
 @pytest.mark.costly
@@ -100,6 +100,7 @@ def test_the_stories_enter_every_kind_that_they_claim_to() -> None:
             story.pledge(kind)
         take_steps(story, [("candidate", 0), ("withdrawal", 0), ("mandate", 0), ("talks", 0)])
         story.side_event("settles")
+        story.side_event("deadline")
         take_steps(story, CRISES)
         story.pledge("votes")
         take_steps(story, [("exit", 0)])

@@ -55,6 +55,7 @@ from formateur.analysis.findings.government import (
     find_last_count,
     find_last_government,
     find_no_parliament,
+    find_partial_cabinet,
     find_unconfirmed_government,
     find_vacant_seats,
 )
@@ -120,6 +121,7 @@ CIRCUMSTANCE_FINDERS: tuple[Callable[[Situation], Finding | None], ...] = (
     find_upper_house_minority,
     find_provisional_count,
     find_vacant_seats,
+    find_partial_cabinet,
 )
 
 

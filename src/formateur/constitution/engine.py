@@ -420,11 +420,12 @@ def _fill_offices(state: State, context: Context, act: PerformedAct) -> State:
 
 
 def _chosen_target(step: Step, act: PerformedAct) -> str:
+    if act.choice is None and act.whom:  # a step lists first the choice that goes on with them
+        return next(iter(step.choices.values()))
     if act.choice not in step.choices:
         options = ", ".join(repr(choice) for choice in step.choices)
-        raise cited_error(
-            f"{act.step}: the choice {act.choice!r} is not one of {options}", step.cite
-        )
+        fault = f"the choice {act.choice!r} is not" if act.choice else "the choice must be"
+        raise cited_error(f"{act.step}: {fault} one of {options}", step.cite)
     return step.choices[act.choice]
 
 

@@ -49,7 +49,7 @@ from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import Lapse, decides_on
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import validate_event
-from formateur.syntax.oaths import complete_government
+from formateur.syntax.oaths import complete_government, complete_tenure
 from formateur.syntax.parser import (
     ParsedSentence,
     build_event,
@@ -182,6 +182,8 @@ def propose_event(
         is_complete = isinstance(sentence, RecordEvent)
         if not (original or is_complete):
             parsed = complete_government(parsed, before)
+        if not original:
+            parsed = complete_tenure(parsed, before)
         if not replaces:
             parsed = _beside_earlier_deal(draft, parsed, before, is_new=is_new)
         source_id, new_source = _resolve_source(draft.sources_on(day), day, source)
@@ -326,6 +328,8 @@ def _awaiting_oath(
         is_last = step and is_on_head and step.passed in procedure.ends
         # A head who is appointed first, and voted on afterwards, has taken the oath.
         is_sworn = step and not step.fills and not situation.government.acting
+        # Ministers who are approved one by one are sworn in at that sitting.
+        is_sworn = is_sworn or (step and step.votes_on == "each minister")
         if is_last and not is_sworn and ballot["outcome"] == "passed" and situation.may_skip_steps:
             events.append({"ballot": {"awaits_oath": True, **ballot}})
         else:
@@ -346,7 +350,7 @@ def _office_hints(parsed: ParsedSentence, checked: CheckedAddition) -> Iterator[
     fields = next(iter(event.values()))
     if not after.cabinet.parties and after.government.head and not after.cabinet.status:
         yield "No party of the new cabinet is named, so its seats are not counted."
-    elif after.government.head == before.government.head and "cabinet" not in fields:
+    elif after.government.head == before.government.head and "cabinet" not in (*event, *fields):
         yield "The cabinet is taken to keep its parties; name them if they have changed."
 
 

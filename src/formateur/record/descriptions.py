@@ -284,10 +284,8 @@ def describe_staying(before: Situation, after: Situation) -> list[str]:
     if not staying:
         return []
     names = describe_names(list(dict.fromkeys(staying)), after)
-    return [
-        f"Leaving a bloc is not leaving the government, whose side still includes {names}. "
-        "If that changes too, say so as well."
-    ]
+    remark = f"Leaving a bloc is not leaving the government, whose side still includes {names}."
+    return [f"{remark} If that changes too, say so as well."]
 
 
 def list_events_to_name(situation: Situation) -> str:

@@ -72,7 +72,7 @@ from formateur.syntax.normalization import (
     split_clauses,
     strip_question,
 )
-from formateur.syntax.oaths import complete_government
+from formateur.syntax.oaths import complete_government, complete_tenure
 from formateur.syntax.parser import (
     ASSUMPTION,
     ParsedSentence,
@@ -475,7 +475,7 @@ def _assume_events(scenario: Scenario, parsed: ParsedSentence, text: str) -> Sce
     """
     situation = _advance_to_vote(parsed, scenario.after)
     if situation.may_skip_steps and not situation.is_past:
-        parsed = complete_government(parsed, situation)
+        parsed = complete_tenure(complete_government(parsed, situation), situation)
     events = _make_way_for(parsed, situation) + list(parsed.events)
     after = _apply_events(add_people(situation, parsed.people), events)
     _require_valid_events(text, situation, after)

@@ -1,15 +1,19 @@
-"""What the report of an oath leaves out, and the record knows: the parties of the government.
+"""What the report of an oath or a fall leaves out, and the record knows: parties and titles.
 
 They are written into the event, so that the preview shows them and the user can name others.
 """
 
 from dataclasses import replace
+from itertools import pairwise
 
+from formateur.record.model.fates import Fate, Gravity
 from formateur.record.model.ranges import ONE_DAY
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import Cabinet
 from formateur.syntax.grammar import Data
 from formateur.syntax.parser import ParsedSentence, add_people, drop_none
+
+EXITS = [fate.value for fate in Fate if fate.gravity is Gravity.GONE]
 
 
 def complete_government(parsed: ParsedSentence, situation: Situation) -> ParsedSentence:
@@ -30,6 +34,67 @@ def complete_government(parsed: ParsedSentence, situation: Situation) -> ParsedS
     if status is None and add_people(situation, parsed.people).may_lead_incoming(head):
         return _with_parties(parsed, government, situation.incoming, "those that were agreed")
     return parsed
+
+
+def complete_tenure(parsed: ParsedSentence, situation: Situation) -> ParsedSentence:
+    """Add the office of somebody who does not head the government, and their return to it.
+
+    That concerns the head of state, and a head of government for whom another is acting. Any other
+    event is returned as it is.
+    """
+    kind, fields = next(iter(parsed.events[0].items()))
+    if kind == "ruling" and fields.get("restores"):
+        return _with_return(parsed, fields["restores"], situation)
+    if kind not in ("tenure", "resigns", "notice") or fields.get("who") is None:
+        return parsed
+    who, change = fields["who"], fields.get("change")
+    if not fields.get("offices") and (title := _other_title(who, situation)):
+        fields = {"title": title, **fields}
+        office = situation.procedure.head_of_state_office
+        if (kind == "resigns" or change in EXITS) and situation.state.holders.get(
+            office or ""
+        ) == who:
+            fields["offices"] = {office: "vacant"}
+        parsed = replace(parsed, events=({**parsed.events[0], kind: fields}, *parsed.events[1:]))
+    if change in ("acquitted", "reinstated"):
+        return _with_return(parsed, who, situation)
+    return parsed
+
+
+def _other_title(who: str, situation: Situation) -> str | None:
+    """Return the title of a head of state or a displaced head; None for anybody else."""
+    file = situation.polity.file
+    if who == situation.state.heads[-1].who:
+        return None
+    if who == situation.head_of_state and file.head_of_state:
+        return file.head_of_state.title
+    if then := _last_day_in_office(who, situation):
+        title = file.head_of_government.title_on(situation.day)
+        return f"Acting {title}" if then.cabinet.status == "acting" else title
+    return None
+
+
+def _last_day_in_office(who: str, situation: Situation) -> Situation | None:
+    """Return the eve of the day on which ``who`` was displaced, if only acting heads followed."""
+    heads = situation.state.heads
+    for earlier, later in reversed([*pairwise(heads)]):
+        if not (later.acting and later.since):
+            break
+        if earlier.who == who != heads[-1].who:
+            return situation.on(later.since - ONE_DAY)
+    return None
+
+
+def _with_return(parsed: ParsedSentence, who: str, situation: Situation) -> ParsedSentence:
+    """Return ``parsed``, followed by the return of ``who`` if another has been acting for them."""
+    then = _last_day_in_office(who, situation)
+    if then is None:
+        return parsed
+    government: Data = {"head": who, "how": "resumed", "since": then.government.since}
+    if then.cabinet.status:
+        government = {"head": who, "status": then.cabinet.status}
+    returned = _with_parties(parsed, government, then.cabinet, "those that they led before")
+    return replace(returned, events=(*parsed.events, *returned.events))
 
 
 def _absent_head(situation: Situation) -> str | None:

@@ -235,9 +235,8 @@ def _build_figure_error(
     text: str, figures: list[str], rest: ParsedSentence, situation: Situation
 ) -> SentenceError:
     """Return the error for a sentence of which the ``rest`` is understood, but not ``figures``."""
-    problem = (
-        f"what is said with {join_list(f'“{figure}”' for figure in figures)} is not understood"
-    )
+    quoted = join_list(f"“{figure}”" for figure in figures)
+    problem = f"what is said with {quoted} is not understood"
     if {ASSUMPTION, "election"} & rest.events[0].keys():  # a result is nothing without a party
         return SentenceError(text, f"{problem}; a form takes any name with its seats")
     return SentenceError(text, f"{problem}; this would work:", [rest.as_suggestion(situation)])

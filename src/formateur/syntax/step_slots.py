@@ -6,7 +6,7 @@ Steps and motions are identified by their ids in the constitution.
 from collections.abc import Iterable, Iterator
 
 from formateur.constitution.procedure import Procedure, shortest_paths
-from formateur.constitution.step_text import acting_body, step_label, verb_phrase
+from formateur.constitution.step_text import acting_body, is_deputy_step, step_label, verb_phrase
 from formateur.constitution.steps import FIRST_SITTING, GOVERNMENT_VOTES, RESULTS, Motion
 from formateur.errors import ModelError
 from formateur.formatting import format_date, join_list
@@ -103,11 +103,12 @@ def next_voting_steps(sentence: TokenizedSentence) -> list[str]:
         return earliest_steps(
             [sitting.step for sitting in situation.sittings if sitting.day == first_day], sentence
         )
-    return (
-        earliest_steps(voting_steps(situation.procedure), sentence)
-        if situation.state.tracks
-        else []
-    )
+    if not situation.state.tracks:
+        return []
+    # The election of a deputy is seldom reported, and so stays pending long after it was held.
+    procedure = situation.procedure
+    votes = [name for name in voting_steps(procedure) if not is_deputy_step(name, procedure)]
+    return earliest_steps(votes, sentence)
 
 
 def voting_steps_for_office(office: str | None, procedure: Procedure) -> list[str]:

@@ -37,6 +37,7 @@ from formateur.record.derived.completeness import (
     is_count_current,
 )
 from formateur.record.derived.first_vote import awaited_first_vote
+from formateur.record.derived.ministers import count_ministers
 from formateur.record.derived.party_sizes import is_chamber_pending
 from formateur.record.events import GovernmentChange
 from formateur.record.model.event import Entry, Subject
@@ -302,6 +303,26 @@ def find_vacant_seats(situation: Situation) -> VacantSeats | None:
         return None
     evidence = events_behind(situation, Subject.SEATS)
     return VacantSeats(vacant, chamber.whole.members, evidence=evidence)
+
+
+class PartialCabinet(Finding):
+    """Parliament has so far ``approved`` only some of the ministers who were ``proposed``."""
+
+    RESTS_ON = ()
+
+    approved: int
+    proposed: int
+
+
+def find_partial_cabinet(situation: Situation) -> PartialCabinet | None:
+    """Return that posts were left open, while the last vote on ministers is recent."""
+    count = count_ministers(situation)
+    if count is None or situation.awaits_government or not (count.approved and count.proposed):
+        return None
+    is_recent = (situation.day - count.ballots[-1].day).days <= AGED_DAYS
+    if count.approved == count.proposed or not is_recent:
+        return None
+    return PartialCabinet(count.approved, count.proposed, evidence=count.ballots[::-1])
 
 
 class NoParliament(Finding):

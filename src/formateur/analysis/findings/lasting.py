@@ -72,7 +72,8 @@ def _departures(situation: Situation) -> Iterator[Entry]:
     procedure, setback = situation.procedure, situation.setback
     for entry in situation.valid_entries:
         match entry.what:
-            case events.Ruling(suspends=str(who), office=str(office)):
+            case events.Ruling(suspends=str(who), office=named):
+                office = named or procedure.leading_office or ""
                 is_holder = situation.state.holders.get(office) == who
                 is_suspended = situation.suspended.get(who) == entry
                 if is_holder and is_suspended and not is_deputy_step(office, procedure):

@@ -101,6 +101,8 @@ def _is_round_unknown(situation: Situation) -> bool:
     is_open = (
         last.day == situation.gap.last_step and situation.state.track_at(last.step) is not None
     )
+    if last.recorded == "no_quorum":  # no round was used up
+        return False
     is_named = getattr(last.entry.what, "ballot", None) is not None
     return is_open and not is_named and len(situation.procedure.steps[last.step].ballots) > 1
 

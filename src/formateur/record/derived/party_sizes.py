@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from formateur.record.events import Election
 from formateur.record.model.commitment_terms import Commitment
 from formateur.record.model.event import Subject
-from formateur.record.model.schema import Party
+from formateur.record.model.schema import Party, split_of
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import steps_deciding_on
 from formateur.voting.chamber import Composition
@@ -71,9 +71,19 @@ def merge_blocs(situation: Situation, actors: Iterable[str]) -> list[str]:
         members = {*filter(situation.lower_seats_of, bloc.whole)}
         parties = {party for party in members if not situation.parties[party].independents}
         is_umbrella = any({*other.members} < {*bloc.members} for other in blocs)
+        # Without a member who has lost all its seats since, the rest is no longer that bloc.
+        parties |= {party for party in bloc.whole if _has_lost_its_seats(party, situation)}
         if len(parties) > 1 and not is_umbrella and parties <= left:
             left = (left | {bloc.id}) - members
     return sort_by_size(situation, left)
+
+
+def _has_lost_its_seats(party: str, situation: Situation) -> bool:
+    """True if a ``party`` still exists, and has none of the seats with which its period began."""
+    at_first = situation.period.file.parties.get(party)
+    if at_first is None or party not in situation.parties or situation.lower_seats_of(party):
+        return False
+    return bool(split_of(at_first.seats).get(""))
 
 
 def outgoing_parties(situation: Situation) -> list[str]:

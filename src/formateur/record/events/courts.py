@@ -53,7 +53,7 @@ class LegalChallenge(EventBody):
         builder.contests.append(entry)
 
     def describe(self, situation: Situation) -> str:
-        return f"{self.who} challenges {self.subject_text} before {self.before}: {self.claim}"
+        return f"{self.who} challenged {self.subject_text} before {self.before}: {self.claim}"
 
     @property
     def subject_text(self) -> str:

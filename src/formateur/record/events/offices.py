@@ -1,11 +1,12 @@
 """Offices: somebody is put forward, charged or appointed, an office falls vacant or is taken."""
 
+from dataclasses import replace
 from typing import TYPE_CHECKING, Annotated, ClassVar, Literal
 
 from pydantic import model_validator
 
 from formateur.constitution import engine
-from formateur.constitution.consequences import dissolution_at
+from formateur.constitution.consequences import dissolution_at, is_appointment
 from formateur.constitution.procedure import Procedure
 from formateur.constitution.state import State
 from formateur.constitution.step_text import acting_body, step_label, verb_phrase
@@ -18,6 +19,7 @@ from formateur.record.replay.builder import StateBuilder
 from formateur.record.replay.skipping import (
     allow_mandate,
     at_step,
+    belongs_to_last_formation,
     confirms_government,
     give_mandate,
     require_election,
@@ -207,13 +209,37 @@ class Act(EventBody):
         ):
             self.apply(entry, builder)
             return
-        if self.whom and not self.outcome and confirms_government(builder, self.step, self.whom):
+        if self._leaves_government_in_office(builder):
+            if self.cabinet:
+                builder.cabinet = replace(
+                    builder.cabinet, parties=self.cabinet, support=self.support, since=entry.day
+                )
             return
         with at_step(builder, self.step, self.whom):
             allow_mandate(builder, self.step)
             if self.outcome in ("returned", "lapsed"):
                 give_mandate(builder, self.step, self.whom)
             self.apply(entry, builder)
+            self._install_appointee(builder)
+
+    def _leaves_government_in_office(self, builder: StateBuilder) -> bool:
+        """True if it is only reported late, or adds to the government that has its powers."""
+        if self.outcome:
+            return False
+        if self.whom:
+            return confirms_government(builder, self.step, self.whom)
+        return not self.choice and belongs_to_last_formation(builder, self.step)
+
+    def _install_appointee(self, builder: StateBuilder) -> None:
+        """Put into office who is appointed, if only a vote of confidence is still to come."""
+        procedure = builder.procedure_on(builder.day)
+        track, office = builder.state.government_track(procedure), procedure.leading_office
+        if self.outcome or not (office and track and track.nominee):
+            return
+        steps = [self.step, *procedure.path_to_government(track.step)[:-1]]
+        if [name for name in steps if is_appointment(procedure, name)] == [self.step]:
+            context = builder.context(builder.day)
+            builder.state = engine.set_office_holder(builder.state, context, office, track.nominee)
 
     def _is_about_running_mandate(self, state: State, procedure: Procedure) -> bool:
         if self.outcome not in ("returned", "lapsed"):

@@ -285,6 +285,8 @@ class Resignation(OfficeExit):
     def describe(self, situation: Situation) -> str:
         offices = join_list(describe_office(office, situation) for office in self.offices)
         title = title_in_sentence(self.title) if self.title else offices
+        if self.offices and not (self.who or situation.procedure.leading_office in self.offices):
+            return f"the {offices} resigns"
         text = f"{self._subject(situation)} resigns"
         return f"{text} as {title}" if self.title or self.offices else text
 

@@ -206,7 +206,9 @@ class HeldBallot(Tally, EventBody):
             return
         person = self.candidate or self.elected
         is_won = self.outcome == ("failed" if step.votes_on == "rejection" else "passed")
-        if is_won and confirms_government(builder, self.step, person):
+        # A minister who is rejected later, or a sitting that is lost, brings no government down.
+        is_harmless = step.votes_on == "each minister" or self.outcome in ("no_quorum", "void")
+        if (is_won or is_harmless) and confirms_government(builder, self.step, person):
             # The government is in office already, so the vote is recorded and moves no track.
             self._record(entry, builder, step.ballots[self._round(entry, builder, 0)].id)
             builder.end_votes_on(("confidence",), entry)
@@ -293,8 +295,9 @@ class HeldBallot(Tally, EventBody):
                 text = f"could not {action}: there was no quorum"
             case "tie":
                 text = f"could not {action}: the vote was tied"
-        if self.approved and self.proposed and self.approved.used is not None:
-            text += f"; {self.approved} of {self.proposed} approved"
+        if self.approved and self.approved.used is not None:
+            proposed = f" of {self.proposed}" if self.proposed else ""
+            text += f"; {self.approved}{proposed} approved"
         if numbers:
             text += f" ({numbers})"
         return f"{acting_body(procedure, self.step)} {text}"
@@ -486,6 +489,9 @@ class LostSitting(EventBody):
         builder.state = apply_inquorate_sitting(builder.state, context, self.step)
 
     def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
+        if confirms_government(builder, self.step, None):
+            self.apply(entry, builder)
+            return
         with at_step(builder, self.step, None):
             self.apply(entry, builder)
 

@@ -16,6 +16,7 @@ from datetime import date
 from formateur.constitution.consequences import is_appointment, is_formality
 from formateur.constitution.procedure import Procedure, shortest_paths
 from formateur.constitution.state import RunningMandate, State, Track
+from formateur.constitution.step_text import step_label
 from formateur.constitution.steps import FIRST_SITTING, GOVERNMENT_VOTES
 from formateur.errors import ProcedureError
 from formateur.formatting import format_date
@@ -32,10 +33,12 @@ def at_step(builder: StateBuilder, name: str, person: str | None) -> Iterator[No
     Raises
     ------
     ProcedureError
-        If an election that is not on record must have come first.
+        If an election that is not on record must have come first, or if the event would put a
+        government into office whose head is not known.
     """
     require_election(builder, is_dissolved=builder.state.is_dissolved)
     before = builder.state, builder.sittings, builder.incoming, builder.gap
+    heads = builder.state.heads
     procedure, track = builder.procedure_on(builder.day), builder.state.track_at(name)
     is_about_head = _is_main(procedure, name) and procedure.steps[name].votes_on != "candidates"
     nominee = person if is_about_head else None
@@ -56,16 +59,22 @@ def at_step(builder: StateBuilder, name: str, person: str | None) -> Iterator[No
     builder.gap = builder.gap.with_step(builder.day, is_skipping=is_skipping)
     try:
         yield
+        if builder.state.heads != heads and builder.state.heads[-1].who is None:
+            raise ProcedureError(  # noqa: TRY301 - it is undone like any other refusal
+                f"{step_label(procedure, name)} puts a government into office, and nobody is on "
+                "record to lead it; say whom it concerns"
+            )
     except ProcedureError:
         builder.state, builder.sittings, builder.incoming, builder.gap = before
         raise
 
 
 def _nominee_before(name: str, builder: StateBuilder) -> str | None:
-    """Return who is on their way to the step ``name``, if that is a vote on their government."""
+    """Return who is on their way to the step ``name``, unless that step chooses somebody afresh."""
     procedure = builder.procedure_on(builder.day)
     step, track = procedure.steps[name], builder.state.government_track(procedure)
-    if track is None or not step.ballots or step.votes_on not in GOVERNMENT_VOTES:
+    is_contest = bool(step.ballots) and step.votes_on not in ("nominee", *GOVERNMENT_VOTES)
+    if track is None or is_contest or step.chooses_person or not _is_main(procedure, name):
         return None
     return track.nominee if name in procedure.path_to_government(track.step) else None
 
@@ -98,6 +107,21 @@ def confirms_government(builder: StateBuilder, name: str, person: str | None) ->
     if builder.tenure is not Tenure.FULL_POWERS or builder.setback or head.since is None:
         return False
     return (builder.day - head.since).days <= INVESTITURE_DAYS
+
+
+def belongs_to_last_formation(builder: StateBuilder, name: str) -> bool:
+    """True if an act at the step ``name``, which names nobody, can begin no new formation.
+
+    That holds for the appointment of ministers under a government in office, and for a step that
+    only an election brings, such as the first sitting, unless that election is the last turn.
+    """
+    state, procedure = builder.state, builder.procedure_on(builder.day)
+    if state.track_at(name) or not _is_main(procedure, name):
+        return False
+    if name not in shortest_paths(procedure.successors, procedure.first_step_after_fall):
+        return not builder.situation().follows_election
+    is_on_ministers = is_appointment(procedure, name) and not procedure.steps[name].chooses_person
+    return is_on_ministers and not builder.tenure.awaits_government
 
 
 def allow_mandate(builder: StateBuilder, name: str) -> None:

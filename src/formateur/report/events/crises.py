@@ -17,7 +17,7 @@ from formateur.record.events import (
 from formateur.record.model.event import Entry
 from formateur.record.model.fates import Fate
 from formateur.record.polity import Situation
-from formateur.report.document.messages import Argument, join
+from formateur.report.document.messages import Argument, join, phrase
 from formateur.report.events.cabinet_events import changes_deal
 from formateur.report.events.items import Development, EventDay, News, Weight
 from formateur.report.wording.drafts import Draft
@@ -75,6 +75,8 @@ def describe_crisis(entry: Entry, situation: Situation) -> Draft:
     then = Names(_before(entry, situation))
     who = names.known_person(event.who) or then.head
     office = title_in_sentence(event.title) if event.title else then.office()
+    if not event.title and who == then.head and then.situation.cabinet.status == "acting":
+        office = phrase("crisis-acting", office=office)
     key, details = _choose_message(event, situation)
     arguments = {"who": who, "is_head": who == then.head, "office": office, **details, **dates}
     arguments["country"] = event.state or then.country

@@ -126,14 +126,17 @@ def _ruling_news(today: EventDay, ruling: events.Ruling) -> Iterator[News]:
     rules = {rule.id: rule.says for rule in today.procedure.amendments}
     annulled = find_named(ruling.annuls or "", today.situation.entries)
     if person := ruling.bars or ruling.suspends or ruling.restores:
+        holders = [
+            day.state.holders.get(ruling.office or "") for day in (today.eve, today.situation)
+        ]
         yield news_item(
             Weight.PROCEDURE if ruling.restores else Weight.MANDATE,
             "barred",
             court=court,
             who=names.person(person),
-            office=names.office(ruling.office),
+            office=names.office(ruling.office) if ruling.office else None,
             verb=next(verb for verb in ("bars", "suspends", "restores") if getattr(ruling, verb)),
-            is_holder=today.eve.state.holders.get(ruling.office or "") == person,
+            is_holder=person in holders,
         )
     elif ruling.dismisses:
         if " " in ruling.dismisses:  # words, and not the id of a suit

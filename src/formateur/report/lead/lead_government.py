@@ -14,6 +14,7 @@ from formateur.analysis.findings.government import (
     NoParliament,
     NoSuccessor,
     OpposedMajority,
+    PartialCabinet,
     PowerSharing,
     Restraint,
     Ruler,
@@ -241,7 +242,16 @@ def _no_parliament(absence: NoParliament, words: Words) -> Draft:
 @word_finding.register
 def _vacant_seats(vacant: VacantSeats, words: Words) -> Draft:
     message = draft("government-vacant", *vacant.evidence, **vacant.facts)
-    return message.amend(**date_count(words.situation)).resting_on(seat_evidence(words.situation))
+    dated = date_count(words.situation)
+    if dated["counted"] and vacant.evidence:  # they may have fallen vacant after that count
+        dated["counted"] = format_month(vacant.evidence[0].day)
+    return message.amend(**dated).resting_on(seat_evidence(words.situation))
+
+
+@word_finding.register
+def _partial_cabinet(cabinet: PartialCabinet, words: Words) -> Draft:
+    day = words.date_of(cabinet.evidence[0])
+    return draft("government-partial", *cabinet.evidence, **cabinet.facts, date=day)
 
 
 @word_finding.register

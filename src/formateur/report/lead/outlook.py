@@ -110,6 +110,7 @@ from formateur.report.lead.lead_deadlock import marked_news
 from formateur.report.lead.lead_talks import date_talks
 from formateur.report.lead.lead_vote import word_hurdle
 from formateur.report.lead.lead_words import Words, word_finding
+from formateur.report.lead.own_news import untold_own_news
 from formateur.report.lead.recent_turns import has_count, main_news, select_turns
 from formateur.report.parts.counts import (
     ballot_count,
@@ -268,7 +269,24 @@ class Outlook:
                 opening.insert(0, self._word(fact))
             else:
                 opening.append(self._word(fact))
+        opening = self._with_own_news(opening, reasons + closing)
         return self._without_spare(opening + reasons + closing)
+
+    def _with_own_news(self, opening: list[Draft], later: list[Draft]) -> list[Draft]:
+        """Add to the ``opening`` what the user has entered for the day, if nothing tells it.
+
+        A deed comes after the other news, and before the state of play unless a vote has its day.
+        """
+        own = untold_own_news(self.situation, opening + later)
+        if is_vote_called(self.situation) or self.lost_ballot:
+            return opening + own.deeds + own.asides
+        news = [item.draft for item in self._news]
+        place = 0
+        for message in opening:
+            if message not in news and not _is_of_day(message, self.situation.day):
+                break
+            place += 1
+        return opening[:place] + own.deeds + opening[place:] + own.asides
 
     @property
     def _tells_other_chamber(self) -> bool:
@@ -850,6 +868,10 @@ class Outlook:
         status = phrase("seats-status", kind="eve", date=Names(self.situation).day(ballot.day))
         title = phrase("seats-title-eve", title=count.title)
         return replace(count, title=title, total=replace(count.total, status=status))
+
+
+def _is_of_day(message: Draft, day: date) -> bool:
+    return any(entry.day == day for entry in message.entries)
 
 
 def _figure_of(standing: Finding) -> str | None:

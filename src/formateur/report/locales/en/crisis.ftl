@@ -16,6 +16,7 @@ crisis-office = { $opens ->
     [yes] { POSSESSIVE($country) } { $office }
    *[no] { $office }
 }
+crisis-acting = acting { $office }
 crisis-titled = { crisis-the } { $office }, { $who },
 crisis-holder = { $who ->
     [none] { crisis-the } { $office }

@@ -56,6 +56,7 @@ government-vacant = Of the { $members } seats, { SPELL($seats) } { $counted ->
     [none] { AGREE($seats, one: "is", other: "are") }
    *[other] { AGREE($seats, one: "was", other: "were") }
 } not filled{ common-in-month }.
+government-partial = Parliament had approved { $approved } of the { $proposed } ministers as of { $date }.
 government-no-successor = { $is_vacant ->
     [yes] The record does not say who is in charge on this day.
    *[no] No successor is on record yet.

@@ -95,6 +95,18 @@ news-nobody-elected = { $parliament } failed to { $task }{ common-on-date }{ $ye
 }
 news-motion-failed = { $parliament } voted down a motion to { $task }{ common-on-date }{ news-score-lost }.
 news-confidence-won = { news-government-of } won a confidence vote in { $parliament }{ common-on-date }{ news-score-passed }.
+news-some-ministers = { news-government-of } won a confidence vote in { $parliament }{ common-on-date }{ news-score-passed }, with { $approved } of its { $proposed } ministers approved.
+news-more-ministers = { $is_passed ->
+    [no] { $parliament } rejected further ministers for { news-government-of }{ common-on-date }.
+   *[yes] { $parliament } approved { $number ->
+        [none] more ministers
+        [1] one more minister
+       *[other] { SPELL($number) } more ministers
+    } for { news-government-of }{ common-on-date }{ $approved ->
+        [none] .
+       *[other] , which makes { $approved } of { $proposed }.
+    }
+}
 news-confidence-refused = { POSSESSIVE($who) } proposed government failed to win a confidence vote in { $parliament }{ common-on-date }{ news-score-lost }.
 news-confidence-lost = { news-government-of } lost a confidence vote in { $parliament }{ common-on-date }{ news-score-lost }.
 news-toppled = { $parliament } brought down { $who ->
@@ -153,13 +165,19 @@ news-barred = { $opens ->
     [yes] { POSSESSIVE($country) }
    *[no] the
 } { $court } { $verb ->
-    [bars] barred { $who } from standing for { $office }
+    [bars] barred { $who } from { $office ->
+        [none] office
+       *[other] standing for { $office }
+    }
     [suspends] suspended { news-office-or-candidacy }
    *[restores] reinstated { news-office-or-candidacy }
 }{ common-on-date }.
-news-office-or-candidacy = { $is_holder ->
-    [yes] { $who } as { $office }
-   *[no] { POSSESSIVE($who) } candidacy for { $office }
+news-office-or-candidacy = { $office ->
+    [none] { $who }
+   *[other] { $is_holder ->
+        [yes] { $who } as { $office }
+       *[no] { POSSESSIVE($who) } candidacy for { $office }
+    }
 }
 news-ruling = The { $court }{ news-in-country } ruled{ common-on-date } that { $says }.
 news-stay = The { $court }{ news-in-country } suspended { $what }{ common-on-date }{ $until ->
@@ -319,12 +337,12 @@ news-split = { SPELL($members) } { AGREE($members, one: "lawmaker", other: "lawm
        *[no] {" "}to join { $into }.
     }
 }
-news-leader = { $who } became leader of { $party }{ common-on-date }.
+news-leader = { $who } became leader of { $party }{ news-in-country }{ common-on-date }.
 news-bloc = { $verb ->
-    [forms] { $parties } formed a bloc, { $bloc }
-    [joins] { $parties } joined { $bloc }
-   *[leaves] { $parties } left { $bloc }
-}{ common-on-date }.
+    [forms] { $parties } formed a bloc{ news-in-country }{ common-on-date }, { $bloc }.
+    [joins] { $parties } joined { $bloc }{ news-in-country }{ common-on-date }.
+   *[leaves] { $parties } left { $bloc }{ news-in-country }{ common-on-date }.
+}
 news-seats = { $change ->
     [vacated] { common-seats } fell vacant
     [filled] { SPELL($seats) } vacant { AGREE($seats, one: "seat was", other: "seats were") } filled
@@ -335,7 +353,7 @@ news-seats = { $change ->
            *[other] { common-seats } passed from { $party } to { $into }
         }
     }
-}{ common-on-date }.
+}{ news-in-country }{ common-on-date }.
 news-merger = { $parties } merged into { $party }{ news-in-country }{ common-on-date }.
 news-wait-ended = The vote came { $days } days after the election.
 news-court = court
@@ -343,7 +361,8 @@ news-quorum-ruling = The quorum rests on a { $date } ruling{ $court ->
     [none] .
    *[other] {" "}by the { $court }.
 }
-news-vacated = { $party } gave up { $members } seats in { $parliament }{ common-on-date }.
+# Members may have resigned, or have been expelled.
+news-vacated = In { $parliament }, { $members } seats held by { $party } fell vacant{ common-on-date }.
 news-withdrew = { $has_mandate ->
     [yes] { $who } gave up { his } attempt to form a government{ news-in-country }
    *[no] { POSSESSIVE($who) } candidacy{ $opens ->

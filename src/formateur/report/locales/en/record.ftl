@@ -64,7 +64,7 @@ record-incomplete = Defections and confidence votes of this period may be missin
 record-undated-succession = The record does not say how long { $who } stayed in office.
 record-on-seats = On the seats of { $counted }, { $text }
 # The first words of a sentence that lose their capital after that.
-record-openers = A An Even He Her His If In It No Nothing On Only She That The There Unless Whether With
+record-openers = A An Even He Her His If In It No Nothing On Only Parliament She That The There Unless Whether With
 record-leader-only = For this period the record has little more than who led.
 record-no-seats = No breakdown of seats by party is available.
 record-no-cabinet = No list of the governing parties is available.
