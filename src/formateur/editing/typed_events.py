@@ -13,6 +13,7 @@ from typing import Annotated, Any, Literal, cast
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field
 
 from formateur.constitution.decisions import DecisionKind
+from formateur.constitution.steps import RESULTS
 from formateur.editing.elections import (
     INDEPENDENTS,
     complete_election,
@@ -646,7 +647,7 @@ class MilestoneInput(TypedEvent):
     def interpret(self, situation: Situation) -> ParsedSentence:
         """Return the milestone, or the act where the rules have it as a step."""
         known = enterable_milestones(situation.procedure)
-        if self.milestone not in known:
+        if self.milestone not in (*known, RESULTS):
             raise UnknownNameError("milestone", self.milestone, known)
         names = NameResolver(situation)
         meanings = interpret_milestone(names.context, {"name": self.milestone})

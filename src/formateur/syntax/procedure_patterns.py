@@ -6,7 +6,7 @@ from itertools import pairwise
 
 from formateur.constitution.outline import HEAD_OF_GOVERNMENT
 from formateur.constitution.step_text import verb_phrase
-from formateur.constitution.steps import GOVERNMENT_VOTES, RESULTS, Step
+from formateur.constitution.steps import CERTIFICATIONS, GOVERNMENT_VOTES, RESULTS, Step
 from formateur.errors import ModelError, SentenceError
 from formateur.formatting import format_date
 from formateur.record.descriptions import describe_office
@@ -564,9 +564,12 @@ def _end_of_mandate(situation: Situation) -> date:
 def interpret_milestone(sentence: TokenizedSentence, slots: Data) -> Interpretations:
     """Yield the event for an occurrence from which deadlines run, be it a step or a milestone."""
     name, procedure = slots["name"], sentence.situation.procedure
+    known = enterable_milestones(procedure)
+    if name == RESULTS:  # the rules may call it a ratification
+        name = next(other for other in known if other in CERTIFICATIONS)
     if name in procedure.milestones:
         yield {"milestone": name}
-    elif name in enterable_milestones(procedure):
+    elif name in known and name in procedure.steps:
         for step in require_pending([name], sentence):
             yield {"act": {"step": step}}
     elif name == RESULTS:

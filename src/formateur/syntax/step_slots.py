@@ -7,7 +7,13 @@ from collections.abc import Iterable, Iterator
 
 from formateur.constitution.procedure import Procedure, shortest_paths
 from formateur.constitution.step_text import acting_body, is_deputy_step, step_label, verb_phrase
-from formateur.constitution.steps import FIRST_SITTING, GOVERNMENT_VOTES, RESULTS, Motion
+from formateur.constitution.steps import (
+    CERTIFICATIONS,
+    FIRST_SITTING,
+    GOVERNMENT_VOTES,
+    RESULTS,
+    Motion,
+)
 from formateur.errors import ModelError
 from formateur.formatting import format_date, join_list
 from formateur.record.derived.first_vote import awaited_first_vote
@@ -318,9 +324,14 @@ def match_court(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
 
 
 def enterable_milestones(procedure: Procedure) -> list[str]:
-    """Return the ids of the milestones, with the results and first sitting where these are acts."""
+    """Return the ids of the milestones, with the results and first sitting where these are acts.
+
+    Under any rules the results can become final.
+    """
     acts = [name for name, step in procedure.steps.items() if step.act]
-    return [name for name in (RESULTS, FIRST_SITTING) if name in acts] + list(procedure.milestones)
+    names = [name for name in (*CERTIFICATIONS, FIRST_SITTING) if name in acts]
+    names += procedure.milestones
+    return names if any(name in CERTIFICATIONS for name in names) else [RESULTS, *names]
 
 
 @slot("milestone")

@@ -172,7 +172,7 @@ FORMS = {
     ),
     "settles": FormKind("A dispute ends", typed.SettlementInput, {"dispute": "Which"}),
     "milestone": FormKind(
-        "Results are ratified, or parliament meets",
+        "Results are ratified, parliament meets, or the like",
         typed.MilestoneInput,
         {"milestone": "What took place"},
     ),
@@ -465,11 +465,7 @@ def form_title(name: str) -> str:
 
 def forms_by_subject(situation: Situation) -> dict[str, dict[str, str]]:
     """Return by subject the titles of the forms that fit a polity, by their names."""
-    unfit = []
-    if not has_upper_house(situation):
-        unfit.append("upper_house")
-    if not enterable_milestones(situation.procedure):
-        unfit.append("milestone")
+    unfit = () if has_upper_house(situation) else ("upper_house",)
     subjects = {}
     for subject, names in form_labels()["subjects"].items():
         subjects[subject] = {name: form_title(name) for name in names if name not in unfit}

@@ -15,10 +15,6 @@ from formateur.importers.contact import CONTACT_VARIABLE
 
 # By the pattern of what the command line says.
 REMEDIES = {
-    r"'formateur list --sentences' lists what can be said": (
-        "say who does what: a party leaves the cabinet, stays away, or backs somebody; "
-        "or begin with 'Note:'"
-    ),
     r"^--source:": "The source",
     r"^--[a-z-]+: ": "",
     r" \(--date \S+\)": "",
