@@ -47,7 +47,12 @@ FOUNDING = {
     "split": ("into", ()),
     "merger": ("into", ()),
 }
-PARTY_OF_PERSON = {"leader": "party", "government": "party", "act": "of"}  # by kind, its field
+# By kind: the field for a person, and that for their party.
+PARTY_OF_PERSON = {
+    "leader": ("who", "party"),
+    "government": ("head", "party"),
+    "act": ("whom", "of"),
+}
 WITH_PARTY = re.compile(r"(?P<name>.+?) \((?P<party>.+)\)")
 
 
@@ -130,11 +135,17 @@ class ReferenceNames:
             fields = founded | convert_references(fields_of_kind(kind), others, self.id_of)
         except ValueError as error:
             raise FormateurError(str(error)) from None
-        party = fields.get(PARTY_OF_PERSON.get(kind, ""))
-        for key, person in self.resolver.new_people.items():
-            if party and not person.party and key not in fields.get("names", {}).values():
-                self.resolver.new_people[key] = person.model_copy(update={"party": party})
+        if kind in PARTY_OF_PERSON:
+            self._give_party(*map(fields.get, PARTY_OF_PERSON[kind]))
         return pack_event(kind, fields)
+
+    def _give_party(self, who: object, party: object) -> None:
+        """Note the ``party`` of somebody who is new, unless their name came with one."""
+        if not (isinstance(who, str) and isinstance(party, str)):
+            return
+        person = self.resolver.new_people.get(who)
+        if person and not person.party:
+            self.resolver.new_people[who] = person.model_copy(update={"party": party})
 
     def _founded(self, kind: str, fields: Data) -> Data:
         """Return the id and the name of the party or bloc that an event founds, if it does."""

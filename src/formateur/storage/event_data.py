@@ -51,7 +51,8 @@ def add_event_defaults(event: Data, used_ids: set[str]) -> Data:
     terms = event["commits"]
     kind = next(key for key in terms if key in COMMITMENTS)
     subject = terms[kind]
-    subject = next(iter(subject.values())) if isinstance(subject, dict) else subject
+    if isinstance(subject, dict):
+        subject = next(iter(subject.values()), "anybody")
     stem = "-".join([terms["by"][0], kind, subject if isinstance(subject, str) else subject[0]])
     commitment_id = terms.get("id") or unique_name(re.sub(r"[_.]", "-", stem), used_ids)
     used_ids.add(str(commitment_id))
