@@ -19,11 +19,16 @@ from side_events import SIDE_EVENTS, pledge_terms
 from twins import differences
 
 import formateur as fm
+from formateur.editing.change_log import read_history
 from formateur.editing.elections import elected_chamber
-from formateur.editing.typed_events import RecordEvent
+from formateur.editing.typed_events import ElectionResult, RecordEvent
+from formateur.editing.undo import undo_change
+from formateur.editing.writing import FileDraft
 from formateur.formatting import format_date, join_list
+from formateur.record.catalog.library import user_record
 from formateur.record.model.commitments import KINDS as PLEDGES
 from formateur.record.polity import awaited_election
+from formateur.report.document.sections import Table
 from formateur.report.wording.fact_evidence import event_evidence
 from formateur.syntax.step_slots import voting_steps_for_office
 
@@ -36,6 +41,7 @@ PEOPLE = [
 NEW_PARTIES = ["Daybreak", "Hearth", "Lighthouse", "Meadow", "Quarry"]  # where there are too few
 SUBJECTS = ["schools", "pensions", "fishing quotas", "railways", "hospitals", "tolls", "forests"]
 SHARES = [0.26, 0.21, 0.13, 0.09]  # of the seats; the largest party has the rest
+PREMATURE = r"came first|largest party|No party won|not filled|minority|% chance"
 PICKS = st.integers(0, 59)  # chooses the parties, the wording and the days since the last entry
 
 
@@ -142,7 +148,7 @@ class Story(RuleBasedStateMachine):
         self.desk.close()
 
     @initialize(pick=PICKS)
-    def begin(self, pick: int) -> None:
+    def begin(self, pick: int, *, is_slow: bool = False) -> None:
         """Begin with an election, or in the parliament on record, with its parties' real pledges."""
         situation, chamber = self.situation, self.situation.composition()
         self.desk.turn = pick
@@ -157,6 +163,8 @@ class Story(RuleBasedStateMachine):
         is_stable = not (situation.government.acting or situation.state.dissolution)
         if pick % 2 and len(seats) == 5 and head and has_time and is_stable:
             self.truth.is_forming = False
+        elif is_slow:
+            self.election_night(pick)
         else:
             self.election(pick)
 
@@ -286,6 +294,14 @@ class Story(RuleBasedStateMachine):
 
     @step(lambda truth, story: truth.is_dissolved)
     def election(self) -> None:
+        self.hold_election(is_slow=False)
+
+    @step(lambda truth, story: truth.is_dissolved)
+    def election_night(self) -> None:
+        self.hold_election(is_slow=True)
+
+    def hold_election(self, *, is_slow: bool) -> None:
+        """Enter a result; if the count ``is_slow``, after two that are unfinished."""
         old, members = self.truth, elected_chamber(self.situation).whole.members
         self.day += timedelta(days=35)
         numbers = [max(1, round(share * members)) for share in SHARES]
@@ -295,6 +311,8 @@ class Story(RuleBasedStateMachine):
         if len(groups := self.language_groups()) > 1:
             results = split_by_group(numbers, groups)
             self.desk.turn = CHANNELS.index("form")
+        if is_slow:
+            self.count_slowly(results)
         listed = ", ".join(f"{name} {number}" for name, number in results.items())
         self.enter([f"Election: {listed}"], "election", results=results)
         won = elected_chamber(self.situation).parties
@@ -305,7 +323,51 @@ class Story(RuleBasedStateMachine):
         self.truth.has_resigned = old.has_resigned
         # In Norway a government stays until it resigns.
         self.truth.is_forming = old.has_resigned or not self.situation.state.government_since
+        self.expect(not self.situation.not_called, "the full result ends the count")
         self.expect_news(self.brief)
+
+    def count_slowly(self, results: dict[str, int]) -> None:
+        """Call half of the seats on polling day and most on the next; then undo the second count."""
+        polling_day = self.day
+        self.enter_count(results, 0.5)
+        first = lead_of(self.brief)
+        self.day += timedelta(days=self.pick % 2)
+        self.enter_count(results, 0.9)
+        self.expect(self.situation.state.election_day == polling_day, "a count is no election")
+        if self.day > polling_day:
+            earlier = fm.brief(self.situation.polity.on(polling_day))
+            self.expect(earlier.lead[0].text in first, "an earlier day keeps its count")
+        place = self.desk.place
+        undo_change(FileDraft.open(place), read_history(user_record(place))[0].id)
+        self.read_answers()
+        self.expect(self.brief.lead[0].text in first, "undoing a count brings back the older one")
+        self.day += timedelta(days=2)
+
+    def enter_count(self, results: dict[str, int], share: float) -> None:
+        called = {name: int(share * seats) for name, seats in results.items()}
+        not_called = sum(results.values()) - sum(called.values())
+        self.text = f"{self.desk.place}, {self.day}: {called}, and {not_called} not yet called"
+        self.log(self.text)
+        count = ElectionResult(kind="election", results={**called, "not yet called": not_called})
+        self.desk.propose(self.day, count).write()
+        self.read_answers()
+        chamber = self.situation.composition()
+        self.expect(self.situation.not_called == not_called, "the seats not called are as entered")
+        self.expect(
+            elected_chamber(self.situation).whole.seated == sum(results.values()),
+            "seats that are not called are neither vacant nor gone",
+        )
+        coalitions = fm.coalitions(self.situation)
+        for report in (self.brief, self.why, self.forecast, coalitions):
+            text, answer = " ".join(map(str, report.sentences)), report.answer
+            seats = self.situation.seats_by_party(chamber, answer.leading[:1]).total()
+            has_won = seats >= chamber.majority
+            is_open = not has_won and seats + not_called >= chamber.majority
+            self.expect(("won a majority" in text) == has_won, "a majority is won when it is")
+            self.expect(("is still open" in text) == is_open, "a majority is open while it is")
+            self.expect(not re.search(PREMATURE, text), "nothing is concluded from a part")
+            self.expect(answer.verdict is None, "no vote is counted on a part of the seats")
+        self.expect(not self.forecast.find(Table), "there are no odds until the count is complete")
 
     @step(lambda truth, story: truth.is_bargaining and len(truth.refusals) < 2)
     def refusal(self) -> None:
@@ -749,6 +811,8 @@ class Story(RuleBasedStateMachine):
         return [pair for pair in self.truth.refusals if pair not in in_force]
 
     def check_answers(self) -> None:
+        if not self.text:  # the first step had nothing to enter
+            return
         situation = self.situation
         notes = [entry for entry in situation.polity.added if entry.is_note]
         self.expect(len(notes) == self.notes, "no event is stored as a bare note")

@@ -87,6 +87,18 @@ def test_a_story_of_crises_is_told_rightly(place: str) -> None:
         take_steps(story, CRISES)
 
 
+@pytest.mark.parametrize(
+    "place", sampled(fm.library_polities(), quick=["australia", "belgium", "romania", "sweden"])
+)
+@pytest.mark.costly
+def test_a_story_from_an_unfinished_count_is_told_rightly(place: str) -> None:
+    require_parliamentary(place)
+    with telling(place) as story:
+        story.begin(2 * (crc32(place.encode()) % 3), is_slow=True)
+        steps = [("talks", 0), ("deal", 0), ("oath", 2), ("dissolution", 1), ("election_night", 1)]
+        take_steps(story, steps)
+
+
 def test_every_kind_of_event_is_drawn() -> None:
     assert sorted([*IN_STEPS, *SIDE_EVENTS]) == sorted(KINDS)
 

@@ -55,6 +55,9 @@ Answer:
   threshold: The legal threshold of that vote after declared abstentions, as text and charts give it.
   threshold_counts: Whether the threshold is a number in_favour, present or against.
   blocking: How many votes against defeat it; for a quorum, how many absences.
+  not_called: The seats of the last election that are not yet called; 0 once the count is complete.
+  leading: While seats are not yet called, the id of the party, joint group or alliance with most seats; several in a tie.
+  majority: "While seats are not yet called, how a majority stands for those who lead: won, open or out of reach."
 FindingItem:
   as_of: The day on which the weakest of its facts was last seen.
   is_current: Whether it can be told as true of the day asked for; if not, it holds only as of that earlier day.

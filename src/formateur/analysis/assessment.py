@@ -74,6 +74,7 @@ from formateur.analysis.findings.negotiations import (
     find_rival_deal,
     find_talks_obstacle,
     find_turn,
+    find_unfinished_count,
     find_wait,
 )
 from formateur.analysis.findings.obstacles import find_obstacle
@@ -549,6 +550,8 @@ class Assessment:
             return self.wait.explain(self.causes)
         if self.asked:
             return self.causes
+        if count := find_unfinished_count(self.situation):
+            return count, *self.causes
         if self.is_about_fall or not is_waiting(self.situation):
             return self._explain_government()
         return *main_disputes(self.disputes), *self.causes  # over an office, beside a government

@@ -161,6 +161,7 @@ def why_not_counted(situation: Situation, kind: DecisionKind) -> str | None:
     reasons = {
         "no-such-vote": not decision.paths,
         "dissolved": situation.state.dissolution or situation.abolition,
+        "counting": situation.is_counting,
         "no-seats": not seats,
     }
     if kind != "dissolution":  # on which nobody is presumed to follow a government

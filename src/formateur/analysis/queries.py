@@ -83,7 +83,7 @@ def analyze(
     if goal.decision:
         return best_path(analyze_paths(situation, goal.decision, level=level, costs=costs))
     question = build_question(situation, goal, level=level, under=under)
-    if question is None or not question.has_seats:
+    if question is None or not question.has_seats or situation.is_counting:
         return None
     analysis = Analysis.of(question, costs)
     election = analyze_election(analysis) if question.is_sitting else None

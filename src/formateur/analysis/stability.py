@@ -26,6 +26,7 @@ from formateur.record.derived.completeness import is_count_current
 from formateur.record.derived.party_sizes import UNLISTED
 from formateur.record.model.fates import Fate
 from formateur.record.polity import Situation
+from formateur.record.state.chambers import UPPER
 from formateur.voting.chamber import Composition
 from formateur.voting.tally import Action
 
@@ -237,6 +238,8 @@ def assess_stability(situation: Situation, chamber: str | None = None) -> Stabil
     >>> stability.cabinet_type.value, stability.cabinet, stability.majority, stability.survives
     ('minority', 53, 90, False)
     """
+    if situation.is_counting and chamber != UPPER:
+        return None
     censure = None if chamber else build_question(situation, "censure")
     if censure and not censure.has_seats:
         censure = None

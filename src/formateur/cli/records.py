@@ -335,6 +335,8 @@ def _ask_which_is_corrected(doubt: "PossibleCorrectionError") -> str | None:
     question = "Does this correct it?"
     if doubt.is_deal:
         question = "Does this replace it? If not, it stands beside it."
+    elif not doubt.may_be_new:
+        question = "Does this replace it, as a newer count or a correction?"
     for original in doubt.originals:
         if typer.confirm(f"{original.describe()}\n{question}", default=None, err=True):
             return original.reference

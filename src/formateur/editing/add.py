@@ -25,6 +25,7 @@ from formateur.editing.corrections import (
 from formateur.editing.doubts import Doubt, find_doubts
 from formateur.editing.elections import complete_election, place_new_lists, unplaced_lists
 from formateur.editing.file_entries import explicit_entry
+from formateur.editing.newer_counts import as_newer_count, is_next_count
 from formateur.editing.typed_events import ElectionResult, RecordEvent, TypedEvent
 from formateur.editing.writing import (
     Addition,
@@ -57,10 +58,6 @@ from formateur.syntax.parser import (
 )
 from formateur.voting.references import find_references
 from formateur.voting.scalars import FrozenModel, Source, parse_date
-
-SAME_POLLING_DAY = (
-    "The election keeps its polling day. If that is wrong too, correct it afterwards."
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -142,7 +139,7 @@ def propose_event(
         once.
     replaces
         The event that it corrects, as `find_original` takes it. An earlier deal on other terms
-        keeps its days.
+        keeps its days, and so does an earlier count of an election.
     is_new
         The user has said that it corrects none of the similar events on record. A deal then stands
         beside the earlier ones of its parties.
@@ -172,13 +169,21 @@ def propose_event(
     first_draft = previous.draft if previous else FileDraft.open(name, overlay)
 
     def propose_on(
-        draft: FileDraft, day: date, sentence: str | TypedEvent, original: Original | None
+        draft: FileDraft,
+        day: date,
+        sentence: str | TypedEvent,
+        original: Original | None,
+        *,
+        is_count: bool = False,
     ) -> Proposal:
         before = situation_before(draft, original, day) if original else draft.on(day)
         if original:
             before = _without_misspelt(sentence, before, draft, original)
         wording, parsed = _interpret(sentence, before)
         parsed = _awaiting_oath(place_new_lists(parsed, new_lists or {}, before), before, original)
+        unplaced = _unanswered_lists(parsed, answered_lists, before)
+        if is_count or is_next_count(parsed.events[0], before, original):
+            parsed = as_newer_count(parsed, before)
         is_complete = isinstance(sentence, RecordEvent)
         if not (original or is_complete):
             parsed = complete_government(parsed, before)
@@ -199,8 +204,7 @@ def propose_event(
             is_repeat = bool(_duplicates(parsed, {}, before))  # that corrects nothing
             _refuse_possible_correction(draft, parsed, day, is_new=is_new or is_repeat)
         elif is_recount(original, build_event(parsed.events[0], day)):
-            recount = propose_on(draft, original.event.day, sentence, original)
-            return replace(recount, hints=(*recount.hints, SAME_POLLING_DAY))
+            return propose_on(draft, day, sentence, None, is_count=True)
         elif is_later_deal(original, build_event(parsed.events[0], day)):
             return propose_on(draft, day, sentence, None)  # the replay ends the earlier one
         else:
@@ -227,7 +231,7 @@ def propose_event(
             ),
             (*parsed.doubts, *(duplicates or checked.objections)),
             original,
-            _unanswered_lists(parsed, answered_lists, before),
+            unplaced,
             tuple(doubt for doubt in doubts if doubt.id not in ends),
         )
 

@@ -75,6 +75,8 @@ class PossibleCorrectionError(FormateurError):
         lines, verb = ["This may correct an event on record."], "corrects"
         if self.is_deal:
             lines, verb = ["Some of these parties have a deal already."], "replaces"
+        elif not self.may_be_new:
+            lines, verb = ["That election has a result already."], "is a newer count, or corrects"
         for original in self.originals:
             lines.append(original.describe())
             lines.append(f"  If it {verb} that, add: {to_replace.format(original.reference)}")

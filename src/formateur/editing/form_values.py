@@ -108,7 +108,7 @@ def _short_forms(event: EventBody, situation: Situation) -> Iterator[Data]:
 
 def _seat_form(event: EventBody, situation: Situation) -> Data | None:
     match event:
-        case events.Election():
+        case events.Election() | events.SeatsHeld(is_of_election=True):
             results = {_list_name(key, situation): seats for key, seats in event.seats.items()}
             if event.vacant:
                 results["vacant"] = event.vacant

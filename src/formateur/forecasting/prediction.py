@@ -76,6 +76,7 @@ class Unavailable(StrEnum):
     UNTESTED = "untested"  # the coalition model was not scored in this polity
     PRESIDENTIAL = "presidential"
     NO_SEATS = "no_seats"
+    COUNTING = "counting"  # some seats of the last election are not yet called
     NO_CABINET = "no_cabinet"  # none of parties with full powers
     UNSUPPORTED = "unsupported"  # a minority at a count that is out of date
     UNPLACED_PARTNER = "unplaced_partner"  # the range of the cabinet is unknown
@@ -148,6 +149,8 @@ class Prediction:
     def unavailable(self) -> Unavailable | None:
         """Why cabinets are not forecast; only `next_vote` and `average` then mean anything."""
         situation, polity = self.situation, reference_polity(self.situation)
+        if situation.not_called:
+            return Unavailable.COUNTING
         if situation.is_presidential:
             return Unavailable.PRESIDENTIAL
         if not polity.history or polity.id not in track_record()["polities"]:

@@ -30,6 +30,7 @@ from typing import NamedTuple
 from formateur.editing.change_log import AT_COMMAND_LINE, Author
 from formateur.editing.corrections import as_correction, originals_on
 from formateur.editing.elections import joint_seats, with_aftermath
+from formateur.editing.newer_counts import count_of
 from formateur.editing.table_rows import VACANT, Row
 from formateur.editing.writing import (
     Addition,
@@ -42,8 +43,10 @@ from formateur.editing.writing import (
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import capitalize, format_date, join_list
 from formateur.importers.row_names import RowNames, cell_error
+from formateur.record.derived.party_sizes import is_chamber_pending
 from formateur.record.events import Election
 from formateur.record.events.governments import DueDate, Scheduled
+from formateur.record.events.seats import MAX_COUNTING_DAYS
 from formateur.record.model.event import Entry, Subject
 from formateur.record.model.schema import Party
 from formateur.record.polity import Situation, awaited_election
@@ -51,6 +54,7 @@ from formateur.record.state.chambers import describe_ungrouped_seats, house_ids
 from formateur.record.state.person_names import find_person
 from formateur.record.state.situation_parts import AwaitedElection
 from formateur.storage.event_data import unique_name
+from formateur.storage.overlays.pairing import differs
 from formateur.voting.scalars import WEB_URL
 
 STATUSES = ("acting", "caretaker", "junta")
@@ -367,6 +371,8 @@ class RowComparison:
         situation = self.draft.on(self.as_of)
         if self.row["election"] and not is_upper:
             return self._election(table, situation)
+        if situation.not_called and not is_upper:
+            return self._newer_count(table, self.as_of)
         if table.is_held_in(situation):
             return None
         if is_upper:
@@ -374,26 +380,37 @@ class RowComparison:
         return self._lower_count(table, situation)
 
     def _election(self, table: ChamberTable, situation: Situation) -> Data | None:
-        """Return the event for the election result in ``table``; None if ``situation`` has it.
-
-        Other seats for an election that is on record become a count. But if its chamber has yet to
-        sit, the election is stated again: a count would give its seats to the outgoing chamber.
-        """
-        is_on_record = situation.state.election_day == self.as_of
-        pending = pending_election(situation) if is_on_record else None
-        is_recount = is_on_record and pending is None
-        if pending and pending.seats == table.party_seats:
-            return None
-        if is_recount and table.is_held_in(situation):
-            return None
+        """Return the event for the result in ``table``; None if the record has it already."""
+        if situation.state.election_day == self.as_of:
+            return self._newer_count(table, self._day_of_count())
         self._require_newer_seats("election", "an election", (Subject.ELECTION, Subject.SEATS))
         data = self._seats_data(table, situation)
-        if is_recount:
-            return {"date": self.as_of, "count": data}
-        if pending:
-            data["first_sitting"] = pending.first_sitting
         self.change = f"elected on {format_date(self.as_of)}: {self.change}"
         return {"date": self.as_of, "election": with_aftermath(data, situation)}
+
+    def _day_of_count(self) -> date:
+        """Return the day of a newer count: that of the rows, or today while one is awaited."""
+        if day := self.row.day("as_of"):
+            return max(day, self.as_of)
+        current, last = self.current, self.current.election_count
+        if current.state.election_day != self.as_of or last is None:
+            return self.as_of
+        is_awaited = current.not_called and (current.day - self.as_of).days < MAX_COUNTING_DAYS
+        return current.day if is_awaited else last.day
+
+    def _newer_count(self, table: ChamberTable, day: date) -> Data | None:
+        """Return a newer count of the last election; None if that had these figures on ``day``."""
+        situation = self.draft.on(day)
+        data = self._seats_data(table, situation)
+        new, last = Election.model_validate(data), situation.election_count
+        if last and not differs(new, last.what) and new.seats_not_called == situation.not_called:
+            return None
+        if table.is_held_in(situation) and not is_chamber_pending(situation):
+            return None
+        if self.row["election"]:
+            self._require_newer_seats("election", "an election", (Subject.ELECTION, Subject.SEATS))
+        self.change = f"a newer count of the election: {self.change}"
+        return {"date": day, "count": count_of(data)}
 
     def _lower_count(self, table: ChamberTable, situation: Situation) -> Data:
         """Return a count of the first chamber, or the result of an election that was due."""
@@ -523,14 +540,6 @@ class RowComparison:
     def _describe_seats(self, seats: Mapping[str, int], *, is_upper: bool) -> str:
         listed = ", ".join(f"{self.names.label(party)} {number}" for party, number in seats.items())
         return f"in the upper house: {listed}" if is_upper else listed
-
-
-def pending_election(situation: Situation) -> Election | None:
-    """Return the last election if its chamber has not sat yet, so the old one is still in use."""
-    entry = situation.basis.get(Subject.ELECTION)
-    if entry and isinstance(entry.what, Election) and entry.what.continues:
-        return entry.what if entry.what.is_pending_on(situation.day) else None
-    return None
 
 
 def _as_scheduled(election: AwaitedElection) -> Scheduled:

@@ -20,9 +20,9 @@ from formateur.formatting import join_list
 from formateur.importers.http import Client
 from formateur.importers.mediawiki import SITE, Revision, Wiki, wikipedia_api
 from formateur.importers.parsing import Limits, ParseError
-from formateur.importers.updates import pending_election
 from formateur.importers.wikitext import ElectionArticle, ResultsTable, SeatContest
 from formateur.record.catalog.countries import code_of, country
+from formateur.record.derived.party_sizes import is_chamber_pending
 from formateur.record.polity import Situation
 from formateur.record.state.chambers import UPPER, house_ids
 
@@ -163,7 +163,7 @@ def _read_chambers(article: ElectionArticle, latest: Situation) -> tuple[list[Ch
         return [first], "the article's infobox has no election of it" if upper_size else ""
     if not upper_size:
         return [first], "the record does not keep its seats"
-    if pending_election(latest) and latest.state.election_day == first.day:
+    if is_chamber_pending(latest) and latest.state.election_day == first.day:
         return [first], "the new parliament does not sit yet"
     try:
         return [

@@ -42,7 +42,7 @@ from formateur.record.model.schema import (
 )
 from formateur.record.model.yaml_document import Document
 from formateur.record.state.blocs import Bloc, SeatClaim, count_members
-from formateur.record.state.chambers import UPPER, build_composition
+from formateur.record.state.chambers import UPPER, build_composition, house_ids
 from formateur.record.state.gaps import NO_GAP, RecordGap
 from formateur.record.state.held_votes import HeldVote
 from formateur.record.state.party_names import PartyNames
@@ -592,6 +592,9 @@ class Situation:
     claims
         By bloc or party, the ``seats`` that it claims beside those that are ``counted``, and the
         ``entry`` that says so. A claim ends when the counted seats change.
+    election_count
+        The event with the latest figures of the last election: the election itself, or a newer
+        count. None if no election is on record.
 
     Examples
     --------
@@ -638,6 +641,7 @@ class Situation:
     late_events: tuple[tuple[Entry, StartedDeadline], ...] = field(default=(), repr=False)
     leaders: Mapping[str, Entry] = field(default_factory=dict, repr=False)
     claims: Mapping[str, SeatClaim] = field(default_factory=dict, repr=False)
+    election_count: Entry | None = field(default=None, repr=False)
 
     def __repr__(self) -> str:
         return f"<Situation of {self.period.id} on {self.day}: {self.stage or 'nothing pending'}>"
@@ -851,21 +855,37 @@ class Situation:
     def result_day(self) -> date | None:
         """The day on which the seats of the last election were, or will be, first reported.
 
+        After a newer count, it is the day of that count.
+
         :meta private:
         """
-        election = self.basis.get(Subject.ELECTION)
+        election, latest = self.basis.get(Subject.ELECTION), self.election_count
+        if latest and latest is not election:
+            return latest.day
         if election and election.event.known:
             return election.event.known
         return self.state.election_day
 
     @property
+    def not_called(self) -> int:
+        """The seats of the last election that are not yet called; 0 once the count is complete.
+
+        They belong to no party and are not vacant, so a majority is still that of all seats.
+        """
+        return self.election_count.what.seats_not_called if self.election_count else 0
+
+    @property
     def is_counting(self) -> bool:
-        """True after an election whose seats have not been reported yet.
+        """True while some or all seats of the first chamber await the count of an election.
 
         :meta private:
         """
         election = self.basis.get(Subject.ELECTION)
-        if election is None or election.fully_known <= self.known:
+        if election is None:
+            return False
+        if self.not_called:  # until an elected chamber sits, the old one may count
+            return Subject.SEATS in election.what.subjects_on(self.day)
+        if election.fully_known <= self.known:
             return False
         return not self.composition().parties
 
@@ -927,9 +947,10 @@ class Situation:
         return build_composition(procedure, chamber, self.parties, self.seats, self.vacant)
 
     def unknown_chambers(self, chamber: str) -> list[str]:
-        """Return a chamber, or those parts of a joint sitting, whose seats are not on record."""
+        """Return a chamber, or those parts of a joint sitting, whose seats are not all known."""
         parts = self.procedure.chambers[chamber].joins or [chamber]
-        return [part for part in parts if not self.chamber(part).parties]
+        counting = house_ids(self.procedure)[0] if self.is_counting else None
+        return [part for part in parts if part == counting or not self.chamber(part).parties]
 
     def chamber(self, name: str) -> Composition:
         """Return a chamber by its id; it has no parties if its seats are not on record."""

@@ -29,6 +29,7 @@ from formateur.record.catalog.library import (
     formation_files,
     published_files,
 )
+from formateur.record.derived.election_counts import not_called_at_opening
 from formateur.record.derived.opening import (
     Data,
     complete_header,
@@ -36,7 +37,7 @@ from formateur.record.derived.opening import (
     leader_header,
     opening_situation,
 )
-from formateur.record.model.event import HISTORY, entries_of, sort_entries
+from formateur.record.model.event import HISTORY, Event, entries_of, sort_entries
 from formateur.record.model.polity_files import HistoryFile, PolityFile
 from formateur.record.model.ranges import ONE_DAY, DayRange, cut_into_ranges
 from formateur.record.model.schema import FormationFile, Party, split_of
@@ -234,6 +235,11 @@ class PolityFolder:
         seats = [split_of(party.get("seats", 0)) for party in header["parties"].values()]
         seats.append(split_of(header.get("vacant", 0)))
         procedure = constitution.on(days.begins)
+        results = [
+            item for item in header.get("earlier", ()) if item.keys() & {"election", "count"}
+        ]
+        earlier = map(Event.model_validate, results)
+        seats.append(not_called_at_opening(earlier, days.begins, procedure))
         sizes = {
             **chamber_sizes(procedure, seats),
             UPPER: sum(split.get(UPPER, 0) for split in seats),

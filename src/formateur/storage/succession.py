@@ -14,6 +14,7 @@ from typing import Any
 
 from formateur.record.catalog.cache import cached, files_in
 from formateur.record.catalog.library import LIBRARY, constitution_files, library_polities
+from formateur.record.derived.election_counts import held_elections
 from formateur.record.events import (
     Act,
     CabinetChange,
@@ -173,7 +174,7 @@ def first_chamber_of(polity: Polity, result: Election | SeatsHeld) -> ChamberSea
         for key, number in split_of(split).items():
             if (key or parties[party].group) not in other_chambers:
                 seats[party] += number
-    members = seats.total() + sum(split_of(result.vacant).values())
+    members = seats.total() + sum(split_of(result.vacant).values()) + result.seats_not_called
     return ChamberSeats.of(seats, members, parties)
 
 
@@ -199,8 +200,8 @@ def eventful_days(polity: Polity, since: date) -> tuple[Situation, ...]:
 
 
 def elections_of(polity: Polity) -> list[tuple[Entry, Election]]:
-    """Return the elections of a polity's first chamber, oldest first."""
-    return [(entry, entry.what) for entry in polity.log if isinstance(entry.what, Election)]
+    """Return the elections of a polity's first chamber, oldest first, as last counted."""
+    return [(held.entry, held.result) for held in held_elections(polity.log)]
 
 
 def person_of(polity: Polity, spell: CabinetSpell) -> Person | None:
@@ -311,6 +312,8 @@ def _spell(situation: Situation, entry: Entry, previous: CabinetSpell | None) ->
 
 def _chamber(situation: Situation) -> ChamberSeats | None:
     """Return the seats of the first chamber, with those of members who do not vote."""
+    if situation.is_counting:
+        return None
     chambers, parties = situation.procedure.chambers, situation.parties
     # Romania's constitution names the joint sitting first.
     composition = situation.chamber(next(name for name in chambers if not chambers[name].joins))

@@ -11,6 +11,7 @@ The result is the news for a fortnight, and then the length of the wait:
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import date
+from enum import StrEnum
 from functools import partial
 
 from formateur.analysis.findings.entitlements import (
@@ -51,6 +52,7 @@ from formateur.record.derived.party_sizes import (
     outgoing_parties,
     sort_by_size,
 )
+from formateur.record.events.seats import SeatList
 from formateur.record.model.commitment_terms import Commitment, Firmness
 from formateur.record.model.event import Entry, Subject
 from formateur.record.model.fates import Fate
@@ -64,10 +66,32 @@ EXCLUSIONS = frozenset({"never_with", "not_relying_on"})  # kinds of commitment
 # --- where it stands ------------------------------------------------------------------------------
 
 
+class Majority(StrEnum):
+    """Whether some seats are, or can still become, more than half of a chamber."""
+
+    WON = "won"
+    OPEN = "open"
+    OUT_OF_REACH = "out of reach"
+
+
+def judge_majority(seats: int, not_called: int, members: int) -> Majority:
+    """Return how a majority of all ``members`` stands for a side that has so many ``seats``.
+
+    Examples
+    --------
+    >>> [str(judge_majority(seats, 5, 150)) for seats in (70, 71, 75, 76)]
+    ['out of reach', 'open', 'open', 'won']
+    """
+    if 2 * seats > members:
+        return Majority.WON
+    return Majority.OPEN if 2 * (seats + not_called) > members else Majority.OUT_OF_REACH
+
+
 class ElectionLead(Finding):
     """The ``parties`` that won most seats at the last election; none if that is not on record.
 
-    A joint group such as the CDU/CSU counts as one party.
+    A joint group such as the CDU/CSU counts as one party. While some seats are ``not_called``, the
+    parties only lead.
     """
 
     RESTS_ON = ()
@@ -82,6 +106,25 @@ class ElectionLead(Finding):
     alliance: str | None = None  # a bloc of polling day that has more seats than any party
     alliance_seats: int = 0
     alliance_has_majority: bool = False  # in each chamber that votes on a government
+    not_called: int = 0
+    is_first: bool = False  # the seats that are not called cannot take the lead from them
+
+    @property
+    def leaders(self) -> Parties:
+        """The alliance, or else the parties."""
+        return (self.alliance,) if self.alliance else self.parties
+
+    @property
+    def leading_seats(self) -> int:
+        """The seats of each of the `leaders`."""
+        return self.alliance_seats or self.seats or 0
+
+    @property
+    def majority(self) -> Majority | None:
+        """How a majority stands for the `leaders`; None if there are none."""
+        if not self.leaders or self.members is None:
+            return None
+        return judge_majority(self.leading_seats, self.not_called, self.members)
 
 
 class ChosenLeader(Finding):
@@ -134,7 +177,8 @@ def find_wait(situation: Situation) -> Finding:
     state, government = situation.state, situation.government
     if chosen := find_chosen_leader(situation):
         return chosen
-    if is_election_fresh(situation) and (result := find_election_lead(situation)):
+    is_news = is_election_fresh(situation) or situation.not_called
+    if is_news and (result := find_election_lead(situation)):
         return result
     since = state.formation_start or _ungoverned_election(situation)
     if since is None or (situation.day - since).days <= RECENT_DAYS:
@@ -177,25 +221,51 @@ def find_election_lead(situation: Situation) -> ElectionLead | None:
             seats[actor] = sum(members_won.values())
     most = max(seats.values(), default=0)
     largest = tuple(party for party in seats if seats[party] == most)
-    if not most or not {*situation.parties, *situation.blocs} >= {*largest}:
-        return ElectionLead(
-            day,
-            is_counting=situation.is_counting,
-            evidence=events_behind(situation, Subject.ELECTION),
-        )
-    evidence = events_behind(situation, Subject.ELECTION, Subject.SEATS)[:1]
-    independents = sum(larger_independents(parties, won).values())
+    counted, not_called = situation.election_count, situation.not_called
+    if counted and counted is not entry:
+        evidence: tuple[Entry, ...] = (counted,)
+    elif not most:
+        evidence = events_behind(situation, Subject.ELECTION)
+    else:
+        evidence = events_behind(situation, Subject.ELECTION, Subject.SEATS)[:1]
+    has_leader = most > 0 and {*situation.parties, *situation.blocs} >= {*largest}
+    if not_called and not has_leader:
+        return ElectionLead(day, members=members, not_called=not_called, evidence=evidence)
+    if not has_leader:
+        return ElectionLead(day, is_counting=situation.is_counting, evidence=evidence)
     lead = ElectionLead(
-        day, largest, most, members, 2 * most > members, independents, evidence=evidence
+        day,
+        largest,
+        most,
+        members,
+        has_majority=2 * most > members,
+        independents=sum(larger_independents(parties, won).values()),
+        not_called=not_called,
+        is_first=most > _second_most_seats(situation, won) + not_called,
+        evidence=evidence,
     )
     return lead if lead.has_majority else _with_winning_alliance(lead, situation)
+
+
+def find_unfinished_count(situation: Situation) -> ElectionLead | None:
+    """Return who leads the last election, if some of its seats are not yet called."""
+    return find_election_lead(situation) if situation.not_called else None
+
+
+def _second_most_seats(situation: Situation, won: Mapping[str, int]) -> int:
+    """Return the seats of the runner-up. That may be the "others", which can hide one party."""
+    sizes = sorted(sum(group.values()) for group in group_as_elected(situation, won).values())
+    return sizes[-2] if len(sizes) > 1 else 0
 
 
 def _with_winning_alliance(lead: ElectionLead, situation: Situation) -> ElectionLead:
     """Add to ``lead`` the largest bloc of polling day, if it has beaten every party."""
     if not situation.blocs or lead.day < situation.period.begins or is_chamber_pending(situation):
         return lead
-    then = situation.on(lead.day, known=situation.known)
+    counted = situation.election_count
+    then = situation
+    if not lead.not_called:
+        then = situation.on(counted.day if counted else lead.day, known=situation.known)
     chamber = then.composition()
     blocs = [bloc for bloc in electoral_alliances(then) if bloc in situation.blocs]
     seats = {bloc: then.seats_in(chamber, bloc) for bloc in blocs}
@@ -204,21 +274,23 @@ def _with_winning_alliance(lead: ElectionLead, situation: Situation) -> Election
         return lead
     (bloc,) = largest
     has_won = has_every_majority(then, bloc)
-    if not has_won and set(then.parties_of(lead.parties)).intersection(then.members_of(bloc)):
+    has_largest = not set(then.parties_of(lead.parties)).isdisjoint(then.members_of(bloc))
+    if has_largest and not (has_won or lead.not_called):
         return lead  # the largest party already stands for the largest side
     return replace(lead, alliance=bloc, alliance_seats=seats[bloc], alliance_has_majority=has_won)
 
 
 def seats_won(situation: Situation) -> tuple[Mapping[str, int], int]:
     """Return the seats by party and the size of the elected chamber, which may not sit yet."""
-    entry = situation.basis.get(Subject.ELECTION)
+    entry = situation.election_count
     composition, result = situation.composition(), entry.what if entry else None
-    if isinstance(result, events.Election) and (is_chamber_pending(situation) or not result.seats):
+    if isinstance(result, SeatList) and (is_chamber_pending(situation) or not result.seats):
         seats = {party: sum(split_of(won).values()) for party, won in result.seats.items()}
         return seats, result.members or composition.whole.members
     seats_entry = situation.basis.get(Subject.SEATS)
     is_recounted = getattr(result, "provisional", False) and seats_entry and _is_count(seats_entry)
-    if entry and seats_entry != entry and not is_recounted:  # members have moved
+    if entry and seats_entry != entry and not (is_recounted or situation.not_called):
+        # Members have moved since.
         composition = situation.on(entry.day, known=situation.known).composition()
     return composition.parties, composition.whole.members
 
@@ -269,19 +341,22 @@ def find_election_ahead(situation: Situation) -> ElectionAhead:
 
 def find_provisional_count(situation: Situation) -> ProvisionalCount | None:
     """Return that the result is provisional, until it is certified or counted again."""
-    entry = situation.basis.get(Subject.ELECTION)
-    if entry is None or not isinstance(entry.what, events.Election):
+    election, entry = situation.basis.get(Subject.ELECTION), situation.election_count
+    if entry is None or not isinstance(entry.what, events.Election | events.SeatsHeld):
         return None
     if not (entry.what.provisional and entry.what.seats) or is_chamber_pending(situation):
+        return None
+    if situation.not_called:  # that says more
         return None
     # Once a government has come of it, the result is final even if no event says so.
     if entry.day < situation.period.begins or situation.abolition:
         return None
-    if not situation.awaits_government and not entry.what.continues:
+    continues = election is not None and getattr(election.what, "continues", False)
+    if not situation.awaits_government and not continues:
         return None
     for later in situation.valid_entries:
         is_final = _is_count(later) or later.what.step_taken in CERTIFICATIONS
-        if is_final and later.day >= entry.day:
+        if is_final and later.day >= entry.day and not getattr(later.what, "provisional", False):
             return None
     return ProvisionalCount(evidence=(entry,))
 
@@ -334,7 +409,9 @@ class LargestParty(Finding):
 def find_talks(situation: Situation) -> CoalitionTalks | None:
     """Return the parties that are in talks, or have agreed."""
     talks = running_round(situation)
-    return _count_talks(talks, situation) if talks and not situation.is_counting else None
+    if talks is None or (situation.is_counting and not situation.not_called):
+        return None
+    return _count_talks(talks, situation)
 
 
 def find_parallel_talks(situation: Situation) -> CoalitionTalks | None:
@@ -501,7 +578,7 @@ def find_outgoing_coalition(situation: Situation) -> OutgoingCoalition | None:
         return None
     if situation.period.is_day_by_day or situation.nominee or rounds_of_talks(situation):
         return None
-    if not situation.government.acting or has_majority(situation):
+    if not situation.government.acting or has_majority(situation) or situation.is_counting:
         return None
     parties = outgoing_parties(situation)
     if len(merge_blocs(situation, parties)) < 2 or find_winning_alliance(situation):

@@ -73,7 +73,7 @@ def countable_votes(situation: Situation) -> list[VoteKind]:
     >>> countable_votes(fm.load("France").on("2025-11-01"))[:3]
     ['censure', 'confidence', 'budget']
     """
-    if not situation.composition().parties:
+    if situation.is_counting or not situation.composition().parties:
         return []
     ids = {vote.id for vote in vote_menu(situation.procedure)}
     return [kind for kind in VOTE_KINDS if kind in ids]

@@ -50,9 +50,10 @@ from formateur.constitution.procedure import Procedure
 from formateur.constitution.step_text import step_label
 from formateur.constitution.steps import motion_key
 from formateur.errors import FormateurError, UnknownNameError
-from formateur.formatting import fold_text, format_date
+from formateur.formatting import count, fold_text, format_date
 from formateur.record.descriptions import describe_chamber
 from formateur.record.polity import Situation, require_situation
+from formateur.record.state.chambers import UPPER
 from formateur.voting.chamber import Composition
 from formateur.voting.inequality import inequality
 from formateur.voting.rules import (
@@ -326,6 +327,19 @@ def ballot_at(
     return _ballot_game(situation, *resolve_ballot(situation, ballot), level)
 
 
+def _require_full_count(situation: Situation) -> None:
+    """Raise `FormateurError` while the seats of the first chamber are being counted."""
+    if not situation.is_counting:
+        return
+    reason = "no seats are on record yet; name a later day"
+    if situation.not_called:
+        reason = (
+            f"{count(situation.not_called, 'seat')} may still go to any party; "
+            "name a later day, or assume a full result"
+        )
+    raise FormateurError(f"counting is not finished on {format_date(situation.day)}, so {reason}")
+
+
 def government_question(situation: Situation) -> Question:
     """Return the question of the government being formed, or else of a successor.
 
@@ -334,11 +348,7 @@ def government_question(situation: Situation) -> Question:
     FormateurError
         If the seats are not on record.
     """
-    if situation.is_counting:
-        raise FormateurError(
-            f"counting is not finished on {format_date(situation.day)}, so no seats are on "
-            "record yet; name a later day"
-        )
+    _require_full_count(situation)
     if not situation.composition().parties:
         raise FormateurError(
             f"no seats of a parliament of {situation.procedure.country} are on record for "
@@ -480,6 +490,8 @@ def question_game(question: Question, level: PlayerLevel) -> VotingGame:
 def _seated_players(
     situation: Situation, composition: Composition, level: PlayerLevel
 ) -> tuple[Player, ...]:
+    if composition.chamber != UPPER:
+        _require_full_count(situation)
     if not composition.parties:
         chamber = describe_chamber(composition.chamber, situation)
         raise FormateurError(f"the seats of {chamber} are not on record for that day")

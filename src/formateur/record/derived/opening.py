@@ -11,6 +11,7 @@ from itertools import chain
 from typing import Any
 
 from formateur.constitution.state import Dissolution
+from formateur.record.derived.party_sizes import is_joint_group
 from formateur.record.events import Commit, GovernmentChange, PartyChange
 from formateur.record.model.commitments import NeverWith, NotRelyingOn, Together
 from formateur.record.model.event import Entry, Event, Subject, sort_entries
@@ -18,6 +19,7 @@ from formateur.record.model.ranges import DayRange
 from formateur.record.polity import Period, Polity, Situation
 from formateur.record.replay.builder import StateBuilder
 from formateur.record.state.blocs import Bloc
+from formateur.record.state.situation_parts import ActiveCommitment
 from formateur.voting.references import Reference, ReferenceKind, find_references
 from formateur.voting.scalars import FrozenModel
 
@@ -69,7 +71,8 @@ def header_of(situation: Situation, *, with_commitments: bool = True) -> Data:
     situation
         Gives the seats, the government, the head of state and the dates to come.
     with_commitments
-        Also keep the blocs, and the commitments that outlast a period.
+        Also keep the blocs, and the commitments that outlast a period. Otherwise only the joint
+        groups are kept, and only after a user's election.
 
     Returns
     -------
@@ -81,6 +84,11 @@ def header_of(situation: Situation, *, with_commitments: bool = True) -> Data:
     if with_commitments:
         earlier += _standing_commitments(situation)
         blocs = {bloc_id: _bloc_data(bloc) for bloc_id, bloc in situation.blocs.items()}
+    else:
+        for pledge in _reelected_groups(situation):
+            earlier.append(_as_standing(pledge))
+            bloc_id = pledge.commitment.by[0]
+            blocs[bloc_id] = _bloc_data(situation.blocs[bloc_id])
     parties = _parties_data(situation, _named_parties(situation, earlier, blocs))
     references = _references_in(earlier)
     people = {situation.government.head, *_ids(references, PEOPLE)}
@@ -115,6 +123,7 @@ def leader_header(situation: Situation) -> Data:
         basis={subject: entry for subject, entry in situation.basis.items() if subject in kept},
         cabinet=replace(situation.cabinet, parties=(), support=()),
         leaders={},
+        election_count=None,
         seats={},
         vacant={},
     )
@@ -125,6 +134,8 @@ def _basis_events(situation: Situation) -> list[Event]:
     """Return the events on which a situation's facts, dates to come and setback rest."""
     basis = (*situation.basis.values(), *situation.schedule, *situation.leaders.values())
     entries = {entry.key: entry for entry in basis}
+    if count := situation.election_count:
+        entries[count.key] = count
     if setback := situation.setback:
         entries[setback.entry.key] = setback.entry
     return [*map(_with_origin, sort_entries(entries.values()))]
@@ -199,9 +210,29 @@ def _standing_commitments(situation: Situation) -> Iterator[Event]:
         else:
             is_standing = governing.isdisjoint(authors) or governing.isdisjoint(others)
         if is_standing:
-            yield _with_origin(active.latest).model_copy(
-                update={"what": Commit(terms=terms), "id": None}
-            )
+            yield _as_standing(active)
+
+
+def _as_standing(active: ActiveCommitment) -> Event:
+    """Return the event by which a header has a commitment in its present terms."""
+    pledge = Commit(terms=active.commitment)
+    return _with_origin(active.latest).model_copy(update={"what": pledge, "id": None})
+
+
+def _reelected_groups(situation: Situation) -> Iterator[ActiveCommitment]:
+    """Yield the unity of each joint group, such as the CDU/CSU, that a user's election has seated.
+
+    The library states these groups anew for each parliament; a user only enters the seats.
+    """
+    election = situation.basis.get(Subject.ELECTION)
+    if election is None or not election.overlay or election.event.replaces:
+        return
+    for active in situation.commitments.values():
+        bloc = active.commitment.by[0]
+        if bloc not in situation.blocs or not is_joint_group(active.commitment, situation):
+            continue
+        if situation.bloc_seats(bloc) or not situation.composition().parties:
+            yield active
 
 
 def complete_header(polity: Polity, days: DayRange, header: Data, own: Mapping[str, Any]) -> Data:

@@ -15,7 +15,12 @@ UNLISTED = "others"  # the id of the seats that a source does not break down
 
 
 def largest_parties(situation: Situation, chamber: Composition | None = None) -> list[str]:
-    """Return the party with most seats, or all that are tied; by default in the first chamber."""
+    """Return the party with most seats, or all that are tied; by default in the first chamber.
+
+    None is known to be the largest while the seats are being counted.
+    """
+    if situation.is_counting:
+        return []
     seats = (chamber or situation.composition()).parties
     parties = {party: seats[party] for party in seats if not situation.parties[party].independents}
     most = max(parties.values(), default=0)
@@ -43,7 +48,7 @@ def is_chamber_pending(situation: Situation) -> bool:
     election = situation.basis.get(Subject.ELECTION)
     if election is None or not isinstance(election.what, Election):
         return False
-    is_counted = election is situation.basis.get(Subject.SEATS)
+    is_counted = situation.basis.get(Subject.SEATS) in (election, situation.election_count)
     return election.what.is_pending_on(situation.day) and not is_counted
 
 

@@ -4,6 +4,8 @@ from collections.abc import Iterable, Iterator
 from datetime import date
 
 from formateur.record import events
+from formateur.record.derived.election_counts import is_newer_count
+from formateur.record.derived.party_sizes import is_chamber_pending
 from formateur.record.events import EarlyElection
 from formateur.record.events.cabinet import SideStated
 from formateur.record.model.event import Entry, EventBody, Subject
@@ -46,6 +48,8 @@ def seat_events(situation: Situation) -> list[Entry]:
     """
     found = []
     for entry in _latest_first(situation):
+        if is_newer_count(entry.what) and is_chamber_pending(situation):
+            continue
         if Subject.SEATS in entry.what.subjects_on(situation.day):
             found.append(entry)
             if isinstance(entry.what, events.Election | events.SeatsHeld):

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal, Union
 from pydantic import Discriminator, Tag, model_validator
 
 from formateur.constitution import engine
-from formateur.constitution.procedure import MAX_MEMBERS
+from formateur.constitution.procedure import MAX_MEMBERS, Procedure
 from formateur.errors import ModelError
 from formateur.formatting import count, format_date, join_list
 from formateur.record.catalog.library import is_library_polity
@@ -37,6 +37,7 @@ from formateur.record.state.chambers import (
     chamber_sizes,
     describe_ungrouped_seats,
     first_chamber_seats,
+    house_ids,
     seat_problems,
 )
 from formateur.record.state.situation_parts import Cabinet
@@ -57,6 +58,7 @@ Move = Annotated[
     Union[Annotated[SignedInt, Tag("number")], Annotated[dict[GroupId, SignedInt], Tag("map")]],  # noqa: UP007
     Discriminator(number_or_map),
 ]
+MAX_COUNTING_DAYS = 180  # New York's last seat of 2020 was called after 97 days
 BLOC_VERBS = ("forms", "joins", "leaves", "ends", "registers", "declares")
 
 
@@ -177,8 +179,13 @@ class SeatList(EventBody):
 
     @property
     def seats_not_called(self) -> int:
-        """The number of seats that are not yet called, in all groups and houses together."""
         return sum(split_of(self.not_called).values())
+
+    def split_not_called(self, procedure: Procedure) -> dict[str, int]:
+        """Return the seats not yet called by group or house; a bare number is the lower house's."""
+        if isinstance(self.not_called, Mapping):
+            return split_of(self.not_called)
+        return {house_ids(procedure)[0]: self.not_called}
 
     def _describe_wrong_total(self, total: int) -> str:
         return (
@@ -195,7 +202,7 @@ class SeatList(EventBody):
         for party in self.seats:
             if fault := describe_ungrouped_seats(procedure, parties[party], seats[party]):
                 inspection.add("seats", party, message=fault, key=True)
-        unheld = Counter(vacant) + Counter(split_of(self.not_called))
+        unheld = Counter(vacant) + Counter(self.split_not_called(procedure))
         total = first_chamber_seats(procedure, [*seats.values(), unheld])
         if self.members is None:
             unknown = () if inspection.period.is_day_by_day else (UPPER,)
@@ -240,16 +247,17 @@ class SeatList(EventBody):
         procedure = builder.procedure_on(day)
         sizes = {key or next(iter(procedure.chambers)): self.members}
         if not key:
-            splits = [*builder.seats.values(), builder.vacant, split_of(self.not_called)]
+            splits = [*builder.seats.values(), builder.vacant, self.split_not_called(procedure)]
             sizes = chamber_sizes(procedure, splits) | sizes
         builder.constitution = builder.constitution.resized(sizes, day)
 
     def describe_seats(self, situation: Situation) -> str:
-        """List the parties with their seats."""
+        """List the parties with their seats, and then the seats that are not yet called."""
         seats = {party: sum(split_of(split).values()) for party, split in self.seats.items()}
-        return ", ".join(
-            f"{situation.name(party)} {number}" for party, number in seats.items() if number
-        )
+        listed = [f"{situation.name(party)} {number}" for party, number in seats.items() if number]
+        if self.seats_not_called:
+            listed.append(f"{self.seats_not_called} not yet called")
+        return ", ".join(listed)
 
 
 @kind
@@ -291,8 +299,7 @@ class Election(SeatList):
 
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
         if Subject.SEATS in self.subjects_on(entry.day):
-            self.seat(entry.day, builder)
-            builder.cabinet = _with_successors(entry, builder)
+            _seat_elected(entry, entry.day, builder)
         builder.sittings, builder.rulings, builder.candidates, builder.withdrawn = [], [], {}, {}
         builder.schedule.pop(("election", None), None)
         builder.settle_dates("election", entry.day)  # those with a title
@@ -310,17 +317,26 @@ class Election(SeatList):
         counted = builder.basis.get(Subject.SEATS)
         is_superseded = counted is not None and counted.day >= (self.first_sitting or date.min)
         if self.continues and not self.is_pending_on(day) and not is_superseded:
-            builder.introduce_parties(entry)
-            self.seat(day, builder)
-            builder.cabinet = _with_successors(entry, builder)
+            latest = builder.election_count or entry
+            builder.introduce_parties(latest)
+            _seat_elected(latest, day, builder)
             builder.basis[Subject.SEATS] = entry
 
     def describe(self, situation: Situation) -> str:
         if self.presidential:
             return "a presidential election is held"
-        seats = f" ({self.describe_seats(situation)})" if self.seats else ""
+        listed = self.describe_seats(situation)
+        seats = f" ({listed})" if listed else ""
         sits = f", to sit from {format_date(self.first_sitting)}" if self.first_sitting else ""
         return f"a new parliament is elected{seats}{sits}"
+
+
+def _seat_elected(result: Entry, day: date, builder: StateBuilder) -> None:
+    """Seat the chamber of a ``result``, which is an election or a newer count of it."""
+    assert isinstance(result.what, SeatList)  # noqa: S101 - only those are results
+    result.what.seat(day, builder)
+    if not result.what.seats_not_called:  # until then, no party is known to have left parliament
+        builder.cabinet = _with_successors(result, builder)
 
 
 def _with_successors(election: Entry, builder: StateBuilder) -> Cabinet:
@@ -371,30 +387,59 @@ class SeatsHeld(SeatList):
     """Further seats of an upper chamber, such as appointed ones. Then no vote of it is counted."""
     remainder: PartyId | None = None
     """The party that is given all the seats which the others leave; it may have fewer."""
+    as_elected: Bool = False
+    """true: a newer count of the last election, which is its result from this day on."""
+    provisional: Bool = False
+    """true, for a newer count of an election: the result is still not final."""
 
     @model_validator(mode="after")
     def _check_not_empty(self) -> "SeatsHeld":
-        if not self.seats and self.chamber != UPPER:
+        if not (self.seats or self.not_called) and self.chamber != UPPER:
             raise ValueError("missing 'seats'; give those of every party")
         if self.remainder and self.remainder not in self.seats:
             raise ValueError(f"the remainder {self.remainder!r} has no seats; give them too")
         if self.not_listed and self.chamber != UPPER:
             raise ValueError("'not_listed' goes only with an upper chamber; give every seat")
-        if self.not_called and self.chamber == UPPER:
-            raise ValueError("'not_called' goes only with the lower chamber; use 'not_listed'")
+        if self.is_of_election and self.chamber == UPPER:
+            raise ValueError(
+                "only the lower chamber has a newer count of an election; "
+                "give the seats that are known, and the rest as 'not_listed'"
+            )
         return self
+
+    @property
+    def is_of_election(self) -> bool:
+        """True if it says that it counts the result of an election, and not the seats held."""
+        return self.as_elected or self.provisional or self.seats_not_called > 0
+
+    def updates_result(self, last: EventBody) -> bool:
+        # Any full list of the seats ends an unfinished count.
+        return self.is_of_election or (self.chamber != UPPER and last.seats_not_called > 0)
 
     def subjects_on(self, day: date) -> tuple[Subject, ...]:
         return () if self.chamber == UPPER else (Subject.SEATS,)
 
     def check(self, inspection: "Inspection") -> None:
-        if self.chamber != UPPER:
+        if self.is_of_election:
+            super().check(inspection)
+            self._check_election(inspection)
+        elif self.chamber != UPPER:
             super().check(inspection)
             self._check_sides(inspection)
         elif self.members is None:
             inspection.add(
                 message="missing 'members'; give the size of the upper chamber", key=True
             )
+
+    def _check_election(self, inspection: "Inspection") -> None:
+        """Report a newer count that follows no election."""
+        election = inspection.builder.basis.get(Subject.ELECTION)
+        if election is None or (inspection.day - election.day).days > MAX_COUNTING_DAYS:
+            message = (
+                f"counts the result of an election, and none is on record in the "
+                f"{MAX_COUNTING_DAYS} days before; enter the election first"
+            )
+            inspection.add(message=message, key=True)
 
     def _check_sides(self, inspection: "Inspection") -> None:
         """Report each splinter of the governing side whose own side no event of the day states."""
@@ -436,6 +481,10 @@ class SeatsHeld(SeatList):
         return tuple(splinters)
 
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
+        if builder.updates_result(entry):
+            if not builder.is_chamber_pending:
+                _seat_elected(entry, entry.day, builder)
+            return
         if self.chamber != UPPER:
             unknown = builder.cabinet.unknown + self._splinters(builder.situation())
             builder.cabinet = replace(builder.cabinet, unknown=unknown)
@@ -451,6 +500,8 @@ class SeatsHeld(SeatList):
             counted.seat(entry.day, builder, UPPER)
 
     def describe(self, situation: Situation) -> str:
+        if self.is_of_election:
+            return f"the election has a newer count ({self.describe_seats(situation)})"
         if not self.seats:
             return "the seats of the upper house change, and the new ones are not on record"
         chamber = " of the upper house" if self.chamber == UPPER else ""

@@ -162,6 +162,15 @@ class EventBody(FrozenModel):
         return self.fate is Fate.LOST_VOTE
 
     @property
+    def seats_not_called(self) -> int:
+        """The number of seats that it lists as not yet called, in all groups and houses."""
+        return 0
+
+    def updates_result(self, last: "EventBody") -> bool:  # noqa: ARG002 - for subclasses
+        """True if it gives newer figures for the election whose ``last`` count was that event."""
+        return False
+
+    @property
     def step_taken(self) -> str | None:
         """The step or milestone of the procedure that it carries out, if any."""
         return None

@@ -143,6 +143,7 @@ class StateBuilder:
         self.late_events: list[tuple[Entry, StartedDeadline]] = []
         self.leaders: dict[str, Entry] = {}
         self.basis: dict[Subject, Entry] = {}
+        self.election_count: Entry | None = None
         self.schedule: dict[tuple[str, str | None], Entry] = {}
         self.head_of_state = file.head_of_state.who if file.head_of_state else None
         # ``outgoing`` held office before ``cabinet``; ``incoming`` is named to follow it.
@@ -166,8 +167,30 @@ class StateBuilder:
             holders = self.state.holders  # those of the header are newer, and so must prevail
             entry.what.apply(entry, self)
             self.state = replace(self.state, holders={**self.state.holders, **holders})
-        self.basis |= dict.fromkeys(entry.what.subjects_on(self.opened), entry)
+        self._note_basis(entry, self.opened)
         self.record_setback(entry)
+
+    def _note_basis(self, entry: Entry, day: date) -> None:
+        """Note which facts rest on ``entry`` on a ``day``."""
+        subjects = entry.what.subjects_on(day)
+        if Subject.ELECTION in subjects:
+            self.election_count = entry
+        elif self.updates_result(entry):
+            self.election_count = entry
+            if self.is_chamber_pending:
+                return
+        self.basis |= dict.fromkeys(subjects, entry)
+
+    def updates_result(self, entry: Entry) -> bool:
+        """True if ``entry`` gives newer figures for the last election."""
+        last = self.election_count
+        return last is not None and entry.what.updates_result(last.what)
+
+    @property
+    def is_chamber_pending(self) -> bool:
+        """True if a new chamber is elected, and the old one counts until it sits."""
+        election = self.basis.get(Subject.ELECTION)
+        return election is not None and Subject.SEATS not in election.what.subjects_on(self.day)
 
     # --- time
 
@@ -208,7 +231,7 @@ class StateBuilder:
                 entry.what.apply_after_gap(entry, self)
             else:
                 entry.what.apply(entry, self)
-            self.basis |= dict.fromkeys(entry.what.subjects_on(entry.day), entry)
+            self._note_basis(entry, entry.day)
         except (ProcedureError, ModelError) as error:
             self.forbid(entry, str(error), getattr(error, "cite", None))
         if Subject.GOVERNMENT not in entry.what.SUBJECTS:  # those events set the cabinet themselves
@@ -386,6 +409,7 @@ class StateBuilder:
         self.schedule.pop(("election", None), None)
         self.end_disputes(lambda _: True)
         self.basis.pop(Subject.SEATS, None)
+        self.election_count = None
         if dissolution:  # a later period has this event without the coup, so it must say so itself
             what = dissolution.what.model_copy(update={"abolished": True})
             event = dissolution.event.model_copy(update={"what": what})
@@ -726,6 +750,7 @@ class StateBuilder:
             lapses=tuple(self.lapses),
             late_events=tuple(self.late_events),
             leaders=dict(self.leaders),
+            election_count=self.election_count,
             unreported_sittings=tuple(
                 sitting for sitting in self.sittings if self.gap.after < sitting.day < self.day
             ),

@@ -15,6 +15,7 @@ from formateur.analysis.findings.negotiations import (
     find_chosen_leader,
     find_election_ahead,
     find_talks,
+    find_unfinished_count,
     find_winning_alliance,
 )
 from formateur.analysis.results import Analysis
@@ -52,7 +53,7 @@ from formateur.report.lead.lead_vote import word_hurdle
 from formateur.report.lead.lead_words import Words, word_finding
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.combination_table import combination_table
-from formateur.report.parts.counts import chamber_count
+from formateur.report.parts.counts import chamber_count, formation_count
 from formateur.report.parts.partner_list import partner_list, partner_table
 from formateur.report.wording.assemble import build_report, date_count, date_standing
 from formateur.report.wording.count_evidence import majority_evidence, party_evidence, vote_inputs
@@ -101,6 +102,8 @@ def routes_report(
     >>> [(route["status"], route["votes_for"]) for route in report.table("routes").rows]
     [('ended', 393), ('outgoing', 399)]
     """
+    if situation.is_counting and situation.not_called and vote is None:
+        return _report_on_unfinished_count(situation)
     seats = chamber_count(situation) if with_seats else None
     if with_seats and seats is None:
         return build_report("coalitions", situation, [Lead((say_note("assistant-no-seats"),))])
@@ -125,6 +128,14 @@ def routes_report(
         is_conclusion=not has_own_date,
         method=_method_notes(table, listing),
     )
+
+
+def _report_on_unfinished_count(situation: Situation) -> Report:
+    """Give the seats so far, with those of any talks; no list of majorities would be complete."""
+    findings = filter(None, (find_unfinished_count(situation), find_talks(situation)))
+    lead = compose(situation, [word_finding(item, Words(situation)) for item in findings])
+    sections = [Lead((*lead, say_note("coalitions-counting"))), formation_count(assess(situation))]
+    return build_report("coalitions", situation, [*sections, _data_table([]), partner_table([])])
 
 
 class RowListing(NamedTuple):

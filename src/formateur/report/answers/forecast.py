@@ -245,6 +245,8 @@ def _write_forecast(
 
 def _plan(prediction: Prediction, *, full: bool, with_context: bool) -> ForecastPlan:
     """Plan the forecast of a formation, of a government, or of a polity without cabinet odds."""
+    if prediction.unavailable is Unavailable.COUNTING:
+        return ForecastPlan([describe_unavailable(Unavailable.COUNTING, prediction)])
     if reason := prediction.unavailable:
         plan = _plan_without_odds(reason, prediction, with_context=with_context)
         plan.news[1:1] = describe_mandate_and_vote(prediction)

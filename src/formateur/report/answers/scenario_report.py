@@ -1,6 +1,6 @@
 """Reports on scenarios: what an assumption or an event changes, and what it breaks."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
@@ -10,7 +10,12 @@ from formateur.analysis.combinations import Origin, count_combination
 from formateur.analysis.decision_votes import why_not_counted
 from formateur.analysis.findings.key_vote import KeyVote
 from formateur.analysis.findings.legislation import OtherPath, find_suppliers_by_seats
-from formateur.analysis.findings.negotiations import find_chosen_leader, find_election_ahead
+from formateur.analysis.findings.negotiations import (
+    find_chosen_leader,
+    find_election_ahead,
+    find_unfinished_count,
+    judge_majority,
+)
 from formateur.analysis.goals.candidates import Candidate, UnnamedCandidate
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.goals.question import Goal
@@ -428,6 +433,8 @@ class Difference:
             yield say_step(
                 "scenario-dissolved", date=names.day(end.election_due) if end.election_due else None
             )
+        if new.is_counting and new.not_called:
+            yield from self._count_changes()
         if self.is_election:
             yield from self._support_changes()
             if largest := largest_parties(new):
@@ -439,6 +446,31 @@ class Difference:
                     seats=new.composition().seats_of(largest[0]),
                     members=new.composition().whole.members,
                 )
+
+    def _count_changes(self) -> Iterator[Sentence]:
+        """Give the seats so far of assumed partners, and of whoever leads on assumed seats."""
+        for event in self.events:
+            if isinstance(event, Talks) and event.do in ("end", "pause"):
+                continue
+            if isinstance(event, Agreement | Talks):
+                yield self._describe_seats_so_far(event.parties + event.support)
+        count = find_unfinished_count(self.new)
+        if count and (self.is_election or self.new.seats != self.old.seats):
+            for leader in count.leaders:
+                yield self._describe_seats_so_far([leader])
+
+    def _describe_seats_so_far(self, parties: Sequence[str]) -> Sentence:
+        """Say how a majority would stand for some ``parties``, while seats are not yet called."""
+        new, chamber = self.new, self.new.composition()
+        seats = new.seats_by_party(chamber, parties).total()
+        return say_change(
+            "scenario-seats-so-far",
+            parties=self.names.parties(parties),
+            seats=seats,
+            members=chamber.whole.members,
+            not_called=new.not_called,
+            majority=judge_majority(seats, new.not_called, chamber.whole.members).name.lower(),
+        )
 
     @cached_property
     def _successor_shifts(self) -> list[VoteShift]:

@@ -8,7 +8,6 @@ from html import escape
 from itertools import groupby
 
 from formateur.report.document.layout import (
-    Fill,
     Printable,
     Segment,
     Span,
@@ -25,6 +24,7 @@ from formateur.report.document.messages import phrase
 from formateur.report.document.sections import (
     Chronology,
     Comparison,
+    Fill,
     Lead,
     Obstacles,
     Partners,
@@ -176,7 +176,7 @@ def _table_bar(share: float, color: str | None) -> str:
 def _seats(count: SeatCount, typesetter: Typesetter, scale: int) -> str:
     swatch = "display:inline-block;width:1em;height:1em;margin-right:.4em;vertical-align:-.15em"
     rows = (
-        _row_head(_tag("span", "", f"{swatch};background:{PATTERNS[row.side]}") + escape(row.label))
+        _row_head(_tag("span", "", f"{swatch};background:{PATTERNS[row.fill]}") + escape(row.label))
         + _cell(str(row.seats), "right")
         + _cell(_inline(typesetter.parties(row)))
         for row in count.rows

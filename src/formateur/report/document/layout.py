@@ -11,6 +11,7 @@ from formateur.report.document.evidence import Citation, footnotes_of, own_sourc
 from formateur.report.document.messages import format_day, format_month, phrase
 from formateur.report.document.sections import (
     DatedLine,
+    Fill,
     Lead,
     Marks,
     Obstacles,
@@ -23,13 +24,11 @@ from formateur.report.document.sections import (
     SeatRow,
     Section,
     Sentence,
-    Side,
     Table,
     Tag,
     walk,
 )
 
-Fill = Side | Literal["vacant"]
 GLYPHS: Mapping[Fill, str] = {
     "for": "█",
     "conditional": "▒",
@@ -349,7 +348,7 @@ class Segment(NamedTuple):
 
 def split_bar(count: SeatCount) -> tuple[list[Segment], list[Segment]]:
     """Return the segments before the threshold's line and after it; without one, all are before."""
-    segments = [Segment(row.side, _seat_colors(row)) for row in count.rows]
+    segments = [Segment(row.fill, _seat_colors(row)) for row in count.rows]
     vacant = Segment("vacant", [None] * (count.members - sum(row.seats for row in count.rows)))
     line, position = count.line_position, len(segments)
     if count.threshold and count.threshold.counts == "against":

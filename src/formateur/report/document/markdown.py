@@ -127,7 +127,7 @@ def _seats(count: SeatCount, typesetter: Typesetter) -> Iterator[str]:
     heads = [phrase(f"layout-column-{name}") for name in ("position", "seats", "parties")]
     rows = [
         [
-            f"{GLYPHS[row.side]} {escape_markdown(row.label)}",
+            f"{GLYPHS[row.fill]} {escape_markdown(row.label)}",
             str(row.seats),
             _inline(typesetter.parties(row)),
         ]

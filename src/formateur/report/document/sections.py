@@ -144,6 +144,8 @@ class PartySeats:
         object.__setattr__(self, "is_unchecked", is_any_unchecked(self.evidence))
 
 
+Fill = Side | Literal["vacant"]
+NOT_CALLED_ROW = "not_called"  # the key of the row of seats whose winner is not yet known
 PARTNER_ROWS = ("in_talks", "in_deal")  # the keys of rows that are shown, and not counted, as for
 
 
@@ -163,6 +165,11 @@ class SeatRow:
     parties: tuple[PartySeats, ...] = ()
     key: str = ""
     is_counted: bool = False
+
+    @property
+    def fill(self) -> Fill:
+        """How a bar draws it: by its side, but seats that are not yet called as empty ones."""
+        return "vacant" if self.key == NOT_CALLED_ROW else self.side
 
 
 @dataclass(frozen=True, slots=True)
@@ -554,8 +561,11 @@ class Answer:
     single number decides. ``obstacles`` are ids of commitments. People and parties are ids.
     After ``complete_until`` only the user's events are known. They vouch for what ``set_after_gap``
     names (``head``, ``cabinet``, ``seats``, ``stage``); the rest is as of that day.
-    The last five fields are the whip count of the vote at ``step``, as text and charts give it;
-    they are None for a government that has no candidate.
+    The five fields from ``pledged`` on are the whip count of the vote at ``step``, as text and
+    charts give it; they are None for a government that has no candidate.
+    While some seats of an election are ``not_called``, ``leading`` has the party, joint group or
+    alliance with most seats so far (several in a tie), and ``majority`` says how one stands for it:
+    ``won``, ``open`` or ``out of reach``.
     """
 
     status: str
@@ -587,6 +597,9 @@ class Answer:
     threshold: int | None = None
     threshold_counts: str | None = None
     blocking: int | None = None
+    not_called: int = 0
+    leading: tuple[str, ...] = ()
+    majority: str | None = None
 
 
 def walk(value: object) -> Iterator[object]:

@@ -204,7 +204,7 @@ class TextLayout:
         digits = max((len(str(row.seats)) for row in count.rows), default=0)
         for row in count.rows:
             padding = " " * (labels - _measure(row.label))
-            label = f"{GLYPHS[row.side]} {row.label}{padding}{GAP}{row.seats:>{digits}}{GAP}"
+            label = f"{GLYPHS[row.fill]} {row.label}{padding}{GAP}{row.seats:>{digits}}{GAP}"
             yield from self.wrap(map(_keep_together, self.typesetter.parties(row)), label)
         notes = self.typesetter.paragraph(count.notes)
         yield from self.wrap(span._replace(style="dim") for span in notes)
@@ -214,7 +214,7 @@ class TextLayout:
         members = max(before.members, after.members, 1)
         yield from self._title(before.title)
         yield from self.bar(before, round(self.width * before.members / members))
-        totals = (f"{GLYPHS[row.side]} {row.label} {row.seats}" for row in before.rows)
+        totals = (f"{GLYPHS[row.fill]} {row.label} {row.seats}" for row in before.rows)
         yield from self.wrap([Span(_list_unbroken(totals))])
         yield []
         yield from self._title(after.title)

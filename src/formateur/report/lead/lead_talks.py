@@ -1,6 +1,7 @@
 """The wording of findings while nobody is a candidate: the election, the talks, and the vetoes."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from formateur.analysis.findings.negotiations import (
     BrokenPledges,
@@ -17,6 +18,7 @@ from formateur.analysis.findings.negotiations import (
     PendingAct,
     ProvisionalCount,
     find_election_lead,
+    find_unfinished_count,
     is_election_fresh,
 )
 from formateur.constitution.step_text import verb_phrase
@@ -52,10 +54,18 @@ def election_result(situation: Situation) -> Draft | None:
     return word_finding(result, Words(situation)) if result else None
 
 
+def past_result(situation: Situation) -> Draft | None:
+    """Tell a result as a timeline does, where an unfinished count is not the present state."""
+    count = find_unfinished_count(situation)
+    if count is None:
+        return election_result(situation)
+    return replace(_unfinished_count(count, Words(situation)), key="talks-count-past")
+
+
 def election_news(situation: Situation) -> Iterator[Draft | None]:
     """Yield the last election's result and, if it has no seats, the record's note on it."""
     yield election_result(situation)
-    entry = situation.basis.get(Subject.ELECTION)
+    entry = situation.election_count
     if entry and entry.event.note and not getattr(entry.what, "seats", None):
         yield draft("record-quote", entry, text=sentence(entry.event.note)).taking(Aspect.WITH_NOTE)
 
@@ -64,6 +74,8 @@ def election_news(situation: Situation) -> Iterator[Draft | None]:
 def _election(result: ElectionLead, words: Words) -> Draft:
     if any(getattr(entry.what, "presidential", False) for entry in result.evidence):
         return draft("talks-president-voted", *result.evidence, date=words.day(result.day))
+    if result.not_called:
+        return _unfinished_count(result, words).tagged(Tag.RESULT)
     if result.is_counting:
         message = draft("talks-counting", *result.evidence, date=words.day(result.day))
         return message.taking(Aspect.START)
@@ -94,6 +106,31 @@ def _election(result: ElectionLead, words: Words) -> Draft:
         is_tie=len(result.parties) > 1,
     ).resting_on(() if result.evidence else seat_evidence(words.situation))
     return message.tagged(Tag.RESULT)
+
+
+def _unfinished_count(count: ElectionLead, words: Words) -> Draft:
+    """Say who leads, and how a majority stands."""
+    message = draft(
+        "talks-count" if count.majority else "talks-count-no-party",
+        *count.evidence,
+        date=words.day(count.day),
+        members=count.members,
+        not_called=count.not_called,
+    )
+    if count.majority is None:
+        return message.amend(party=None, is_empty=count.not_called == count.members)
+    missing = (count.members or 0) // 2 + 1 - count.leading_seats
+    return message.amend(
+        party=words.parties(count.leaders),
+        seats=count.leading_seats,
+        majority=count.majority.name.lower(),
+        missing=missing,
+        needs_all=missing == count.not_called,
+        is_tie=len(count.leaders) > 1,
+        is_alliance=bool(count.alliance),
+        is_first=count.is_first and not count.alliance,
+        independents=0 if count.alliance else count.independents,
+    )
 
 
 @word_finding.register
@@ -181,6 +218,7 @@ def _talks(talks: CoalitionTalks, words: Words) -> Draft:
         seats=talks.seats,
         members=talks.members,
         has_seats=True,
+        not_called=words.situation.not_called if words.situation.is_counting else 0,
     ).resting_on(party_evidence(words.situation, talks.parties + talks.support, talks.evidence))
 
 

@@ -16,6 +16,7 @@ from formateur.analysis.findings.entitlements import (
     find_rival_claims,
 )
 from formateur.analysis.findings.finding import STALE_DAYS
+from formateur.analysis.findings.negotiations import find_unfinished_count
 from formateur.analysis.goals.candidates import party_of
 from formateur.analysis.stability import Stability, assess_stability
 from formateur.analysis.vote_arithmetic import (
@@ -40,6 +41,7 @@ from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.layout import ASSUMED
 from formateur.report.document.messages import as_heading, format_month, phrase, say, say_note
 from formateur.report.document.sections import (
+    NOT_CALLED_ROW,
     PartySeats,
     SeatCount,
     SeatRow,
@@ -388,6 +390,8 @@ def _groups_in_talks(talks: Round, situation: Situation, chamber: Composition) -
 def _groups_by_size(situation: Situation, composition: Composition) -> list[SeatGroup]:
     """Set the largest party or bloc apart from the others; nothing if the seats are unknown."""
     seats = {party: number for party, number in composition.parties.items() if number}
+    if situation.is_counting:
+        return _groups_so_far(situation, seats)
     if bloc := find_largest_bloc(situation):
         return _groups_by_claim(bloc, seats, situation)
     largest = largest_parties(situation, composition)
@@ -401,6 +405,17 @@ def _groups_by_size(situation: Situation, composition: Composition) -> list[Seat
         ("undeclared", "no_party", independents),
         ("undeclared", "other_parties", _subset(seats, seats.keys() - {*largest, *independents})),
     ]
+
+
+def _groups_so_far(situation: Situation, seats: dict[str, int]) -> list[SeatGroup]:
+    """Set those who lead an unfinished count apart from the others, unless there is a tie."""
+    lead = find_unfinished_count(situation)
+    if lead is None:
+        return []
+    if len(lead.leaders) != 1:
+        return [("undeclared", "parties", seats)]
+    ahead = situation.seats_by_party(situation.composition(), lead.leaders)
+    return [("for", "leading", ahead), ("undeclared", "other_parties", Counter(seats) - ahead)]
 
 
 def _groups_by_claim(
@@ -420,6 +435,11 @@ def _groups_by_claim(
     ]
 
 
+def not_called_row(situation: Situation) -> SeatRow:
+    """Return the row of the seats that are not yet called, which a chart draws as empty."""
+    return SeatRow("boycotts", phrase("seats-uncalled"), situation.not_called, key=NOT_CALLED_ROW)
+
+
 def _count_of_groups(
     situation: Situation,
     composition: Composition,
@@ -427,7 +447,7 @@ def _count_of_groups(
     *,
     has_deal: bool = False,
 ) -> SeatCount:
-    rows = (
+    rows = [
         SeatRow(
             side,
             phrase("seats-row", row=key, has_deal=has_deal),
@@ -437,7 +457,9 @@ def _count_of_groups(
         )
         for side, key, group in groups
         if group
-    )
+    ]
+    if situation.is_counting:
+        rows.append(not_called_row(situation))
     count = SeatCount(
         _title(situation, composition, "none"),
         composition.chamber,

@@ -12,12 +12,10 @@ from dataclasses import dataclass, field, replace
 
 from formateur.analysis.findings.negotiations import (
     find_election_lead,
-    find_provisional_count,
     seats_won,
 )
+from formateur.record.derived.election_counts import HeldElection, held_elections
 from formateur.record.derived.party_sizes import group_as_elected
-from formateur.record.events import Election
-from formateur.record.model.event import Entry
 from formateur.record.model.schema import split_of
 from formateur.record.polity import Situation
 from formateur.report.document.evidence import Evidence
@@ -30,6 +28,7 @@ from formateur.report.document.sections import (
     Threshold,
     Total,
 )
+from formateur.report.parts.counts import not_called_row
 from formateur.report.wording.fact_evidence import event_evidence, seat_evidence
 from formateur.report.wording.naming import Names, color_of
 
@@ -53,20 +52,21 @@ def election_result(situation: Situation) -> SeatCount | None:
     The result is None if the seats are not on record.
     """
     lead = find_election_lead(situation)
-    if lead is None or not lead.parties:
+    if lead is None or not (lead.parties or lead.not_called):
         return None
     won, members = seats_won(situation)
-    uncalled = members - sum(won.values())
-    is_unfinished = uncalled > 0 and find_provisional_count(situation) is not None
-    earlier = EarlierSeats() if is_unfinished else _earlier_seats(situation)
+    earlier = EarlierSeats() if lead.not_called else _earlier_seats(situation)
     groups = group_as_elected(situation, won, lead.alliance)
     parties, notes = _compare(situation, groups, earlier, members)
 
-    rows = [SeatRow("for", phrase("seats-row", row="parties"), members - uncalled, tuple(parties))]
+    rows = []
+    if parties:
+        label = phrase("seats-row", row="parties")
+        rows.append(SeatRow("for", label, sum(won.values()), tuple(parties)))
     total = Total(members, phrase("seats-size", upper=None))
-    if is_unfinished:
-        rows.append(SeatRow("boycotts", phrase("seats-uncalled"), uncalled))
-        total = Total(members - uncalled, phrase("seats-called", members=members))
+    if lead.not_called:
+        rows.append(not_called_row(situation))
+        total = Total(members - lead.not_called, phrase("seats-called", members=members))
     majority = members // 2 + 1
     threshold = Threshold(majority, "in_favour", phrase("seats-majority", seats=majority))
     names = Names(situation)
@@ -114,25 +114,26 @@ def _earlier_seats(situation: Situation) -> EarlierSeats:
     if before:
         names = {key: parties[key].label for key in before}
         return EarlierSeats(before, names, evidence=seat_evidence(situation))
-    entry = _previous_election(situation)
-    if entry is None or not isinstance(entry.what, Election) or not entry.what.seats:
+    previous = _previous_election(situation)
+    if previous is None or not previous.result.seats or previous.result.not_called:
         return EarlierSeats()
+    entry, result = previous.last_count, previous.result
     then = situation.polity.on(entry.day, known=situation.known)
     if _sits_jointly(then) != _sits_jointly(situation):  # one result is of two houses
         return EarlierSeats()
-    seats = {party: sum(split_of(won).values()) for party, won in entry.what.seats.items()}
+    seats = {party: sum(split_of(won).values()) for party, won in result.seats.items()}
     named = {key: number for key, number in seats.items() if not _is_residual(then, key)}
-    members = entry.what.members or then.composition().whole.members
+    members = result.members or then.composition().whole.members
     names = {key: Names(then).label(key) for key in named}
-    return EarlierSeats(named, names, entry.day.year, members, event_evidence(then, entry))
+    return EarlierSeats(named, names, previous.entry.day.year, members, event_evidence(then, entry))
 
 
-def _previous_election(situation: Situation) -> Entry | None:
+def _previous_election(situation: Situation) -> HeldElection | None:
     day = situation.state.election_day
-    for entry in reversed(situation.polity.log):
-        is_parliamentary = isinstance(entry.what, Election) and not entry.what.presidential
-        if is_parliamentary and day and entry.day < day and entry.known <= situation.day:
-            return entry
+    for held in reversed(held_elections(situation.polity.log)):
+        is_earlier = day and held.entry.day < day and held.entry.known <= situation.day
+        if is_earlier and not held.result.presidential:
+            return held
     return None
 
 

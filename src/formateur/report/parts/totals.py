@@ -92,6 +92,8 @@ def with_chamber_total(count: SeatCount, situation: Situation) -> SeatCount:
         total = replace(count.total, caption=coalition[0].label.lower())
         if not total.is_short:  # seats to spare would read as a verdict
             total = replace(total, margin="")
+        elif situation.is_counting:
+            total = replace(total, margin=phrase("seats-so-far", margin=total.margin))
         return replace(count, total=total)
     upper = Names(situation).chamber(UPPER) if count.chamber == UPPER else None
     line = count.threshold.label if count.threshold else ""

@@ -290,9 +290,9 @@ class VoteBuilder:
 
 
 def create_votes(outlook: Outlook) -> list[VoteBuilder]:
-    """Return every vote that the rules of a day have; none if no seats are on record."""
+    """Return every vote that the rules of a day have; none unless all seats are known."""
     situation, assessment = outlook.situation, outlook.assessment
-    if not situation.composition().parties:
+    if situation.is_counting or not situation.composition().parties:
         return []
     whips = [assessment.binding_vote] if assessment.binding_vote else []
     if pending := assessment.pending:

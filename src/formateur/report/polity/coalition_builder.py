@@ -36,7 +36,14 @@ from formateur.constitution.step_text import step_label
 from formateur.record.model.commitment_terms import Firmness
 from formateur.record.polity import Situation
 from formateur.report.document.messages import phrase, say_note
-from formateur.report.document.sections import PartySeats, RouteItem, SeatCount, SeatRow, Sentence
+from formateur.report.document.sections import (
+    NOT_CALLED_ROW,
+    PartySeats,
+    RouteItem,
+    SeatCount,
+    SeatRow,
+    Sentence,
+)
 from formateur.report.lead.outlook import Outlook
 from formateur.report.parts.counts import (
     chamber_count,
@@ -489,7 +496,7 @@ def _groups(
 
     Without ``positions`` they are whole parties.
     """
-    entries, rows = [], count.rows
+    entries, rows = [], tuple(row for row in count.rows if row.key != NOT_CALLED_ROW)
     if count.topic == "chamber" and _may_cut_through_groups(rows):
         rows = (replace(rows[-1], parties=tuple(item for row in rows for item in row.parties)),)
     for row in rows:

@@ -48,7 +48,7 @@ def step_table(situation: Situation) -> Table | None:
     ['Coalition talks']
     """
     procedure = situation.procedure
-    if situation.has_only_leader or not situation.composition().parties:
+    if situation.has_only_leader or situation.is_counting or not situation.composition().parties:
         return None
     if situation.track and situation.awaits_government:
         heading, rows = phrase("page-title", topic="steps"), [*_progress(situation)]

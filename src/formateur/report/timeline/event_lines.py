@@ -12,6 +12,7 @@ from formateur.analysis.vote_arithmetic import candidate_at_vote
 from formateur.analysis.whip import WhipCount
 from formateur.constitution.step_text import is_deputy_step
 from formateur.record import events
+from formateur.record.derived.election_counts import is_result
 from formateur.record.derived.party_sizes import merge_blocs
 from formateur.record.model.commitment_terms import Commitment, Firmness
 from formateur.record.model.event import ENDINGS, Entry, EventBody
@@ -26,7 +27,7 @@ from formateur.report.events.patron_events import describe_visit
 from formateur.report.events.pledge_events import describe_pledge_terms, describe_pledges
 from formateur.report.events.selection import EventReader
 from formateur.report.events.vote_events import ballot_news
-from formateur.report.lead.lead_talks import election_result
+from formateur.report.lead.lead_talks import past_result
 from formateur.report.parts.counts import government_count, vote_count
 from formateur.report.parts.deal_report import describe_deal
 from formateur.report.parts.upcoming import scheduled_dates
@@ -169,7 +170,7 @@ class EventLineWriter(EventReader):
         if ballot := self.ballots.get(entry.key):
             if not is_deputy_step(ballot.step, self.procedure) and self._ends_sitting(ballot):
                 yield ballot_news(ballot, situation)
-        elif isinstance(event, events.Election) and (result := election_result(situation)):
+        elif is_result(event) and (result := past_result(situation)):
             yield News(Weight.ELECTION, result)
         elif isinstance(event, COMMITMENTS) and (pledge := self._commitment_draft(entry)):
             yield News(Weight.PLEDGE, pledge)

@@ -6,6 +6,7 @@ from itertools import takewhile
 
 from formateur.analysis.assessment import assess
 from formateur.record import events
+from formateur.record.derived.election_counts import is_result
 from formateur.record.model.event import Entry
 from formateur.record.polity import Situation
 from formateur.report.document.messages import phrase
@@ -90,7 +91,7 @@ def _is_still_news(entry: Entry, situation: Situation) -> bool:
                 sitting.entry == entry and sitting.day >= situation.day
                 for sitting in situation.sittings
             )
-    return not isinstance(entry.what, events.Dispute | events.Settlement | events.Election)
+    return not (isinstance(entry.what, events.Dispute | events.Settlement) or is_result(entry.what))
 
 
 def _candidate(situation: Situation) -> str | None:

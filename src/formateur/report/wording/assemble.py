@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any, Literal
 
 from formateur.analysis.assessment import Assessment, assess
+from formateur.analysis.findings.negotiations import find_unfinished_count
 from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.results import Analysis
 from formateur.analysis.stability import governing_parties
@@ -284,6 +285,13 @@ def _answer(assessment: Assessment, analysis: Analysis | None) -> Answer:
     if situation.gap.has_begun_by(situation.day):
         answer = replace(
             answer, complete_until=situation.gap.after, set_after_gap=set_after_gap(situation)
+        )
+    if count := find_unfinished_count(situation):
+        answer = replace(
+            answer,
+            not_called=count.not_called,
+            leading=count.leaders,
+            majority=count.majority and count.majority.value,
         )
     if analysis is None:
         return answer

@@ -80,6 +80,7 @@ def country_cells(situation: Situation) -> Cells:
         evidence += holder_evidence(situation, situation.head_of_state)
     if isinstance(government.get("seats"), int):
         evidence += majority_evidence(situation)
+    seats = {} if situation.is_counting else situation.composition().parties
     return {
         "polity": polity.id,
         "name_in_sentence": polity.name,
@@ -90,7 +91,7 @@ def country_cells(situation: Situation) -> Cells:
         "is_day_by_day": situation.period.is_day_by_day,
         "is_assumed": any(entry.is_own for entry in polity.added),
         "days_waited": _days_waited(situation) if state == "forming" else NOT_APPLICABLE,
-        "fragmentation": fragmentation(situation.composition().parties, situation.parties),
+        "fragmentation": fragmentation(seats, situation.parties),
         **_risk_cells(situation),
         **_head_cells(situation),
         **government,

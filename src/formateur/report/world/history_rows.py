@@ -232,13 +232,18 @@ def election_rows(polity: Polity, days: Sequence[Situation]) -> Iterator[WorldRo
     situations = {situation.day: situation for situation in days}
     for (entry, result), following in zip_longest(elections, elections[1:]):
         chamber = _elected_chamber(polity, result, entry.day)
+        result_cells = _result_cells(polity, chamber, entry.day)
+        if result.seats_not_called:  # only a majority settles who is the largest
+            final = () if chamber.is_hung else ("largest", "members")
+            result_cells = {key: cell for key, cell in result_cells.items() if key in final}
+            chamber = ChamberSeats.of({}, chamber.members, {})
         cells = {
             "election": entry.day,
             "latest": following is None,
             "sources": [library_key(polity, name) for name in source_ids(polity, entry)],
             "unchecked": entry.event.is_unchecked,
             "is_assumed": entry.is_own,
-            **_result_cells(polity, chamber, entry.day),
+            **result_cells,
         }
         if entry.day in situations:
             cells |= rule_cells(situations[entry.day])

@@ -1,6 +1,7 @@
 """Consistency checks for the header of a formation file, which is everything but its events."""
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain
 from typing import Any
@@ -8,6 +9,7 @@ from typing import Any
 from formateur.constitution.checks.examples import condition_uses
 from formateur.constitution.procedure import Procedure
 from formateur.errors import suggest
+from formateur.record.derived.election_counts import not_called_at_opening
 from formateur.record.model.commitments import POLITY
 from formateur.record.model.schema import membership_problems, split_of
 from formateur.record.polity import Period
@@ -15,6 +17,7 @@ from formateur.record.replay.inspection import Inspection, ProblemCollector
 from formateur.record.state.chambers import (
     UPPER,
     describe_ungrouped_seats,
+    first_chamber_seats,
     seat_keys,
     seat_problems,
 )
@@ -117,8 +120,9 @@ def _check_seats(record: Period, procedure: Procedure, collector: ProblemCollect
     if set().union(*seats.values()) - {"", *seat_keys(procedure)}:
         return  # check_names reports the unknown chamber or group; the sums would only mislead
     file = record.file
-    vacant = split_of(file.vacant)
-    if not record.is_day_by_day and not any(sum(split.values()) for split in seats.values()):
+    vacant = Counter(split_of(file.vacant))
+    vacant.update(not_called_at_opening(file.earlier, record.begins, procedure))
+    if not record.is_day_by_day and not first_chamber_seats(procedure, seats.values()):
         return  # they are not on record
     unknown = () if record.is_day_by_day else (UPPER,)  # a history may lack that count
     for message in seat_problems(

@@ -41,7 +41,14 @@ from pathlib import Path
 
 from formateur.errors import Problem, RecordError
 from formateur.record.catalog.library import OWN_RECORD, polity_id_of
+from formateur.record.derived.election_counts import (
+    held_elections,
+    is_full_result,
+    is_newer_count,
+    is_result,
+)
 from formateur.record.events import Split
+from formateur.record.events.seats import MAX_COUNTING_DAYS
 from formateur.record.model.event import PUBLISHED, Entry, Event, day_of_reference, sort_entries
 from formateur.record.model.merged_events import MergeStatus
 from formateur.record.model.schema import OverlayFile
@@ -281,6 +288,8 @@ class OverlayMerge:
             pending.decide(MergeStatus.DROPPED, "you have left it out")
         elif original:  # a correction counts in the place of its original
             pending.entry = replace(pending.entry, replaced=original.position)
+        elif result := self._full_result(pending):
+            self._pair(pending, result, written.id)
         elif twin := self.find_twin(pending):
             self._pair(pending, twin, written.id)
         elif written.event.replaces and not written.event.keep:
@@ -340,6 +349,25 @@ class OverlayMerge:
             data = own.event.to_data()
             del data[own.event.kind]["name"]  # only a split with a name founds a party
             pending.entry = replace(own, event=Event.model_validate(data))
+
+    def _full_result(self, pending: PendingEvent) -> Entry | None:
+        """Return the library's full result of the election of which ``pending`` is a newer count.
+
+        None for any other event, and if its author had seen that result and so meant to update it.
+        """
+        own = pending.entry
+        if not is_newer_count(own.what):
+            return None
+        # The library may date the election some days after the user's first counts.
+        held = held_elections(entry for entry in self.recorded if entry.day <= own.day + WINDOW)
+        if not held or not is_full_result(held[-1].result):
+            return None
+        election, count = held[-1].entry, held[-1].last_count
+        is_same = (own.day - election.day).days <= MAX_COUNTING_DAYS
+        for item in self._counted():
+            if item.entry.event.kind == "election" and item.entry.day >= election.day:
+                is_same = False  # it counts an election that the library does not have
+        return count if is_same and count.fully_known > pending.seen else None
 
     def find_twin(self, pending: PendingEvent) -> Entry | None:
         """Return the event of the library or of another file that reports the same as ``pending``.
@@ -414,10 +442,24 @@ class OverlayMerge:
         for party, same in same_parties(own.what, twin.what, self.identities.are_named_alike):
             if party not in self.base.file.parties and self.identities.may_be_same(party, same):
                 renaming.identify_party(party, same)
-        if differs(renaming.apply(own).what, twin.what):
+        if is_full_result(twin.what) and self._is_early_count(pending):
+            pending.decide(MergeStatus.PAIRED, "the full result is on record now", twin)
+        elif differs(renaming.apply(own).what, twin.what):
             pending.decide(MergeStatus.DIFFERS, "it seems to be on record, but otherwise", twin)
         else:
             pending.decide(MergeStatus.PAIRED, "it seems to be on record now", twin)
+
+    def _is_early_count(self, pending: PendingEvent) -> bool:
+        """True for a result that is unfinished or provisional, or that its file has updated."""
+        own = pending.entry
+        if own.what.seats_not_called or getattr(own.what, "provisional", False):
+            return True
+        entries = sort_entries(item.entry for item in pending.overlay.items())
+        later = [entry.what for entry in entries if (entry.day, entry.index) > (own.day, own.index)]
+        for event in later:
+            if is_result(event):
+                return is_newer_count(event)
+        return False
 
     def _set_aside_if_covered(self, pending: PendingEvent) -> None:
         """Set aside ``pending``, which has no twin, if the library denies it or may include it."""

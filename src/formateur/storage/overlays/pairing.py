@@ -22,6 +22,7 @@ from typing import Any, NamedTuple
 
 from formateur.constitution.steps import MOTION_PREFIX
 from formateur.record import events
+from formateur.record.derived.election_counts import is_newer_count, is_result
 from formateur.record.model.event import Entry, EventBody
 from formateur.record.model.schema import split_of
 
@@ -122,6 +123,8 @@ def is_same_event(own: Entry, other: Entry, censures: Collection[str] = ()) -> b
         return days_apart <= DISPUTE_WINDOW_DAYS and _is_same_dispute(own.what, other.what)
     if days_apart > WINDOW_DAYS:
         return False
+    if is_newer_count(own.what):  # with other figures it is the next count, and no rival report
+        return is_newer_count(other.what) and not differs(own.what, other.what)
     if _is_retold(own.what, other.what, censures) or _has_other_head(own.what, other.what):
         return True
     if isinstance(own.what, MOVES) and isinstance(other.what, MOVES):
@@ -268,7 +271,7 @@ def same_parties(
     Among the parties that only one of the events has, two are the same if their names
     ``are_alike``, or else if they have the same seats. In either case the match must be unique.
     """
-    if not isinstance(own, (events.Election, *MOVES)):
+    if not (is_result(own) or isinstance(own, MOVES)):
         return
     own_seats, other_seats = claim_of(own).particulars, claim_of(other).particulars
     only_own = sorted(own_seats.keys() - other_seats.keys())
@@ -279,5 +282,5 @@ def same_parties(
         other_of_size = [name for name in only_other if other_seats[name] == own_seats[party]]
         if len(namesakes) == 1:
             yield party, namesakes[0]
-        elif len(own_of_size) == len(other_of_size) == 1:
+        elif len(own_of_size) == len(other_of_size) == 1 and not own.seats_not_called:
             yield party, other_of_size[0]

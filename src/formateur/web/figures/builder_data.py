@@ -7,6 +7,7 @@ from urllib.parse import urlencode
 from formateur.analysis.counts.choices import IN_FAVOR, Choice, Split
 from formateur.analysis.counts.formulas import And, AtLeast, Formula, Not, Or
 from formateur.analysis.divisions import Division, StartBasis
+from formateur.record.polity import Situation
 from formateur.report.document.messages import phrase
 from formateur.report.document.sections import Side
 from formateur.report.polity.ballot_builder import BALLOT_CHOICES, BallotBuilder, VoteBuilder
@@ -114,7 +115,9 @@ def builder_data(
         "awaited": awaited,
         "tapped": seating.builder.id if seating.builder else None,
         "ballot": _ballot_wording(),
-        "text": _common_wording(max((len(item.pledges) for item in builders), default=0)),
+        "text": _common_wording(
+            max((len(item.pledges) for item in builders), default=0), seating.situation
+        ),
     }
 
 
@@ -185,7 +188,9 @@ def _groups_data(groups: Iterable[Group], seating: Seating) -> list[Data]:
     return data
 
 
-def _common_wording(pledges: int) -> Data:
+def _common_wording(pledges: int, situation: Situation) -> Data:
+    size = situation.composition().whole
+    is_rest_uncalled = situation.is_counting and size.seated == size.members
     return {
         "breaks": _describe_breaks("page-breaks", pledges),
         "mayBreak": _describe_breaks("page-may-break", pledges),
@@ -193,7 +198,7 @@ def _common_wording(pledges: int) -> Data:
         "assumption": phrase("page-caveat", basis="scenario"),
         "presumed": typeset(phrase("page-chart-presumed")),
         "smaller": phrase("page-chart-smaller"),
-        "rest": phrase("page-chart-rest", kind="other"),
+        "rest": phrase("page-chart-rest", kind="not_called" if is_rest_uncalled else "other"),
         "vacant": phrase("page-chart-rest", kind="vacant"),
         "alt": phrase("page-chart-alt"),
         "source": phrase("page-source", publishers=None),
@@ -290,6 +295,8 @@ def _coalition_wording(builder: CoalitionBuilder, kind: str) -> Data:
         total = "government" if builder.count.topic == "government" else "coalition"
     caption = phrase("seats-total", kind=total)
     rule = kind if builder.requirement else "groups"  # then no single number is missing
+    if builder.situation.is_counting:
+        rule = "counting"
     return {
         "caption": caption,
         "counted": phrase("page-counted", kind=kind, who=who) if who else caption,

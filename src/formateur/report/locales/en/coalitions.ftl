@@ -5,6 +5,7 @@ coalitions-hung = No party has a majority: { $parties } { AGREE($parties, one: "
     [yes] {" "}each
    *[no] {""}
 }{ common-independents }.
+coalitions-counting = The seats that are not yet called belong to no coalition, so the possible majorities are listed once the count is complete.
 coalitions-no-parties = No party's seats are on record.
 coalitions-none = No { $is_successor ->
     [yes] other combination

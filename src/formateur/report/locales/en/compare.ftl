@@ -154,6 +154,7 @@ compare-no-risk = { $reason ->
     [outgoing] outgoing
     [presidential] presidential
     [no_seats] seats unknown
+    [counting] count unfinished
     [no_cabinet] no party cabinet
     [unsupported] support unknown
     [unplaced_partner] a party unplaced

@@ -38,6 +38,7 @@ decision-no-such-vote = { $is_read ->
 }{ common-cite }.
 decision-dissolved = { $chamber } has been dissolved, so no vote can be counted.
 decision-uncounted-exit = The record does not say how many seats the government has left, so no vote can be counted.
+decision-counting = Counting is not finished in { POSSESSIVE($country) } election, so no vote of the new parliament can be counted yet.
 decision-no-seats = The seats in { $chamber } are not on record for that day, so no vote can be counted.
 decision-no-government = { $country } { AGREE($country, one: "is", other: "are") } waiting for a new government,
     so there is none to put to the test of { $topic }.

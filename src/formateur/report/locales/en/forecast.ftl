@@ -231,6 +231,7 @@ forecast-no-seats = There is no forecast for { $country } on this day, because t
     [yes] ; name a later day with --date.
    *[no] .
 }
+forecast-counting = There are no odds for { $country }: the count of its election is not complete.
 forecast-no-cabinet = Whether the government lasts is not forecast either: the record has no cabinet of parties with full powers.
 forecast-unconfirmed = { POSSESSIVE($country) } new cabinet has no vote of confidence on record yet, so whether it lasts is not forecast.
 forecast-in-talks = Talks on a new government are under way in { $country }, so whether the present cabinet lasts is not forecast.

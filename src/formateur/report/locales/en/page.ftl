@@ -71,17 +71,20 @@ page-builder-status = { $who ->
 }
 page-verdict-passes = { $kind ->
     [majority] a majority
+    [counting] a majority
     [against] too few to block it
    *[for] enough
 }
 page-verdict-open = { $kind ->
     [majority] [short] short of a majority
+    [counting] [short] short of a majority so far
     [against] the undeclared could still block it
     [groups] not enough without some of the undeclared
    *[for] [short] short
 }
 page-verdict-fails = { $kind ->
     [majority] [short] short of a majority
+    [counting] [short] short of a majority so far
     [against] enough to block it
     [groups] not enough in every group that must agree
    *[for] [short] short
@@ -95,11 +98,13 @@ page-label-passes = { $kind ->
 page-label-open = { $kind ->
     [against] undecided
     [groups] undecided
+    [counting] [short] short so far
    *[other] [short] short
 }
 page-label-fails = { $kind ->
     [against] blocked
     [groups] not enough
+    [counting] [short] short so far
    *[other] [short] short
 }
 page-label-spare = [spare] to spare
@@ -296,6 +301,7 @@ page-chart-smaller = [seats] in [number] smaller groups
 page-chart-rest = { $kind ->
     [held] No vote recorded
     [vacant] Vacant
+    [not_called] { seats-uncalled }
    *[other] Other seats
 }
 page-chart-alt = Seat chart: [subtitle]. [count]. [sides].

@@ -58,6 +58,11 @@ scenario-deadline = { $is_past ->
    *[no] parliament would be dissolved unless a government were formed by { $date }.
 }
 scenario-constructive = { $government } could be voted out only by a majority that elects a successor.
+scenario-seats-so-far = { $parties } would have { $seats } of { $members } seats, with { SPELL($not_called) } not yet called: a majority would be { $majority ->
+    [won] won.
+    [open] open.
+   *[out_of_reach] out of reach.
+}
 scenario-largest = { $parties } would { $number ->
     [one] be the largest party, with { $seats }
    *[other] tie for first place, each with { $seats }

@@ -43,6 +43,7 @@ seats-row = { $row ->
         [yes] In the deal
        *[no] In talks
     }
+    [leading] In the lead
     [no_party] Of no party
     [no_parties] No parties
     [announced] Boycott announced
@@ -143,6 +144,7 @@ seats-status = { $kind ->
 seats-title-election = { $chamber }, { $members } seats
 seats-majority = majority { $seats }
 seats-uncalled = Not yet called
+seats-so-far = { $margin } so far
 seats-called = of { $members } called
 seats-changes = Gains and losses are against { $year ->
     [none] the seats before the election

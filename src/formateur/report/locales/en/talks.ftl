@@ -25,6 +25,48 @@ talks-election-held = { $opens ->
    *[no] A { common-parliamentary } election was held{ common-on-date }.
 }
 talks-counting = Counting is not finished in { talks-election }, and the seats are not yet known.
+talks-count = { $majority ->
+    [won] { $party } { AGREE($party, one: "has", other: "have") } won a majority in { talks-election }, with { $seats } of { $members } seats and { SPELL($not_called) } not yet called.
+    [open] { talks-count-lead }, and a majority is still open: { $is_tie ->
+        [yes] each would need
+       *[no] { AGREE($party, one: "it needs", other: "they need") }
+    } { talks-count-missing }.
+   *[out_of_reach] { talks-count-lead }, but a majority is out of reach{ $is_alliance ->
+        [yes] {""}
+       *[no] {" "}for any one party
+    }, with { SPELL($not_called) } not yet called{ $is_first ->
+        [yes] ; no other can catch up.
+       *[no] .
+    }
+}
+talks-count-lead = { $party } { $is_tie ->
+    [yes] are level in { talks-election } with { $seats } of { $members } seats each
+   *[no] { AGREE($party, one: "leads", other: "lead") }{ $independents ->
+        [0] {""}
+       *[other] {" "}the parties
+    } in { talks-election } with { $seats } of { $members } seats
+}
+talks-count-missing = { $not_called ->
+    [1] the one seat
+   *[other] { $needs_all ->
+        [yes] all
+       *[no] { SPELL($missing) }
+    } of the { SPELL($not_called) }
+} not yet called
+talks-count-no-party = Counting is not finished in { talks-election }: { $is_empty ->
+    [yes] none of the { $members } seats has been called.
+   *[no] { SPELL($not_called) } of the { $members } seats { AGREE($not_called, one: "is", other: "are") } not yet called.
+}
+talks-count-past = { $party ->
+    [none] In the count of { talks-election }, { SPELL($not_called) } of { $members } seats { AGREE($not_called, one: "was", other: "were") } not yet called.
+   *[other] { $party } { $is_tie ->
+        [yes] were level in the count of { talks-election } with { $seats } of { $members } seats each
+       *[no] { $majority ->
+            [won] had won a majority in
+           *[other] led the count of
+        } { talks-election } with { $seats } of { $members } seats
+    }; { SPELL($not_called) } { AGREE($not_called, one: "was", other: "were") } not yet called.
+}
 talks-president-voted = { $country } voted for a president{ common-on-date }.
 talks-caretaker = { $who ->
     [none] { $country } has only a caretaker government.
@@ -94,7 +136,10 @@ talks-coalition = { $has_seats ->
         [proposed] A government of { $parties }, proposed { ON($date) }, would have
         [remaining] { $parties }, the parties left in the talks, { common-partners-have }
        *[other] { talks-stage }, and together { common-partners-have }
-    } { $seats } of { $members } seats
+    } { $seats } of { $members } seats{ $not_called ->
+        [0] {""}
+       *[other] {" "}so far
+    }
    *[no] { talks-stage }
 }{ common-with-support }.
 talks-stage = { $parties } { $stage ->

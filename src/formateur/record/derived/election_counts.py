@@ -1,0 +1,80 @@
+"""The elections of a log, each with the figures of its latest count."""
+
+from collections.abc import Iterable
+from datetime import date
+from typing import NamedTuple
+
+from formateur.constitution.procedure import Procedure
+from formateur.record.events import Election, SeatsHeld
+from formateur.record.model.event import Entry, Event, EventBody, Subject
+
+FIGURES = ("seats", "vacant", "not_called", "provisional")
+
+
+class HeldElection(NamedTuple):
+    """An election's ``entry``, that of its ``last_count``, and the ``result`` by that count.
+
+    The two entries are the same unless the election has a newer count.
+    """
+
+    entry: Entry
+    last_count: Entry
+    result: Election
+
+
+def is_newer_count(event: EventBody) -> bool:
+    """True for a count that says that it is of the last election's result."""
+    return isinstance(event, SeatsHeld) and event.is_of_election
+
+
+def is_result(event: EventBody) -> bool:
+    """True for an election, and for a newer count of one."""
+    return isinstance(event, Election) or is_newer_count(event)
+
+
+def is_full_result(event: EventBody) -> bool:
+    """True for an election, or a newer count of one, that has all the seats."""
+    has_seats = isinstance(event, Election | SeatsHeld) and bool(event.seats)
+    return has_seats and is_result(event) and not event.seats_not_called
+
+
+def held_elections(log: Iterable[Entry]) -> list[HeldElection]:
+    """Return the elections among some events, which must be in order; the oldest first.
+
+    Examples
+    --------
+    >>> import formateur as fm
+    >>> held = held_elections(fm.load("Germany").log)
+    >>> [item.result.seats["afd"] for item in held if item.entry.day.year == 2025]
+    [152]
+    """
+    held: list[HeldElection] = []
+    for entry in log:
+        event = entry.what
+        if isinstance(event, Election):
+            held.append(HeldElection(entry, entry, event))
+        elif (
+            held and isinstance(event, SeatsHeld) and event.updates_result(held[-1].last_count.what)
+        ):
+            last = held[-1]
+            figures = {name: getattr(event, name) for name in FIGURES}
+            figures["members"] = event.members or last.result.members
+            held[-1] = HeldElection(last.entry, entry, last.result.model_copy(update=figures))
+    return held
+
+
+def not_called_at_opening(
+    earlier: Iterable[Event], day: date, procedure: Procedure
+) -> dict[str, int]:
+    """Return the seats that a header lists for nobody, because they are not yet called.
+
+    ``earlier`` are the header's events, and ``day`` is the first day of its period. The seats are
+    given by group or house.
+    """
+    not_called: dict[str, int] = {}
+    for event in (item.what for item in earlier):
+        if isinstance(event, Election) and Subject.SEATS not in event.subjects_on(day):
+            return {}  # the header has the outgoing chamber
+        if isinstance(event, Election | SeatsHeld):
+            not_called = event.split_not_called(procedure)
+    return not_called
