@@ -141,7 +141,7 @@ events:
     observed: true
     sources: [clerk-members]
   - date: 2026-11-03
-    election: {members: 435, seats: {dem: 259, rep: 173, uncalled: 3}, first_sitting: 2027-01-03, provisional: true, continues: true}
+    election: {members: 435, seats: {dem: 259, rep: 173}, not_called: 3, first_sitting: 2027-01-03, provisional: true, continues: true}
     note: "As called by 25 November."
     sources: [associated-press-2026-11-25, al-jazeera-2026-11-22]
   - date: 2026-11-25
