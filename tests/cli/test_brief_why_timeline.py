@@ -267,7 +267,7 @@ def test_timeline_since_gives_the_answer_and_the_new_events(
         (("why", *EVE, "--if", "the quorum is a lot"), "'lot' is not understood"),
         (
             ("why", *EVE, "--if", "sadrists"),
-            "something is missing at its end; did you mean: 1. The Sadrists'",
+            "a form takes: run 'formateur serve'",
         ),
         (
             ("why", *EVE, "--if", "Sadrsts back Salih"),

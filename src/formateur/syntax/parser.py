@@ -45,7 +45,6 @@ from formateur.record.model.commitments import commitment
 from formateur.record.model.event import Event
 from formateur.record.model.schema import Party, Person
 from formateur.record.polity import Situation
-from formateur.syntax.figures import dropped_figures
 from formateur.syntax.grammar import SENTENCE_PATTERNS, Data, SentencePattern, TokenizedSentence
 from formateur.syntax.name_slots import name_with_party
 from formateur.syntax.normalization import (
@@ -56,6 +55,7 @@ from formateur.syntax.normalization import (
     normalized_forms,
     strip_asides,
 )
+from formateur.syntax.unread_figures import dropped_figures
 from formateur.syntax.vocabulary import (
     DRAFT_WORDS,
     FILLERS,
