@@ -33,6 +33,8 @@ from fractions import Fraction
 from itertools import chain
 from typing import Any
 
+from pydantic import ValidationError
+
 from formateur.constitution.constitution import Constitution
 from formateur.constitution.procedure import Procedure
 from formateur.dates import parse_day
@@ -477,7 +479,10 @@ def _assume_events(scenario: Scenario, parsed: ParsedSentence, text: str) -> Sce
     if situation.may_skip_steps and not situation.is_past:
         parsed = complete_tenure(complete_government(parsed, situation), situation)
     events = _make_way_for(parsed, situation) + list(parsed.events)
-    after = _apply_events(add_people(situation, parsed.people), events)
+    try:
+        after = _apply_events(add_people(situation, parsed.people), events)
+    except ValidationError as error:  # a ruling has set rules that cannot be
+        raise SentenceError(text, f"the rules cannot be so: {error.errors()[0]['msg']}") from None
     _require_valid_events(text, situation, after)
     broken = list(_defied_commitments(parsed.commitments, situation))
     # Commitments also end when their vote has been held, and those are not broken.

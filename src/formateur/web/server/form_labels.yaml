@@ -328,6 +328,7 @@ forms:
     short: [election]
     first:
       seats: Seats won
+      not_called: Seats not yet called
       provisional: The result is not final yet
       first_sitting: The new chamber first sits on
     more:
@@ -346,6 +347,8 @@ forms:
     more:
       seats.value: Seats
       seats.value.value: Seats
+      as_elected: It is a newer count of the last election
+      provisional: That count is still not final
       not_listed: Further seats of an upper house, such as appointed ones
       remainder: The party whose figure is only what the others leave
   bloc:
