@@ -9,6 +9,7 @@ from multiprocessing import parent_process
 from multiprocessing.context import SpawnContext, SpawnProcess
 from pathlib import Path
 from threading import Thread
+from types import ModuleType
 
 
 class _Worker(SpawnProcess):
@@ -16,6 +17,8 @@ class _Worker(SpawnProcess):
 
     def start(self) -> None:
         """Start it with Ctrl-C held back, which it inherits until it has imported its modules."""
+        # Spawning looks this up, and a server's worker may have deleted it.
+        sys.modules.setdefault("__main__", ModuleType("__main__"))
         _hold_interrupts(held=True)
         try:
             super().start()

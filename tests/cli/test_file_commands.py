@@ -266,8 +266,8 @@ def test_the_same_event_twice_is_asked_about_even_with_yes(
         ("Slovakia", "2025-11-01: 5 seats go from Smer to PS", "has the seats otherwise"),
         (
             "Germany",
-            "CDU/CSU 208, SPD 120, AfD 152, Greens 85, Left 64, SSW 1",
-            "name each of CDU and CSU",
+            "CDU and CSU 208, SPD 120, AfD 152, Greens 85, Left 64, SSW 1",
+            "each of CDU and CSU",
         ),
     ],
 )

@@ -301,7 +301,7 @@ def test_one_chamber_of_a_joint_sitting_leaves_the_other_as_it_is() -> None:
         (SEATS.replace("SPÖ", "ovp"), ":3:2: party: 'ovp' is the party of line 2; keep one row"),
         (
             SEATS.replace("SPÖ", "NEOZ"),
-            ":3:2: party: there is no party 'NEOZ'; did you mean 'NEOS'?",
+            "NEOZ is taken for a new party, and not for NEOS",
         ),
         (
             SEATS.replace("members", "member"),
@@ -317,7 +317,7 @@ def test_one_chamber_of_a_joint_sitting_leaves_the_other_as_it_is() -> None:
             "country,head,since\nAustria,A Muster,2020-01-01",
             "On record for 3 March 2025: Christian Sto",
         ),
-        ("country,party,members,seats\nGermany,CDU/CSU,630,630", "name each of CDU and CSU"),
+        ("country,head,cabinet\nGermany,,CDU/CSU", "name each of CDU and CSU"),
         ("country,head,since\nSpain,Feijóo,2025-12-10", "23 July 2023 has no result on record"),
         (f"country,head\nAustria,{UNKNOWN}", "is no name; write the person's name"),
         ("country,head\nAustria,Q42", ":2:2: head: 'Q42' is no name"),

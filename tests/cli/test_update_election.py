@@ -366,7 +366,7 @@ class TestNamingParties:
         for module in ("update_common", "options"):
             monkeypatch.setattr(f"formateur.cli.{module}.is_interactive", lambda: True)
         monkeypatch.setenv("FORMATEUR_CONTACT", "desk@example.org")  # or that is asked first
-        monkeypatch.setattr("sys.stdin", StringIO("NEOZ\nNEOS\ny\n"))
+        monkeypatch.setattr("sys.stdin", StringIO("4=NEOZ\n4=NEOS\n\ny\n"))
         service.answers = [article(TITLE, revision(LIZARDS))]
         assert run(["update", "--from", ADDRESS, "--service", service.address]) == 0
         assert (seats_today(), read_aliases("austria")) == (SEATS, {"Lizard Party": "neos"})

@@ -8,9 +8,10 @@ import pytest
 
 import formateur as fm
 from formateur.cli import run
+from formateur.editing.party_matching import PartyMatcher
 from formateur.importers.polls.poll_reader import read_polls
 from formateur.polling.typed_poll import parse_poll
-from formateur.record.state.party_names import PartyNames
+from formateur.record.state.party_names import PartyNames, name_words
 from formateur.report.wording.naming import Names
 from samples import POLITIES
 
@@ -25,6 +26,23 @@ def test_every_name_that_reports_print_is_accepted(polity: str) -> None:
                 assert situation.resolve_name(situation.name_with_article(actor)) == actor
                 for name in (names.party(actor), names.label(actor)):
                     assert strict.find(name) == [actor], (situation, name)
+
+
+@pytest.mark.parametrize("polity", POLITIES)
+def test_an_exact_name_is_its_party_or_a_question(polity: str) -> None:
+    record = fm.load(polity)
+    for situation in (period.on(period.ends) for period in record.periods()):
+        matcher, is_latest = PartyMatcher(situation), situation.day >= record.ends
+        for key, party in matcher.parties.items():
+            if not (is_latest or situation.seats_of(key)):
+                continue
+            match = matcher.match(party.name)
+            if match.holder == key or match.doubt or match.holder in ("vacant", "not_called"):
+                continue
+            # Else a party in parliament is called just the same, and this one has left it.
+            other = situation.parties[match.holder]
+            assert (situation.seats_of(key), situation.seats_of(match.holder) > 0) == (0, True)
+            assert name_words(party.name) in map(name_words, (other.name, other.label))
 
 
 def test_a_party_that_is_polled_exists_long_before_its_first_seats(tmp_path: Path) -> None:

@@ -1,9 +1,11 @@
 """The commands that keep the record: ``new``, ``add``, ``update`` and ``check``."""
 
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from enum import StrEnum
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, cast
 
 import typer
 
@@ -40,6 +42,9 @@ from formateur.questions.arguments import (
 if TYPE_CHECKING:
     from formateur.editing.add import Proposal
     from formateur.editing.corrections import PossibleCorrectionError
+    from formateur.editing.elections import Rest, SeatTotalError
+    from formateur.editing.match_list import MatchList
+    from formateur.editing.typed_events import TypedEvent
 
 NEW_LIST_QUESTION = (
     "Which party does {} succeed, or where does it stand, from 0 (left) to 10 (right)?"
@@ -48,6 +53,56 @@ Anyway = Annotated[
     bool,
     typer.Option("--anyway", help="Write it although it repeats or contradicts the record."),
 ]
+Replaces = Annotated[
+    str | None,
+    typer.Option(
+        "--replaces",
+        metavar="EVENT",
+        help="Correct an event, yours or the library's: its day, as 2026-11-29, or its name.",
+    ),
+]
+NewLists = Annotated[
+    list[str] | None,
+    typer.Option(
+        "--new-list",
+        metavar="NAME=PARTY",
+        help=(
+            "Whom an election's new list succeeds (also A+B); or where it stands, from 0 "
+            "(left) to 10 (right); or unknown."
+        ),
+    ),
+]
+
+
+class RestChoice(StrEnum):
+    """A `Rest`, as the command line spells it."""
+
+    NOT_CALLED = "not-called"
+    VACANT = "vacant"
+    NEW_SIZE = "new-size"
+
+    @property
+    def rest(self) -> "Rest":
+        """The same as an election takes it."""
+        return cast("Rest", self.name.lower())
+
+
+RestOption = Annotated[
+    RestChoice | None,
+    typer.Option("--rest", help="Why an election's seats are not those of the whole chamber."),
+]
+
+
+@dataclass(frozen=True)
+class Answers:
+    """What the options say beforehand to the questions that an event may raise."""
+
+    anyway: bool
+    yes: bool
+    replaces: str | None
+    rest: RestChoice | None
+    new_lists: list[str] | None
+    ends: list[str] = field(default_factory=list)
 
 
 def new(
@@ -167,25 +222,9 @@ def add(
             "--overlay", metavar="FILE", help="Write to this file, not to your own record."
         ),
     ] = None,
-    replaces: Annotated[
-        str | None,
-        typer.Option(
-            "--replaces",
-            metavar="EVENT",
-            help="Correct an event, yours or the library's: its day, as 2026-11-29, or its name.",
-        ),
-    ] = None,
-    new_lists: Annotated[
-        list[str] | None,
-        typer.Option(
-            "--new-list",
-            metavar="NAME=PARTY",
-            help=(
-                "Whom an election's new list succeeds (also A+B); or where it stands, from 0 "
-                "(left) to 10 (right); or unknown."
-            ),
-        ),
-    ] = None,
+    replaces: Replaces = None,
+    new_lists: NewLists = None,
+    rest: RestOption = None,
     ends: Annotated[
         list[str] | None,
         typer.Option(
@@ -197,8 +236,6 @@ def add(
 ) -> None:
     """Add an event to your own file, after seeing what it changes."""
     from formateur.editing.add import propose_event
-    from formateur.editing.change_log import StaleEditError
-    from formateur.editing.party_matching import parse_choices
     from formateur.errors import FormateurError
     from formateur.storage.lookup import find_period
     from formateur.syntax.normalization import extract_date
@@ -224,22 +261,55 @@ def add(
     propose_text = partial(
         propose_event, name, day, source=citation, extra_keys=fields, today=today(), overlay=overlay
     )
-    answers = parse_choices(new_lists or (), "--new-list")
-    may_ask = is_interactive() and not yes
-    propose = partial(_propose_asking, propose_text, answers, may_ask=may_ask, ends=ends or [])
+    _enter(propose_text, sentence, Answers(anyway, yes, replaces, rest, new_lists, ends or []))
+
+
+def _enter(propose: "Callable[..., Proposal]", event: "str | TypedEvent", given: Answers) -> None:
+    """Ask what is open about an ``event``, show its effect, and write it once that is confirmed."""
+    from formateur.editing.change_log import StaleEditError
+    from formateur.editing.elections import SeatTotalError
+    from formateur.editing.match_list import parse_choices
+    from formateur.editing.typed_events import with_rest
+
+    new_lists = parse_choices(given.new_lists or (), "--new-list")
+    may_ask = is_interactive() and not given.yes
+    propose = partial(_propose_asking, propose, new_lists, may_ask=may_ask, ends=given.ends)
     while True:  # until the file is still as it was previewed
-        proposal = _propose_or_ask(propose, sentence, replaces, is_new=anyway, may_ask=may_ask)
         try:
-            _confirm_and_write(proposal, anyway=anyway, yes=yes)
+            proposal = _propose_or_ask(
+                propose, event, given.replaces, is_new=given.anyway, may_ask=may_ask
+            )
+        except SeatTotalError as question:
+            rest = given.rest.rest if given.rest else _ask_for_rest(question, may_ask=may_ask)
+            event = with_rest(event, question, rest)
+            continue
+        try:
+            _confirm_and_write(proposal, anyway=given.anyway, yes=given.yes)
         except StaleEditError as error:
             typer.echo(f"{error} Here is a new preview.", err=True)
         else:
             return
 
 
+def _ask_for_rest(question: "SeatTotalError", *, may_ask: bool) -> "Rest":
+    """Return the user's answer to a ``question``; if they cannot be asked, say how to give it."""
+    from formateur.errors import FormateurError
+
+    if not may_ask:
+        raise FormateurError(f"{question} Answer with --rest {', '.join(RestChoice)}")
+    typer.echo(str(question), err=True)
+    rests = dict(enumerate(question.answers, 1))
+    for number, rest in rests.items():
+        typer.echo(f"  {number}. {question.answers[rest]}", err=True)
+    number = typer.prompt("Which (0: none)", default=0, err=True)
+    if number not in rests:
+        raise typer.Exit(1)
+    return rests[number]
+
+
 def _propose_or_ask(
     propose: "Callable[..., Proposal]",
-    sentence: str,
+    sentence: "str | TypedEvent",
     replaces: str | None,
     *,
     is_new: bool,
@@ -248,13 +318,18 @@ def _propose_or_ask(
     """Return the proposal for ``sentence``; if it is like an event, ask if it replaces that."""
     from formateur.editing.corrections import PossibleCorrectionError
 
+    def attempt(**options: object) -> "Proposal":
+        if isinstance(sentence, str):
+            return resolve_ambiguity([sentence], partial(propose, **options))
+        return propose(sentence, **options)
+
     try:
-        return resolve_ambiguity([sentence], partial(propose, replaces=replaces, is_new=is_new))
+        return attempt(replaces=replaces, is_new=is_new)
     except PossibleCorrectionError as doubt:
         if not may_ask:
             raise
         replaces = _ask_which_is_corrected(doubt)
-    return resolve_ambiguity([sentence], partial(propose, replaces=replaces, is_new=True))
+    return attempt(replaces=replaces, is_new=True)
 
 
 def _confirm_and_write(proposal: "Proposal", *, anyway: bool, yes: bool) -> None:
@@ -308,7 +383,7 @@ def _show_proposal(proposal: "Proposal") -> None:
 def _propose_asking(
     propose: "Callable[..., Proposal]",
     answers: dict[str, str],
-    sentence: str,
+    sentence: "str | TypedEvent",
     *,
     may_ask: bool,
     ends: list[str],
@@ -360,6 +435,7 @@ def update(
             help=(
                 "wikidata (who governs), an election's address in Wikipedia, "
                 "polls (each country's source; or dawum, swedishpolls), or your own .csv. "
+                "Any table of an election's result, as .csv or from Excel. "
                 "populist (The PopuList's far-right and populist parties, for list), or its file. "
                 "news puts newer reports into the inbox, and changes no fact. "
                 "A whole record: a site's address, its .zip, or record (the last address); "
@@ -394,7 +470,8 @@ def update(
             metavar="NAME=ROLE",
             help=(
                 "Say what a column of polls holds: date, pollster, sample, party, share, seats, "
-                "others, undecided or ignore. It is remembered."
+                "others, undecided or ignore. It is remembered. "
+                "Of a result: party, seats, ignore, or 'only VALUE'."
             ),
         ),
     ] = None,
@@ -402,6 +479,20 @@ def update(
         str | None,
         typer.Option("--pollster", metavar="NAME", help="Who made the polls that name nobody."),
     ] = None,
+    date: Annotated[
+        str | None,
+        typer.Option("--date", metavar="DATE", help="The day of the result in a table."),
+    ] = None,
+    address: Annotated[
+        str | None,
+        typer.Option("--source", metavar="URL", help="Where that table is from."),
+    ] = None,
+    provisional: Annotated[
+        bool, typer.Option("--provisional", help="That result is not final.")
+    ] = False,
+    rest: RestOption = None,
+    replaces: Replaces = None,
+    new_lists: NewLists = None,
     key: Annotated[
         str | None,
         typer.Option(
@@ -425,7 +516,8 @@ def update(
     from formateur.cli.update_polls import update_polls
     from formateur.cli.update_populist import is_populist_source, update_populist
     from formateur.cli.update_record import update_record
-    from formateur.editing.party_matching import parse_choices
+    from formateur.cli.update_result import confirm_result, is_result_file, result_day
+    from formateur.editing.match_list import parse_choices
     from formateur.importers.polls.poll_reader import is_poll_source
     from formateur.importers.polls.poll_table import PollChoices
 
@@ -437,6 +529,24 @@ def update(
         "--with-discarded": with_discarded,
     }
     trust_options = {"--key": key, "--unsigned": unsigned, "--anyway": anyway}
+    consent = Consent(anyway=anyway, with_discarded=with_discarded, yes=yes)
+    named_parties, roles = parse_choices(parties or ()), parse_choices(columns or (), "--column")
+    is_table = source.lower() != "news" and not (is_populist_source(source) or is_release(source))
+    if is_table and not pollster and is_result_file(source, countries, roles):
+        fetching = {"--service": service, "--feed": feeds, "--key": key, "--unsigned": unsigned}
+        reject_options(fetching, "does not go with a table of results; leave it out")
+        consent.reject_with_discarded()
+        situation = result_day(countries, date, consent.ask)
+        matches = confirm_result(Path(source), situation, roles, named_parties, consent)
+        citation = {"url": address, "file": Path(source).name}
+        answers = Answers(anyway, yes, replaces, rest, new_lists)
+        _enter_result(matches, citation, answers, provisional=provisional)
+        return
+    result_options = {"--date": date, "--source": address, "--provisional": provisional}
+    reject_options(
+        {**result_options, "--rest": rest, "--replaces": replaces, "--new-list": new_lists},
+        "goes with one country and a table of its result",
+    )
     if source.lower() == "news":
         from formateur.cli.update_news import update_news
 
@@ -455,14 +565,28 @@ def update(
         update_release(source, Trust(key, unsigned, anyway), yes=yes)
         return
     reject_options({"--key": key, "--unsigned": unsigned}, "goes with the archive of a record")
-    consent = Consent(anyway=anyway, with_discarded=with_discarded, yes=yes)
-    named_parties = parse_choices(parties or ())
     if columns or pollster or is_poll_source(source, countries):
-        roles = parse_choices(columns or (), "--column")
         choices = PollChoices(named_parties, roles, pollster or "", consent.ask)
         update_polls(countries, source, service, choices, consent)
     else:
         update_record(countries, source, service, named_parties, consent)
+
+
+def _enter_result(
+    matches: "MatchList", citation: dict[str, str | None], given: Answers, *, provisional: bool
+) -> None:
+    """Enter the election of some ``matches``; once it is kept, remember those that were stated."""
+    from formateur.editing.add import propose_event
+    from formateur.importers.results.result_entry import election_of
+    from formateur.storage.party_aliases import save_aliases
+
+    situation = matches.matcher.situation
+    answers = {"provisional": provisional or None, "rest": given.rest and given.rest.rest}
+    polity_id, day = situation.polity.id, situation.requested_day or situation.day
+    propose = partial(propose_event, polity_id, day, source=citation, today=today())
+    _enter(propose, election_of(matches).model_copy(update=answers), given)
+    if aliases := matches.aliases():
+        save_aliases(polity_id, aliases)
 
 
 def check(

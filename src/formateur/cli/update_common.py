@@ -7,7 +7,7 @@ import typer
 
 from formateur.cli.options import confirm, is_interactive, print_text, prompt
 from formateur.editing.change_log import AT_COMMAND_LINE
-from formateur.editing.party_matching import Ask
+from formateur.editing.match_list import Ask
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize, format_date
 from formateur.importers.contact import (

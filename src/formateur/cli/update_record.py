@@ -13,12 +13,13 @@ from formateur.cli.update_common import (
     remember_declined,
 )
 from formateur.editing.change_log import AT_COMMAND_LINE
-from formateur.editing.party_matching import HOW_TO_CHOOSE, match_parties
+from formateur.editing.match_list import HOW_TO_CHOOSE
 from formateur.editing.table_rows import UNDATED_COLUMNS, Imported
 from formateur.errors import RecordError
 from formateur.formatting import count
 from formateur.importers import Importer, choose_importer
 from formateur.importers.offer_decisions import head_statements, remember
+from formateur.importers.row_matching import match_parties
 from formateur.importers.updates import Update, find_updates
 from formateur.questions.arguments import today
 from formateur.record.catalog.countries import country

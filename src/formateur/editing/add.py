@@ -26,6 +26,7 @@ from formateur.editing.doubts import Doubt, find_doubts
 from formateur.editing.elections import complete_election, place_new_lists, unplaced_lists
 from formateur.editing.file_entries import explicit_entry
 from formateur.editing.newer_counts import as_newer_count, is_next_count
+from formateur.editing.party_matching import NEW_MARK
 from formateur.editing.typed_events import ElectionResult, RecordEvent, TypedEvent
 from formateur.editing.writing import (
     Addition,
@@ -49,7 +50,7 @@ from formateur.record.model.event import KINDS
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import Lapse, decides_on
 from formateur.storage.checks.validation import record_problems
-from formateur.storage.event_data import validate_event
+from formateur.storage.event_data import unique_name, validate_event
 from formateur.syntax.oaths import complete_government, complete_tenure
 from formateur.syntax.parser import (
     ParsedSentence,
@@ -126,7 +127,7 @@ def propose_event(
         When the event happened, and what happened: as text, or typed.
     source
         ``url`` is an address, or the id of a source that the record has. ``title``, ``publisher``
-        and ``date`` describe a new source.
+        and ``date`` describe a new source. Without an address, ``file`` names the user's table.
     extra_keys
         Further keys of the entry, such as ``id``, ``confidence``, ``note`` or ``firmness``. Those
         that are None are left out.
@@ -309,7 +310,7 @@ def _unanswered_lists(
     parsed: ParsedSentence, answered: Sequence[str], situation: Situation
 ) -> tuple[str, ...]:
     """Return the names of the `unplaced_lists`, except those ``answered`` with "unknown"."""
-    folded = set(map(fold_text, answered))
+    folded = {fold_text(name.removesuffix(NEW_MARK)) for name in answered}
     names = (party.name for party in unplaced_lists(parsed, situation).values())
     return tuple(name for name in names if fold_text(name) not in folded)
 
@@ -492,6 +493,9 @@ def _resolve_source(
         raise FormateurError(f"--published: {error}") from None
     details = {"title": source.get("title"), "publisher": source.get("publisher")}
     url_or_id = (source.get("url") or "").strip()
+    if not url_or_id and (file := source.get("file")):
+        source_id = unique_name(f"table-{day}", sources)
+        return source_id, {source_id: {"description": file}}
     return cite_source(sources, day, url_or_id, **details, date=published)
 
 

@@ -112,7 +112,9 @@ def _seat_form(event: EventBody, situation: Situation) -> Data | None:
             results = {_list_name(key, situation): seats for key, seats in event.seats.items()}
             if event.vacant:
                 results["vacant"] = event.vacant
-            return {"kind": "election", "results": results, "members": event.members}
+            rest = "not_called" if event.not_called else None
+            details = {"rest": rest, "provisional": event.provisional or None}
+            return {"kind": "election", "results": results, "members": event.members, **details}
         case events.SeatsHeld(chamber="upper") if event.seats:
             results = {_list_name(key, situation): seats for key, seats in event.seats.items()}
             return {"kind": "upper_house", "results": results, "members": event.members}

@@ -1,250 +1,364 @@
-"""Which of the record's parties the names in an imported table of seats mean.
+"""Whom a name in a result means. Sentences, forms, tables and assistants all ask `PartyMatcher`.
 
-What the user says now goes before what they said earlier, and that before the record's own names.
-Whatever is only guessed becomes a question, or a doubt.
+What the user has said of a name goes before the record's own names. Of those, an exact name goes
+before one that is derived, as "Nationalist Congress Party" is from that of its rival, "Nationalist
+Congress Party (Sharadchandra Pawar)". A name that only resembles one always raises a doubt.
+
+>>> import formateur as fm
+>>> matcher = PartyMatcher(fm.load("India").on("2025-01-01"))
+>>> names = ("Telugu Desam - TDP", "Nationalist Congress Party", "Undeclared", "Dawn")
+>>> [matcher.match(name).holder for name in names]
+['tdp', 'ncp', 'not_called', 'new']
 """
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+import re
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date
+from difflib import get_close_matches
+from functools import cached_property
 
-from formateur.editing.table_rows import VACANT, Imported, Row
-from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, suggest
-from formateur.formatting import join_list
-from formateur.record.catalog.countries import normalize_name
+from formateur.formatting import fold_text, join_list
+from formateur.polling.electoral_law import electoral_system_of
+from formateur.record.model.schema import Party
 from formateur.record.polity import Situation
-from formateur.record.state.party_names import PartyNames
-from formateur.storage.party_aliases import NEW_PARTY, alias_file, find_alias, read_aliases
-
-ALL_UNKNOWN = "*"  # in place of a name: all that resemble no party on record
-FILLERS = frozenset(("party", "movement", "the", "of", "and"))  # in a party's name
-HOW_TO_CHOOSE = (
-    f'To say which party a name means, add --party "NAME=PARTY" or --party "NAME={NEW_PARTY}"; '
-    f'--party "{ALL_UNKNOWN}=PARTY" takes all other unknown names.'
+from formateur.record.state.party_names import PartyNames, is_abbreviation, plain_words
+from formateur.storage.party_aliases import NEW_PARTY, find_alias, read_aliases
+from formateur.syntax.name_slots import is_country_word
+from formateur.syntax.seat_words import (
+    INDEPENDENT,
+    NOT_CALLED,
+    TOTAL,
+    UNHELD,
+    VACANT,
+    match_seat_word,
 )
-Ask = Callable[[str, str | None], str]  # from a question and its default to the user's answer
+
+LEFT_OUT = "ignore"  # in place of a party's id: the row holds no seats of its own
+NO_PARTY = {VACANT: "vacant", NOT_CALLED: "not yet called", LEFT_OUT: "left out"}
+NEW_MARK = " (new)"  # behind a name: it is a new party, whatever the record has
+INDEPENDENTS = re.compile(r"independents?|others?( parties)?", re.IGNORECASE)
+FILLERS = frozenset(("party", "movement", "the", "of", "and"))  # in a party's name
+TWO_NAMES = re.compile(r"(.+) [-–—] (.+)|(.+?) ?\((.+)\)")  # in full, and by its letters
+BETWEEN_PARTNERS = re.compile(r"\s*[/+–]\s*")
+MISSPELT = 0.75  # the least difflib ratio at which a new party may be a known one: NEOZ
+MIN_PREFIX = 3  # letters of a name that is cut short: Lab, Con
 
 
 @dataclass(frozen=True)
-class Guess:
-    """The likeliest party's id or `NEW_PARTY`, and why it may be wrong. None: several fit."""
+class PartyMatch:
+    """Whom a name means.
 
-    party_id: str | None
-    doubt: str = ""
-
-
-def parse_choices(options: Sequence[str], flag: str = "--party") -> dict[str, str]:
-    """Return the parties by name from options ``NAME=PARTY``, or raise `FormateurError`.
-
-    Examples
-    --------
-    >>> parse_choices(["Fidesz–KDNP = Fidesz", "Tisza=new"])
-    {'Fidesz–KDNP': 'Fidesz', 'Tisza': 'new'}
-    """
-    choices: dict[str, str] = {}
-    for option in options:
-        name, _, party = map(str.strip, option.rpartition("="))
-        if not (name and party):
-            form = "NAME=ROLE" if flag == "--column" else "NAME=PARTY"
-            raise FormateurError(f'{flag}: {option!r} is incomplete; write "{form}"')
-        if name in choices or find_alias(choices, name):
-            raise FormateurError(f"{flag}: {name!r} is given twice; keep one")
-        choices[name] = party
-    return choices
-
-
-def match_parties(
-    imported: Imported, choices: Mapping[str, str], today: date, ask: Ask | None = None
-) -> Imported:
-    """Return an import with the party of each row of seats, and one row for a party and chamber.
-
-    Parameters
+    Attributes
     ----------
-    imported
-        Its notes, doubts and aliases are extended. Nothing is written.
-    choices
-        The result of `parse_choices`.
-    today
-        The day whose parties are meant.
-    ask
-        Settles a guess, which otherwise becomes a doubt.
-
-    Raises
-    ------
-    FormateurError
-        If a choice has a name that the table lacks, or a party that the record lacks.
+    holder
+        A party's id, `NEW_PARTY`, or a key of `NO_PARTY`; None if the name fits several parties.
+    doubt
+        Why that may be wrong, as a clause; empty if there is no reason to ask.
+    name, partners
+        The name of a new party; and if it is a joint list, the ids of the parties in it.
     """
-    seats = [row for row in imported.rows if "seats" in row.cells]
-    _require_names(choices, seats)
-    result = replace(imported, rows=[row for row in imported.rows if "seats" not in row.cells])
-    for polity_id in dict.fromkeys(row.polity for row in seats):
-        rows = [row for row in seats if row.polity == polity_id]
-        situation = FileDraft.open(polity_id).on(today)
-        matcher = _PartyMatcher(situation, choices, read_aliases(polity_id), ask)
-        result.rows += matcher.match(rows, may_guess=imported.has_foreign_names)
-        result.notes = [*result.notes, *dict.fromkeys(matcher.notes)]
-        if matcher.doubts:
-            result.doubts = [*result.doubts, *dict.fromkeys(matcher.doubts), HOW_TO_CHOOSE]
-        if matcher.answers:
-            result.aliases = {**result.aliases, polity_id: matcher.answers}
-    return result
+
+    holder: str | None
+    doubt: str = ""
+    name: str = ""
+    partners: tuple[str, ...] = ()
 
 
-def _require_names(choices: Mapping[str, str], rows: Sequence[Row]) -> None:
-    if choices and not rows:
-        raise FormateurError("--party goes with an election or a table of seats; leave it out")
-    names = {name: name for row in rows for name in row.party_names}
-    for name in choices:
-        if name != ALL_UNKNOWN and not find_alias(names, name):
-            raise FormateurError(f"--party: the table has no {name!r}; {suggest(name, names)}")
-
-
-@dataclass
-class _PartyMatcher:
-    """Matches the rows of one polity, and collects what to tell the user and what to remember."""
+@dataclass(frozen=True)
+class PartyMatcher:
+    """Matches names to the parties of a situation; ``aliases`` are the user's own."""
 
     situation: Situation
-    choices: Mapping[str, str]
-    remembered: Mapping[str, str]
-    ask: Ask | None
-    answers: dict[str, str] = field(default_factory=dict)
-    notes: list[str] = field(default_factory=list)
-    doubts: list[str] = field(default_factory=list)
+    aliases: Mapping[str, str] = field(default_factory=dict)
 
-    def match(self, rows: Sequence[Row], *, may_guess: bool) -> list[Row]:
-        """Return the rows with their parties, those of one party and chamber added up."""
-        groups: dict[object, list[Row]] = {}
-        for row in rows:
-            party_id = self._chosen(row) or self._recalled(row) or self._guessed(row, may_guess)
-            party = row.party_names[0] if party_id == NEW_PARTY else party_id or row.line
-            key = (party, row["chamber"], row["election"], row["as_of"])
-            groups.setdefault(key, []).append(replace(row, party_id=party_id))
-        return [row for group in groups.values() for row in self._merge(group, may_guess)]
+    @classmethod
+    def remembering(cls, situation: Situation) -> "PartyMatcher":
+        """Return the matcher that knows what the user has said of the polity's names before."""
+        return cls(situation, read_aliases(situation.polity.id))
 
-    def _merge(self, rows: list[Row], may_guess: bool) -> list[Row]:
-        stated = {**self.remembered, **self.answers}
-        unstated = [repr(row["party"]) for row in rows if not find_alias(stated, *row.party_names)]
-        if not may_guess and (len(unstated) > 1 or len({row["party"] for row in rows}) < len(rows)):
-            return rows  # a row stands twice, which is refused with its line
-        if len(unstated) > 1:
-            self.doubts.append(f"{join_list(unstated)} are added up as one party.")
-        seats = sum(int(row["seats"]) for row in rows)
-        return [replace(rows[0], cells={**rows[0].cells, "seats": str(seats)})]
+    @cached_property
+    def parties(self) -> dict[str, Party]:
+        """Every party on record by its id, the present ones first."""
+        situation = self.situation
+        return {**situation.parties, **situation.period.known_parties, **situation.parties}
 
-    def _chosen(self, row: Row) -> str | None:
-        answer = find_alias(self.choices, *row.party_names)
-        return self._accept_option(row, answer) if answer else self.answers.get(row.party_names[0])
+    def match(self, name: str, *other_names: str) -> PartyMatch:
+        """Return whom a name means; ``other_names`` are of the same party, such as its letters."""
+        names = [*dict.fromkeys(filter(None, (name, *other_names)))]
+        if name in self.parties:
+            return PartyMatch(name)
+        if name.endswith(NEW_MARK):
+            return self.new_party(name.removesuffix(NEW_MARK))
+        meaning = match_seat_word(name)
+        if meaning in UNHELD:
+            return PartyMatch(meaning)
+        if party := self.recall(*names):
+            return PartyMatch(party)
+        if match := self._match_names(names) or self._match_both_names(name):
+            return match
+        if meaning == TOTAL:
+            return PartyMatch(LEFT_OUT)
+        return self._match_unknown(name)
 
-    def _recalled(self, row: Row) -> str | None:
-        if not (party := find_alias(self.remembered, *row.party_names)):
-            return None
-        name, path = row.party_names[0], alias_file(row.polity)
-        if party not in _labels(self.situation):
-            self.notes.append(f"{path}: {name!r} is ignored, as no party has the id {party!r}.")
-            return None
-        self.notes += [f"Remembered in {path}:", f"  {name} = {_labels(self.situation)[party]}"]
-        return party
+    def propose(self, name: str, *other_names: str) -> PartyMatch:
+        """Return the likeliest match for a list that the user reads, with every reason to look.
 
-    def _guessed(self, row: Row, may_guess: bool) -> str | None:
-        guess = guess_party(row, self.situation)
-        if guess.party_id == NEW_PARTY and ALL_UNKNOWN in self.choices:
-            self.notes.append(f"{row.party_names[0]!r} is taken as {self.choices[ALL_UNKNOWN]}.")
-            return self._accept_option(row, self.choices[ALL_UNKNOWN])
-        if not may_guess:
-            return None if guess.doubt else guess.party_id
-        if guess.doubt and self.ask:
-            return self._asked(row, guess, self.ask)
-        if guess.doubt and guess.party_id:
-            label = _labels(self.situation).get(guess.party_id)
-            outcome = f"it is counted as {label}" if label else "it would be added"
-            self.doubts.append(f"{guess.doubt}; {outcome}.")
-        return guess.party_id
-
-    def _asked(self, row: Row, guess: Guess, ask: Ask) -> str:
-        reason = f"{guess.doubt}."
-        while True:
-            answer = ask(f"{reason}\nWhich party is it (a name, or {NEW_PARTY})", guess.party_id)
-            try:
-                return self._accept(row, answer)
-            except FormateurError as error:
-                reason = str(error)
-
-    def _accept_option(self, row: Row, answer: str) -> str:
-        try:
-            return self._accept(row, answer)
-        except FormateurError as error:
-            raise FormateurError(f"--party {row.party_names[0]!r}: {error}") from None
-
-    def _accept(self, row: Row, answer: str) -> str:
-        """Return the party that the user names for a row, and keep it among the answers."""
-        labels = _labels(self.situation)
-        is_id = answer == NEW_PARTY or answer in labels
-        party_id = answer if is_id else PartyNames(self.situation).find_one(answer)
-        if party_id is None or party_id in self.situation.blocs:
-            raise FormateurError(
-                f"the record has no single party {answer!r}; {suggest(answer, labels.values())}"
+        Somebody else has written these names. So one that resembles a party's is taken for that
+        party, and a new or returning party is doubted too.
+        """
+        match = self.match(name, *other_names)
+        if match.holder == NEW_PARTY and not match.partners:
+            if similar := self._resembled(match.name):
+                return PartyMatch(similar, f"{name!r} only resembles a name on record")
+            if not (match.doubt or INDEPENDENTS.fullmatch(match.name)):
+                return replace(match, doubt=f"The record has no party {match.name!r}")
+        if match.doubt or match.holder not in self.parties or self.recall(name, *other_names):
+            return match
+        if self._is_informal((name, *other_names), match.holder):
+            return replace(match, doubt=f"{name!r} only resembles a name on record")
+        if match.holder not in self.situation.parties:
+            return replace(
+                match, doubt=f"{name!r} has no seats in the last parliament, and may be a namesake"
             )
-        self.answers[row.party_names[0]] = party_id
-        return party_id
+        return match
+
+    def choose(self, name: str, answer: str) -> PartyMatch:
+        """Return the match that a user states for a name.
+
+        Raises
+        ------
+        FormateurError
+            Unless the ``answer`` is one party, "new", "independents", "vacant", "not yet called"
+            or "ignore".
+        """
+        if answer == NEW_PARTY:
+            return self.new_party(_full_name(name))
+        if answer == LEFT_OUT:
+            return PartyMatch(LEFT_OUT)
+        match = PartyMatcher(self.situation).match(answer)
+        is_unknown = match.holder == NEW_PARTY and match_seat_word(answer) != INDEPENDENT
+        if match.holder is None or is_unknown:
+            hint = suggest(answer, (party.label for party in self.parties.values()))
+            raise FormateurError(f"the record has no single party {answer!r}; {hint}")
+        return replace(match, doubt="")
+
+    def is_on_record(self, name: str) -> bool:
+        """Return whether a name is that of a party, by the record or by the user's word."""
+        return bool(self.recall(name) or self._match_names([name]) or self._match_both_names(name))
+
+    def recall(self, *names: str) -> str | None:
+        """Return the party that the user has given for one of some names, if it is still there."""
+        party = find_alias(self.aliases, *names)
+        return party if party in self.parties or party == VACANT else None
+
+    def new_party(self, name: str) -> PartyMatch:
+        """Return the match for a party that the library lacks, which the user may have added."""
+        for key, party in self.parties.items():
+            if party.name == name and self._is_users(key):
+                return PartyMatch(key)
+        return PartyMatch(NEW_PARTY, name=name, partners=self._partners(name))
+
+    def doubt_new_name(self, name: str) -> str:
+        """Return why a name may not be that of a new party; empty if it is like none on record."""
+        if anachronism := self.situation.party_names.explain_anachronism(name):
+            return anachronism
+        labels = {party.label: key for key, party in self.situation.parties.items()}
+        misspelt = get_close_matches(name, labels, 1, MISSPELT)
+        alike = [self._resembled(name), *self._named_within(name), *map(labels.get, misspelt)]
+        similar = next(filter(None, alike), None)
+        if similar is None:
+            return ""
+        return f"{name} is taken for a new party, and not for {self.parties[similar].label}"
+
+    def describe(self, match: PartyMatch) -> str:
+        """Return a match in a few words, as a list shows it beside the name."""
+        if match.holder is None:
+            return "not known"
+        if match.partners:
+            return f"a joint list of {self.list_labels(match.partners)}"
+        if match.holder == NEW_PARTY:
+            return match.name.lower() if INDEPENDENTS.fullmatch(match.name) else "a new party"
+        return NO_PARTY.get(match.holder) or self.parties[match.holder].label
+
+    def list_labels(self, parties: Sequence[str]) -> str:
+        """Return the names of some parties as reports print them, joined by "and"."""
+        return join_list(self.parties[key].label for key in parties)
+
+    def _is_users(self, party: str) -> bool:
+        return any(party in overlay.parties for overlay in self.situation.period.overlays.values())
+
+    # --- names on record
+
+    def _match_names(self, names: Sequence[str]) -> PartyMatch | None:
+        """Return the party on which some names of it agree; None if the record has none of them."""
+        found = {name: keys for name in names if (keys := self._find(name))}
+        if not found:
+            return None
+        name, keys = next(iter(found.items()))
+        common = set(keys).intersection(*found.values())
+        agreed = [key for key in keys if key in common]
+        if not agreed:
+            return PartyMatch(keys[0], f"{join_list(map(repr, found))} are different parties")
+        if len(agreed) > 1:
+            choices = join_list((f"{self.parties[key].name} ({key})" for key in agreed), "or")
+            return PartyMatch(None, f"{name!r} may be {choices}")
+        if len(found) == 1 and (rival := self._find_rival(name, agreed[0])):
+            return PartyMatch(
+                agreed[0], f"{name!r} may also be {self.parties[rival].name} ({rival})"
+            )
+        return PartyMatch(agreed[0])
+
+    def _find_rival(self, name: str, party: str) -> str | None:
+        """Return another party that a ``name`` may mean as well as it means a ``party``."""
+        words, seats_of = plain_words(name), self.situation.seats_of
+        exact = self._exact_names.get(words, [])
+        own_names = (self.parties[party].name, self.parties[party].label)
+        sits_as_such = seats_of(party) > 0 and words in map(plain_words, own_names)
+        for key in (*self._find_loosely(name), *exact):
+            if key == party or (sits_as_such and not seats_of(key)):
+                continue  # Germany's Greens are not doubted for those of 1990
+            is_full_name = plain_words(self.parties[key].name) == words
+            if is_full_name or key not in exact or party not in exact:
+                return key
+        return None
+
+    def _find(self, name: str) -> list[str]:
+        """Return the parties that a name fits best; those whose exact name it is go first."""
+        found, exact = self._find_loosely(name), self._exact_names.get(plain_words(name), [])
+        if best := [key for key in found if key in exact]:
+            return best
+        return [*filter(self.situation.party_names.exists, exact)] or found
+
+    def _find_loosely(self, name: str) -> list[str]:
+        """Return the parties that the index of names finds; for a bloc, a party of its name."""
+        found = []
+        for key in self.situation.party_names.find(name):
+            if key in self.situation.blocs:
+                found += self._exact_names.get(plain_words(self.situation.blocs[key].name), [])
+            else:
+                found.append(key)
+        return found
+
+    @cached_property
+    def _exact_names(self) -> dict[tuple[str, ...], list[str]]:
+        index: dict[tuple[str, ...], list[str]] = {}
+        for key, party in self.parties.items():
+            for words in dict.fromkeys(map(plain_words, _names_of(party))):
+                index.setdefault(words, []).append(key)
+        return index
+
+    def _is_informal(self, names: Sequence[str], party: str) -> bool:
+        """Return whether ``names`` fit a party only as "Centre" does the Centre Party."""
+        on_record = PartyNames(self.situation, strict=True)
+        if any(on_record.find(name) for name in names):
+            return False
+        is_found = any(party in self._find_loosely(name) for name in names)
+        return is_found and not self.parties[party].independents
+
+    def _match_both_names(self, text: str) -> PartyMatch | None:
+        """Return the party of a text such as "Telugu Desam - TDP" or "Liberal/Libéral"."""
+        name, letters = _split_name(text)
+        if not letters:
+            spellings = BETWEEN_PARTNERS.split(text)
+            match = self._match_names(spellings) if len(spellings) > 1 else None
+            is_one_party = match and not match.doubt and self._are_alike(spellings)
+            return match if is_one_party else None
+        match = self._match_names([name, letters])
+        if match and not (match.doubt or self._find(name) or self._resembled(name) == match.holder):
+            return replace(match, doubt=f"Of {text!r}, only the letters are on record")
+        return match
+
+    def _are_alike(self, names: Sequence[str]) -> bool:
+        """Return whether some ``names`` are all on record, or all begin alike."""
+        beginnings = {"".join(plain_words(name))[:MIN_PREFIX] for name in names}
+        return len(beginnings) == 1 or all(map(self._find, names))
+
+    # --- names that are not
+
+    def _match_unknown(self, text: str) -> PartyMatch:
+        name = _full_name(text)
+        if all(match_seat_word(part) == INDEPENDENT for part in name.split("/")):
+            return self._match_names(["Independents"]) or self.new_party("Independents")
+        match = self.new_party(name)
+        if match.holder != NEW_PARTY or match.partners:
+            return match
+        return replace(match, doubt=self.doubt_new_name(name))
+
+    def _partners(self, name: str) -> tuple[str, ...]:
+        """Return the parties of a joint list that is named as its bloc, as polls do, or by them."""
+        situation = self.situation
+        blocs = [key for key in situation.party_names.find(name) if key in situation.blocs]
+        if blocs:
+            return situation.parties_of(blocs[:1])
+        system = electoral_system_of(situation)
+        for convention, parties in (system.poll_names if system else {}).items():
+            if len(parties) > 1 and plain_words(convention) == plain_words(name):
+                return parties
+        found = [self._find(part) for part in BETWEEN_PARTNERS.split(name)]
+        if any(len(keys) != 1 for keys in found):
+            return ()
+        partners = tuple(dict.fromkeys(keys[0] for keys in found))
+        return partners if len(partners) > 1 else ()
+
+    def _resembled(self, name: str) -> str | None:
+        """Return the one party of the day that has nearly this name, or these letters."""
+        same_words = self._names_by_core.get(self._core(name), [])
+        letters, seated = "".join(plain_words(name)), self.situation.composition().parties
+        shortened = [
+            key for key in seated if letters and letters in _short_forms(self.parties[key])
+        ]
+        found = self.situation.party_names.prefer_seated(same_words) or shortened
+        if not found and "(" not in name:  # brackets tell a splinter from its party
+            found = self._named_within(name)
+        return found[0] if len(found) == 1 else None
+
+    def _named_within(self, name: str) -> list[str]:
+        """Return the seated parties whose name is within a longer ``name``, or before its slash."""
+        words, found = self._core(name), []
+        for core, parties in self._names_by_core.items():
+            if len(core) > 1 and core < words:
+                found += parties
+        if "/" in name:
+            found += self._find(name.partition("/")[0])
+        return [*filter(self.situation.lower_seats_of, dict.fromkeys(found))]
+
+    @cached_property
+    def _names_by_core(self) -> dict[frozenset[str], list[str]]:
+        index: dict[frozenset[str], list[str]] = {}
+        for key in filter(self.situation.party_names.exists, self.parties):
+            for core in filter(None, dict.fromkeys(map(self._core, _names_of(self.parties[key])))):
+                index.setdefault(core, []).append(key)
+        return index
+
+    def _core(self, name: str) -> frozenset[str]:
+        """Return the words of a name without fillers, the country's name and plural endings."""
+        words = set(plain_words(name)) - FILLERS
+        telling = (word for word in words if not is_country_word(word, self.situation))
+        return frozenset(word.removesuffix("s") for word in telling)
 
 
-def guess_party(row: Row, situation: Situation) -> Guess:
-    """Return the party that a row of seats most likely means, by the record's names alone.
-
-    A joint list that the record does not have is taken for its largest partner.
-    """
-    name, labels = row.party_names[0], _labels(situation)
-    if VACANT in (row["party"].lower(), row["side"]):
-        return Guess(VACANT)
-    names = PartyNames(situation, strict=True)
-    by_label = names.find(row["party"])
-    by_title = names.find(row["wikidata"]) or names.find(name) or names.find(row["short"])
-    if matches := [key for key in by_label if key in by_title] or by_label or by_title:
-        return _judge_matches(row, matches, by_title, situation)
-    if len(similar := [*_similar_parties(name, situation)]) == 1:
-        return Guess(similar[0], f"{name!r} only resembles a name on record")
-    found = {
-        key
-        for part in row.partners
-        for key in names.find(part) or _similar_parties(part, situation)
-    }
-    partners = [key for key in situation.parties if key in found]
-    if not partners:
-        return Guess(NEW_PARTY, f"The record has no party {name!r}")
-    listed = join_list([labels[key] for key in partners])
-    return Guess(max(partners, key=situation.seats_of), f"{name!r} is a joint list with {listed}")
+def _names_of(party: Party) -> list[str]:
+    return [*filter(None, (party.name, party.short, party.native, *party.aliases))]
 
 
-def _judge_matches(
-    row: Row, matches: Sequence[str], by_title: Sequence[str], situation: Situation
-) -> Guess:
-    """Return the guess for a row whose label or title is on record."""
-    name, labels, match = row.party_names[0], _labels(situation), matches[0]
-    if len(matches) > 1 or match in situation.blocs:
-        parties = matches if len(matches) > 1 else situation.parties_of(matches)
-        choices = join_list([f"{labels.get(key, key)} ({key})" for key in parties], "or")
-        return Guess(None, f"{name!r} may be {choices}")
-    if by_title and match not in by_title:
-        return Guess(match, f"{row['party']!r} links to another party, {name!r}")
-    if match not in situation.parties:
-        return Guess(match, f"{name!r} has no seats in the last parliament, and may be a namesake")
-    return Guess(match)
+def _short_forms(party: Party) -> Iterator[str]:
+    """Yield what tables may make of a party's name: its initials, and "con" or "cons"."""
+    for name in (party.name, party.label):
+        words = [word for word in name.split() if word not in ("of", "and", "the")]
+        initials = (word if word.isupper() else word[0] for word in words)  # Reform UK is RUK
+        yield fold_text("".join(initials)) if len(words) > 1 else ""
+        yield from (fold_text(name)[:length] for length in (MIN_PREFIX, MIN_PREFIX + 1))
 
 
-def _similar_parties(name: str, situation: Situation) -> Iterator[str]:
-    """Yield the seated parties whose name differs only by fillers or the country's name."""
-    ignored = FILLERS | {*normalize_name(situation.procedure.country).split()}
-
-    def core(text: str) -> set[str]:
-        return {word.removesuffix("s") for word in {*normalize_name(text).split()} - ignored}
-
-    for key, party in situation.parties.items():
-        if situation.seats_of(key) and core(name) in map(core, (party.name, *party.aliases)):
-            yield key
+def _split_name(text: str) -> tuple[str, str]:
+    """Return the full name and the letters in a ``text`` that has both; else it and ""."""
+    parts = TWO_NAMES.fullmatch(text)
+    if parts is None:
+        return text, ""
+    letters, name = sorted(filter(None, parts.groups()), key=len)
+    return (name, letters) if is_abbreviation(letters) else (text, "")
 
 
-def _labels(situation: Situation) -> dict[str, str]:
-    """Return the label of every party on record by its id, the present ones first."""
-    parties = {**situation.parties, **situation.period.known_parties, **situation.parties}
-    return {key: party.label for key, party in parties.items()} | {VACANT: VACANT}
+def _full_name(text: str) -> str:
+    return _split_name(text)[0]

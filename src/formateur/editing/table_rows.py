@@ -6,11 +6,11 @@ from dataclasses import dataclass, field
 from datetime import date
 
 from formateur.dates import parse_day
+from formateur.editing.party_matching import PartyMatch
 from formateur.errors import Problem
 from formateur.record.catalog.countries import code_of, countries, country, nearest_country
 
 Cells = Mapping[str, str]
-VACANT = "vacant"  # in place of a party's id
 NOT_CALLED = "not yet called"  # likewise, for the seats of an unfinished count
 COMMON_COLUMNS = ("country", "as_of", "source", "source_title", "source_publisher", "source_date")
 SEAT_COLUMNS = (
@@ -44,15 +44,15 @@ class Row:
     ----------
     partners
         If its party may be a joint list, the names of the parties in it.
-    party_id
-        The party that holds its seats, or `NEW_PARTY`; None if the cells are to say that.
+    match
+        Who holds its seats, once `match_parties` has said so.
     """
 
     cells: Mapping[str, str]
     file: str = ""
     line: int = 1
     partners: tuple[str, ...] = ()
-    party_id: str | None = None
+    match: PartyMatch | None = None
 
     def __getitem__(self, column: str) -> str:
         return self.cells.get(column, "")
@@ -63,9 +63,9 @@ class Row:
         return country(country_code(self.cells) or "").slug
 
     @property
-    def party_names(self) -> tuple[str, str]:
-        """The full name of its party, and the name that the table shows."""
-        return self["name"] or self["party"], self["party"]
+    def party_names(self) -> tuple[str, ...]:
+        """What it calls its party: the full name, the name that the table shows, and any other."""
+        return tuple(filter(None, (self["name"], self["party"], self["short"], self["wikidata"])))
 
     def day(self, column: str) -> date | None:
         """Return the date in a column; None if it is empty, or no day of the calendar."""
@@ -127,7 +127,7 @@ class Imported:
     notes
         What else the user should know, such as a chamber that was not read.
     has_foreign_names
-        True if not the user has named the parties, so that `match_parties` may guess them.
+        True if not the user has named the parties, so that a party may stand in several rows.
     aliases
         By polity, the party that the user says a name means; kept if the update is accepted.
     summary

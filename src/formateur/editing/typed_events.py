@@ -15,15 +15,16 @@ from pydantic import AfterValidator, BaseModel, ConfigDict, Field
 from formateur.constitution.decisions import DecisionKind
 from formateur.constitution.steps import RESULTS
 from formateur.editing.elections import (
-    INDEPENDENTS,
+    Rest,
+    SeatTotalError,
     complete_election,
-    doubt_name,
     new_id,
     place_new_lists,
     read_election,
     read_upper_house,
 )
 from formateur.editing.field_types import unpack_event
+from formateur.editing.party_matching import INDEPENDENTS, PartyMatcher
 from formateur.editing.reference_names import ReferenceNames
 from formateur.editing.resolution import NameResolver, call_event, in_round, only_event, vote_event
 from formateur.errors import FormateurError, SentenceError, UnknownNameError
@@ -53,6 +54,7 @@ from formateur.syntax.step_slots import confidence_votes, enterable_milestones, 
 from formateur.syntax.vote_patterns import motion_in_question
 
 CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f]")
+MAX_LISTS = 100  # in one result
 WHOLE_SEATS = "only whole seats are recorded; polls come by 'formateur update'"
 
 
@@ -80,7 +82,7 @@ Votes = Annotated[int, Field(ge=0, le=5000)]
 Seats = Annotated[int, Field(ge=1, le=5000)]
 Figures = Annotated[
     dict[str, Annotated[float, Field(ge=0, le=5000)]],
-    Field(min_length=1, max_length=100),
+    Field(min_length=1, max_length=MAX_LISTS),
     AfterValidator(_by_name),
 ]
 
@@ -110,7 +112,7 @@ def _drop_titles(schema: dict[str, Any]) -> None:
         if "default" in field and field["default"] is None:
             del field["default"]
             field.update(field.pop("anyOf")[0])
-        for key in ("title", "minLength", "maxLength", "maximum"):
+        for key in ("title", "minLength", "maxLength", "maximum", "minProperties", "maxProperties"):
             field.pop(key, None)
 
 
@@ -273,8 +275,8 @@ class SeatTransfer(TypedEvent):
             "into": known or new_id(self.to, situation.period.known_parties),
             "name": self.to,
         }
-        doubt = doubt_name(self.to, situation)
-        doubts = (doubt,) if doubt else ()
+        doubt = PartyMatcher(situation).doubt_new_name(self.to)
+        doubts = (f"{doubt}.",) if doubt else ()
         return ParsedSentence((checked_event_data({"split": split}, situation),), doubts=doubts)
 
 
@@ -309,17 +311,28 @@ class ElectionResult(TypedEvent):
 
     kind: Literal["poll", "election"]
     results: Figures
-    members: Seats | None = Field(None, description="The chamber's size, if it has changed.")
+    members: Seats | None = Field(None, description="The chamber's size.")
     new_lists: dict[Name, Name] | None = Field(
         None, description="By name: the party it succeeds, 0 (left) to 10, or unknown."
     )
+    rest: Rest | None = None
+    provisional: bool | None = None
 
     def interpret(self, situation: Situation) -> ParsedSentence:
         """Return the election; an unknown name is a new party."""
         if self.kind == "poll":
             raise FormateurError(WHOLE_SEATS)
-        election = read_election(_whole_seats(self.results), self.members, situation)
+        election = read_election(_whole_seats(self.results), self.members, situation, self.rest)
+        if self.provisional:
+            election.events[0]["election"]["provisional"] = True
         return place_new_lists(election, self.new_lists or {}, situation)
+
+
+def with_rest(event: str | TypedEvent, question: SeatTotalError, rest: Rest) -> ElectionResult:
+    """Return the election of an ``event`` with the answer to its ``question``."""
+    if isinstance(event, ElectionResult):
+        return event.model_copy(update={"rest": rest})
+    return ElectionResult(kind="election", results=dict(question.results), rest=rest)
 
 
 class UpperHouseResult(TypedEvent):

@@ -51,10 +51,24 @@ class SpreadsheetImporter:
 def _is_known_layout(columns: Sequence[str]) -> bool:
     """Return whether a table is meant as one of seats or governments, be it with mistakes."""
     known = {*COMMON_COLUMNS, *GOVERNMENT_COLUMNS, *UNDATED_COLUMNS}
+    if "country" not in columns and "members" not in columns and "head" not in columns:
+        return known.issuperset(columns)
     if "seats" in columns or known.issuperset(columns):
         return True
     has_subject = any(nearest(column, ("seats", "head", "president")) for column in columns)
     return has_subject and not known.isdisjoint(columns)
+
+
+def has_own_layout(path: Path) -> bool:
+    """Return whether a file has the columns of our own tables, which name their countries."""
+    lines, _ = read_csv_lines(path)
+    columns = [name.strip().lower() for name in lines[min(lines)]]
+    if not any(nearest(column, ["country"]) for column in columns):
+        return "head" in columns
+    if "seats" in columns:
+        return any(nearest(column, ["members"]) for column in columns)
+    known = (*COMMON_COLUMNS, *GOVERNMENT_COLUMNS, *UNDATED_COLUMNS)
+    return all(nearest(column, known) for column in filter(None, columns))
 
 
 def _unknown_layout(path: Path, columns: Sequence[str]) -> RecordError:
@@ -62,8 +76,8 @@ def _unknown_layout(path: Path, columns: Sequence[str]) -> RecordError:
     return file_error(
         path,
         f"has none of the layouts that are read: its first line is {found!r}. "
-        "An election needs the seats won, not votes: one row for each party, under "
-        "country,party,seats,members,election. Governments need country,head; "
+        "An election needs the seats won, not votes, and its country before --from. "
+        "Governments need country,head; "
         'polls need a date and a pollster, which --column "HEADING=date" names',
     )
 

@@ -29,9 +29,9 @@ from typing import NamedTuple
 
 from formateur.editing.change_log import AT_COMMAND_LINE, Author
 from formateur.editing.corrections import as_correction, originals_on
-from formateur.editing.elections import joint_seats, with_aftermath
+from formateur.editing.elections import joint_seats, set_aside_unheld, with_aftermath
 from formateur.editing.newer_counts import count_of
-from formateur.editing.table_rows import VACANT, Row
+from formateur.editing.table_rows import Row
 from formateur.editing.writing import (
     Addition,
     Data,
@@ -55,6 +55,7 @@ from formateur.record.state.person_names import find_person
 from formateur.record.state.situation_parts import AwaitedElection
 from formateur.storage.event_data import unique_name
 from formateur.storage.overlays.pairing import differs
+from formateur.syntax.seat_words import UNHELD
 from formateur.voting.scalars import WEB_URL
 
 STATUSES = ("acting", "caretaker", "junta")
@@ -241,8 +242,8 @@ class ChamberTable(NamedTuple):
 
     @property
     def party_seats(self) -> dict[str, int]:
-        """The seats without the vacant ones."""
-        return {key: number for key, number in self.seats.items() if key != VACANT}
+        """The seats that parties hold."""
+        return {key: number for key, number in self.seats.items() if key not in UNHELD}
 
     def chamber_in(self, situation: Situation) -> str:
         """Return the chamber's id."""
@@ -441,9 +442,7 @@ class RowComparison:
             data["chamber"] = "upper"
         else:
             self._require_groups(table.rows, table.seats, situation)
-        if vacant := data["seats"].pop(VACANT, 0):
-            data["vacant"] = vacant
-        return data
+        return set_aside_unheld(data)
 
     def find_omissions(self) -> None:
         """Collect the cells of a row that the record still lacks after the row's events."""
@@ -482,7 +481,7 @@ class RowComparison:
             raise cell_error(table[0], "members", "give the one size that the chamber has")
         if (total := sum(seats.values())) != (members := sizes.pop()):
             message = f"the parties of {self.current.procedure.country} have {total} seats"
-            remedy = "correct a number, or add a row for the party 'vacant'"
+            remedy = "correct a number, or add a row 'not yet called' or 'vacant' for the rest"
             raise cell_error(table[0], "seats", f"{message}, the chamber has {members}; {remedy}")
         return seats, members
 

@@ -89,7 +89,7 @@ def as_assumption(item: Assumption) -> str | PartyFigures | Interpreter | None:
         return f"route {item.number}"
     if isinstance(item, FreeSentence):
         return item.text
-    if isinstance(item, ElectionResult) and not (item.members or item.new_lists):
+    if isinstance(item, ElectionResult) and not (item.members or item.new_lists or item.rest):
         return PartyFigures(item.results, is_poll=item.kind == "poll")
     return item.assume
 

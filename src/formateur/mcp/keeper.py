@@ -10,10 +10,12 @@ from pydantic import BaseModel, Field
 from formateur.editing.add import Proposal, propose_event
 from formateur.editing.change_log import Action, Author, StaleEditError
 from formateur.editing.corrections import PossibleCorrectionError
+from formateur.editing.elections import SeatTotalError
 from formateur.editing.typed_events import FreeSentence
 from formateur.editing.undo import undo_change
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
+from formateur.formatting import join_list
 from formateur.mcp.assistant import polity_named
 from formateur.mcp.inputs import SourcedEvent
 from formateur.questions.arguments import today
@@ -143,6 +145,10 @@ def _propose(polity_id: str, events: list[SourcedEvent]) -> list[Proposal]:
         except PossibleCorrectionError as doubt:
             options = doubt.explain('"replaces": "{}"', '"is_new": true')
             errors.append(f"Event {number}, of {item.day}: {options}\nAsk the user.")
+        except SeatTotalError as question:
+            answers = join_list(question.answers, "or")
+            remedy = f'Ask the user; then give the kind "election" with "rest": {answers}.'
+            errors.append(f"Event {number}, of {item.day}: {question} {remedy}")
         except FormateurError as error:
             choices = getattr(error, "choices", ())
             errors.append(

@@ -107,15 +107,19 @@ class ParsedSentence:
     def notes(self) -> tuple[str, ...]:
         """Notices for the user about new people and about words that were ignored."""
         notes = [f"{person.name} is new to this record." for person in self.people.values()]
+        unplaced = []
         for party in self.parties.values():
             position = party.positions.get("left_right")
             if position is None:
-                notes.append(f"{party.name} would be added as a new party.")
+                unplaced.append(party.name)
                 continue
             notes.append(
                 f"{party.name} would be added at {party.left_right:g} from left (0) to right (10), "
                 f"{position.source}."
             )
+        if unplaced:
+            parties = "new parties" if len(unplaced) > 1 else "a new party"
+            notes.append(f"{join_list(unplaced)} would be added as {parties}.")
         if self.unread:
             notes.append(f"Not read: “{self.unread}”.")
         return (*notes, *self.remarks)

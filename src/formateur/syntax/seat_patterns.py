@@ -18,8 +18,11 @@ from formateur.syntax.grammar import (
     sentence_pattern,
     slot,
 )
+from formateur.syntax.seat_words import UNHELD, match_seat_word
 
 KNOWN_CONTESTANT = "{parties:actors} | (others | other parties | rest) {others=yes}"
+QUOTED = re.compile(r'["“„«]([^"“”»]+)["“”»]')
+FIGURE = re.compile(r"[0-9]{1,4}(\.[0-9]+)?")
 
 
 def _add_new_party_id(slots: Data) -> Data:
@@ -178,18 +181,39 @@ def match_results(sentence: TokenizedSentence, position: int) -> Iterator[Match]
 
     The value is a list of (contestant, figure). A contestant has one key: ``parties`` (ids),
     ``name`` (a new party) or ``others`` (the rest, which is no party). It also has ``below`` if
-    the figure is an upper limit, as in "FDP <5%".
+    the figure is an upper limit, as in "FDP <5%". In a report, it has the name as ``written`` too.
     """
     results: list[tuple[Data, Fraction]] = []
     while figures := [*_locate_figure(sentence, position)]:
         end, contestant = figures[0]
+        if _is_report(sentence):
+            start = sentence.skip_fillers(max(sentence.match_ends("[and]", position)))
+            contestant |= {"written": _written_name(sentence, start, end)}
         results = [*results, (contestant, Fraction(sentence.words[end]))]
         position = sentence.match("[% | per cent | percent | seats]", end + 1)[0][0]
         yield position, results
 
 
+def _is_report(sentence: TokenizedSentence) -> bool:
+    """Return whether a user tells what has happened; such a result is matched in ``editing``."""
+    return sentence.lenient and not sentence.is_assumption
+
+
+def _written_name(sentence: TokenizedSentence, start: int, figure: int) -> str:
+    """Return the text from ``start`` up to a ``figure``, without the signs that end it."""
+    text = sentence.text[sentence.tokens[start].start : sentence.tokens[figure].start]
+    return text.rstrip(' =:,(–—-"“”»')
+
+
+def _refuse_unheld(name: str) -> None:
+    """Raise ``ModelError`` if a ``name`` in an assumed result stands for seats of no party."""
+    if match_seat_word(name) in UNHELD:
+        raise ModelError(f"{name!r} is no party; an assumed result gives every seat to a party")
+
+
 def find_contestant(name: str, situation: Situation) -> Data:
     """Return whom a name stands for in a result, as `match_results` has it."""
+    _refuse_unheld(name)
     words = TokenizedSentence(name, situation, lenient=True, is_assumption=True)
     for end, contestant in words.match(KNOWN_CONTESTANT, 0):
         if words.skip_fillers(end) == len(words.tokens):
@@ -200,6 +224,8 @@ def find_contestant(name: str, situation: Situation) -> Data:
 
 def _locate_figure(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
     """Read a contestant; yield the index of the number after it and who it is, best first."""
+    if _is_report(sentence):
+        yield from _locate_after_any_name(sentence, position)
     contestants = f"{KNOWN_CONTESTANT} | {{name:new_name}}"
     pattern = f"[and] ({contestants}) [=] [(under | below | less than) {{below=yes}}]"
     for name_end, contestant in sentence.match(pattern, position):
@@ -209,10 +235,27 @@ def _locate_figure(sentence: TokenizedSentence, position: int) -> Iterator[Match
         end = sentence.skip_fillers(name_end)
         limit = {"below": "yes"} if sentence.words[end] == "<" else {}
         end += len(limit)
-        if re.fullmatch(r"[0-9]{1,4}(\.[0-9]+)?", sentence.words[end]):
+        if FIGURE.fullmatch(sentence.words[end]):
+            if sentence.is_assumption:
+                _refuse_unheld(contestant.get("name", ""))
             if sentence.lenient and "parties" in contestant:
                 _refuse_namesakes(sentence, position, name_end)
             yield end, contestant | limit
+
+
+def _locate_after_any_name(sentence: TokenizedSentence, position: int) -> Iterator[Match]:
+    """Do as `_locate_figure` for a name in quotation marks, and for "not yet called 30"."""
+    start = sentence.skip_fillers(max(sentence.match_ends("[and]", position)))
+    if not sentence.words[start]:
+        return
+    quoted = QUOTED.match(sentence.text, max(sentence.tokens[start].start - 1, 0))
+    for end in range(start + 1, len(sentence.tokens)):
+        is_within_name = quoted and sentence.tokens[end].start < quoted.end()
+        if FIGURE.fullmatch(sentence.words[end]) and not is_within_name:
+            name = _written_name(sentence, start, end)
+            if (quoted and name == quoted[1]) or match_seat_word(name) in UNHELD:
+                yield end, {"name": name}
+            return
 
 
 def _refuse_namesakes(sentence: TokenizedSentence, start: int, end: int) -> None:
@@ -267,7 +310,8 @@ def _interpret_election(sentence: TokenizedSentence, slots: Data) -> Interpretat
     is_exact = len(seats_by_party) == len(results) and all(
         {*situation.seats.get(party, ())} - {UPPER} == {""} for party in seats_by_party
     )
-    if is_exact and sum(seats_by_party.values()) == situation.composition().whole.members:
+    is_whole = sum(seats_by_party.values()) == situation.composition().whole.members
+    if is_exact and is_whole and not _is_report(sentence):
         yield {"election": {"seats": seats_by_party}}
     else:
         yield {"assume": {"seats": results}}

@@ -97,18 +97,26 @@ def is_poll_source(source: str, places: Sequence[str] = ()) -> bool:
         return True
     if source.lower() == "wikidata" or "://" in source or not path.is_file():
         return False
-    text = read_bytes(path, MAX_BYTES).decode("utf-8-sig", "replace")
-    if JSON_START.match(text) or WIKITEXT.search(text):
+    if _is_json_or_wikitext(path):
         return True
-    columns = read_csv_table(path, WESTERN).columns
-    aliases = read_aliases(find_polity(polity_id_of(places[0]))) if places else {}
-    roles = {role_of(column, aliases) for column in columns}
+    roles = column_roles(path, places)
     if ColumnRole.POLLSTER in roles:
         return True
-    is_dated = bool(roles & DATE_ROLES)
-    return is_dated and not {"seats", "head", "president"} & {
-        name.label.lower() for name in columns
-    }
+    headings = {name.label.lower() for name in read_csv_table(path, WESTERN).columns}
+    return bool(roles & DATE_ROLES) and headings.isdisjoint(("seats", "head", "president"))
+
+
+def column_roles(path: Path, places: Sequence[str]) -> set[ColumnRole | None]:
+    """Return what a file's columns would hold if it were of polls; none unless it is CSV."""
+    if _is_json_or_wikitext(path):
+        return set()
+    aliases = read_aliases(find_polity(polity_id_of(places[0]))) if places else {}
+    return {role_of(column, aliases) for column in read_csv_table(path, WESTERN).columns}
+
+
+def _is_json_or_wikitext(path: Path) -> bool:
+    text = read_bytes(path, MAX_BYTES).decode("utf-8-sig", "replace")
+    return bool(JSON_START.match(text) or WIKITEXT.search(text))
 
 
 def read_polls(

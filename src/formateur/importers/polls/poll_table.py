@@ -10,7 +10,7 @@ from functools import lru_cache
 from itertools import chain, groupby
 from typing import NamedTuple
 
-from formateur.editing.party_matching import ALL_UNKNOWN, Ask
+from formateur.editing.match_list import ALL_UNKNOWN, Ask
 from formateur.errors import FormateurError, suggest
 from formateur.formatting import capitalize, count, join_list
 from formateur.importers.polls.poll_columns import ListColumns

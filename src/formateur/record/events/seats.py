@@ -650,7 +650,8 @@ class BlocChange(EventBody):
         """Return its members as the subject of ``verb``; those of another bloc by that bloc."""
         members, actors = membership(self.members), []
         for other in situation.blocs.values():
-            if other.id != self.bloc and other.members and other.members.items() <= members.items():
+            is_itself = other.id == self.bloc or other.name == self.name
+            if not is_itself and other.members and other.members.items() <= members.items():
                 members = _without_members(members, other.members)
                 actors.append(other.id)
         actors += [party for party, number in members.items() if number is None]

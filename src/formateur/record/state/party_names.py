@@ -297,17 +297,18 @@ def fold_word(word: str) -> str:
 
 
 @lru_cache(maxsize=8192)
-def _without_punctuation(name: str) -> tuple[str, ...]:
+def plain_words(name: str) -> tuple[str, ...]:
+    """Return the `name_words` of a name without its punctuation."""
     return tuple(re.findall(r"\w+\+?", " ".join(name_words(fold_text(name)))))
 
 
 def _match(name: str, bearers: Mapping[str, Any], forms: Iterable[NameForm]) -> list[str]:
     """Return the ids of those who have a name, in the first form in which anybody has it."""
-    words = _without_punctuation(name)
+    words = plain_words(name)
     if not words:
         return []
     for form in forms:
-        if ids := _group(bearers, form, _without_punctuation).get(words):
+        if ids := _group(bearers, form, plain_words).get(words):
             return ids
     return []
 
@@ -426,10 +427,10 @@ def _name_with_id(key: str, bearer: Any) -> str:
 def _unabbreviated_names(key: str, party: Party) -> Iterator[str | None]:
     yield from (party.name, _name_with_id(key, party), party.ids.get("wikidata"))
     names = filter(None, (*printed_names(key, party), *recorded_names(key, party)))
-    yield from (name for name in names if not _is_abbreviation(name))
+    yield from (name for name in names if not is_abbreviation(name))
 
 
-def _is_abbreviation(name: str) -> bool:
+def is_abbreviation(name: str) -> bool:
     """Return whether a name is very short or largely capitals, as are Vp, PvdA and B90/Gr."""
     capitals, small = sum(map(str.isupper, name)), sum(map(str.islower, name))
     return capitals > 0 and (len(name) <= MAX_INITIALS or capitals >= small)

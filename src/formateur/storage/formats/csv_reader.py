@@ -24,11 +24,15 @@ def read_csv_lines(path: Path) -> tuple[dict[int, list[str]], bool]:
     RecordError
         If the file is empty, or no table.
     """
-    text, is_unicode = _decode(path)
-    text = re.sub(r"\Asep=.(?=\r?\n)", "", text)  # Excel's own line
+    text, is_unicode = decode_table(read_bytes(path, MAX_BYTES + 1), path)
     # A title without any delimiter may stand above the columns.
     head = next((line for line in text.splitlines() if {*line} & {*DELIMITERS}), "")
-    reader = csv.reader(StringIO(text, newline=""), delimiter=max(DELIMITERS, key=head.count))
+    return split_lines(text, path, max(DELIMITERS, key=head.count)), is_unicode
+
+
+def split_lines(text: str, path: Path | str, delimiter: str) -> dict[int, list[str]]:
+    """Return the cells of each line that is not empty, by its number; raise as `read_csv_lines`."""
+    reader = csv.reader(StringIO(text, newline=""), delimiter=delimiter)
     try:
         numbered = [(reader.line_num, line) for line in reader]
     except csv.Error as error:
@@ -39,12 +43,11 @@ def read_csv_lines(path: Path) -> tuple[dict[int, list[str]], bool]:
     lines = {number: line for number, line in numbered if "".join(line).strip()}
     if not lines:
         raise file_error(path, "is empty; name the columns on its first line")
-    return lines, is_unicode
+    return lines
 
 
-def _decode(path: Path) -> tuple[str, bool]:
+def decode_table(content: bytes, path: Path | str) -> tuple[str, bool]:
     """Return a file's text and True; or, if it is not Unicode, its bytes as Latin-1 and False."""
-    content = read_bytes(path, MAX_BYTES + 1)
     if content.startswith((BOM_UTF16_LE, BOM_UTF16_BE)):
         encoding = "utf-16"
     else:
@@ -56,7 +59,7 @@ def _decode(path: Path) -> tuple[str, bool]:
     is_binary = len(content) > MAX_BYTES or re.search(r"[\x00-\x08\x0e-\x1f]", text)
     if is_binary or (not is_unicode and NON_LATIN_WORD.search(content)):
         raise file_error(path, "is no table in a known encoding; save it as CSV in UTF-8")
-    return text, is_unicode
+    return re.sub(r"\Asep=.(?=\r?\n)", "", text), is_unicode  # without Excel's own line
 
 
 def file_error(path: Path | str, message: str) -> RecordError:

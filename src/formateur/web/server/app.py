@@ -22,6 +22,7 @@ from starlette.exceptions import HTTPException
 
 from formateur.editing.change_log import Author
 from formateur.errors import FormateurError
+from formateur.importers.results.result_cells import MAX_TABLE_BYTES
 from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
 from formateur.questions.arguments import today
 from formateur.record.catalog.countries import name_polities
@@ -43,6 +44,8 @@ from formateur.web.server.forms import (
     NewEvent,
     PageName,
     PageQuery,
+    PastedResult,
+    ResultQuery,
     Revert,
     Review,
     ScenarioQuery,
@@ -52,6 +55,7 @@ from formateur.web.server.forms import (
 )
 from formateur.web.server.inbox_page import INBOX_PAGE, inbox_page
 from formateur.web.server.replies import Reply, notice, page_address, redirect
+from formateur.web.server.result_page import ResultPage
 from formateur.web.server.routing import (
     Target,
     explain_missing,
@@ -325,6 +329,35 @@ async def read_report(
     content = await file.read() if file and file.filename else None
     task = partial(paste.reading_page, text, content, day, country, today())
     return await server.workers.run(request, task, "scenario")
+
+
+@routes.get("/result.html", response_class=HTMLResponse)
+async def result_form(
+    query: Annotated[ResultQuery, Query()], request: Request, server: ServerState, _author: Editor
+) -> Response:
+    """The page on which you paste or upload the result of an election."""
+    page = ResultPage(server.target(query.page), PastedResult(**query.model_dump()))
+    return _respond(await server.workers.run(request, page.show, "page"))
+
+
+@routes.post(
+    "/result.html",
+    response_class=HTMLResponse,
+    responses=REDIRECT,
+    max_body_size=3 * MAX_TABLE_BYTES,  # so that the page itself refuses most that are too large
+)
+async def read_result(
+    form: Annotated[PastedResult, Form(media_type="multipart/form-data")],
+    request: Request,
+    server: ServerState,
+    _author: Editor,
+) -> Response:
+    """The columns and parties of a table. Once confirmed, they lead to the election's preview."""
+    upload = await form.file.read() if form.file and form.file.filename else None
+    page = ResultPage(server.target(form.page), form.model_copy(update={"file": None}))
+    return _respond(
+        await server.workers.run(request, partial(page.answer, upload, today()), "scenario")
+    )
 
 
 @routes.get("/favicon.ico", status_code=204, include_in_schema=False)

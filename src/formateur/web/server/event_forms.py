@@ -55,7 +55,12 @@ FORMS = {
     "election": FormKind(
         "An election",
         typed.ElectionResult,
-        {"results": "Seats won", "members": "Size of the chamber"},
+        {
+            "results": "Seats won",
+            "members": "Size of the chamber",
+            "rest": "If the seats do not add up to that",
+            "provisional": "The result is provisional",
+        },
     ),
     "upper_house": FormKind(
         "The upper house",
@@ -215,6 +220,9 @@ CHOICE_LABELS = {
     "lapsed": "Lets the mandate run out",
     "extended": "Gets more time",
     "stage.exploratory": "Exploratory",  # of talks, and not of a mandate
+    "rest.not_called": "The others are not yet called",
+    "rest.vacant": "The others are vacant",
+    "rest.new_size": "The chamber has a new size",
     "propose": "Are proposed",
     "end": "End without a deal",
     "conclude": "Conclude with a draft deal",
@@ -237,7 +245,7 @@ PERSON_FIELDS = ("person", "head", "candidate")
 TEXT_WIDGETS = dict.fromkeys((*PERSON_FIELDS, "to", "by", "bloc"), "name") | dict.fromkeys(
     ("about", "says", "because", "nickname", "name"), "text"
 )
-WIDGETS = {"integer": "number", "array": "checkboxes", "object": "seats"}
+WIDGETS = {"integer": "number", "array": "checkboxes", "object": "seats", "boolean": "flag"}
 
 
 @dataclass(frozen=True)

@@ -3,16 +3,18 @@
 import datetime as dt
 from typing import Annotated, Any, Literal
 
+from fastapi import UploadFile
 from pydantic import BaseModel, Field, field_validator, model_validator
 
 from formateur.editing.form_values import read_typed
-from formateur.editing.typed_events import TypedEvent
+from formateur.editing.typed_events import MAX_LISTS, TypedEvent
 from formateur.report.answers.assumptions import is_typed
 from formateur.web.server.routing import FIRST_DAY, LAST_DAY, MAX_NAME
 
 MAX_ASSUMPTIONS, MAX_SENTENCE, MAX_POLLED = 20, 500, 40
 MAX_ENDED = 100  # pledges and disputes that end with one event
 MAX_TICKED = 500  # countries, or changes that an update offers
+MAX_TABLE_TEXT = 950_000  # bytes; a field of a form may have a megabyte
 MAX_TYPED = 2000  # characters; an election has dozens of parties
 
 Name = Annotated[str, Field(max_length=MAX_NAME)]
@@ -92,6 +94,36 @@ class NewEvent(BaseModel):
     def what(self) -> str | TypedEvent:
         """Return the sentence or the typed event; raise `FormateurError` if that is malformed."""
         return read_typed(self.typed) if self.typed else self.event
+
+
+class ResultQuery(BaseModel):
+    """For which page a table of results is entered."""
+
+    page: PageName
+    replaces: Name = Field("", description="The election that it corrects.")
+    item: Name = Field("", description="The item of the inbox that it settles.")
+    source: SourceAddress = ""
+    day: Day | None = None
+
+    @field_validator("day", mode="before")
+    @classmethod
+    def _allow_no_day(cls, day: Any) -> Any:
+        return day or None
+
+
+class PastedResult(ResultQuery):
+    """A table of results as `text` or as a `file`, and what the editor has said of it so far."""
+
+    text: str = ""
+    file: UploadFile | None = None
+    party: int = Field(0, ge=0, description="The column of the parties, counted from 0.")
+    seats: Name = Field("", description="That of their seats; or `rows`, if each is a seat.")
+    only: str = Field("", description="`COLUMN=VALUE`, if only such rows count.")
+    layout: Name = Field("", description="The digest of the headings that these three refer to.")
+    name: list[str] = Field([], max_length=MAX_LISTS, description="The names in the table.")
+    holder: list[str] = Field([], max_length=MAX_LISTS, description="The party of each.")
+    shown: Name = Field("", description="The digest of the list that the page showed.")
+    is_confirmed: bool = Field(default=False, description="That list is right.")
 
 
 class Undo(BaseModel):

@@ -10,8 +10,9 @@ from urllib.parse import urlencode
 from formateur.editing.add import Proposal, propose_event
 from formateur.editing.corrections import Original, PossibleCorrectionError
 from formateur.editing.doubts import Doubt
+from formateur.editing.elections import SeatTotalError
 from formateur.editing.reference_names import pledge_labels
-from formateur.editing.typed_events import RecordEvent, TypedEvent
+from formateur.editing.typed_events import RecordEvent, TypedEvent, with_rest
 from formateur.editing.undo import UserEvent
 from formateur.errors import RecordError, SentenceError
 from formateur.formatting import capitalize, format_date, sentence
@@ -28,7 +29,7 @@ from formateur.report.lead.outlook import Outlook
 from formateur.syntax.normalization import extract_date
 from formateur.web.addresses import day_page
 from formateur.web.server.controls import PREFIX, Values, all_controls
-from formateur.web.server.event_forms import AnyForm, form_title, fuller_form
+from formateur.web.server.event_forms import AnyForm, filled_in, form_title, fuller_form
 from formateur.web.server.forms import MAX_SENTENCE, NewEvent, PageQuery
 from formateur.web.server.full_forms import FULL
 from formateur.web.server.inbox_page import InboxItem
@@ -94,6 +95,8 @@ class Tools:
         For each ruling that can be switched off, the sentence that does so and what it says.
     polled
         The parties of the poll form; empty if there is no such form.
+    rest_answers
+        If an election lacks seats: the address that previews it with each answer, by its words.
     original, correctable
         The event that is being corrected, and those to choose one from.
     doubt
@@ -132,6 +135,7 @@ class Tools:
     rejected_poll: Rejection | None = None
     preview: Preview | None = None
     rejected_event: Rejection | None = None
+    rest_answers: dict[str, str] = field(default_factory=dict)
     form: AnyForm | None = None
     original: Original | None = None
     correctable: Sequence[Original] = ()
@@ -217,6 +221,16 @@ class Tools:
     def takes_news(self) -> bool:
         """True if the open form is that of a note, which may lead the brief of its day."""
         return self.form is not None and self.form.kind.removeprefix(FULL) in NOTES
+
+    def ask_for_rest(self, question: SeatTotalError, event: str | TypedEvent, day: date) -> None:
+        """Offer each answer to the ``question`` that an ``event`` of a ``day`` has raised."""
+        self.rejected_event = Rejection(self.query.event, str(question))
+        if isinstance(event, str):
+            day = extract_date(event, day)[0]
+        for rest, text in question.answers.items():
+            shown, values = filled_in(with_rest(event, question, rest))
+            answered = replace(self, filled=values)
+            self.rest_answers[text] = answered.event_address(**shown, event="", day=str(day))
 
     def pledges_beside(self, tables: Sequence[Table]) -> dict[str, str]:
         """Return by id what each pledge says, unless a row of the page's ``tables`` drops it."""

@@ -17,6 +17,7 @@ from formateur.editing.corrections import (
     situation_before,
     successor_of,
 )
+from formateur.editing.elections import SeatTotalError
 from formateur.editing.form_values import as_form, as_full_form
 from formateur.editing.undo import user_events
 from formateur.editing.writing import FileDraft
@@ -316,6 +317,8 @@ class PlaceView:
             tools.preview = preview(propose(tools.file, event, query, day, self.today), event)
         except PossibleCorrectionError as doubt:
             tools.doubt = doubt
+        except SeatTotalError as question:
+            tools.ask_for_rest(question, event, day)
         except (FormateurError, OSError) as error:
             tools.reject_event(error)
 

@@ -1,0 +1,214 @@
+"""A table of results without its titles, and the seats that its columns give to each name."""
+
+import re
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from operator import itemgetter
+from statistics import median
+from typing import NamedTuple
+
+from formateur.errors import FormateurError
+from formateur.importers.results.result_cells import Sheet
+from formateur.syntax.seat_words import TOTAL, match_seat_word
+
+NO_NAME = "(no name)"  # for a row whose party's cell is empty
+MAX_TITLE_ROWS = 30
+NUMBER = re.compile(r"\(?[-+−–±]? ?\d[\d.,' ]*%?\)?")
+YEAR = re.compile(r"\b(?:19|20)\d\d\b")
+# "12", also with its change or the chamber's size behind it; or a mark for none.
+SEATS = re.compile(r"(\d{1,4})(?:\.0+)?\*?(?: ?\(.*\)| ?/ ?\d+| seats?)?|[-–—.]*|(?i:n/?a|nan)")
+
+
+class ResultColumns(NamedTuple):
+    """Which columns of a table hold the result, counted from 0.
+
+    Attributes
+    ----------
+    party, seats
+        The names of the parties, and their seats; None if each row is one member.
+    only
+        A column and a value, if only the rows that have it count, such as those of the elected.
+    """
+
+    party: int
+    seats: int | None
+    only: tuple[int, str] | None = None
+
+
+def parse_seats(cell: str) -> int | None:
+    """Return the seats in a cell, of which an empty one has 0; None if it holds something else.
+
+    Examples
+    --------
+    >>> [parse_seats(cell) for cell in ("12", "12 (+3)", "–", "12.5", "Seats")]
+    [12, 12, 0, None, None]
+    """
+    match = SEATS.fullmatch(cell)
+    return int(match[1] or 0) if match else None
+
+
+def is_number(cell: str) -> bool:
+    """Return whether a cell holds a figure of any kind."""
+    return bool(NUMBER.fullmatch(cell) or parse_seats(cell))
+
+
+@dataclass(frozen=True)
+class ResultTable:
+    """The ``rows`` of a table, each with a cell for each of its ``headings``, which may be empty.
+
+    Examples
+    --------
+    >>> table = ResultTable.of([["Final result"], ["List", "Seats"], ["A", "3"], ["B", "0"]])
+    >>> table.headings, table.count(ResultColumns(party=0, seats=1))
+    (['List', 'Seats'], Counter({'A': 3}))
+    """
+
+    headings: list[str]
+    rows: Sheet
+
+    @classmethod
+    def of(cls, sheet: Sheet) -> "ResultTable":
+        """Return the table in a sheet, which may have titles, and any rows of headings."""
+        sheet = _aligned(sheet)
+        heading_rows = _find_heading_rows(sheet)
+        headings = []
+        for index in range(len(sheet[0])):
+            parts = (sheet[row][index] for row in heading_rows)
+            headings.append(" ".join(filter(None, parts)))
+        return cls(headings, sheet[heading_rows.stop :])
+
+    @cached_property
+    def columns(self) -> list[list[str]]:
+        """The cells of each column."""
+        return [[*map(itemgetter(index), self.rows)] for index in range(len(self.headings))]
+
+    @property
+    def labels(self) -> list[str]:
+        """The heading of each column, or else its number."""
+        return [heading or f"column {number}" for number, heading in enumerate(self.headings, 1)]
+
+    def count(self, columns: ResultColumns) -> Counter[str]:
+        """Return the seats of each name that has any, in the order of the table.
+
+        Raises
+        ------
+        FormateurError
+            If a party's cell of seats has a figure that is no number of seats.
+        """
+        seats = Counter[str]()
+        for row in self._selected(columns):
+            name = row[columns.party]
+            if columns.seats is None:
+                is_note = len(row) > 2 and sum(map(bool, row)) == 1
+                if not is_note:
+                    seats[name or NO_NAME] += 1
+                continue
+            name = name or _first_words(row) or NO_NAME  # "Total" often stands further left
+            cell = row[columns.seats]
+            if number := parse_seats(cell):
+                seats[name] += number
+            elif number is None and is_number(cell) and match_seat_word(name) != TOTAL:
+                raise FormateurError(
+                    f"“{cell}” under “{self.labels[columns.seats]}” is no number of seats for "
+                    f"{name}; correct it, or choose another column"
+                )
+        return seats
+
+    def unread_rows(self, columns: ResultColumns) -> list[str]:
+        """Return the rows that `count` passes over, since they have words in place of seats."""
+        if columns.seats is None:
+            return []
+        rows = [row for row in self._selected(columns) if parse_seats(row[columns.seats]) is None]
+        return [", ".join(filter(None, row)) for row in rows]
+
+    def _selected(self, columns: ResultColumns) -> Sheet:
+        if columns.only is None:
+            return self.rows
+        index, value = columns.only
+        return [row for row in self.rows if row[index].casefold() == value.casefold()]
+
+    def describe(self, columns: ResultColumns) -> str:
+        """Say how the table is read."""
+        text = f"The parties are under “{self.labels[columns.party]}”, and "
+        if columns.seats is None:
+            text += "each row is one seat."
+        else:
+            text += f"their seats under “{self.labels[columns.seats]}”."
+        if columns.only:
+            text += (
+                f" Only rows with “{columns.only[1]}” under “{self.labels[columns.only[0]]}” count."
+            )
+        return text
+
+
+def transposed(sheet: Sheet) -> Sheet:
+    """Return a sheet with its columns as rows, and without its titles."""
+    sheet = _aligned(sheet)
+    rows = [row for row in sheet if sum(map(bool, row)) > 1]
+    return [[*column] for column in zip(*rows, strict=True) if any(column)]
+
+
+def find_total(seats: Counter[str]) -> str | None:
+    """Return the name that has as many seats as three or more others together, if there is one."""
+    parts = {name: won for name, won in seats.items() if match_seat_word(name) != TOTAL}
+    for name, won in parts.items():
+        if 2 * won == sum(parts.values()) and (len(parts) > 3 or name == NO_NAME):
+            return name
+    return None
+
+
+def _first_words(row: Sequence[str]) -> str:
+    return next((cell for cell in row if cell and not is_number(cell)), "")
+
+
+def _aligned(sheet: Sheet) -> Sheet:
+    """Return the rows of a ``sheet`` in one length.
+
+    A table that is copied from a page often has a cell for each colour, without a heading.
+    """
+    first = next((len(row) for row in sheet if len(row) > 1), 0)
+    rows = [row[1:] if len(row) == first + 1 and not row[0] else row for row in sheet]
+    width = max(map(len, rows))
+    return [row + [""] * (width - len(row)) for row in rows]
+
+
+def _find_heading_rows(sheet: Sheet) -> range:
+    """Return the rows of a ``sheet`` with its headings; if it has none, where its titles end."""
+    filled = [sum(map(bool, row)) for row in sheet]
+    first = next(row for row, cells in enumerate(filled) if cells > 2 or 2 * cells > median(filled))
+    numeric = []
+    for index, column in enumerate(zip(*sheet[first:], strict=True)):
+        if 2 * sum(map(is_number, column)) >= sum(map(bool, column)) > 0:
+            numeric.append(index)
+    if not numeric:  # a list of members, whose first row is one of them if its party comes again
+        is_member = any(
+            column[0] and column[0] in column[1:] for column in zip(*sheet[first:], strict=True)
+        )
+        return range(first, first if is_member else first + 1)
+    last = min(MAX_TITLE_ROWS, len(sheet) - 1)
+    found = [row for row in range(first, last) if _is_heading(sheet[row], sheet[row + 1], numeric)]
+    if not found:
+        return range(first, first)
+    start = max(found, key=filled.__getitem__)
+    stop = start + 1
+    while stop in found:
+        stop += 1
+    while start - 1 in found:
+        start -= 1
+    return range(start, stop)
+
+
+def _is_heading(row: Sequence[str], below: Sequence[str], numeric: Sequence[int]) -> bool:
+    """Return whether a ``row`` has mostly words or years in the columns that are ``numeric``."""
+    words = figures = 0
+    for index in numeric:
+        cell = row[index]
+        if YEAR.fullmatch(cell) and not YEAR.fullmatch(below[index]):
+            words += 1
+        elif is_number(cell):
+            figures += 1
+        elif parse_seats(cell) is None:
+            words += 1
+    return words > figures

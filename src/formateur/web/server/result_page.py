@@ -1,0 +1,194 @@
+"""The page on which an editor pastes or uploads a result, and confirms its columns and parties.
+
+It keeps nothing between requests: an uploaded table comes back as text in the form. Once the list
+is confirmed, it leads to the form "An election", filled in and previewed.
+"""
+
+from dataclasses import dataclass, field
+from datetime import date
+from hashlib import sha256
+from http import HTTPStatus
+from urllib.parse import urlencode
+
+from formateur.editing.elections import elected_chamber
+from formateur.editing.match_list import ListedName, MatchList
+from formateur.editing.party_matching import LEFT_OUT, PartyMatcher
+from formateur.errors import FormateurError
+from formateur.formatting import capitalize
+from formateur.importers.results.result_cells import as_text
+from formateur.importers.results.result_columns import (
+    NoSeatsError,
+    propose_columns,
+    selectable_values,
+)
+from formateur.importers.results.result_entry import election_of, list_matches, read_sheet
+from formateur.importers.results.result_table import ResultColumns, ResultTable
+from formateur.storage.party_aliases import NEW_PARTY, save_aliases
+from formateur.storage.polities import library_polity
+from formateur.syntax.seat_words import INDEPENDENT, NOT_CALLED, VACANT
+from formateur.web.render import render, templates
+from formateur.web.server.event_forms import PREFIX, filled_in
+from formateur.web.server.forms import MAX_TABLE_TEXT, PastedResult
+from formateur.web.server.replies import Reply, redirect
+from formateur.web.server.routing import Target
+from formateur.web.server.security import MAX_ADDRESS
+from formateur.web.server.tools import describe_error
+
+ROOM_FOR_FORM = 4000  # bytes of an address, for the other fields of the form "An election"
+BY_ROWS = "rows"  # in place of the column of seats
+NO_PARTY_CHOICES = {
+    NEW_PARTY: "A new party",
+    INDEPENDENT: "Independents",
+    VACANT: "Vacant",
+    NOT_CALLED: "Not yet called",
+    LEFT_OUT: "Leave out: a total, or no seats",
+}
+
+
+@dataclass
+class ResultPage:
+    """What ``result.html.j2`` shows: the ``form`` as it was sent, and how far it could be read."""
+
+    target: Target
+    form: PastedResult
+    table: ResultTable | None = None
+    columns: ResultColumns | None = None
+    matches: MatchList | None = None
+    refusal: str = ""
+    selections: dict[str, str] = field(default_factory=dict)
+    no_party_choices = NO_PARTY_CHOICES
+    by_rows = BY_ROWS
+
+    def show(self) -> Reply:
+        """Return the page."""
+        templates().globals.update(url=None)  # it is on no public site
+        html = render(
+            "result.html.j2",
+            in_site=True,
+            title=f"An election result for {self._place_name()}",
+            description="Names and seats are enough, and so is one row for each elected member.",
+            result=self,
+        )
+        return Reply(html, HTTPStatus.UNPROCESSABLE_ENTITY if self.refusal else HTTPStatus.OK)
+
+    def answer(self, upload: bytes | None, today: date) -> Reply:
+        """Read the table; lead on to its preview if the editor confirms what they were shown."""
+        try:
+            situation = self.target.file.open().on(min(self.form.day or today, today))
+            matches = self._read(upload, PartyMatcher.remembering(situation))
+            if self.form.is_confirmed and self.form.shown == self.digest:
+                return self._lead_on(matches)
+        except (FormateurError, OSError) as error:
+            self.refusal = describe_error(error)
+        return self.show()
+
+    def _place_name(self) -> str:
+        file = self.target.file
+        return library_polity(file.place).name if file.is_overlay else file.place
+
+    def _read(self, upload: bytes | None, matcher: PartyMatcher) -> MatchList:
+        form = self.form
+        if upload is None:
+            sheet = read_sheet(form.text.encode(errors="replace"), "the table", matcher)
+        else:
+            sheet = read_sheet(upload, "the file", matcher)
+            if len(as_text(sheet).encode()) > MAX_TABLE_TEXT:
+                raise FormateurError(
+                    "the table is too large; delete the columns that are not needed"
+                )
+            self.form = form.model_copy(update={"text": as_text(sheet)})
+        self.table = table = ResultTable.of(sheet)
+        self.selections = _selections(table)
+        self.columns = self._chosen_columns(table)
+        try:
+            self.columns = self.columns or propose_columns(table, matcher)
+        except NoSeatsError as error:
+            self.form = self.form.model_copy(update={"party": error.party})
+            raise
+        self.matches = matches = list_matches(table, self.columns, matcher)
+        answers = dict(zip(form.name, form.holder, strict=False))
+        for item in matches.items:
+            if answers.get(item.name, "") not in ("", self.choice_of(item)):
+                matches.state(item, answers[item.name])
+        return matches
+
+    def _chosen_columns(self, table: ResultTable) -> ResultColumns | None:
+        """Return the columns that the editor has chosen, unless that was in another ``table``."""
+        form, numbers = self.form, [str(index) for index in range(len(table.headings))]
+        if form.layout != self.layout or str(form.party) not in numbers:
+            return None
+        if form.seats not in (*numbers, BY_ROWS):
+            return None
+        only = None
+        if form.only in self.selections:
+            index, _, value = form.only.partition("=")
+            only = int(index), value
+        return ResultColumns(form.party, None if form.seats == BY_ROWS else int(form.seats), only)
+
+    def _lead_on(self, matches: MatchList) -> Reply:
+        form = self.form
+        shown, values = filled_in(election_of(matches))
+        if not (form.day and form.source):
+            raise FormateurError("give the day of the result, and where you read it")
+        query = form.model_dump(
+            include={"source", "day", "replaces", "item"}, exclude_defaults=True
+        )
+        query |= shown | {PREFIX + name: given for name, given in values.items()}
+        address = f"{self.target.name}.html?{urlencode(query, doseq=True)}#server-add"
+        if len(address) > MAX_ADDRESS - ROOM_FOR_FORM:
+            raise FormateurError("the new parties' names are too long; shorten them in the table")
+        matches.settle()
+        if aliases := matches.aliases():
+            save_aliases(matches.matcher.situation.polity.id, aliases)
+        return redirect(address)
+
+    # --- for the template
+
+    @property
+    def layout(self) -> str:
+        """A digest of the table's headings: a newer count keeps the columns that were chosen."""
+        return _digest(self.table and self.table.headings)
+
+    @property
+    def digest(self) -> str:
+        """A digest of the names and seats that are listed."""
+        return _digest(self.matches and [(item.name, item.seats) for item in self.matches.items])
+
+    def choice_of(self, item: ListedName) -> str:
+        """Return the value of the option that stands for the match of an ``item``."""
+        if item.match.holder == NEW_PARTY and item.match.name == "Independents":
+            return INDEPENDENT
+        return item.match.holder or ""
+
+    def party_choices(self, matches: MatchList) -> dict[str, dict[str, str]]:
+        """Return the names of the parties to choose from by id, in groups with a heading."""
+        matcher = matches.matcher
+        seats = elected_chamber(matcher.situation).parties
+        matched = {item.match.holder for item in matches.items}
+        seated, others = {}, {}
+        for key, party in sorted(matcher.parties.items(), key=lambda item: item[1].label.lower()):
+            name = party.name if party.name == party.label else f"{party.label} ({party.name})"
+            if key in seats:
+                seated[key] = capitalize(name)
+            elif key in matched or matcher.situation.party_names.exists(key):
+                others[key] = capitalize(name)
+        return {"In parliament": seated, "Also on record": others}
+
+    def totals(self, matches: MatchList) -> tuple[int, int]:
+        """Return the seats that are listed and not left out, and the size of the chamber."""
+        total = sum(item.seats for item in matches.items if item.match.holder != LEFT_OUT)
+        return total, elected_chamber(matches.matcher.situation).whole.members
+
+
+def _selections(table: ResultTable) -> dict[str, str]:
+    """Return the ways to select rows of a ``table``, as ``COLUMN=VALUE``, each with its label."""
+    by_column = {index: selectable_values(table, index) for index in range(len(table.headings))}
+    selections = {}
+    for index in sorted(by_column, key=lambda index: len(by_column[index])):
+        for value in by_column[index]:
+            selections[f"{index}={value}"] = f"{table.labels[index]}: {value}"
+    return selections
+
+
+def _digest(value: object) -> str:
+    return sha256(repr(value).encode()).hexdigest()[:16]

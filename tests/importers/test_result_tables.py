@@ -1,0 +1,196 @@
+"""Tables of results in the layouts of real files. All figures are invented."""
+
+import io
+import sys
+import zipfile
+from pathlib import Path
+
+import pytest
+
+import formateur as fm
+from formateur.cli import run
+from formateur.editing.party_matching import PartyMatcher
+from formateur.errors import FormateurError
+from formateur.importers.results.result_cells import as_text, read_sheets
+from formateur.importers.results.result_columns import propose_columns
+from formateur.importers.results.result_entry import list_matches, read_sheet
+from formateur.importers.results.result_table import ResultTable
+from formateur.record.catalog.library import user_record
+from formateur.storage.party_aliases import read_aliases
+
+pytestmark = pytest.mark.past_record
+Captured = pytest.CaptureFixture[str]
+DAY = "2025-12-14"
+SEATS = {"fpo": 70, "ovp": 60, "spo": 53}
+MEMBERS = ["FPÖ"] * 70 + ["ÖVP"] * 60 + ["SPÖ"] * 53
+
+
+@pytest.fixture(autouse=True)
+def _home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("FORMATEUR_HOME", str(tmp_path))
+    monkeypatch.chdir(tmp_path)
+
+
+def seats_in(content: str | bytes) -> dict[str, int]:
+    matcher = PartyMatcher(fm.load("Austria").on(DAY))
+    sheet = read_sheet(content.encode() if isinstance(content, str) else content, "it", matcher)
+    assert read_sheet(as_text(sheet).encode(), "it", matcher) == sheet  # as the page sends it back
+    table = ResultTable.of(sheet)
+    return list_matches(table, propose_columns(table, matcher), matcher).results()
+
+
+def workbook(*sheets: dict[str, str | int]) -> bytes:
+    """Return an Excel file with the cells of each sheet, by their places."""
+    content, main = io.BytesIO(), "http://schemas.openxmlformats.org/spreadsheetml/2006/main"
+    kinds = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
+    listed = links = ""
+    with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as file:
+        for number, sheet in enumerate(sheets, 1):
+            cells = ""
+            for place, value in sheet.items():
+                kind = "n" if isinstance(value, int) else "str"
+                cells += f'<row r="{place.lstrip("ABDFX")}"><c r="{place}" t="{kind}"><v>{value}</v></c></row>'
+            file.writestr(
+                f"xl/worksheets/{number}.xml",
+                f'<worksheet xmlns="{main}"><sheetData>{cells}</sheetData></worksheet>',
+            )
+            listed += f'<sheet name="S{number}" sheetId="{number}" r:id="r{number}"/>'
+            links += f'<Relationship Id="r{number}" Type="{kinds}/worksheet" Target="worksheets/{number}.xml"/>'
+        file.writestr(
+            "xl/workbook.xml",
+            f'<workbook xmlns="{main}" xmlns:r="{kinds}"><sheets>{listed}</sheets></workbook>',
+        )
+        file.writestr("xl/_rels/workbook.xml.rels", f"<Relationships>{links}</Relationships>")
+        book = f'<Relationship Id="r" Type="{kinds}/officeDocument" Target="xl/workbook.xml"/>'
+        file.writestr("_rels/.rels", f"<Relationships>{book}</Relationships>")
+    return content.getvalue()
+
+
+def lines(heading: str, row: str) -> str:
+    return "\n".join([heading, *(row.format(n=n, party=party) for n, party in enumerate(MEMBERS))])
+
+
+LAYOUTS = {
+    "bare": "FPÖ,70\nÖVP,60\nSPÖ,53",
+    "prose": "FPÖ: 70\nAustrian People's Party 60\nSPÖ – 53",
+    "prose with votes": "FPÖ 1,900,000 38.2% 70 (+13)\nÖVP 1,600,000 33% 60 (+9)\nSPÖ 1,400,000 28.8% 53 (+12)",
+    "names with letters": "\ufeffParty,Won,Party_ID\nFreedom Party of Austria - FPÖ,70,1\nÖVP (Austrian People's Party),60,2\nSPÖ,53,180",
+    "titles and a total": "Wahl 2025, Endergebnis\nStand;15.12.2025\n\nPartei;Stimmen;%;Mandate\nFPÖ;1.900.000;38,2;70\nÖVP;1.600.000;33,0;60\nSPÖ;1.400.000;28,8;53\nBIER;900;0,0;-\nInsgesamt;4.900.900;100;183\nQuelle: BMI".encode("cp1252"),
+    "a total without a name": "Lista|Miejsca\nFPÖ|70\nÖVP|60\nSPÖ|53\n|183",
+    "two years": "Party,2024,2025\nFPÖ,80,70\nÖVP,51,60\nSPÖ,52,53",
+    "two rows of headings": "Party\tSeats\t\t\n\tDistrict\tList\tAll\nFPÖ\t40\t30\t70\nÖVP\t30\t30\t60\nSPÖ\t23\t30\t53".encode("utf-16"),
+    "copied from a page": "Party\tVotes\t%\tSeats\t+/–\n\tFPÖ[a]\t1,900\t38.2\t70\t+13\n\tÖVP\t1,600\t33.0\t60\t+9\n\tSPÖ\t1,400\t28.8\t53\tNew\nTotal\t4,900\t100\t183\t0",
+    "a column for each party": ",FPÖ,ÖVP,SPÖ\nVotes,19000,16000,14000\nSeats,70,60,53",
+    "regions": "Land,Partei,Mandate\nOst,FPÖ,30\nOst,ÖVP,30\nOst,SPÖ,30\nWest,FPÖ,40\nWest,ÖVP,30\nWest,SPÖ,23",
+    "regions and the whole": "Land,Partei,Mandate\nOst,FPÖ,30\nOst,ÖVP,30\nOst,SPÖ,3\nWest,FPÖ,40\nWest,ÖVP,30\nWest,SPÖ,50\nBund,FPÖ,70\nBund,ÖVP,60\nBund,SPÖ,53",
+    "several elections": "year,party,seats\n2024,FPÖ,80\n2024,ÖVP,51\n2024,SPÖ,52\n2025,FPÖ,70\n2025,ÖVP,60\n2025,SPÖ,53",
+    "members": lines("Members elected\nNo,Name,Second party,Party,Votes", "{n},Member {n}x,NEOS,{party},9{n}00"),
+    "members without headings": lines("", "Member {n}x;{party}"),
+    "only their parties": "\n".join(MEMBERS),
+    "parties behind the names": lines("District,Elected Candidate", 'Seat {n}x,"Sample, Ann{n} {party}"'),
+    "parties in brackets": lines("District,Member", "Seat {n}x,Ann Sample{n} ({party})"),
+    "one line": "FPÖ 70, ÖVP 60, SPÖ 53",
+    "a row for each figure": "List;Field;Value\nFPÖ;Votes;19000\nFPÖ;Seats;70\nÖVP;Votes;16000\nÖVP;Seats;60\nSPÖ;Votes;14000\nSPÖ;Seats;53",
+    "the whole and a small part": "Area,Party,Seats\nAll,FPÖ,70\nAll,ÖVP,60\nAll,SPÖ,53\nWest,FPÖ,1\nWest,ÖVP,2\nWest,SPÖ,1",
+    "long names": "Committee,Seats\nCommittee of the Social Democratic Party of Austria,53\nFPÖ/Parti de la liberté,70\nÖVP,60",
+    "candidates": lines("Name,Party,Votes,Elected", "A{n}x,{party},900,Y\nB{n}x,NEOS,800,N"),
+    "workbook": workbook({"A1": "Notes"}, {"A1": "Result", "A3": "FPÖ", "B3": 70, "A4": "ÖVP", "B4": 60, "A5": "SPÖ", "B5": 53}),
+}  # fmt: skip
+
+
+@pytest.mark.usefixtures("parser_in_process")
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_a_table_is_read_as_it_comes(layout: str) -> None:
+    assert seats_in(LAYOUTS[layout]) == SEATS
+
+
+@pytest.mark.usefixtures("parser_in_process")
+@pytest.mark.parametrize(
+    ("table", "seats"),
+    [
+        ("Party,Votes,Seats\nFPÖ,90,20\nÖVP,93,10", {"fpo": 20, "ovp": 10}),
+        ("FPÖ,20\nIndependent,2\nUndeclared,161", {"fpo": 20, "independent": 2, "not yet called": 161}),
+        ("FPÖ,90\nÖVP,40\nSPÖ,30\nNEOS,20", {"fpo": 90, "ovp": 40, "spo": 30, "neos": 20}),
+    ],
+)  # fmt: skip
+def test_a_count_need_not_fill_the_chamber(table: str, seats: dict[str, int]) -> None:
+    assert {name.lower(): won for name, won in seats_in(table).items()} == seats
+
+
+@pytest.mark.usefixtures("parser_in_process")
+@pytest.mark.parametrize(
+    ("table", "message"),
+    [
+        ("Party,Votes\nFPÖ,100\nÖVP,83", "has votes, but no seats"),
+        ("Wahl\nNr;Gebiet;FPÖ;;ÖVP;\n;;Stimmen;%;Stimmen;%\n;zu;neu;alt;neu;alt\n1;Nord;51200;50;51200;50", "has votes, but no seats"),
+        (lines("Name,Party,Votes", "A{n}x,{party},900\nB{n}x,NEOS,800"), "has votes, but no seats"),
+        ("Party,Share\nFPÖ,55\nÖVP,45", "seems to have no seats"),
+        ("Party,Seats\nFPÖ,100\nÖVP,8.3", "“8.3” under “Seats” is no number of seats for ÖVP"),
+        (" \n,,\n", "is empty"),
+        (b"\x00\x01\x02\x03\x04", "no table"),
+    ],
+)  # fmt: skip
+def test_what_is_no_result_is_told_so(table: str | bytes, message: str) -> None:
+    with pytest.raises(FormateurError, match=message):
+        seats_in(table)
+
+
+@pytest.mark.parametrize(
+    "content",
+    [workbook({"A1": "x", "XFD1048576": 1}), b"PK\x03\x04 and no more", b"a,1\n" * 600_000],
+    ids=["a vast sheet", "a damaged file", "a large file"],
+)
+def test_an_upload_is_parsed_within_limits(content: bytes) -> None:
+    with pytest.raises(FormateurError, match=r"cannot be read|more than 2 MB"):
+        read_sheets(content, "the file", "cp1252")
+
+
+TABLE = "Party,Won,Ahead\nFreedom - FP,70,1\nÖVP,60,2\nSPÖ,50,3\nLizard League - LL,3,4\n"
+
+
+def update(*options: str, table: str = TABLE) -> int:
+    Path("result.csv").write_text(table, "utf-8")
+    return run(["update", "Austria", "--from", "result.csv", *options])
+
+
+def seats_kept() -> dict[str, int]:
+    return dict(fm.load("Austria").on(DAY).composition().parties)
+
+
+@pytest.mark.usefixtures("parser_in_process")
+class TestCommandLine:
+    def test_a_terminal_asks_for_the_day_the_columns_and_one_list(
+        self, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        monkeypatch.setattr(sys, "stdin", io.StringIO(f"{DAY}\n\n1=FPÖ\n4=NEOZ\n4=NEOS\n\ny\n"))
+        monkeypatch.setattr(sys.stdin, "isatty", lambda: True)
+        assert update() == 0
+        assert seats_kept() == {"fpo": 70, "ovp": 60, "spo": 50, "neos": 3}
+        assert read_aliases("austria") == {"Freedom - FP": "fpo", "Lizard League - LL": "neos"}
+        user_record("austria").unlink()
+        assert update("--date", DAY, "--yes") == 0
+
+    def test_without_a_terminal_nothing_is_guessed(self, capsys: Captured) -> None:
+        assert update("--yes") == 2
+        assert "add --date" in capsys.readouterr().err
+        assert update("--yes", "--date", DAY) == 1
+        assert "?  4. Lizard League - LL (3): a new party" in capsys.readouterr().out
+        assert not user_record("austria").exists()
+
+    def test_options_answer_beforehand(self) -> None:
+        options = ["--column", "Ahead=seats", "--party", "*=new", "--party", "Freedom - FP=FPÖ"]
+        assert update("--yes", "--date", DAY, *options, "--rest", "vacant", "--provisional") == 0
+        assert seats_kept() == {"fpo": 1, "ovp": 2, "spo": 3, "lizard_league": 4}
+        assert fm.load("Austria").added[-1].what.provisional
+
+    def test_a_star_takes_no_name_that_resembles_a_party(self) -> None:
+        own = f"country,party,members,seats,election\nAustria,Freedom Party of Austria - FPÖ,183,100,{DAY}\n"
+        own += f"Austria,Party of Freedom,183,80,{DAY}\nAustria,Lizards,183,3,{DAY}"
+        assert update("--party", "*=new", "--yes", table=own) == 1
+        assert update("--party", "*=new", "--yes", "--anyway", table=own) == 0
+        assert seats_kept() == {"fpo": 180, "lizards": 3}
+
+    def test_members_with_a_day_are_not_taken_for_polls(self) -> None:
+        table = lines("Date,Name,Party", "2025-12-14,Member {n}x,{party}")
+        assert update("--yes", "--date", DAY, table=table) == 0
+        assert seats_kept() == SEATS
