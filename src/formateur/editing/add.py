@@ -162,82 +162,131 @@ def propose_event(
     """
     if day > today:
         raise FormateurError(f"{day} is still to come; correct the date, or assume it with --if")
-    given_keys = {key: value for key, value in (extra_keys or {}).items() if value is not None}
+    request = _EventRequest(
+        previous.draft if previous else FileDraft.open(name, overlay),
+        source,
+        {key: value for key, value in (extra_keys or {}).items() if value is not None},
+        new_lists or {},
+        ends,
+        is_new=is_new,
+        is_replacement=bool(replaces),
+    )
+    corrected = find_original(request.draft, replaces) if replaces else None
+    return _propose_or_suggest(partial(request.propose, day, original=corrected), sentence)
 
-    answered_lists = [*(new_lists or ())]
-    if isinstance(sentence, ElectionResult):
-        answered_lists += sentence.new_lists or ()
-    first_draft = previous.draft if previous else FileDraft.open(name, overlay)
 
-    def propose_on(
-        draft: FileDraft,
+@dataclass(frozen=True)
+class _EventRequest:
+    """All that `propose_event` is told beside the event and its day."""
+
+    draft: FileDraft
+    source: Mapping[str, str | None]
+    given_keys: Mapping[str, str]
+    new_lists: Mapping[str, str]
+    ends: Collection[str]
+    is_new: bool
+    is_replacement: bool
+
+    def propose(
+        self,
         day: date,
         sentence: str | TypedEvent,
         original: Original | None,
         *,
         is_count: bool = False,
     ) -> Proposal:
-        before = situation_before(draft, original, day) if original else draft.on(day)
-        if original:
-            before = _without_misspelt(sentence, before, draft, original)
+        """Return the proposal; with ``is_count``, a result is a newer count of the last one."""
+        before = self.draft.on(day) if original is None else self._before(original, day, sentence)
         wording, parsed = _interpret(sentence, before)
-        parsed = _awaiting_oath(place_new_lists(parsed, new_lists or {}, before), before, original)
-        unplaced = _unanswered_lists(parsed, answered_lists, before)
+        parsed = _awaiting_oath(place_new_lists(parsed, self.new_lists, before), before, original)
+        unplaced = _unanswered_lists(parsed, self._answered_lists(sentence), before)
         if is_count or is_next_count(parsed.events[0], before, original):
             parsed = as_newer_count(parsed, before)
         is_complete = isinstance(sentence, RecordEvent)
-        if not (original or is_complete):
-            parsed = complete_government(parsed, before)
-        if not original:
-            parsed = complete_tenure(parsed, before)
-        if not replaces:
-            parsed = _beside_earlier_deal(draft, parsed, before, is_new=is_new)
-        source_id, new_source = _resolve_source(draft.sources_on(day), day, source)
-        # Merging may have renamed or left out what the file has.
-        taken = [item.get("commits", item).get("id") for item in draft.written if not original]
-        entries = [
-            explicit_entry(wording, event, given_keys, before, taken) for event in parsed.events
-        ]
-        events = [{**entry, "sources": [source_id]} for entry in entries]
-        addition = Addition(events, *_definitions(parsed, before), new_source)
+        if original is None:
+            parsed = self._completed(parsed, before, is_complete=is_complete)
+        addition = self._addition(wording, parsed, before, original)
         notes: list[str] = []
         if original is None:
             is_repeat = bool(_duplicates(parsed, {}, before))  # that corrects nothing
-            _refuse_possible_correction(draft, parsed, day, is_new=is_new or is_repeat)
+            _refuse_possible_correction(self.draft, parsed, day, is_new=self.is_new or is_repeat)
         elif is_recount(original, build_event(parsed.events[0], day)):
-            return propose_on(draft, day, sentence, None, is_count=True)
+            return self.propose(day, sentence, None, is_count=True)
         elif is_later_deal(original, build_event(parsed.events[0], day)):
-            return propose_on(draft, day, sentence, None)  # the replay ends the earlier one
+            return self.propose(day, sentence, None)  # the replay ends the earlier one
         else:
-            keep_implied_terms(events, parsed.events, original, before)
+            keep_implied_terms(addition.events, parsed.events, original, before)
             addition, notes = as_correction(addition, original, before, is_complete=is_complete)
             parsed = _as_written(parsed, addition)
-        hints = [*parsed.notes, *_open_ended_hints(parsed, given_keys, before), *notes]
+        hints = (*parsed.notes, *_open_ended_hints(parsed, self.given_keys, before), *notes)
+        checked = self._checked(addition, parsed, before, original)
+        return replace(checked, hints=(*hints, *checked.hints), unplaced=unplaced)
+
+    def _before(self, original: Original, day: date, sentence: str | TypedEvent) -> Situation:
+        """Return the situation in which a ``sentence`` that corrects an ``original`` is read."""
+        before = situation_before(self.draft, original, day)
+        return _without_misspelt(sentence, before, self.draft, original)
+
+    def _answered_lists(self, sentence: str | TypedEvent) -> list[str]:
+        """Return the names of the new lists on whose politics the user has said something."""
+        if isinstance(sentence, ElectionResult):
+            return [*self.new_lists, *(sentence.new_lists or ())]
+        return [*self.new_lists]
+
+    def _completed(
+        self, parsed: ParsedSentence, before: Situation, *, is_complete: bool
+    ) -> ParsedSentence:
+        """Return a further event with what its report leaves out, and the record knows."""
+        if not is_complete:
+            parsed = complete_government(parsed, before)
+        parsed = complete_tenure(parsed, before)
+        if self.is_replacement:
+            return parsed
+        return _beside_earlier_deal(self.draft, parsed, before, is_new=self.is_new)
+
+    def _addition(
+        self, wording: str, parsed: ParsedSentence, before: Situation, original: Original | None
+    ) -> Addition:
+        """Return the events as the file will have them, with their source and whoever is new."""
+        day, draft = before.day, self.draft
+        source_id, new_source = _resolve_source(draft.sources_on(day), day, self.source)
+        # Merging may have renamed or left out what the file has.
+        taken = [item.get("commits", item).get("id") for item in draft.written if not original]
+        events = []
+        for event in parsed.events:
+            entry = explicit_entry(wording, event, self.given_keys, before, taken)
+            events.append({**entry, "sources": [source_id]})
+        return Addition(events, *_definitions(parsed, before), new_source)
+
+    def _checked(
+        self,
+        addition: Addition,
+        parsed: ParsedSentence,
+        before: Situation,
+        original: Original | None,
+    ) -> Proposal:
+        """Return the proposal of an ``addition`` that fits the record, with its consequences."""
         try:
-            checked, doubts = _check_with_endings(draft, addition, day, ends)
+            checked, doubts = _check_with_endings(self.draft, addition, before.day, self.ends)
         except RecordError as error:
             raise _quote_record(error.problems, parsed, before) from None
-        duplicates = () if original else _duplicates(parsed, given_keys, before)
+        duplicates = () if original else _duplicates(parsed, self.given_keys, before)
+        hints = (
+            *_office_hints(parsed, checked),
+            *describe_staying(checked.before, checked.after),
+            *_ending_hints(checked),
+            *_new_warnings(checked.before, checked.after),
+        )
         return Proposal(
             checked.draft,
             checked.before,
             checked.after,
             parsed.describe(before),
-            (
-                *hints,
-                *_office_hints(parsed, checked),
-                *describe_staying(checked.before, checked.after),
-                *_ending_hints(checked),
-                *_new_warnings(checked.before, checked.after),
-            ),
+            hints,
             (*parsed.doubts, *(duplicates or checked.objections)),
             original,
-            unplaced,
-            tuple(doubt for doubt in doubts if doubt.id not in ends),
+            in_doubt=tuple(doubt for doubt in doubts if doubt.id not in self.ends),
         )
-
-    corrected = find_original(first_draft, replaces) if replaces else None
-    return _propose_or_suggest(partial(propose_on, first_draft, day, original=corrected), sentence)
 
 
 def _propose_or_suggest(

@@ -211,7 +211,7 @@ def is_recount(original: Original, event: Event) -> bool:
 
 
 def keep_implied_terms(
-    entries: list[Data], given: Sequence[Data], original: Original, situation: Situation
+    entries: Sequence[Data], given: Sequence[Data], original: Original, situation: Situation
 ) -> None:
     """Let the ``entries`` of a correction mean what the ``original`` meant by leaving a key out.
 

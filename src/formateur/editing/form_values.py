@@ -12,6 +12,7 @@ from formateur.editing.field_types import written_fields
 from formateur.editing.reference_names import ReferenceNames
 from formateur.errors import FormateurError
 from formateur.record import events
+from formateur.record.derived.election_counts import count_of, is_newer_count
 from formateur.record.model.event import EventBody
 from formateur.record.polity import Situation
 from formateur.syntax.parser import build_event, drop_none
@@ -74,7 +75,10 @@ def _readings(
         try:
             candidate = TYPED_EVENT.validate_python(drop_none(data))
             parsed = candidate.interpret(situation)
-            read = build_event(parsed.events[0], situation.day).what
+            first = parsed.events[0]
+            if is_newer_count(event) and "election" in first:  # as its entry is stored
+                first = {"count": count_of(first["election"])}
+            read = build_event(first, situation.day).what
         except (FormateurError, ValidationError):
             continue
         if len(parsed.events) > 1 or read.KEY != event.KEY or parsed.parties:

@@ -10,7 +10,7 @@ from typing import Any
 
 from formateur.editing.corrections import Original
 from formateur.formatting import format_date
-from formateur.record.derived.election_counts import FIGURES, is_newer_count
+from formateur.record.derived.election_counts import FIGURES, count_of, is_newer_count
 from formateur.record.events import Election, SeatsHeld
 from formateur.record.events.seats import MAX_COUNTING_DAYS
 from formateur.record.model.event import Subject
@@ -47,12 +47,6 @@ def is_next_count(event: Data, situation: Situation, original: Original | None) 
     return bool(last.not_called or last.provisional or not last.seats)
 
 
-def count_of(election: Data) -> Data:
-    """Return the fields of the ``count`` that gives an ``election``'s figures as a newer count."""
-    figures = {key: value for key, value in election.items() if key in ("members", *FIGURES)}
-    return {**figures, "as_elected": True}
-
-
 def as_newer_count(parsed: ParsedSentence, situation: Situation) -> ParsedSentence:
     """Return an election's result as a newer count of the last election; any other as it is."""
     result, election = parsed.events[0].get("election"), situation.basis.get(Subject.ELECTION)
@@ -64,4 +58,7 @@ def as_newer_count(parsed: ParsedSentence, situation: Situation) -> ParsedSenten
         remarks.append("A count has no first sitting; to set that day, correct the election.")
     others = {key: value for key, value in parsed.events[0].items() if key != "election"}
     count = {"count": count_of(result), **others}
-    return replace(parsed, events=(count,), remarks=(*parsed.remarks, *remarks))
+    # A joint list that an earlier count has formed is not formed again.
+    names = [bloc.name for bloc in situation.blocs.values()]
+    blocs = [event for event in parsed.events[1:] if event["bloc"]["name"] not in names]
+    return replace(parsed, events=(count, *blocs), remarks=(*parsed.remarks, *remarks))

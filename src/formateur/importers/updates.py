@@ -30,7 +30,6 @@ from typing import NamedTuple
 from formateur.editing.change_log import AT_COMMAND_LINE, Author
 from formateur.editing.corrections import as_correction, originals_on
 from formateur.editing.elections import joint_seats, set_aside_unheld, with_aftermath
-from formateur.editing.newer_counts import count_of
 from formateur.editing.table_rows import Row
 from formateur.editing.writing import (
     Addition,
@@ -43,6 +42,7 @@ from formateur.editing.writing import (
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import capitalize, format_date, join_list
 from formateur.importers.row_names import RowNames, cell_error
+from formateur.record.derived.election_counts import count_of
 from formateur.record.derived.party_sizes import is_chamber_pending
 from formateur.record.events import Election
 from formateur.record.events.governments import DueDate, Scheduled

@@ -27,7 +27,7 @@ from formateur.editing.field_types import (
 )
 from formateur.editing.form_values import as_form, as_full_form
 from formateur.editing.reference_names import ReferenceNames
-from formateur.editing.typed_events import TypedEvent
+from formateur.editing.typed_events import ElectionResult, TypedEvent
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, UnknownNameError
 from formateur.record.model.event import Entry, Event, EventBody
@@ -301,3 +301,21 @@ def refusal_of(form: AnyForm) -> FormateurError | None:
     except FormateurError as error:
         return error
     return None
+
+
+@pytest.mark.costly
+def test_a_count_of_election_night_is_corrected_in_the_form_that_entered_it() -> None:
+    source, days = {"url": "https://example.org/report"}, (date(2026, 12, 5), date(2026, 12, 6))
+    for day, seats in zip(days, (70, 76), strict=True):
+        sentence = f"Election: Labor {seats}, Dawn 40, not yet called {110 - seats}"
+        propose_event("australia", day, sentence, source, today=TODAY).write()
+    draft = FileDraft.open("australia")
+    for day in days:
+        original = find_original(draft, str(day))
+        before = situation_before(draft, original, day)
+        sent = through_browser(as_form(original.event.what, before), before)
+        assert isinstance(sent, ElectionResult)
+        again = propose_event("australia", day, sent, source, today=TODAY, replaces=str(day))
+        assert [item | {"entered": None} for item in again.draft.written] == [
+            item | {"entered": None} for item in draft.written
+        ]

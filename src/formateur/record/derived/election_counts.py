@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from formateur.constitution.procedure import Procedure
 from formateur.record.events import Election, SeatsHeld
@@ -20,6 +20,12 @@ class HeldElection(NamedTuple):
     entry: Entry
     last_count: Entry
     result: Election
+
+
+def count_of(election: dict[str, Any]) -> dict[str, Any]:
+    """Return the fields of the ``count`` that gives an ``election``'s figures as a newer count."""
+    figures = {key: value for key, value in election.items() if key in ("members", *FIGURES)}
+    return {**figures, "as_elected": True}
 
 
 def is_newer_count(event: EventBody) -> bool:

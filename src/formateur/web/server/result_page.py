@@ -27,7 +27,8 @@ from formateur.storage.party_aliases import NEW_PARTY, save_aliases
 from formateur.storage.polities import library_polity
 from formateur.syntax.seat_words import INDEPENDENT, NOT_CALLED, VACANT
 from formateur.web.render import render, templates
-from formateur.web.server.event_forms import PREFIX, filled_in
+from formateur.web.server.controls import PREFIX
+from formateur.web.server.event_forms import filled_in
 from formateur.web.server.forms import MAX_TABLE_TEXT, PastedResult
 from formateur.web.server.replies import Reply, redirect
 from formateur.web.server.routing import Target

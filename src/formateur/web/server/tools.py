@@ -193,6 +193,15 @@ class Tools:
         query = {"form": name} | self.query.model_dump(include=kept, exclude_defaults=True)
         return f"{self.page}.html?{urlencode(query)}#server-add"
 
+    @property
+    def table_address(self) -> str:
+        """The address of the page for a table of results, with the day and source typed so far."""
+        kept = {"source", "day", "replaces", "item"}
+        query = {"page": self.page} | self.query.model_dump(include=kept, exclude_defaults=True)
+        if self.form and self.form.day:
+            query.setdefault("day", self.form.day)
+        return f"result.html?{urlencode(query)}"
+
     def what_if_address(self, name: str = "") -> str:
         """Return the address of a form for one more assumption; without a name, of their list."""
         query = {"if": self.assumptions, "assume": "form", "form": name, "event": self.own_words}
