@@ -27,6 +27,22 @@ def largest_parties(situation: Situation, chamber: Composition | None = None) ->
     return sorted(party for party in parties if parties[party] == most and most)
 
 
+def largest_groups(situation: Situation, chamber: Composition | None = None) -> dict[str, int]:
+    """Return the `largest_parties` with their seats, but with a joint group counted as one.
+
+    In 2005 the SPD had more seats than the CDU, and the CDU/CSU came first.
+    """
+    chamber = chamber or situation.composition()
+    sizes = {party: chamber.seats_of(party) for party in largest_parties(situation, chamber)}
+    if not sizes:
+        return {}
+    for bloc in joint_groups(situation):
+        for party in situation.members_of(bloc):
+            sizes.pop(party, None)
+        sizes[bloc] = situation.seats_in(chamber, bloc)
+    return {actor: seats for actor, seats in sizes.items() if seats == max(sizes.values())}
+
+
 def larger_independents(parties: Mapping[str, Party], seats: Mapping[str, int]) -> dict[str, int]:
     """Return the ``seats`` of the members of no party, if together they outnumber every party."""
     independents, most = {}, 0

@@ -26,7 +26,7 @@ from formateur.errors import FormateurError
 from formateur.forecasting.likely_cabinets import table_with_forecast
 from formateur.formatting import capitalize
 from formateur.record.derived.party_sizes import (
-    has_majority,
+    largest_groups,
     largest_parties,
     outnumbering_independents,
 )
@@ -293,15 +293,16 @@ def _describe_seats(analysis: Analysis, assessment: Assessment) -> list[Sentence
     sentences = list(_describe_present(analysis))
     if alliance := find_winning_alliance(situation):
         sentences += compose(situation, [word_finding(alliance, Words(situation))])
-    if largest := largest_parties(situation):
+    if sizes := largest_groups(situation):
+        largest, seats = list(sizes), max(sizes.values())
         sentences.append(
             say(
-                "coalitions-majority" if has_majority(situation) else "coalitions-hung",
-                party_evidence(situation, largest[:1]),
+                "coalitions-majority" if seats >= chamber.majority else "coalitions-hung",
+                party_evidence(situation, situation.parties_of(largest[:1])),
                 parties=Names(situation).parties(largest),
                 independents=outnumbering_independents(situation),
                 is_tie=len(largest) > 1,
-                seats=chamber.seats_of(largest[0]),
+                seats=seats,
                 members=chamber.whole.members,
             )
         )

@@ -30,7 +30,11 @@ from formateur.analysis.whip import VoteShift, find_shift
 from formateur.constitution.decisions import DecisionKind
 from formateur.constitution.step_text import step_label
 from formateur.formatting import capitalize
-from formateur.record.derived.party_sizes import largest_parties, outnumbering_independents
+from formateur.record.derived.party_sizes import (
+    largest_groups,
+    largest_parties,
+    outnumbering_independents,
+)
 from formateur.record.events import (
     Agreement,
     CabinetChange,
@@ -437,13 +441,13 @@ class Difference:
             yield from self._count_changes()
         if self.is_election:
             yield from self._support_changes()
-            if largest := largest_parties(new):
+            if largest := largest_groups(new):
                 yield say_change(
                     "scenario-largest",
-                    parties=names.parties(largest),
+                    parties=names.parties(list(largest)),
                     number=len(largest),
                     independents=outnumbering_independents(new),
-                    seats=new.composition().seats_of(largest[0]),
+                    seats=max(largest.values()),
                     members=new.composition().whole.members,
                 )
 

@@ -30,7 +30,7 @@ from formateur.record.derived.party_sizes import (
     UNLISTED,
     is_chamber_pending,
     larger_independents,
-    largest_parties,
+    largest_groups,
     merge_blocs,
     second_chambers,
 )
@@ -394,10 +394,11 @@ def _groups_by_size(situation: Situation, composition: Composition) -> list[Seat
         return _groups_so_far(situation, seats)
     if bloc := find_largest_bloc(situation):
         return _groups_by_claim(bloc, seats, situation)
-    largest = largest_parties(situation, composition)
+    leaders = largest_groups(situation, composition)
+    largest = [party for party in situation.parties_of(leaders) if party in seats]
     if not largest:
         return [("undeclared", "no_parties", seats)] if len(seats.keys() - {UNLISTED}) > 1 else []
-    if len(largest) > 1:  # a tie is no coalition
+    if len(leaders) > 1:  # a tie is no coalition
         return [("undeclared", "parties", seats)]
     independents = larger_independents(situation.parties, seats)
     return [
