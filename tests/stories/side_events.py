@@ -146,9 +146,10 @@ def _term(story: "Story") -> list[Data]:
 
 
 def _moved_deadline(story: "Story") -> list[Data]:
-    running = [item for item in story.situation.deadlines if item.id in story.procedure.steps]
+    steps = [item.id.partition(".")[0] for item in story.situation.deadlines]
+    running = [name for name in steps if name in story.procedure.steps]
     limit = {"due": str(story.day + timedelta(days=400)), "by": "the court"}
-    return [{"deadline": {"step": item.id, **limit}} for item in running[:1]]
+    return [{"deadline": {"step": name, **limit}} for name in running[:1]]
 
 
 def _nothing_else(story: "Story") -> list[Data]:

@@ -18,7 +18,7 @@ from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.messages import Argument, phrase
 from formateur.report.document.sections import Sentence, Tag
 from formateur.report.events.items import Development, EventDay, News, Weight, news_item
-from formateur.report.wording.drafts import Draft, compose, draft
+from formateur.report.wording.drafts import Draft, compose
 from formateur.report.wording.fact_evidence import (
     event_evidence,
     rule_evidence,
@@ -116,38 +116,35 @@ def _ballot_draft(ballot: RecordedBallot, situation: Situation) -> Draft:
     elif purpose == "confidence" and who and _is_on_proposed_cabinet(ballot, situation):
         key = "news-confidence-refused"
     evidence = event_evidence(situation, ballot.entry)
-    if ministers := _ministers_draft(ballot, situation):
-        key, arguments = ministers.key, {**arguments, **ministers.arguments}
-        evidence += ministers.evidence
     gives_quorum = ballot.recorded == "no_quorum" and arguments["present"]
     if gives_quorum or (arguments["yes"] and arguments["needed"]):
         evidence += rule_evidence(situation, ballot.step, ballot.rule.cite)
-    return Draft(key, arguments, (ballot.entry,), Tag.BALLOT, evidence=evidence)
+    message = Draft(key, arguments, (ballot.entry,), Tag.BALLOT, evidence=evidence)
+    return _with_ministers(message, ballot, situation)
 
 
-def _ministers_draft(ballot: RecordedBallot, situation: Situation) -> Draft | None:
-    """Return the message for a vote that adds to a cabinet, or that leaves posts in a new one open.
-
-    None for any other ballot.
-    """
+def _with_ministers(message: Draft, ballot: RecordedBallot, situation: Situation) -> Draft:
+    """Reword the ``message`` on a vote that adds to a cabinet, or leaves posts in a new one open."""
     step = situation.procedure.steps.get(ballot.step)
-    if step is None or step.votes_on != "each minister":
-        return None
-    if ballot.recorded not in ("passed", "failed"):
-        return None
+    is_decided = ballot.recorded in ("passed", "failed")
+    if step is None or step.votes_on != "each minister" or not is_decided:
+        return message
+    is_passed = ballot.recorded == "passed"
     approved, proposed = ministers_in(ballot.entry)
-    since, count = situation.government.appointed, count_ministers(situation, ballot.entry)
-    is_further = since is not None and since < ballot.day and not situation.awaits_government
-    if is_further and not _eve_of(ballot, situation).awaits_government:
-        is_passed = ballot.recorded == "passed"
-        message = draft("news-more-ministers", is_passed=is_passed, number=approved)
-        if count and count.proposed:
-            total = message.amend(approved=count.approved, proposed=count.proposed)
-            return total.resting_on(event_evidence(situation, *count.ballots))
-        return message.amend(approved=None, proposed=None)
-    if ballot.recorded == "passed" and approved and proposed and approved < proposed:
-        return draft("news-some-ministers", approved=approved, proposed=proposed)
-    return None
+    since = situation.government.appointed
+    is_in_office = since is not None and since < ballot.day and not situation.awaits_government
+    if is_in_office and not _eve_of(ballot, situation).awaits_government:
+        message = replace(message, key="news-more-ministers")
+        message = message.amend(is_passed=is_passed, number=approved, approved=None, proposed=None)
+        count = count_ministers(situation, ballot.entry)
+        if count is None or count.proposed is None:
+            return message
+        total = message.amend(approved=count.approved, proposed=count.proposed)
+        return total.resting_on(event_evidence(situation, *count.ballots))
+    if is_passed and approved and proposed and approved < proposed:
+        message = replace(message, key="news-some-ministers")
+        return message.amend(approved=approved, proposed=proposed)
+    return message
 
 
 def _is_on_proposed_cabinet(ballot: RecordedBallot, situation: Situation) -> bool:
