@@ -10,7 +10,7 @@ from story import lead_of
 
 import formateur as fm
 from formateur.cli import run
-from formateur.editing.typed_events import ElectionResult, SignedDeal, VoteResult
+from formateur.editing.typed_events import ElectionResult, RecordEvent, SignedDeal, VoteResult
 from formateur.editing.undo import delete_events, user_events
 from formateur.editing.writing import FileDraft
 from formateur.errors import SentenceError
@@ -291,6 +291,14 @@ def test_a_returned_mandate_is_no_appointment(begin: Begin, verb: str) -> None:
 
 def law_of(situation: fm.Situation) -> str:
     return " ".join(item.text for item in next_steps_section(situation).sentences)
+
+
+def test_a_court_moves_the_limit_for_giving_a_mandate(begin: Begin) -> None:
+    moved = {"deadline": {"step": "nomination", "due": "2027-01-10", "by": "the Supreme Court"}}
+    event = RecordEvent(kind="event", event=moved)
+    desk = begin("estonia", *ASKED, "Sample returns the mandate")
+    after = desk.propose(FIRST + timedelta(3), event).situation_after
+    assert [item.due for item in after.deadlines if not item.stopped] == [date(2027, 1, 10)]
 
 
 def test_a_resignation_starts_the_presidents_14_days(begin: Begin) -> None:

@@ -242,6 +242,11 @@ def _mandate_deadlines(state: State, procedure: Procedure) -> Iterator[StartedDe
         if entry is not None and (within := step.mandates[entry].within):
             name = f"{track.step}.within"
             due = within.after(track.since)
+            if (
+                step.deadline is None
+                and state.due_overrides.get(track.step, date.min) >= track.since
+            ):
+                due = state.due_overrides[track.step]
             cite = step.mandates[entry].cite or step.cite
             late = step.mandates[entry].late
             yield StartedDeadline(name, track.since, due, late, cite, reached=track.since)

@@ -124,7 +124,7 @@ def _ballot_draft(ballot: RecordedBallot, situation: Situation) -> Draft:
 
 
 def _with_ministers(message: Draft, ballot: RecordedBallot, situation: Situation) -> Draft:
-    """Reword the ``message`` on a vote that adds to a cabinet, or leaves posts in a new one open."""
+    """Reword the ``message`` on a vote that adds to a cabinet, or leaves posts open."""
     step = situation.procedure.steps.get(ballot.step)
     is_decided = ballot.recorded in ("passed", "failed")
     if step is None or step.votes_on != "each minister" or not is_decided:
