@@ -11,7 +11,7 @@ import formateur as fm
 from formateur.cli import run
 from formateur.editing.add import Proposal, propose_event
 from formateur.editing.elections import SeatTotalError
-from formateur.editing.form_values import as_typed
+from formateur.editing.form_values import as_form
 from formateur.editing.typed_events import ElectionResult, TypedEvent
 from formateur.errors import FormateurError
 from formateur.mcp.inputs import SourcedEvent
@@ -116,8 +116,8 @@ def test_seats_may_be_missing_where_the_rules_count_by_groups(
 
 def test_a_correction_opens_with_the_unfinished_provisional_count() -> None:
     election = Election(members=150, seats={"alp": 70}, not_called=80, provisional=True)
-    typed, left_out = as_typed(election, fm.load("Australia").on(DAY))
-    assert (typed.rest, typed.provisional, left_out) == ("not_called", True, {})
+    typed = as_form(election, fm.load("Australia").on(DAY))
+    assert (typed.rest, typed.provisional) == ("not_called", True)
 
 
 def test_a_name_with_a_comma_is_quoted_and_never_dropped() -> None:

@@ -202,6 +202,14 @@ def the_independents_are_forgotten(answers: Answers, patch: Patch) -> None:
     answers.brief = replace(report, sections=tuple(report.find(Lead)))
 
 
+@breaks(news.no_other_party_is_larger_than_the_largest, "germany 2025-02-23")
+def the_largest_party_has_one_seat(answers: Answers, patch: Patch) -> None:
+    bar = answers.brief.find(SeatCount)[0]
+    first, others = bar.rows
+    rows = replace(first, seats=1), others
+    answers.brief = with_section(answers.brief, bar, rows=rows)
+
+
 @breaks(news.the_lead_tells_yesterdays_turn, "lithuania 2020-11-25")
 def the_lead_is_that_of_the_eve(answers: Answers, patch: Patch) -> None:
     answers.brief = answers_on("lithuania 2020-11-23").brief

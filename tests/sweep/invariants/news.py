@@ -6,11 +6,16 @@ from datetime import timedelta
 import formateur as fm
 from formateur.analysis.findings.time_limits import is_minor
 from formateur.constitution.consequences import is_formality
-from formateur.record.derived.party_sizes import electoral_alliances, has_every_majority
+from formateur.record.derived.party_sizes import (
+    UNLISTED,
+    electoral_alliances,
+    has_every_majority,
+    joint_groups,
+)
 from formateur.record.events import Act, GovernmentChange, TenureChange
 from formateur.record.model.event import Entry
 from formateur.record.model.fates import INVESTITURE_DAYS, Fate, Gravity
-from formateur.report.document.sections import Sentence, walk
+from formateur.report.document.sections import SeatCount, Sentence, walk
 from formateur.report.lead.outlook import Outlook
 from formateur.report.world.country_row import state_of
 from formateur.storage.succession import elections_of
@@ -155,6 +160,21 @@ def no_party_is_first_without_a_word_on_more_independents(answers: Answers) -> N
         text = " ".join(answers.brief.render().split())
         if "argest party" in text or "came first" in text or "led the parties" in text:
             assert "of no party" in text.lower(), text
+
+
+@invariant()
+def no_other_party_is_larger_than_the_largest(answers: Answers) -> None:
+    """A joint group, such as the CDU/CSU, is one party in both rows of the bar."""
+    for bar in answers.brief.find(SeatCount):
+        rows = {row.key: row for row in bar.rows}
+        if "largest" in rows and "other_parties" in rows:
+            for other in rows["other_parties"].parties:
+                is_party = other.id in (
+                    *joint_groups(answers.situation),
+                    *answers.situation.parties,
+                )
+                is_rest = other.id in (UNLISTED, "single_seats")
+                assert other.seats <= rows["largest"].seats or is_rest or not is_party, other.name
 
 
 @invariant()
