@@ -195,9 +195,10 @@ class Story(RuleBasedStateMachine):
 
     def expect_told(self) -> None:
         """Check that the brief's lead rests on the last event, unless that changes no answer."""
-        last = self.situation.entries[-1]
-        if last.is_note or last.day != self.day or last.event.kind == "complete":
+        added = self.situation.polity.added[-1]
+        if added.is_note or added.event.kind == "complete":
             return
+        last = self.situation.entries[-1]
         (told,) = event_evidence(self.situation, last)
         cited = [item.identity for sentence in self.brief.lead for item in sentence.evidence]
         is_overshadowed = sum(entry.day == last.day for entry in self.situation.entries) > 1
@@ -211,7 +212,7 @@ class Story(RuleBasedStateMachine):
         if assumed is None:
             return
         found = differences(self.situation, assumed)
-        last = self.situation.entries[-1]
+        last = self.situation.polity.added[-1]
         if has_endings or last.event.kind == "commits":
             found.pop("pledges", None)  # what a preview asks about, a scenario takes as given up
         # "Is elected" installs the winner there.
