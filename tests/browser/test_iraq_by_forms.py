@@ -1,6 +1,6 @@
 """Iraq's formation of 2021 to 2022, retold in 2027, entered in the browser from start to end.
 
-``tests/stories/test_iraq.py`` has the same story, with what each day's lead must say.
+``tests/stories/test_iraqs_story.py`` has the same story, with what each day's lead must say.
 """
 
 import os
