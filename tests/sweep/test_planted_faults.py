@@ -202,7 +202,7 @@ def the_independents_are_forgotten(answers: Answers, patch: Patch) -> None:
     answers.brief = replace(report, sections=tuple(report.find(Lead)))
 
 
-@breaks(news.no_other_party_is_larger_than_the_largest, "germany 2025-02-23")
+@breaks(news.no_other_party_is_larger_than_the_largest, "germany 2005-09-19")
 def the_largest_party_has_one_seat(answers: Answers, patch: Patch) -> None:
     bar = answers.brief.find(SeatCount)[0]
     first, others = bar.rows

@@ -15,6 +15,7 @@ from formateur.importers.contact import CONTACT_VARIABLE
 
 # By the pattern of what the command line says.
 REMEDIES = {
+    r"'formateur list --sentences' lists what can be said": "what no sentence says, a form takes",
     r"^--source:": "The source",
     r"^--[a-z-]+: ": "",
     r" \(--date \S+\)": "",
