@@ -433,3 +433,29 @@ def test_a_candidate_stands_at_the_chambers_own_choice_once_that_is_due(begin: B
     lost = "Parliament rejects Ann Sample as prime minister"
     desk = begin("poland", RESIGNS, asked, lost, "Bo Example of PSL stands for prime minister")
     assert "bo_example" in latest(desk).candidates["sejm_vote"]
+
+
+@pytest.mark.costly
+@pytest.mark.parametrize("place", ["slovakia", "estonia", "czechia"])
+def test_a_polling_day_that_is_set_is_told_while_a_government_is_awaited(
+    begin: Begin, place: str
+) -> None:
+    desk = begin(place, "The government resigns")
+    polling = RecordEvent(
+        kind="event", event={"scheduled": {"what": "election", "due": "2027-09-04"}}
+    )
+    desk.propose(FIRST + timedelta(3), polling).write()
+    assert not latest(desk).state.dissolution
+    assert "4 September" in lead_of(fm.brief(latest(desk)))
+    mandate = {"act": {"role": "formateur", "whom": "Ann Sample"}}
+    desk.propose(FIRST + timedelta(20), RecordEvent(kind="event", event=mandate)).write()
+    assert "4 September" in lead_of(fm.brief(latest(desk)))
+
+
+def test_a_whole_bloc_can_be_ticked_for_a_cabinet() -> None:
+    situation = fm.load("Iraq").on("2022-10-01")
+    fields = {field.name: field for field in EventForm("government", situation).fields()}
+    assert {*situation.blocs} <= {*fields["e-cabinet"].choices}
+    assert {*situation.blocs}.isdisjoint(fields["e-party"].choices)
+    event = EventForm("government", situation, {"head": ["Ann Sample"], "cabinet": ["framework"]})
+    assert event.event().interpret(situation).events[0]["government"]["cabinet"] == ["framework"]

@@ -99,3 +99,11 @@ def test_the_one_figure_of_a_failed_censure_is_its_votes_in_favour() -> None:
     france = situation_on("France", "2025-06-01")
     (event,) = parse_free_text("A motion of censure fails with 239 votes", france).events
     assert (event["ballot"]["outcome"], event["ballot"]["in_favour"]) == ("failed", 239)
+
+
+@pytest.mark.parametrize(
+    "tail", ["with an election on 20 November 2027", "ahead of a vote on 3 May 2027"]
+)
+def test_a_date_is_a_figure_too(tail: str) -> None:
+    with pytest.raises(fm.SentenceError, match="20 November 2027|3 May"):
+        parse_free_text(f"The SPD leaves the cabinet, {tail}", situation_on(*DAYS[0]))

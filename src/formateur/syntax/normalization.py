@@ -299,5 +299,6 @@ def extract_date(text: str, today: date) -> tuple[date, str]:
     days = (mention.resolve(today) for mention in past_mentions)
     day = next(filter(None, days), today)
     if day > today:
-        raise SentenceError(text, f"{day} is still to come; say the day with its year")
+        remedy = "give a past day with its year; a day that is set for a vote has a form"
+        raise SentenceError(text, f"{day} is still to come; {remedy}")
     return day, text

@@ -38,6 +38,18 @@ def dropped_figures(text: str, shortened: str, situation: Situation) -> list[str
     return dropped
 
 
+def unread_dates(unread: str) -> list[str]:
+    """Return the dates in the ending of a sentence that was cut off; the event's own is not there.
+
+    Examples
+    --------
+    >>> unread_dates("with an election on 20 November 2027")
+    ['20 November 2027']
+    """
+    dates = [unread[mention.start : mention.end] for mention in find_dates(unread)]
+    return [text for text in dates if re.search(r"\d", text)]
+
+
 def _find_figures(text: str, situation: Situation) -> list[str]:
     for mention in reversed([*find_dates(text)]):
         text = f"{text[: mention.start]} {text[mention.end :]}"

@@ -119,9 +119,15 @@ def _confidence_vote(situation: Situation) -> Iterator[Entry]:
 
 
 def _dates(situation: Situation) -> Iterator[Entry]:
-    """Yield the dates to come that were set in the course of a formation."""
+    """Yield the dates to come that were set in the course of a formation.
+
+    While a government is awaited, a polling day that the user has entered is one of them.
+    """
     today = situation.requested_day or situation.day
     for entry in situation.schedule:
         event = entry.what
-        if isinstance(event, events.Scheduled) and not entry.origin and today < event.due.last_day:
+        if not isinstance(event, events.Scheduled) or event.due.last_day <= today:
+            continue
+        is_own_election = entry.is_own and event.polling_day and not situation.state.dissolution
+        if not entry.origin or (is_own_election and situation.awaits_government):
             yield entry

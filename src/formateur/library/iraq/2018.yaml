@@ -710,10 +710,12 @@ events:
     news: true
     sources: [rudaw-2018-12-04]
   - date: 2018-12-18
-    incident: parliament confirmed three more ministers and rejected two
+    ballot: {step: ministers, in_favour: {used: null, why: counts not found}, approved: 3, outcome: passed}
+    note: two other nominees are rejected
     sources: [reuters-2018-12-18]
   - date: 2018-12-24
-    incident: Two more are confirmed; the nominee for Defence is rejected, and Islah leaves when Interior comes up
+    ballot: {step: ministers, in_favour: {used: null, why: counts not found}, approved: 2, outcome: passed}
+    note: the nominee for Defence is rejected, and Islah leaves when Interior comes up
     sources: [k24-2018-12-24]
   - date: 2019-06-24
     incident: parliament confirmed ministers of defence, the interior and justice, and rejected the nominee for education

@@ -2343,7 +2343,7 @@ events:
     note: the Framework within the coalition is put at 138 members that day
     sources: [mayadeen-2022-10-27]
   - date: 2022-12-03
-    incident: parliament confirmed the last two ministers
+    ballot: {step: ministers, in_favour: {used: null, why: counts not found}, approved: 2, outcome: passed}
     sources: [k24-2022-12-03, mehr-2022-12-03]
 
 # Where each fact was read. A source without a date says so in its title.

@@ -161,6 +161,10 @@ class HeldBallot(Tally, EventBody):
             )
             builder.record_setback(entry)
             return
+        if self._is_on_further_ministers(entry, builder):
+            self._record(entry, builder, context.procedure.steps[self.step].ballots[0].id)
+            builder.close_sitting(self.step, entry.day)
+            return
         due = due_ballot(builder.state, context, self.step, self.ballot)
         recorded = self._record(entry, builder, due.id)
         builder.close_sitting(self.step, entry.day)
@@ -197,17 +201,23 @@ class HeldBallot(Tally, EventBody):
             builder.candidates.pop(self.step, None)
         self._check_not_barred(entry, builder, context.procedure.steps[self.step].fills or "")
 
+    def _is_on_further_ministers(self, entry: Entry, builder: StateBuilder) -> bool:
+        """True if it fills posts that were left open in the government in office, or fails to."""
+        step = builder.procedure_on(entry.day).steps.get(self.step)
+        if step is None or step.votes_on != "each minister" or builder.state.track_at(self.step):
+            return False
+        return confirms_government(builder, self.step, None)
+
     def apply_after_gap(self, entry: Entry, builder: StateBuilder) -> None:
         step = builder.procedure_on(entry.day).steps.get(self.step)
-        if step is None or not step.ballots:
+        if step is None or not step.ballots or self._is_on_further_ministers(entry, builder):
             require_election(builder)
             self.apply(entry, builder)
             builder.close_sitting(self.step, date.max)  # it may have been brought forward
             return
         person = self.candidate or self.elected
         is_won = self.outcome == ("failed" if step.votes_on == "rejection" else "passed")
-        # A minister who is rejected later, or a sitting that is lost, brings no government down.
-        is_harmless = step.votes_on == "each minister" or self.outcome in ("no_quorum", "void")
+        is_harmless = self.outcome in ("no_quorum", "void")  # that brings no government down
         if (is_won or is_harmless) and confirms_government(builder, self.step, person):
             # The government is in office already, so the vote is recorded and moves no track.
             self._record(entry, builder, step.ballots[self._round(entry, builder, 0)].id)

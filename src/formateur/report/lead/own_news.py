@@ -16,6 +16,7 @@ from formateur.report.events.items import Weight
 from formateur.report.events.patron_events import describe_visit
 from formateur.report.events.pledge_events import describe_pledges
 from formateur.report.events.selection import EventReader
+from formateur.report.parts.upcoming import describe_setting
 from formateur.report.wording.drafts import Draft, draft
 from formateur.report.wording.naming import Names
 
@@ -45,6 +46,8 @@ def untold_own_news(situation: Situation, lead: Sequence[Draft]) -> OwnNews:
                 own.deeds.append(news.draft)
         elif isinstance(entry.what, events.Act | events.HeldBallot | events.LostSitting):
             own.deeds.append(describe_marked(entry, names))  # their words are in the past tense
+        elif _sets_date(entry) and (setting := describe_setting(entry, situation)):
+            own.deeds.append(setting)
         else:
             text = entry.what.describe(situation).rstrip(".")
             recorded = draft("news-recorded", entry, text=text, date=names.date_of(entry))
@@ -54,6 +57,10 @@ def untold_own_news(situation: Situation, lead: Sequence[Draft]) -> OwnNews:
         own.asides.append(alike)
         pledges = [entry for entry in pledges if entry not in alike.entries]
     return own
+
+
+def _sets_date(entry: Entry) -> bool:
+    return isinstance(entry.what, events.Scheduled) and not entry.what.latest
 
 
 def _own_events(situation: Situation) -> list[Entry]:

@@ -29,7 +29,7 @@ from formateur.constitution.steps import (
 )
 from formateur.record.derived.completeness import unconfirmed_since
 from formateur.record.events import ConfidenceVote, DeadlineSet, Election, Scheduled
-from formateur.record.model.event import Aspect, Subject
+from formateur.record.model.event import Aspect, Entry, Subject
 from formateur.record.polity import Situation
 from formateur.report.document.evidence import Evidence
 from formateur.report.document.messages import (
@@ -293,6 +293,15 @@ def ballot_label(step: Step, ballot: str) -> str:
     if not ballot.startswith("ballot_"):
         return ballot.replace("_", " ")
     return phrase("law-ordinal", ordinal=[item.id for item in step.ballots].index(ballot) + 1)
+
+
+def describe_setting(entry: Entry, situation: Situation) -> Draft | None:
+    """Return the news that ``entry`` has set a date; None if that is no date to come any more."""
+    for due in scheduled_dates(situation):
+        if entry in due.draft.entries:
+            day = format_due(due.day, due.precision, situation.day)
+            return replace(due.draft, key="next-set").amend(day=day)
+    return None
 
 
 def scheduled_dates(situation: Situation) -> list[UpcomingDate]:

@@ -20,7 +20,7 @@ from formateur.record.model.fates import Gravity
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import RecordedBallot
 from formateur.report.document.evidence import Evidence
-from formateur.report.document.messages import format_due, say
+from formateur.report.document.messages import say
 from formateur.report.document.sections import SeatCount, Sentence, Threshold
 from formateur.report.events.items import Development, News, Weight
 from formateur.report.events.patron_events import describe_visit
@@ -30,7 +30,7 @@ from formateur.report.events.vote_events import ballot_news
 from formateur.report.lead.lead_talks import past_result
 from formateur.report.parts.counts import government_count, vote_count
 from formateur.report.parts.deal_report import describe_deal
-from formateur.report.parts.upcoming import scheduled_dates
+from formateur.report.parts.upcoming import describe_setting, scheduled_dates
 from formateur.report.wording.assemble import date_conclusion
 from formateur.report.wording.count_evidence import majority_evidence, vote_evidence
 from formateur.report.wording.drafts import Draft, compose, compose_line, draft
@@ -175,11 +175,8 @@ class EventLineWriter(EventReader):
         elif isinstance(event, COMMITMENTS) and (pledge := self._commitment_draft(entry)):
             yield News(Weight.PLEDGE, pledge)
         elif isinstance(event, events.Scheduled) and self._is_new_date(entry, event):
-            dates = (due for due in scheduled_dates(situation) if entry in due.draft.entries)
-            for due in dates:
-                day = format_due(due.day, due.precision, situation.day)
-                message = replace(due.draft, key="next-set").amend(day=day)
-                yield News(Weight.PROCEDURE, message)
+            if setting := describe_setting(entry, situation):
+                yield News(Weight.PROCEDURE, setting)
         elif visit := describe_visit(entry, situation):
             yield News(Weight.PLEDGE, visit)
         else:

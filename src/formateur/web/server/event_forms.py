@@ -182,7 +182,7 @@ FORMS = {
         {"milestone": "What took place"},
     ),
     "dissolution": FormKind(
-        "An early election", typed.DissolutionInput, {"election": "Polling day, if it is set"}
+        "Parliament is dissolved", typed.DissolutionInput, {"election": "Polling day, if it is set"}
     ),
     "seats": FormKind(
         "A defection",
@@ -240,6 +240,16 @@ CHOICE_LABELS = {
     "boycotts": "Boycott",
     "attends": "Attend",
     "rules_out": "Not govern with",
+}
+# By form, the fields that take a whole bloc as well as a party.
+BLOC_FIELDS = {
+    "candidate": ("proposers",),
+    "deal": ("parties", "support"),
+    "government": ("cabinet", "support"),
+    "cabinet": ("party",),
+    "position": ("party", "partner"),
+    "talks": ("parties",),
+    "dispute": ("between",),
 }
 PERSON_FIELDS = ("person", "head", "candidate")
 TEXT_WIDGETS = dict.fromkeys((*PERSON_FIELDS, "to", "by", "bloc"), "name") | dict.fromkeys(
@@ -320,8 +330,6 @@ class EventForm:
             return {bloc.name: bloc.name for bloc in self.situation.blocs.values()}
         if name == "dispute":
             return open_disputes(self.situation)
-        if name == "between":
-            return {key: self.situation.name(key) for key in self.situation.blocs} | self.parties
         if name == "id":
             return pledge_labels(self.situation)
         if name == "on":
@@ -332,6 +340,8 @@ class EventForm:
         situation, names = self.situation, ReferenceNames(self.situation)
         known = {*situation.parties, *situation.period.known_parties, *situation.blocs}
         filled = [key for key in self.values.get(name, ()) if key in known]
+        if name in BLOC_FIELDS.get(self.kind, ()):
+            filled += situation.blocs
         return self.parties | {key: names.label(ReferenceKind.ACTOR, key) for key in filled}
 
     @property

@@ -4,8 +4,8 @@
 # Every form that is listed, by subject. `event.KIND` is a derived form, and any other a short one.
 subjects:
   Elections and seats:
-    [election, upper_house, milestone, dissolution, seats, event.seats, event.count,
-     event.scheduled, event.elected]
+    [election, upper_house, milestone, event.scheduled, dissolution, seats, event.seats,
+     event.count, event.elected]
   Votes and sittings:
     [vote, event.ballot, event.confidence_vote, call, event.calls, event.announces,
      event.lost_sitting, event.attempts, event.sittings]
@@ -569,7 +569,7 @@ forms:
       nickname: Nickname, such as Jamaica
       parallel: Other talks go on beside these
   scheduled:
-    title: A date to come
+    title: An early election is set, or another date
     first:
       what: What
       due: When (2030-05-12, 2030-05 or 2030)
