@@ -55,7 +55,7 @@ from formateur.syntax.normalization import (
     normalized_forms,
     strip_asides,
 )
-from formateur.syntax.unread_figures import dropped_figures, unread_dates
+from formateur.syntax.unread_figures import dropped_dates, dropped_figures
 from formateur.syntax.vocabulary import (
     DRAFT_WORDS,
     FILLERS,
@@ -229,7 +229,8 @@ def parse_free_text(text: str, situation: Situation) -> ParsedSentence:
             raise
         if parsed is None:
             continue
-        if figures := dropped_figures(text, form, situation) + unread_dates(unread):
+        dates = dropped_dates(text, form, unread, situation.requested_day or situation.day)
+        if figures := dropped_figures(text, form, situation) + dates:
             raise _build_figure_error(text, figures, parsed, situation)
         return replace(parsed, unread=unread)
     raise _build_syntax_error(text, situation)

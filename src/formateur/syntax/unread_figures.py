@@ -6,6 +6,7 @@ reason or an aside may be left unread, but not a figure in it.
 
 import re
 from collections import Counter
+from datetime import date
 
 from formateur.dates import find_dates
 from formateur.record.polity import Situation
@@ -18,7 +19,7 @@ YEAR = re.compile(r"(?:19|20)\d\d")
 def dropped_figures(text: str, shortened: str, situation: Situation) -> list[str]:
     """Return the figures of a ``text`` that its ``shortened`` form lacks, as they are written.
 
-    Dates, years and numbers in the name of a party are no figures.
+    Years and numbers in the name of a party are no figures; `dropped_dates` has the dates.
 
     Examples
     --------
@@ -38,16 +39,28 @@ def dropped_figures(text: str, shortened: str, situation: Situation) -> list[str
     return dropped
 
 
-def unread_dates(unread: str) -> list[str]:
-    """Return the dates in the ending of a sentence that was cut off; the event's own is not there.
+def dropped_dates(text: str, shortened: str, unread: str, today: date) -> list[str]:
+    """Return the dates of a ``text`` that are still to come, or ``unread``, and so would be lost.
+
+    Any other date that its ``shortened`` form lacks is that of the event itself.
 
     Examples
     --------
-    >>> unread_dates("with an election on 20 November 2027")
-    ['20 November 2027']
+    >>> text = "Merz resigns on 3 May, ahead of a vote on 20 November 2027"
+    >>> dropped_dates(text, "Merz resigns", "ahead of a vote", date(2026, 5, 4))
+    ['on 20 November 2027']
     """
-    dates = [unread[mention.start : mention.end] for mention in find_dates(unread)]
-    return [text for text in dates if re.search(r"\d", text)]
+    dropped = []
+    for mention in find_dates(text):
+        written = text[mention.start : mention.end]
+        is_to_come = (mention.resolve(today) or today) > today
+        if (
+            re.search(r"\d", written)
+            and written not in shortened
+            and (is_to_come or written in unread)
+        ):
+            dropped.append(written)
+    return dropped
 
 
 def _find_figures(text: str, situation: Situation) -> list[str]:
