@@ -94,6 +94,10 @@ LAYOUTS = {
     "the whole and a small part": "Area,Party,Seats\nAll,FPÖ,70\nAll,ÖVP,60\nAll,SPÖ,53\nWest,FPÖ,1\nWest,ÖVP,2\nWest,SPÖ,1",
     "long names": "Committee,Seats\nCommittee of the Social Democratic Party of Austria,53\nFPÖ/Parti de la liberté,70\nÖVP,60",
     "candidates": lines("Name,Party,Votes,Elected", "A{n}x,{party},900,Y\nB{n}x,NEOS,800,N"),
+    "candidates in the ballot's order": lines("Area,Order,Name,Party,Votes,Result", "D{n}x,1,B{n}x,NEOS,800,0\nD{n}x,2,A{n}x,{party},900,1"),
+    "a word for the winner": lines("Order,Name,Party,Outcome", "1,B{n}x,NEOS,lost\n2,A{n}x,{party},won"),
+    "two columns of seats": "Party,List seats,Votes,Seats won\nFPÖ,30,1900,40\nÖVP,30,1600,30\nSPÖ,30,1400,23\n,,4900,\nState of the parties\nFPÖ,,70\nÖVP,,60\nSPÖ,,53",
+    "a few more seats": "Party,Seats,Extra seats\nFPÖ,69,1\nÖVP,60,\nSPÖ,51,2",
     "workbook": workbook({"A1": "Notes"}, {"A1": "Result", "A3": "FPÖ", "B3": 70, "A4": "ÖVP", "B4": 60, "A5": "SPÖ", "B5": 53}),
 }  # fmt: skip
 
@@ -110,6 +114,8 @@ def test_a_table_is_read_as_it_comes(layout: str) -> None:
     [
         ("Party,Votes,Seats\nFPÖ,90,20\nÖVP,93,10", {"fpo": 20, "ovp": 10}),
         ("FPÖ,20\nIndependent,2\nUndeclared,161", {"fpo": 20, "independent": 2, "not yet called": 161}),
+        ("Party,District seats,List seats,All seats\nFPÖ,20,40,60\nÖVP,20,30,50", {"fpo": 60, "ovp": 50}),
+        ("Party,Seats won,Seats leading\nFPÖ,60,40\nÖVP,50,33", {"fpo": 60, "ovp": 50}),
         ("FPÖ,90\nÖVP,40\nSPÖ,30\nNEOS,20", {"fpo": 90, "ovp": 40, "spo": 30, "neos": 20}),
     ],
 )  # fmt: skip
@@ -124,6 +130,8 @@ def test_a_count_need_not_fill_the_chamber(table: str, seats: dict[str, int]) ->
         ("Party,Votes\nFPÖ,100\nÖVP,83", "has votes, but no seats"),
         ("Wahl\nNr;Gebiet;FPÖ;;ÖVP;\n;;Stimmen;%;Stimmen;%\n;zu;neu;alt;neu;alt\n1;Nord;51200;50;51200;50", "has votes, but no seats"),
         (lines("Name,Party,Votes", "A{n}x,{party},900\nB{n}x,NEOS,800"), "has votes, but no seats"),
+        (lines("Area,Order,Name,Party,Votes", "D{n}x,1,B{n}x,NEOS,800\nD{n}x,2,A{n}x,{party},900"), "“Order: 1” would fill the chamber"),
+        ("Case,Party,Seats\nA,FPÖ,100\nA,ÖVP,83\nB,FPÖ,83\nB,ÖVP,100", "“Case: A” or “Case: B” would fill"),
         ("Party,Share\nFPÖ,55\nÖVP,45", "seems to have no seats"),
         ("Party,Seats\nFPÖ,100\nÖVP,8.3", "“8.3” under “Seats” is no number of seats for ÖVP"),
         (" \n,,\n", "is empty"),
@@ -182,6 +190,11 @@ class TestCommandLine:
         assert update("--yes", "--date", DAY, *options, "--rest", "vacant", "--provisional") == 0
         assert seats_kept() == {"fpo": 1, "ovp": 2, "spo": 3, "lizard_league": 4}
         assert fm.load("Austria").added[-1].what.provisional
+
+    def test_a_second_column_of_seats_is_added(self) -> None:
+        table = "Party,Won,Ahead\nFPÖ,90,10\nÖVP,80,3"
+        assert update("--yes", "--date", DAY, "--column", "Ahead=more seats", table=table) == 0
+        assert seats_kept() == {"fpo": 100, "ovp": 83}
 
     def test_a_star_takes_no_name_that_resembles_a_party(self) -> None:
         own = f"country,party,members,seats,election\nAustria,Freedom Party of Austria - FPÖ,183,100,{DAY}\n"

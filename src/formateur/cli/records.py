@@ -471,7 +471,7 @@ def update(
             help=(
                 "Say what a column of polls holds: date, pollster, sample, party, share, seats, "
                 "others, undecided or ignore. It is remembered. "
-                "Of a result: party, seats, ignore, or 'only VALUE'."
+                "Of a result: party, seats, 'more seats', ignore, or 'only VALUE'."
             ),
         ),
     ] = None,

@@ -15,7 +15,13 @@ from formateur.errors import FormateurError
 from formateur.importers.polls.poll_layout import DATE_ROLES
 from formateur.importers.polls.poll_reader import column_roles, is_poll_source
 from formateur.importers.results.result_cells import MAX_TABLE_BYTES, WORKBOOK_STARTS
-from formateur.importers.results.result_columns import ONLY, ROLES, NoSeatsError, propose_columns
+from formateur.importers.results.result_columns import (
+    ONLY,
+    ROLES,
+    NoSeatsError,
+    OpenSelectionError,
+    propose_columns,
+)
 from formateur.importers.results.result_entry import list_matches, read_sheet
 from formateur.importers.results.result_table import ResultTable
 from formateur.importers.spreadsheet import has_own_layout
@@ -27,7 +33,7 @@ from formateur.storage.formats.yaml_reader import read_bytes
 from formateur.storage.lookup import find_polity
 
 COLUMN_QUESTION = "Press Enter if that is right, or say what a column holds, as HEADING=seats"
-COLUMN_HELP = f"A column holds the party or the seats; or write ignore, or {ONLY}VALUE."
+COLUMN_HELP = f"A column holds the party, the seats or more seats; or write ignore, or {ONLY}VALUE."
 
 
 def is_result_file(source: str, places: Sequence[str], roles: Mapping[str, str]) -> bool:
@@ -117,6 +123,8 @@ def _confirm_columns(
             raise FormateurError(
                 f'{error}. If it has seats, add --column "HEADING=seats"'
             ) from None
+        except OpenSelectionError as error:
+            raise FormateurError(f'{error}: add --column "HEADING={ONLY}VALUE"') from None
         matches = list_matches(table, columns, matcher)
         typer.echo(table.describe(columns), err=True)
         for row in table.unread_rows(columns):

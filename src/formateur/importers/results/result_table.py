@@ -30,11 +30,21 @@ class ResultColumns(NamedTuple):
         The names of the parties, and their seats; None if each row is one member.
     only
         A column and a value, if only the rows that have it count, such as those of the elected.
+    more_seats
+        A second column that is added to ``seats``, as those of lists are to those of districts.
     """
 
     party: int
     seats: int | None
     only: tuple[int, str] | None = None
+    more_seats: int | None = None
+
+    @property
+    def of_seats(self) -> list[int]:
+        """The columns whose seats are added up; none if each row is one member."""
+        if self.seats is None:
+            return []
+        return [self.seats] if self.more_seats is None else [self.seats, self.more_seats]
 
 
 def parse_seats(cell: str) -> int | None:
@@ -98,7 +108,7 @@ class ResultTable:
             If a party's cell of seats has a figure that is no number of seats.
         """
         seats = Counter[str]()
-        for row in self._selected(columns):
+        for row in self.selected(columns):
             name = row[columns.party]
             if columns.seats is None:
                 is_note = len(row) > 2 and sum(map(bool, row)) == 1
@@ -106,24 +116,24 @@ class ResultTable:
                     seats[name or NO_NAME] += 1
                 continue
             name = name or _first_words(row) or NO_NAME  # "Total" often stands further left
-            cell = row[columns.seats]
-            if number := parse_seats(cell):
+            for index in columns.of_seats:
+                cell = row[index]
+                if parse_seats(cell) is None and is_number(cell) and match_seat_word(name) != TOTAL:
+                    raise FormateurError(
+                        f"“{cell}” under “{self.labels[index]}” is no number of seats for "
+                        f"{name}; correct it, or choose another column"
+                    )
+            if number := _seats_in(row, columns):
                 seats[name] += number
-            elif number is None and is_number(cell) and match_seat_word(name) != TOTAL:
-                raise FormateurError(
-                    f"“{cell}” under “{self.labels[columns.seats]}” is no number of seats for "
-                    f"{name}; correct it, or choose another column"
-                )
         return seats
 
     def unread_rows(self, columns: ResultColumns) -> list[str]:
         """Return the rows that `count` passes over, since they have words in place of seats."""
-        if columns.seats is None:
-            return []
-        rows = [row for row in self._selected(columns) if parse_seats(row[columns.seats]) is None]
+        rows = [row for row in self.selected(columns) if _seats_in(row, columns) is None]
         return [", ".join(filter(None, row)) for row in rows]
 
-    def _selected(self, columns: ResultColumns) -> Sheet:
+    def selected(self, columns: ResultColumns) -> Sheet:
+        """Return the rows that count."""
         if columns.only is None:
             return self.rows
         index, value = columns.only
@@ -135,7 +145,8 @@ class ResultTable:
         if columns.seats is None:
             text += "each row is one seat."
         else:
-            text += f"their seats under “{self.labels[columns.seats]}”."
+            labels = " plus ".join(f"“{self.labels[index]}”" for index in columns.of_seats)
+            text += f"their seats under {labels}."
         if columns.only:
             text += (
                 f" Only rows with “{columns.only[1]}” under “{self.labels[columns.only[0]]}” count."
@@ -157,6 +168,17 @@ def find_total(seats: Counter[str]) -> str | None:
         if 2 * won == sum(parts.values()) and (len(parts) > 3 or name == NO_NAME):
             return name
     return None
+
+
+def _seats_in(row: Sequence[str], columns: ResultColumns) -> int | None:
+    """Return the sum of a ``row``'s cells of seats; None if one of them holds something else."""
+    total = 0
+    for index in columns.of_seats:
+        seats = parse_seats(row[index])
+        if seats is None:
+            return None
+        total += seats
+    return total
 
 
 def _first_words(row: Sequence[str]) -> str:
