@@ -366,8 +366,11 @@ def _with_successors(election: Entry, builder: StateBuilder) -> Cabinet:
 
     def succeeded(side: tuple[str, ...]) -> tuple[str, ...]:
         parties = []
-        for party in side:
-            parties += successors.get(party, [party])
+        for actor in side:
+            parties += successors.get(actor, [actor])
+            if actor in situation.blocs:  # it stays, beside the lists that its parties stood on
+                for member in situation.blocs[actor].whole:
+                    parties += successors.get(member, [])
         return tuple(dict.fromkeys(parties))
 
     inside = succeeded(cabinet.parties)

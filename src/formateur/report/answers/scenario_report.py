@@ -21,7 +21,12 @@ from formateur.analysis.goals.pending_votes import called_vote
 from formateur.analysis.goals.question import Goal
 from formateur.analysis.queries import analyses_by_leader, analyze
 from formateur.analysis.results import Analysis
-from formateur.analysis.stability import assess_stability
+from formateur.analysis.stability import (
+    Stability,
+    assess_stability,
+    governing_parties,
+    organized_parties,
+)
 from formateur.analysis.vote_arithmetic import (
     analysis_for,
     turns_on_quorum,
@@ -559,7 +564,7 @@ class Difference:
     def _support_changes(self, name: str | None = None) -> Iterator[Sentence]:
         """Say how the government's seats change; ``name`` replaces that by its head."""
         was, now = assess_stability(self.old), assess_stability(self.new)
-        if now is None:
+        if now is None or self._turns_on_new_lists(now):
             return
         common: dict[str, Argument] = {
             "government": name or name_government(self.names),
@@ -584,6 +589,22 @@ class Difference:
             yield say_change(key, change=change, before=was.supported, **common)
         elif was.cabinet != now.cabinet:
             yield say_change("scenario-cabinet", cabinet=now.cabinet, before=was.cabinet, **common)
+
+    def _turns_on_new_lists(self, now: Stability) -> bool:
+        """True if a governing party is gone, and new lists that may hold it decide the majority."""
+        old, new = self.old, self.new
+        if not self.is_election or now.has_majority:
+            return False
+        seated, unplaced = now.composition.parties, 0
+        continued = {*seated}
+        for key, seats in seated.items():
+            party = new.parties[key]
+            continued.update(party.predecessors)
+            is_new = key not in old.period.known_parties and key not in old.parties
+            if is_new and not (party.independents or party.predecessors or party.positions):
+                unplaced += seats
+        governing = filter(old.lower_seats_of, organized_parties(old, governing_parties(old)))
+        return not continued.issuperset(governing) and now.supported + unplaced >= now.majority
 
     def _survival_changes(self, *, is_first: bool) -> Iterator[Sentence]:
         """Say how a vote of no confidence would go, if another cabinet or seats change that."""

@@ -152,6 +152,7 @@ def _earlier_lists(
     """Return the ids under which each of the ``groups`` had seats earlier, where that is known.
 
     A party stands for its predecessors, unless it shares one with a party outside its group.
+    Nothing is known of one that has some of its seats under a joint list in only one result.
     """
     parties = {**situation.period.known_parties, **situation.parties}
     claimed: dict[str, set[str]] = {}
@@ -162,8 +163,14 @@ def _earlier_lists(
             claimed[actor].update([key] if is_same else parties[key].predecessors)
     claims = Counter(key for keys in claimed.values() for key in keys)
     seated = Counter(key for members in groups.values() for key in members)
+    in_joint_list: set[str] = set()
+    for key in seated.keys() ^ earlier.seats.keys():
+        if key in parties and len(parties[key].predecessors) > 1:
+            in_joint_list.update(parties[key].predecessors)
     lists = {}
     for actor, keys in claimed.items():
+        if in_joint_list & groups[actor].keys() & earlier.seats.keys():
+            continue
         # A party keeps its own earlier seats, even if a splinter names it as its predecessor.
         own = [key for key in groups[actor] if seated[key] == 1]
         is_shared = any(claims[key] > 1 and key not in own for key in keys)
