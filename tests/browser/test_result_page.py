@@ -102,3 +102,26 @@ def test_a_sentence_that_lacks_seats_leads_to_its_answers(browser: Browser, site
         press(page, "30 seats are vacant")
         expect(page.locator("#server-effect")).to_contain_text("Labor 70, Liberals 50")
         expect(page.get_by_role("spinbutton", name="Labor", exact=True)).to_have_value("70")
+
+
+def test_open_rows_are_asked_for_and_columns_and_lists_chosen(browser: Browser, site: str) -> None:
+    rows = ["A,PiS,200,0", "A,Dawn,260,0", "B,PiS,260,5", "B,Dawn,200,5"]
+    with browser.new_page(java_script_enabled=False) as page:
+        page.goto(f"{site}result.html?page=poland", timeout=60_000)
+        page.get_by_label("Paste the table").fill("\n".join(["Case,Party,Seats,Extra", *rows]))
+        for _ in range(2):  # pressing on is no answer
+            press(page, "Read the table")
+            expect(page.get_by_role("alert")).to_contain_text("Say which rows count")
+            expect(page.get_by_role("button", name="See the effect")).to_have_count(0)
+        page.get_by_label("Rows that count").select_option(label="Case: B")
+        page.get_by_label("Add the seats under").select_option(label="Extra")
+        press(page, "Read the table")
+        expect(page.locator("#result-total")).to_contain_text("470 seats")
+
+        page.get_by_label("Add the seats under").select_option("")
+        press(page, "Read it again")
+        page.get_by_label("Dawn", exact=True).select_option("Third Way (new)")
+        page.get_by_label("Where you read it").fill(SOURCE)
+        page.get_by_label("Day of the election").fill(DAY)
+        press(page, "See the effect")
+        expect(page.locator("#server-effect")).to_contain_text("Third Way 200")

@@ -12,12 +12,16 @@ from formateur.cli import run
 from formateur.editing.add import Proposal, propose_event
 from formateur.editing.elections import SeatTotalError
 from formateur.editing.form_values import as_form
+from formateur.editing.match_list import MatchList
+from formateur.editing.party_matching import PartyMatcher
 from formateur.editing.typed_events import ElectionResult, TypedEvent
 from formateur.errors import FormateurError
 from formateur.mcp.inputs import SourcedEvent
 from formateur.mcp.keeper import Keeper
 from formateur.record.catalog.library import user_record
 from formateur.record.events import Election
+from formateur.report.answers.scenario_report import describe_effect
+from formateur.report.parts.election_result import election_result
 from formateur.storage.party_aliases import save_aliases
 
 pytestmark = pytest.mark.past_record
@@ -155,3 +159,48 @@ def test_the_parties_of_a_former_joint_list_raise_a_question() -> None:
 def test_a_standing_joint_group_outlasts_a_users_election() -> None:
     result = "Election: AfD 180, CDU 160, CSU 45, SPD 100, Greens 75, Left 70"
     assert "CDU/CSU came first" in fm.brief(propose("germany", result).situation_after).render("md")
+
+
+LATER = date(2026, 12, 6)
+
+
+@pytest.mark.parametrize(
+    ("place", "name", "party"),
+    [
+        ("Poland", "Nowa Lewica", "Left"),
+        ("Poland", "Konfederacja Wolność i Niepodległość", "Confederation"),
+        ("Poland", "Trzecia Droga Polska 2050 - PSL", "a joint list of Poland 2050 and Polish"),
+        ("Poland", "Lewica i Konfederacja", "a new party"),
+        ("Slovakia", "OĽANO A PRIATELIA", "Slovakia Movement"),
+        ("Slovakia", "Smer (Mayors)", "a new party"),
+    ],
+)
+def test_a_longer_name_is_proposed_with_its_doubt(place: str, name: str, party: str) -> None:
+    matcher = PartyMatcher(fm.load(place).on(LATER))
+    match = matcher.propose(name)
+    assert matcher.describe(match).startswith(party)
+    assert match.doubt
+
+
+def test_a_chosen_joint_list_is_remembered_and_keeps_its_parties_in_government() -> None:
+    before = fm.load("Poland").on(LATER)
+    matches = MatchList(PartyMatcher(before))
+    matches.state(matches.add(("Committee 3",), 65), "Third Way (new)")
+    save_aliases("poland", matches.aliases())
+    result = "Election: PiS 190, KO 157, {} 69, Left 26, Confederation 18"
+
+    def effect(name: str) -> str:
+        event = result.format(f'"{name}"')
+        return describe_effect(before, propose("poland", event, LATER).situation_after)
+
+    assert "keep its majority, with 252" in effect("Committee 3")
+    assert effect("Third Way") == effect("Committee 3")  # and not its senators
+    assert "majority" not in effect("Dawn")  # nobody has said yet whom it succeeds
+
+
+def test_a_party_with_seats_under_a_joint_list_has_no_gain_or_loss() -> None:
+    lists = "SPÖ/Greens 80, SPÖ 5, FPÖ 98"
+    count = election_result(propose("austria", f"Election: {lists}", LATER).situation_after)
+    assert count is not None
+    before = {party.id: party.before for party in count.rows[0].parties}
+    assert (before["spo"], before["fpo"]) == (None, 57)

@@ -181,6 +181,8 @@ class MatchList:
         aliases = {}
         for item in self.items:
             holder = item.match.holder
+            if self.matcher.joint_list_of(item.match.partners):
+                holder = "+".join(item.match.partners)  # as a list is remembered for polls
             if item.is_stated and holder and holder not in NO_PARTY:
                 aliases[item.name] = holder
         return aliases

@@ -83,6 +83,15 @@ class PartyMatcher:
         situation = self.situation
         return {**situation.parties, **situation.period.known_parties, **situation.parties}
 
+    @cached_property
+    def joint_lists(self) -> dict[str, tuple[str, ...]]:
+        """The parties of each bloc, and of each list that polls ask about, under its first name."""
+        lists: dict[str, tuple[str, ...]] = {}
+        for name, partners in self._joint_names.items():
+            if {*partners} not in map(set, lists.values()):
+                lists[name] = partners
+        return lists
+
     def match(self, name: str, *other_names: str) -> PartyMatch:
         """Return whom a name means; ``other_names`` are of the same party, such as its letters."""
         names = [*dict.fromkeys(filter(None, (name, *other_names)))]
@@ -94,7 +103,9 @@ class PartyMatcher:
         if meaning in UNHELD:
             return PartyMatch(meaning)
         if party := self.recall(*names):
-            return PartyMatch(party)
+            return self.match(party)
+        if self._is_only_joint_name(name):
+            return self.new_party(name)
         if match := self._match_names(names) or self._match_both_names(name):
             return match
         if meaning == TOTAL:
@@ -108,8 +119,15 @@ class PartyMatcher:
         party, and a new or returning party is doubted too.
         """
         match = self.match(name, *other_names)
-        if match.holder == NEW_PARTY and not match.partners:
-            if similar := self._resembled(match.name):
+        joint = self.joint_list_of(match.partners)
+        if joint and plain_words(joint) == plain_words(match.name):
+            return self.new_party(joint)  # as the record spells it, and not in capitals
+        is_new = match.holder == NEW_PARTY and not match.partners
+        if (is_new or match.doubt) and (joint := self._joint_list_within(name)):
+            doubt = f"{name!r} only resembles the name of a joint list"
+            return replace(self.new_party(joint), doubt=doubt)
+        if is_new:
+            if similar := self._resembled(match.name) or self._named_by_a_word(match.name):
                 return PartyMatch(similar, f"{name!r} only resembles a name on record")
             if not (match.doubt or INDEPENDENTS.fullmatch(match.name)):
                 return replace(match, doubt=f"The record has no party {match.name!r}")
@@ -129,15 +147,16 @@ class PartyMatcher:
         Raises
         ------
         FormateurError
-            Unless the ``answer`` is one party, "new", "independents", "vacant", "not yet called"
-            or "ignore".
+            Unless the ``answer`` is one party, a joint list, "new", "independents", "vacant",
+            "not yet called" or "ignore".
         """
         if answer == NEW_PARTY:
             return self.new_party(_full_name(name))
         if answer == LEFT_OUT:
             return PartyMatch(LEFT_OUT)
         match = PartyMatcher(self.situation).match(answer)
-        is_unknown = match.holder == NEW_PARTY and match_seat_word(answer) != INDEPENDENT
+        is_known = bool(match.partners) or match_seat_word(answer) == INDEPENDENT
+        is_unknown = match.holder == NEW_PARTY and not is_known
         if match.holder is None or is_unknown:
             hint = suggest(answer, (party.label for party in self.parties.values()))
             raise FormateurError(f"the record has no single party {answer!r}; {hint}")
@@ -148,9 +167,19 @@ class PartyMatcher:
         return bool(self.recall(name) or self._match_names([name]) or self._match_both_names(name))
 
     def recall(self, *names: str) -> str | None:
-        """Return the party that the user has given for one of some names, if it is still there."""
+        """Return the party that the user has given for one of some names, if it is still there.
+
+        A joint list has no id, so its name is returned, with `NEW_MARK`.
+        """
         party = find_alias(self.aliases, *names)
+        if party and (joint := self.joint_list_of(party.split("+"))):
+            return joint + NEW_MARK
         return party if party in self.parties or party == VACANT else None
+
+    def joint_list_of(self, partners: Sequence[str]) -> str | None:
+        """Return the name of the one of the `joint_lists` that has just these parties."""
+        lists = self.joint_lists.items()
+        return next((name for name, parties in lists if {*parties} == {*partners}), None)
 
     def new_party(self, name: str) -> PartyMatch:
         """Return the match for a party that the library lacks, which the user may have added."""
@@ -291,15 +320,51 @@ class PartyMatcher:
         blocs = [key for key in situation.party_names.find(name) if key in situation.blocs]
         if blocs:
             return situation.parties_of(blocs[:1])
-        system = electoral_system_of(situation)
-        for convention, parties in (system.poll_names if system else {}).items():
-            if len(parties) > 1 and plain_words(convention) == plain_words(name):
+        for joint, parties in self._joint_names.items():
+            if plain_words(joint) == plain_words(name):
                 return parties
         found = [self._find(part) for part in BETWEEN_PARTNERS.split(name)]
         if any(len(keys) != 1 for keys in found):
             return ()
         partners = tuple(dict.fromkeys(keys[0] for keys in found))
         return partners if len(partners) > 1 else ()
+
+    @cached_property
+    def _joint_names(self) -> dict[str, tuple[str, ...]]:
+        """The parties behind each name of a bloc, and each that polls have for several."""
+        situation = self.situation
+        names = {bloc.name: situation.parties_of([key]) for key, bloc in situation.blocs.items()}
+        if system := electoral_system_of(situation):
+            names = {**system.poll_names, **names}
+        return {name: parties for name, parties in names.items() if len(parties) > 1}
+
+    def _is_only_joint_name(self, name: str) -> bool:
+        """Return whether a joint list has this name, and no party but one such as its senators."""
+        words = plain_words(name)
+        if words in self._exact_names or words not in map(plain_words, self._joint_names):
+            return False
+        return not any(map(self.situation.lower_seats_of, self._find(name)))
+
+    def _joint_list_within(self, name: str) -> str | None:
+        """Return the one of the `joint_lists` that has a name with which a longer one begins."""
+        words = plain_words(name)
+        for joint, partners in self._joint_names.items():
+            start = plain_words(joint)
+            if len(start) > 1 and words[: len(start)] == start:
+                return self.joint_list_of(partners)
+        return None
+
+    def _named_by_a_word(self, name: str) -> str | None:
+        """Return the one seated party whose whole name is a word of a longer one: Nowa Lewica."""
+        if "(" in name or BETWEEN_PARTNERS.search(name):  # a splinter, or a joint list
+            return None
+        found = self._named_within(name)
+        for word in plain_words(name):
+            if len(word) >= MIN_PREFIX and self._core(word):
+                found += self._exact_names.get((word,), [])
+        seated = filter(self.situation.lower_seats_of, dict.fromkeys(found))
+        parties = [key for key in seated if not self.parties[key].independents]
+        return parties[0] if len(parties) == 1 else None
 
     def _resembled(self, name: str) -> str | None:
         """Return the one party of the day that has nearly this name, or these letters."""

@@ -20,7 +20,8 @@ SEAT_WORDS = {
         r"ind|indep|independ(ent|ant|ient)e?s?|indipendent[ei]|no party|non ?partisans?"
         r"|unaffiliated|non (inscrits?|attached)|sans etiquette|parteilose?|fraktionslose?"
         r"|unabhangige?|einzelbewerber|onafhankelijken?|niezrzeszeni|niezalezni|fuggetlen(ek)?"
-        r"|bagimsiz(lar)?|partilos[ae]?|losgaengere?|無所属|무소속|независим\w+|مستقل\w*"
+        r"|bagimsiz(lar)?|partilos[ae]?|losgaengere?|(calon )?bebas|nezavisl[iya]"
+        r"|無所属|무소속|независим\w+|مستقل\w*"
     ),
     TOTAL: (
         r"((grand|sub) ?)?(tota+l(s|e|es|t)?|totaux)( .*)?|sum(me|ma)?|all( parties)?"

@@ -118,8 +118,9 @@ class PastedResult(ResultQuery):
     file: UploadFile | None = None
     party: int = Field(0, ge=0, description="The column of the parties, counted from 0.")
     seats: Name = Field("", description="That of their seats; or `rows`, if each is a seat.")
+    more_seats: Name = Field("", description="A second column of seats, to be added.")
     only: str = Field("", description="`COLUMN=VALUE`, if only such rows count.")
-    layout: Name = Field("", description="The digest of the headings that these three refer to.")
+    layout: Name = Field("", description="The digest of the headings that these four refer to.")
     name: list[str] = Field([], max_length=MAX_LISTS, description="The names in the table.")
     holder: list[str] = Field([], max_length=MAX_LISTS, description="The party of each.")
     shown: Name = Field("", description="The digest of the list that the page showed.")

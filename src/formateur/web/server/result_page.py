@@ -12,12 +12,13 @@ from urllib.parse import urlencode
 
 from formateur.editing.elections import elected_chamber
 from formateur.editing.match_list import ListedName, MatchList
-from formateur.editing.party_matching import LEFT_OUT, PartyMatcher
+from formateur.editing.party_matching import LEFT_OUT, NEW_MARK, PartyMatcher
 from formateur.errors import FormateurError
 from formateur.formatting import capitalize
 from formateur.importers.results.result_cells import as_text
 from formateur.importers.results.result_columns import (
     NoSeatsError,
+    OpenSelectionError,
     propose_columns,
     selectable_values,
 )
@@ -37,6 +38,7 @@ from formateur.web.server.tools import describe_error
 
 ROOM_FOR_FORM = 4000  # bytes of an address, for the other fields of the form "An election"
 BY_ROWS = "rows"  # in place of the column of seats
+UNANSWERED = "?"  # in place of the rows that count
 NO_PARTY_CHOICES = {
     NEW_PARTY: "A new party",
     INDEPENDENT: "Independents",
@@ -57,8 +59,10 @@ class ResultPage:
     matches: MatchList | None = None
     refusal: str = ""
     selections: dict[str, str] = field(default_factory=dict)
+    is_selection_open: bool = False
     no_party_choices = NO_PARTY_CHOICES
     by_rows = BY_ROWS
+    unanswered = UNANSWERED
 
     def show(self) -> Reply:
         """Return the page."""
@@ -106,6 +110,9 @@ class ResultPage:
         except NoSeatsError as error:
             self.form = self.form.model_copy(update={"party": error.party})
             raise
+        except OpenSelectionError as question:
+            self.columns, self.is_selection_open = question.choices[0]._replace(only=None), True
+            raise
         self.matches = matches = list_matches(table, self.columns, matcher)
         answers = dict(zip(form.name, form.holder, strict=False))
         for item in matches.items:
@@ -118,13 +125,17 @@ class ResultPage:
         form, numbers = self.form, [str(index) for index in range(len(table.headings))]
         if form.layout != self.layout or str(form.party) not in numbers:
             return None
-        if form.seats not in (*numbers, BY_ROWS):
+        if form.seats not in (*numbers, BY_ROWS) or form.only == UNANSWERED:
             return None
         only = None
         if form.only in self.selections:
             index, _, value = form.only.partition("=")
             only = int(index), value
-        return ResultColumns(form.party, None if form.seats == BY_ROWS else int(form.seats), only)
+        if form.seats == BY_ROWS:
+            return ResultColumns(form.party, None, only)
+        is_added = form.more_seats in numbers and form.more_seats != form.seats
+        more_seats = int(form.more_seats) if is_added else None
+        return ResultColumns(form.party, int(form.seats), only, more_seats)
 
     def _lead_on(self, matches: MatchList) -> Reply:
         form = self.form
@@ -159,10 +170,13 @@ class ResultPage:
         """Return the value of the option that stands for the match of an ``item``."""
         if item.match.holder == NEW_PARTY and item.match.name == "Independents":
             return INDEPENDENT
+        if item.match.partners and self.matches:
+            is_offered = item.match.name in self.matches.matcher.joint_lists
+            return item.match.name + NEW_MARK if is_offered else NEW_PARTY
         return item.match.holder or ""
 
     def party_choices(self, matches: MatchList) -> dict[str, dict[str, str]]:
-        """Return the names of the parties to choose from by id, in groups with a heading."""
+        """Return the names of the parties and joint lists to choose from, in headed groups."""
         matcher = matches.matcher
         seats = elected_chamber(matcher.situation).parties
         matched = {item.match.holder for item in matches.items}
@@ -173,7 +187,11 @@ class ResultPage:
                 seated[key] = capitalize(name)
             elif key in matched or matcher.situation.party_names.exists(key):
                 others[key] = capitalize(name)
-        return {"In parliament": seated, "Also on record": others}
+        joint = {}
+        for name, partners in matcher.joint_lists.items():
+            if matcher.new_party(name).partners:  # else it has stood before, and is a party now
+                joint[name + NEW_MARK] = f"{capitalize(name)}: {matcher.list_labels(partners)}"
+        return {"In parliament": seated, "Joint lists": joint, "Also on record": others}
 
     def totals(self, matches: MatchList) -> tuple[int, int]:
         """Return the seats that are listed and not left out, and the size of the chamber."""
