@@ -204,3 +204,10 @@ def test_a_party_with_seats_under_a_joint_list_has_no_gain_or_loss() -> None:
     assert count is not None
     before = {party.id: party.before for party in count.rows[0].parties}
     assert (before["spo"], before["fpo"]) == (None, 57)
+
+
+def test_a_bloc_in_the_cabinet_keeps_the_seats_of_its_joint_list() -> None:
+    propose("germany", "Ann Sample forms a government of the CDU/CSU and the Greens").write()
+    lists = "CDU/CSU 260, AfD 150, SPD 100, Greens 70, Left 50"
+    after = propose("germany", f"Election: {lists}", LATER).situation_after
+    assert after.seats_by_party(after.composition(), after.cabinet.parties).total() == 330

@@ -72,7 +72,7 @@ def header_of(situation: Situation, *, with_commitments: bool = True) -> Data:
         Gives the seats, the government, the head of state and the dates to come.
     with_commitments
         Also keep the blocs, and the commitments that outlast a period. Otherwise only the joint
-        groups are kept, and only after a user's election.
+        groups are kept, and only after a user's election; and the blocs that a user's events name.
 
     Returns
     -------
@@ -89,6 +89,11 @@ def header_of(situation: Situation, *, with_commitments: bool = True) -> Data:
             earlier.append(_as_standing(pledge))
             bloc_id = pledge.commitment.by[0]
             blocs[bloc_id] = _bloc_data(situation.blocs[bloc_id])
+        # A user's event that is carried over must find the blocs that it names, as a cabinet may.
+        named = _references_in(event for event in earlier if event.overlay)
+        for bloc_id in sorted(_ids(named, [ReferenceKind.ACTOR])):
+            if bloc_id in situation.blocs:
+                blocs[bloc_id] = _bloc_data(situation.blocs[bloc_id])
     parties = _parties_data(situation, _named_parties(situation, earlier, blocs))
     references = _references_in(earlier)
     people = {situation.government.head, *_ids(references, PEOPLE)}
