@@ -9,6 +9,7 @@ from formateur.record.derived.party_sizes import merge_blocs, sort_by_size
 from formateur.record.events import Agreement, CabinetChange, Dispute, PutForward, Talks
 from formateur.record.events.offices import Act
 from formateur.record.model.event import Entry, EventBody, is_earlier
+from formateur.record.model.fates import Fate, Gravity
 from formateur.record.polity import Situation
 from formateur.record.replay.lapses import parties_behind
 from formateur.record.state.situation_parts import DisputeSpan
@@ -358,7 +359,10 @@ def is_only_fall_known(situation: Situation) -> bool:
 
 
 def is_turn(event: EventBody, situation: Situation) -> bool:
-    """True if a formation moves on by ``event``, so that an older dispute may be over."""
+    """True if a crisis or formation moves on by ``event``, so that an older dispute may be over."""
+    fate = event.fate_under(situation.procedure)
+    if fate and (fate is Fate.PARTNER_LEFT or fate.gravity >= Gravity.FALLEN):
+        return not situation.follows_election  # then to resign is a formality
     match event:
         case Talks(do="begin" | "conclude" | "end") | Agreement():
             return True

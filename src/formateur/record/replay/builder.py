@@ -253,6 +253,8 @@ class StateBuilder:
         self._end_nominations(before)
         self._end_alliances(before)
         self._end_handovers(before)
+        if tenure is Tenure.FULL_POWERS:
+            self._end_partners_disputes(cabinet)
         self.end_disputes(lambda span: _has_lapsed(span, before, self.state, self.cabinet))
 
     @property
@@ -515,6 +517,30 @@ class StateBuilder:
         for index, span in enumerate(self.disputes):
             if span.until is None and is_over(span):
                 self.disputes[index] = replace(span, until=self.day)
+
+    def _end_partners_disputes(self, old: Cabinet) -> None:
+        """End the disputes within the ``old`` cabinet, if it has just fallen or lost a side.
+
+        One of this very day is kept: it tells why.
+        """
+        has_fallen = self.tenure in (Tenure.OUTGOING, Tenure.VACANT)
+        if not self.disputes or (self.cabinet is old and not has_fallen):
+            return
+        situation = self.situation()
+        partners = set(situation.parties_of(old.parties + old.support))
+        inside = situation.parties_of(old.parties)
+        gone = {party for party in partners if not situation.side_of(party)}
+        gone.update(party for party in inside if situation.side_of(party) != "cabinet")
+
+        def is_over(span: DisputeSpan) -> bool:
+            if span.dispute.office or span.entry.day == self.day:
+                return False
+            sides = [lapses.parties_behind([side], situation) for side in span.dispute.between]
+            if not all(side & partners for side in sides):
+                return False
+            return has_fallen or any(side & partners <= gone for side in sides)
+
+        self.end_disputes(is_over)
 
     def describe_bar(self, person: str, office: str) -> tuple[str, str | None] | None:
         """Return (message, citation) for a ruling that bars a person from an office, or None."""
