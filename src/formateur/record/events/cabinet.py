@@ -119,6 +119,7 @@ class CabinetChange(EventBody):
     def _moving_parties(self, cabinet: Cabinet, situation: Situation) -> tuple[str, ...]:
         """Return the parties that change sides: of a bloc, those that can; raise if none can."""
         moving: list[str] = []
+        supporters = situation.parties_of(cabinet.support)
         for actor in self.parties:
             faults = {}
             for party in situation.parties_of([actor]):
@@ -127,6 +128,8 @@ class CabinetChange(EventBody):
                 party, fault = next(iter(faults.items()))
                 raise ModelError(f"{fault}: {_describe_membership(party, cabinet, situation)}")
             moving += [party for party, fault in faults.items() if not fault]
+            if self.do == "leave":  # a bloc takes along those of its parties that have no minister
+                moving += [party for party in faults if party in supporters]
         return situation.parties_of(moving)
 
     def cabinet_in(self, situation: Situation) -> Cabinet:

@@ -85,9 +85,9 @@ def is_undone(item: News, situation: Situation) -> bool:
         return True
     match item.event:
         case events.CabinetChange(do="leave", group=None, parties=parties):
-            return all(situation.side_of(party) == "cabinet" for party in parties)
+            return all("cabinet" in _sides_of(actor, situation) for actor in parties)
         case events.CabinetChange(do="withdraw", group=None, parties=parties):
-            return all(map(situation.side_of, parties))
+            return all(any(_sides_of(actor, situation)) for actor in parties)
         case events.GovernmentChange(status="acting", head=head):
             return head != situation.government.head
         case events.Resignation(who=who):
@@ -97,6 +97,11 @@ def is_undone(item: News, situation: Situation) -> bool:
             is_routine = state.formation_start in (state.election_day, state.government_since)
             return is_reappointed and is_routine
     return False
+
+
+def _sides_of(actor: str, situation: Situation) -> list[str | None]:
+    """Return the side of a party, or that of each party of a bloc."""
+    return [situation.side_of(party) for party in situation.parties_of([actor])]
 
 
 def _only_stays_on(item: News, crisis: Sequence[News]) -> bool:
