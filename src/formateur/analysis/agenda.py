@@ -24,6 +24,7 @@ from formateur.analysis.queries import analyze, next_election
 from formateur.analysis.results import Analysis
 from formateur.analysis.vote_arithmetic import turns_on_quorum
 from formateur.constitution.consequences import is_formality
+from formateur.record.derived.bargaining import running_round
 from formateur.record.model.commitment_terms import Firmness
 from formateur.record.polity import Situation
 
@@ -119,6 +120,19 @@ def _is_toppled(vote: KeyVote) -> bool:
     return vote.candidate == situation.nominee or (situation.day - lost.day).days <= RECENT_DAYS
 
 
+def _is_overtaken(vote: KeyVote) -> bool:
+    """True for a candidate who was voted down, if other parties have since begun to negotiate."""
+    situation = vote.situation
+    if vote.person is None or vote.day or not vote.analysis.vote.leads or vote.analysis.is_secured:
+        return False
+    own = [ballot for ballot in situation.ballots if ballot.candidate == vote.person]
+    talks = running_round(situation)
+    if not own or own[-1].recorded != "failed" or talks is None:
+        return False
+    has_own_part = talks.leader == vote.person or situation.party_of(vote.person) in talks.members
+    return talks.entry.day > own[-1].day and not has_own_part
+
+
 def _is_main_business(vote: KeyVote) -> bool:
     """True if a pending vote matters more than the government in office, or than the talks."""
     situation = vote.situation
@@ -126,7 +140,7 @@ def _is_main_business(vote: KeyVote) -> bool:
         is_vote_called(situation) or _elects_head_of_state(vote) or _is_chair_deadlocked(vote)
     ):
         return False
-    if _is_toppled(vote):
+    if _is_toppled(vote) or _is_overtaken(vote):
         return False
     return (
         _is_real_vote(vote) if vote.analysis.question.is_sitting else _has_serious_candidate(vote)

@@ -137,7 +137,8 @@ def apply_ballot(state: State, context: Context, decided: DecidedBallot) -> Stat
         return _apply_passed_ballot(state, context, track, decided)
     if decided.outcome is BallotOutcome.TIE and ballot.tie != "failed":
         return state  # the ballot is repeated, or the record gives the tie-break as 'elected'
-    if track.is_informal:  # anybody may stand at the next ballot
+    is_open_again = step.votes_on == "each candidate" and ballot.times == WITHOUT_LIMIT
+    if track.is_informal or is_open_again:  # anybody may stand at the next ballot
         track = replace(track, nominee=None, is_informal=False)
         state = state.replace_track(track)
     return _apply_failed_ballot(state, context, track, decided.candidates, decided.evaluate)

@@ -772,7 +772,13 @@ class ProcedureDifference:
         if new.track is None:
             return
         nominee = self.names.known_person(new.track.nominee)
-        if nominee and new.track.nominee != old.nominee:
+        # A ballot may be the first that the record hears of its candidate; it is no mandate.
+        voted_on = [
+            ballot.candidate
+            for ballot in new.ballots[len(old.ballots) :]
+            if ballot.recorded != "passed"
+        ]
+        if nominee and new.track.nominee not in (old.nominee, *voted_on):
             yield say_step("scenario-mandate", who=nominee)
         elif new.stage and new.stage != old.stage:
             yield say_step("scenario-next", step=step_label(new.procedure, new.stage))
