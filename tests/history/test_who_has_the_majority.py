@@ -77,4 +77,4 @@ def test_a_government_that_survives_is_not_offered_its_fall_first(place: str) ->
 
 def test_failed_votes_are_told_before_their_suspension() -> None:
     lead = " ".join(map(str, fm.brief("nepal-2010", date="2011-01-08").lead))
-    assert lead.index("failed at least 16 times") < lead.index("suspended its sittings")
+    assert lead.index("failed at least 16 times") < lead.index("were suspended")

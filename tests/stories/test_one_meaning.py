@@ -164,7 +164,7 @@ def test_no_successor_is_forecast_from_a_fall_alone() -> None:
     ("place", "day", "words"),
     [
         ("Poland", "2017-12-11", "must win a vote"),  # only its forerunner had survived one
-        ("Tunisia", "2021-07-25", "suspended its sittings"),
+        ("Tunisia", "2021-07-25", "were suspended"),
         ("Lebanon", "2008-05-29", "Siniora was asked"),
     ],
 )

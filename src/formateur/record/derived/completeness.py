@@ -68,6 +68,9 @@ def count_date(situation: Situation) -> CountDate | None:
     is_fresh = situation.period.is_day_by_day or (situation.day - event.day).days <= AGED_DAYS
     if is_fresh and is_count_current(situation):
         return None
+    latest = situation.basis[Subject.SEATS]
+    if latest.overlay in situation.period.overlays:
+        event = latest.event  # seats that a user has moved since are not those of the older day
     return CountDate(event.day, isinstance(event.what, Election))
 
 

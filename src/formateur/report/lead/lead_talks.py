@@ -181,7 +181,8 @@ def _election_ahead(ahead: ElectionAhead, words: Words) -> Draft:
     evidence = event_evidence(words.situation, *ahead.evidence) + dissolution_evidence(
         words.situation
     )
-    if words.head:
+    has_own_term = words.situation.is_presidential  # which no dissolution ends
+    if words.head and not has_own_term:
         evidence += head_evidence(words.situation)
     office = words.office()
     if words.situation.cabinet.status in INTERIM_STATUSES:
@@ -191,7 +192,7 @@ def _election_ahead(ahead: ElectionAhead, words: Words) -> Draft:
     message = draft(
         "talks-dissolved",
         *ahead.evidence,
-        who=words.head,
+        who=None if has_own_term else words.head,
         office=office,
         date=day,
         is_past=ahead.is_past,

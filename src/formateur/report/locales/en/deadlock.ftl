@@ -22,10 +22,10 @@ deadlock-dispute-span = { $until ->
    *[other] Until { $until }
 }: { deadlock-dispute }
 deadlock-dispute-ended = The dispute over { $about } ended{ common-on-date }.
-deadlock-sittings = { $parliament } { $do ->
-    [suspend] suspended
-   *[resume] resumed
-} its sittings{ common-on-date }{ common-because }.
+deadlock-sittings = { $do ->
+    [suspend] The sittings of { $parliament } were suspended
+   *[resume] { $parliament } resumed its sittings
+}{ common-on-date }{ common-because }.
 
 ## Sittings that failed
 
