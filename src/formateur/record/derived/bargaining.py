@@ -361,7 +361,8 @@ def is_only_fall_known(situation: Situation) -> bool:
 def is_turn(event: EventBody, situation: Situation) -> bool:
     """True if a crisis or formation moves on by ``event``, so that an older dispute may be over."""
     fate = event.fate_under(situation.procedure)
-    if fate and (fate is Fate.PARTNER_LEFT or fate.gravity >= Gravity.FALLEN):
+    is_fall = fate is not None and fate is not Fate.SUSPENDED and fate.gravity >= Gravity.FALLEN
+    if is_fall or fate is Fate.PARTNER_LEFT:
         return not situation.follows_election  # then to resign is a formality
     match event:
         case Talks(do="begin" | "conclude" | "end") | Agreement():

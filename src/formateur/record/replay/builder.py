@@ -253,8 +253,7 @@ class StateBuilder:
         self._end_nominations(before)
         self._end_alliances(before)
         self._end_handovers(before)
-        if tenure is Tenure.FULL_POWERS:
-            self._end_partners_disputes(cabinet)
+        self._end_partners_disputes(cabinet, tenure)
         self.end_disputes(lambda span: _has_lapsed(span, before, self.state, self.cabinet))
 
     @property
@@ -518,13 +517,15 @@ class StateBuilder:
             if span.until is None and is_over(span):
                 self.disputes[index] = replace(span, until=self.day)
 
-    def _end_partners_disputes(self, old: Cabinet) -> None:
+    def _end_partners_disputes(self, old: Cabinet, tenure: Tenure) -> None:
         """End the disputes within the ``old`` cabinet, if it has just fallen or lost a side.
 
-        One of this very day is kept: it tells why.
+        ``tenure`` is how it held office until now. One of this very day is kept: it tells why.
         """
+        if tenure is not Tenure.FULL_POWERS or not self.disputes:
+            return
         has_fallen = self.tenure in (Tenure.OUTGOING, Tenure.VACANT)
-        if not self.disputes or (self.cabinet is old and not has_fallen):
+        if self.cabinet is old and not has_fallen:
             return
         situation = self.situation()
         partners = set(situation.parties_of(old.parties + old.support))
