@@ -84,7 +84,7 @@ def test_who_is_voted_down_gains_nothing_and_yields_to_newer_talks(story: Story)
     assert fm.assess(story.situation).phase == "talks", lead_of(story.brief)
 
 
-@in_polities("ireland")
+@in_polities("slovakia")
 def test_seats_that_have_moved_are_not_dated_before_the_move(story: Story) -> None:
     parties, elected = install(story), story.situation.state.election_day
     story.day += timedelta(days=60)
