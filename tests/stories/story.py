@@ -710,7 +710,10 @@ class Story(RuleBasedStateMachine):
     def may_move_censure(self) -> bool:
         has_motion = bool(self.procedure.motions_of_kind("censure"))
         has_rebels = self.truth.seats.get(self.party_of_head, 0) > 2
-        return has_motion and has_rebels and bool(self.opposition())
+        opposition = self.opposition()
+        if self.party_of_head in opposition:  # the largest party stands in for that of a new head
+            return False
+        return has_motion and has_rebels and bool(opposition)
 
     @step(lambda truth, story: truth.is_governed)
     def won_confidence(self) -> None:
