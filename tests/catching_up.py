@@ -209,7 +209,9 @@ def _judge(record: fm.Polity, outcome: Outcome) -> Iterator[str]:
     yield "accepted"
     said, true = main_facts(situation), main_facts(truth)
     told = [fact for fact in set_after_gap(situation) if said.get(fact) and true[fact]]
-    if any(said[fact] != true[fact] for fact in told):
+    # The library may have in two events what a user enters as one: an oath, and then the office.
+    by_evening = main_facts(truth.period.on(truth.day, known=date.max))
+    if any(said[fact] not in (true[fact], by_evening.get(fact)) for fact in told):
         yield "false"
 
 

@@ -22,7 +22,10 @@ from small import as_own_file
 
 URL = "https://www.shafaq.com/en/news/1"
 BOYCOTT = "2022-02-06: Siyada will stay away from the election of a president."
-SUGGESTION = "is not understood there; did you mean:\n  1. Siyada will stay away from the election of a president.\n"
+SUGGESTION = (
+    "is not understood there; did you mean:\n  1. Siyada will stay away from the election of a president.\n"
+    "What no sentence says, a form takes: run 'formateur serve'.\n"
+)
 NO_TERMINAL = "nothing is written: there is no terminal to ask on; add --yes to write\n"
 
 

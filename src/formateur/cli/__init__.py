@@ -133,7 +133,7 @@ def _is_broken_pipe(error: Exception) -> bool:
 def _describe_error(error: Exception) -> str:
     from formateur.errors import SentenceError
 
-    if isinstance(error, SentenceError):
+    if isinstance(error, SentenceError) and "not understood" in error.why:
         return f"{error}\nWhat no sentence says, a form takes: run 'formateur serve'."
     if not isinstance(error, OSError):
         return str(error)

@@ -120,7 +120,8 @@ def test_the_sentence_that_fails_is_named_kept_and_corrected(client: Client) -> 
     assert page.status_code == 422
     assert 'value="SDP leaves the cabinet"' in page.text
     assert 'id="server-assumptions"' not in page.text
-    corrected, _other_suggestion, without = links_after(page.text, "if-error")[:3]
+    corrected, _other_suggestion, forms, without = links_after(page.text, "if-error")[:4]
+    assert forms == "#server-assume"
     assert "resigns&if=The+SPD+leaves+the+cabinet.&if=The+Greens" in corrected
     assert without == "germany.html?if=Merz+resigns&if=The+Greens+join+the+cabinet"
     assert client.get(corrected).status_code == 200
