@@ -133,7 +133,8 @@ def _is_broken_pipe(error: Exception) -> bool:
 def _describe_error(error: Exception) -> str:
     from formateur.errors import SentenceError
 
-    if isinstance(error, SentenceError) and "not understood" in error.why:
+    # Wherever other sentences are offered; a day that is not in the calendar needs no form.
+    if isinstance(error, SentenceError) and (error.choices or "--sentences" in error.why):
         return f"{error}\nWhat no sentence says, a form takes: run 'formateur serve'."
     if not isinstance(error, OSError):
         return str(error)

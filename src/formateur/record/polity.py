@@ -25,7 +25,14 @@ from formateur.errors import FormateurError, UnknownNameError
 from formateur.formatting import format_date
 from formateur.record.catalog.library import is_library_polity
 from formateur.record.model.commitment_terms import Commitment
-from formateur.record.model.event import PUBLISHED, Entry, LogPosition, Rank, Subject, sort_entries
+from formateur.record.model.event import (
+    PUBLISHED,
+    Entry,
+    LogPosition,
+    Rank,
+    Subject,
+    sort_with_corrections,
+)
 from formateur.record.model.fates import Gravity
 from formateur.record.model.merged_events import MergedEvent
 from formateur.record.model.polity_files import (
@@ -165,7 +172,7 @@ class Polity:
     @cached_property
     def log(self) -> tuple[Entry, ...]:
         """The `history` and the `added` events, in order."""
-        return sort_entries([*self.history, *self.added])
+        return sort_with_corrections([*self.history, *self.added])
 
     @cached_property
     def corrected_history(self) -> tuple[Entry, ...]:

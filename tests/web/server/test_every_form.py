@@ -196,6 +196,14 @@ def test_nor_does_that_of_an_election_which_changed_the_size_or_the_houses(
     assert_unchanged_by_correction(place, election)
 
 
+@pytest.mark.costly
+def test_nor_does_that_of_a_fall_on_the_day_of_its_successor() -> None:
+    draft = FileDraft.open("thailand")
+    reference = find_original(draft, "2008-12-02-tenure").reference
+    fall = next(entry for entry in draft.record.history if entry.event.reference == reference)
+    assert_unchanged_by_correction("thailand", fall)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", event_models())
 def test_nor_does_it_with_any_other_fields(kind: str) -> None:

@@ -7,6 +7,7 @@ and the pages follow from that. Its sentence pattern belongs in ``syntax/``.
 
 import datetime as dt
 import json
+import math
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping
@@ -685,6 +686,17 @@ def entries_of(
 def sort_entries(entries: Iterable[Entry]) -> tuple[Entry, ...]:
     """Sort entries by `Entry.order`; those of equal order stay as they are in their file."""
     return tuple(sorted(entries, key=lambda entry: entry.order))
+
+
+def sort_with_corrections(entries: Iterable[Entry]) -> tuple[Entry, ...]:
+    """Do as `sort_entries`, but put a correction where its original stood in a history's day."""
+
+    def place_in_history(entry: Entry) -> float:
+        if entry.replaced and entry.replaced.origin == HISTORY:
+            return entry.replaced.number
+        return entry.index if entry.is_history else math.inf
+
+    return sort_entries(sorted(entries, key=place_in_history))
 
 
 def is_earlier(entry: Entry, other: Entry, log: Iterable[Entry]) -> bool:

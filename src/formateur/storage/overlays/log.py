@@ -18,7 +18,14 @@ from datetime import date
 from typing import Any, cast
 
 from formateur.record.derived.opening import is_opening_event
-from formateur.record.model.event import Entry, Event, LogPosition, Rank, sort_entries
+from formateur.record.model.event import (
+    Entry,
+    Event,
+    LogPosition,
+    Rank,
+    sort_entries,
+    sort_with_corrections,
+)
 from formateur.record.model.merged_events import MergedEvent
 from formateur.record.model.ranges import ONE_DAY, DayRange, split_ranges
 from formateur.record.model.schema import FormationFile, OverlayFile, Person
@@ -186,7 +193,7 @@ def _combine(
             entries[indices[entry.replaced]] = entry
         else:
             entries.append(entry)
-    return _without(sort_entries(entries), gone)
+    return _without(sort_with_corrections(entries), gone)
 
 
 def _read_position(day: str, rank: int, origin: str, number: int) -> LogPosition:
