@@ -6,6 +6,7 @@ import tempfile
 from collections.abc import Callable, Iterator
 from copy import deepcopy
 from datetime import datetime
+from functools import partial
 from shutil import which
 from threading import Thread
 from types import SimpleNamespace
@@ -38,6 +39,7 @@ settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE", "quick"))
 os.environ["FORMATEUR_HOME"] = tempfile.mkdtemp()  # nobody's own facts stand over the library's
 os.environ.pop("FORMATEUR_RECORD", None)  # nothing is installed there, unless a test does it
 os.environ.pop("FORMATEUR_CONTACT", None)
+os.environ.pop("FORMATEUR_TOKEN", None)
 
 # As the program does when it starts: idle threads and the search for cycles only cost time.
 os.environ.update(STARTUP_ENVIRONMENT)
@@ -67,12 +69,16 @@ def pytest_runtest_teardown(nextitem: pytest.Item | None) -> None:
 
 @pytest.fixture(scope="module")  # while Playwright runs, no other test can start an event loop
 def browser() -> Iterator["Browser"]:
+    """Chromium, which sends the token of `server_load` unless given ``extra_http_headers``."""
     from playwright.sync_api import expect, sync_playwright
+    from server_load import AUTHORIZATION
 
     expect.set_options(timeout=60_000)  # on a busy machine, the usual five seconds time the page
     with sync_playwright() as playwright:
         program = which("chromium-headless-shell") or which("chromium")  # the first is quicker
         chromium = playwright.chromium.launch(executable_path=program, args=QUIET)
+        chromium.new_page = partial(chromium.new_page, extra_http_headers=AUTHORIZATION)
+        chromium.new_context = partial(chromium.new_context, extra_http_headers=AUTHORIZATION)
         yield chromium
         chromium.close()
 

@@ -12,14 +12,16 @@ from secrets import token_hex
 
 from httpx2 import Client
 
-PROXY_SECRET = token_hex(16)
+PROXY_SECRET, TOKEN = token_hex(16), token_hex(16)
+AUTHORIZATION = {"Authorization": f"Bearer {TOKEN}"}  # the headers that a private server needs
 
 
 @contextmanager
 def started(home: Path, *arguments: str, **variables: str) -> Iterator[subprocess.Popen]:
     """Start the command in a folder of its own, yield its process, and end it as a user does."""
     command = [sys.executable, "-m", "formateur", "serve", "--no-browser", *arguments]
-    settings = {**os.environ, "FORMATEUR_HOME": str(home), "FORMATEUR_PORT": "0", **variables}
+    settings = {**os.environ, "FORMATEUR_HOME": str(home), "FORMATEUR_PORT": "0"}
+    settings |= {"FORMATEUR_TOKEN": TOKEN, **variables}
     with subprocess.Popen(command, env=settings, stdout=subprocess.PIPE, text=True) as server:
         try:
             yield server
@@ -30,9 +32,14 @@ def started(home: Path, *arguments: str, **variables: str) -> Iterator[subproces
 
 @contextmanager
 def running(home: Path, *arguments: str) -> Iterator[str]:
-    """Like `started`, but yield its address."""
+    """Like `started`, but yield its address. Send `AUTHORIZATION` with each request."""
     with started(home, *arguments) as server:
-        yield server.stdout.readline().strip()
+        yield address_of(server)
+
+
+def address_of(server: subprocess.Popen) -> str:
+    """Return the address that a server prints, without its token."""
+    return server.stdout.readline().strip().partition("?")[0]
 
 
 def free_port() -> int:

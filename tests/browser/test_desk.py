@@ -72,7 +72,10 @@ def wait_until_healthy(client: Client) -> None:
 def log_in(browser: Browser, client: Client, name: str) -> Page:
     login = {"username": name, "password": WORD}
     page = browser.new_page(
-        base_url=str(client.base_url), http_credentials=login, ignore_https_errors=True
+        extra_http_headers={},
+        base_url=str(client.base_url),
+        http_credentials=login,
+        ignore_https_errors=True,
     )
     page.set_default_timeout(TIMEOUT_MS)
     return page

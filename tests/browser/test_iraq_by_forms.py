@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Locator, Page, expect
-from server_load import started
+from server_load import address_of, started
 
 pytestmark = pytest.mark.browser
 
@@ -121,7 +121,7 @@ def editor(browser: Browser, tmp_path: Path) -> Iterator[Editor]:
         browser.new_page(viewport={"width": 390, "height": 800}) as page,
     ):
         page.set_default_timeout(60_000)
-        yield Editor(page, f"{server.stdout.readline().strip()}iraq.html", clock)
+        yield Editor(page, f"{address_of(server)}iraq.html", clock)
 
 
 def enter_election(editor: Editor) -> None:

@@ -6,7 +6,7 @@ from shutil import rmtree
 import httpx
 import pytest
 from careless_editor import Editor
-from server_load import running
+from server_load import AUTHORIZATION, running
 
 
 @pytest.fixture(autouse=True)
@@ -24,7 +24,7 @@ def served_home(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def client(served_home: Path) -> Iterator[httpx.Client]:
     with (
         running(served_home) as site,
-        httpx.Client(base_url=site, timeout=120, trust_env=False) as client,
+        httpx.Client(base_url=site, headers=AUTHORIZATION, timeout=120, trust_env=False) as client,
     ):
         client.headers["Origin"] = site.rstrip("/")
         yield client

@@ -114,9 +114,9 @@ def _try_server(python: Path, folder: Path) -> None:
         command, env=_environment(folder), stdout=subprocess.PIPE, encoding="utf-8"
     ) as server:
         try:
-            address = server.stdout.readline().strip()
+            address, _, token = server.stdout.readline().strip().partition("?")
             for page in ("germany.html", "update.html", "follow-germany.ics"):
-                urlopen(address + page, timeout=120).close()  # noqa: S310 - our own server
+                urlopen(f"{address}{page}?{token}", timeout=120).close()  # noqa: S310 - our own server
         finally:
             server.terminate()
 

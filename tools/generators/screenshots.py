@@ -17,7 +17,7 @@ from unittest.mock import patch
 
 from PIL import Image
 from playwright.sync_api import Browser, Locator, Page, sync_playwright
-from server_load import running
+from server_load import AUTHORIZATION, running
 
 from helpers.real_services import Holder, rate_limited, sparql_engine
 
@@ -198,6 +198,7 @@ def take_all(browser: Browser, folder: Path) -> None:
         browser.new_page(viewport=viewport, device_scale_factor=SCALE) as page,
     ):
         page.set_default_timeout(TIMEOUT_MS)
+        page.set_extra_http_headers(AUTHORIZATION)
         follow_countries(page, site, folder)
         enter_formation(page, folder)
         count_and_save(page, folder)

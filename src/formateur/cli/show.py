@@ -85,9 +85,6 @@ def serve(
     ] = None,
 ) -> None:
     """All pages in your browser, with scenarios and your own events."""
-    import webbrowser
-    from threading import Thread
-
     from formateur.web.server.access import SECRET_VARIABLE, Access
     from formateur.web.server.start import serve as run_server
 
@@ -107,14 +104,15 @@ def serve(
             print_text(f"{address}\nThis server is shared. Editors: {editors}.")
             return
         print_text(
-            f"{address}\nOnly this computer can see it. Leave this window open; Ctrl+C ends it."
+            f"{address}\nThe token in this address lets its holder read and write: do not share it."
+            "\nLeave this window open; Ctrl+C ends it."
         )
-        if not no_browser:
-            Thread(target=webbrowser.open, args=[address], daemon=True).start()
 
     text = " ".join(place or ())
     words, day = split_date([text] if Path(text).is_file() else text.split())
-    run_server(" ".join(words), day, announce, access, port=port, url=url)
+    run_server(
+        " ".join(words), day, announce, access, port=port, url=url, opens_browser=not no_browser
+    )
 
 
 def _split_at_commas(values: list[str] | None) -> tuple[str, ...]:

@@ -1,5 +1,6 @@
 """The names of pages. A site is one flat folder, so a page's address is its name and ``.html``."""
 
+import os
 import re
 from datetime import date, timedelta
 
@@ -11,6 +12,7 @@ from formateur.record.polity import Period
 DAY_PAGE = re.compile(r"(.+)-(\d{4}-\d\d-\d\d)")
 POLL_SUFFIX = "-poll"
 FEED_PREFIX = "follow-"
+FEED_KEY = "FORMATEUR_FEED_KEY"  # set by a private server for its workers
 WORLD_FEEDS = "feeds"  # the page that writes follow.atom and follow.ics
 RANGE_NAME = re.compile(r"(\D+)-([12]\d{3})(?:-(?:0[1-9]|1[0-2]))?", re.ASCII)
 # Days that had a page in a release, and keep it: the record ended there, or an event has moved.
@@ -39,6 +41,12 @@ RELEASED_DAYS = {
 def place_of(period: Period) -> str:
     """Return the id of a period's polity."""
     return period.polity.id
+
+
+def feed_address(file: str) -> str:
+    """Return the link to a feed or calendar; on a private server it has the key that opens it."""
+    key = os.environ.get(FEED_KEY)
+    return f"{file}?key={key}" if key else file
 
 
 def day_page(place: str, day: date) -> str:

@@ -56,6 +56,7 @@ def templates() -> "Environment":
     from jinja2 import Environment, FileSystemLoader
 
     from formateur.report.document.layout import short_citation
+    from formateur.web.addresses import feed_address
 
     environment = Environment(
         loader=FileSystemLoader(HERE / "templates"),
@@ -71,6 +72,7 @@ def templates() -> "Environment":
         "typeset": typeset,
         "day": format_date,
         "short_day": short_day,
+        "feed_address": feed_address,
         "sentence": sentence,
         "short_citation": short_citation,
     }

@@ -66,8 +66,10 @@ def test_the_header_counts_only_from_the_proxys_address() -> None:
 
 def test_without_a_configured_proxy_only_the_plain_server_writes() -> None:
     local = {"Host": "127.0.0.1", "Origin": "http://127.0.0.1", "Remote-User": "anna"}
-    assert rights(Access(), local) == "write"
-    assert rights(Access(), local | {"X-Forwarded-For": "10.0.0.2"}) == "read"
+    private = Access()
+    local["Authorization"] = f"Bearer {private.login.token}"
+    assert rights(private, local) == "write"
+    assert rights(private, local | {"X-Forwarded-For": "10.0.0.2"}) == "read"
     assert rights(Access(host="10.0.0.3"), local) == "read"
     rebound = {"Host": "example.org", "Origin": "http://example.org"}
     assert rights(Access(host="10.0.0.3"), rebound) == "none"

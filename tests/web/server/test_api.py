@@ -10,7 +10,7 @@ from urllib.parse import parse_qsl
 import pytest
 from httpx2 import Client
 from jsonschema import validate
-from server_load import running
+from server_load import AUTHORIZATION, running
 
 import formateur as fm
 from formateur.cli import run
@@ -25,7 +25,7 @@ def home(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def client(home: Path) -> Iterator[Client]:
     with (
         running(home) as address,
-        Client(base_url=address, timeout=120, trust_env=False) as client,
+        Client(base_url=address, headers=AUTHORIZATION, timeout=120, trust_env=False) as client,
     ):
         yield client
 

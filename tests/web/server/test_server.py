@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from bs4 import BeautifulSoup
 from httpx2 import Client
-from server_load import running
+from server_load import AUTHORIZATION, running
 
 import formateur as fm
 from formateur.cli import run
@@ -40,6 +40,7 @@ def client(mine: Path) -> Iterator[Client]:
         running(mine.parent, str(mine), "--url", "https://example.org/site") as address,
         Client(base_url=address.removesuffix("mine.html"), timeout=60, trust_env=False) as client,
     ):
+        client.headers.update(AUTHORIZATION)
         yield client
 
 

@@ -20,16 +20,24 @@ import pytest
 import uvicorn
 from fastapi import HTTPException, Request
 from httpx2 import Client
+from server_load import AUTHORIZATION, TOKEN
 
 from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
 from formateur.record.catalog.library import RECORD_DATE, library_polities
 from formateur.web.server.access import Access, Visitor
-from formateur.web.server.app import MAX_FORM_BYTES, application
+from formateur.web.server.app import application
 from formateur.web.server.forms import MAX_TICKED, UpdateQuery
+from formateur.web.server.login import Login
 from formateur.web.server.offers import Offer, OfferKind
 from formateur.web.server.replies import Reply
 from formateur.web.server.security import Guard
-from formateur.web.server.turns import MAX_OPEN_REQUESTS, MAX_PARAMETERS, Turn, UserLoad
+from formateur.web.server.turns import (
+    MAX_FORM_BYTES,
+    MAX_OPEN_REQUESTS,
+    MAX_PARAMETERS,
+    Turn,
+    UserLoad,
+)
 from formateur.web.server.update_page import update_page
 from formateur.web.server.user_files import UserFiles
 from formateur.web.server.workers import MAX_WORKERS, SharedJob, Workers
@@ -69,7 +77,14 @@ class Running:
     def send(self, start: str, *headers: str) -> socket.socket:
         """Begin a request, and leave its connection open."""
         connection = socket.create_connection(("127.0.0.1", self.client.base_url.port), 60)
-        lines = [f"{start} HTTP/1.1", "Host: localhost", *headers, "", ""]
+        lines = [
+            f"{start} HTTP/1.1",
+            "Host: localhost",
+            f"Authorization: Bearer {TOKEN}",
+            *headers,
+            "",
+            "",
+        ]
         connection.sendall("\r\n".join(lines).encode())
         return connection
 
@@ -91,7 +106,8 @@ def wait_until(condition: Callable[[], bool]) -> None:
 
 @pytest.fixture
 def server(tmp_path: Path) -> Iterator[Running]:
-    app, workers = application(UserFiles()), EndlessWorkers(tmp_path)
+    app = application(UserFiles(), access=Access(login=Login(TOKEN)))
+    workers = EndlessWorkers(tmp_path)
     app.state.server = replace(app.state.server, workers=workers)
     listener = socket.create_server(("127.0.0.1", 0))
     config = uvicorn.Config(app, log_config=None, lifespan="off", ws="none")
@@ -99,7 +115,7 @@ def server(tmp_path: Path) -> Iterator[Running]:
     thread = Thread(target=server.run, args=[[listener]])
     address = f"http://127.0.0.1:{listener.getsockname()[1]}"
     thread.start()
-    with Client(base_url=address, timeout=60, trust_env=False) as client:
+    with Client(base_url=address, headers=AUTHORIZATION, timeout=60, trust_env=False) as client:
         yield Running(client, workers)
     server.should_exit = server.force_exit = True
     thread.join()
@@ -185,6 +201,20 @@ def test_a_chunked_body_is_refused_before_it_ends(server: Running, path: str, li
             connection.sendall(b"%x\r\n%s\r\n" % (len(chunk), chunk))
         assert connection.recv(100).startswith(b"HTTP/1.1 413")
     assert server.workers.calls == 0
+
+
+@pytest.mark.parametrize("is_file", [True, False])
+@pytest.mark.parametrize(
+    ("path", "megabytes", "limit"),
+    [("/keep", 1, "64 kB"), ("/result.html", 7, "2 MB"), ("/read.html", 31, "30 MB")],
+)
+def test_a_body_that_is_too_large_gets_a_page_with_the_limit(
+    server: Running, path: str, megabytes: int, limit: str, is_file: bool
+) -> None:
+    content = b"a" * megabytes * 10**6
+    reply = server.client.post(path, files={"file": ("a.csv" if is_file else None, content)})
+    assert (reply.status_code, reply.headers["content-type"][:9]) == (413, "text/html")
+    assert limit in reply.text
 
 
 @pytest.mark.skipif(os.name == "nt", reason="signal 0 does not probe a process there")

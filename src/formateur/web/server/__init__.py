@@ -2,7 +2,8 @@
 
 The server's own process only routes (``app.py``, ``routing.py``). Whatever needs the engine
 (``views.py``, ``paste.py``) runs in a worker process that can be killed (``workers.py``).
-``access.py`` says who may read and write, and ``supervisor.py`` follows the installed record.
+``access.py`` and ``login.py`` say who may read and write, and ``supervisor.py`` follows the
+installed record.
 """
 
 LOOPBACK, PORT = "127.0.0.1", 8642

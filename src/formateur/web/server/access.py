@@ -1,4 +1,4 @@
-"""Who may read and who may write. There are no accounts: a proxy logs users in, and names them."""
+"""Who may read and who may write. A private server has a token; a desk's proxy names its users."""
 
 import re
 from contextlib import suppress
@@ -10,6 +10,7 @@ from typing import NamedTuple
 from starlette.requests import Request
 
 from formateur.errors import FormateurError
+from formateur.web.server.login import Login
 
 SECRET_HEADER, SECRET_VARIABLE = "Formateur-Proxy-Secret", "FORMATEUR_PROXY_SECRET"
 USER_HEADER = "Remote-User"
@@ -48,7 +49,7 @@ class Visitor(NamedTuple):
 
 @dataclass(frozen=True)
 class Access:
-    """How a server is reached. By default only from this machine, whose user may write.
+    """How a server is reached. By default only by the holder of its token, who may write.
 
     Attributes
     ----------
@@ -62,11 +63,13 @@ class Access:
         What the proxy sends in `SECRET_HEADER`, since other programs share its IP address.
     user_header, editors
         The header in which the proxy names the user, and the names of those who may write.
+    login
+        What every request must show, unless the server is shared.
 
     Examples
     --------
-    >>> Access().is_shared, Access(host="192.0.2.1").is_shared
-    (False, True)
+    >>> [Access(host).is_shared for host in (None, "::1", "192.0.2.1")]
+    [False, False, True]
     """
 
     host: str | None = None
@@ -75,11 +78,12 @@ class Access:
     secret: str = field(default="", repr=False)
     user_header: str | None = None
     editors: tuple[str, ...] = ()
+    login: Login = field(default_factory=Login)
 
     @property
     def is_shared(self) -> bool:
         """True if others than this machine's user may reach the server."""
-        return bool(self.host or self.address or self.proxies)
+        return bool(self.address or self.proxies or (self.host and not _is_loopback(self.host)))
 
     @property
     def origin(self) -> str:
@@ -176,6 +180,10 @@ def _proxy_fault(proxy: str) -> str | None:
     if is_wide or network.network_address.is_unspecified:
         return f"--proxy: {proxy} has strangers' addresses; give that of the proxy alone"
     return None
+
+
+def _is_loopback(host: str) -> bool:
+    return ip_address(host).is_loopback if _is_ip_address(host) else host.lower() == "localhost"
 
 
 def _is_ip_address(name: str) -> bool:

@@ -22,8 +22,6 @@ from starlette.exceptions import HTTPException
 
 from formateur.editing.change_log import Author
 from formateur.errors import FormateurError
-from formateur.importers.results.result_cells import MAX_TABLE_BYTES
-from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
 from formateur.questions.arguments import today
 from formateur.record.catalog.countries import name_polities
 from formateur.record.catalog.library import RECORD_DATE, polity_id_of
@@ -72,7 +70,6 @@ from formateur.web.server.user_files import UserFiles
 from formateur.web.server.workers import Workers
 from formateur.web.site.pages import Page, archive_page
 
-MAX_FORM_BYTES = 64_000
 REFRESH_SECONDS = 2  # of the page of a running update
 STATIC_FILES = {
     path.name: path
@@ -94,8 +91,10 @@ REMEDIES = {
     "string_pattern_mismatch": "it is empty; give a value, or leave it out",
 }
 TITLES = {
+    HTTPStatus.UNAUTHORIZED: "This Formateur is private, and needs its token.",
     HTTPStatus.FORBIDDEN: "Nothing was changed.",
     HTTPStatus.NOT_FOUND: "There is no page at this address.",
+    HTTPStatus.REQUEST_ENTITY_TOO_LARGE: "That is too large. Nothing was saved.",
     HTTPStatus.TOO_MANY_REQUESTS: "There is no answer yet.",
     HTTPStatus.BAD_GATEWAY: "Your change may have been saved.",
     HTTPStatus.SERVICE_UNAVAILABLE: "There is no answer yet.",
@@ -316,7 +315,7 @@ async def report_form() -> str:
     return paste.form_page()
 
 
-@routes.post("/read.html", response_class=HTMLResponse, max_body_size=MAX_REPORT_BYTES)
+@routes.post("/read.html", response_class=HTMLResponse)
 async def read_report(
     request: Request,
     server: ServerState,
@@ -340,12 +339,7 @@ async def result_form(
     return _respond(await server.workers.run(request, page.show, "page"))
 
 
-@routes.post(
-    "/result.html",
-    response_class=HTMLResponse,
-    responses=REDIRECT,
-    max_body_size=3 * MAX_TABLE_BYTES,  # so that the page itself refuses most that are too large
-)
+@routes.post("/result.html", response_class=HTMLResponse, responses=REDIRECT)
 async def read_result(
     form: Annotated[PastedResult, Form(media_type="multipart/form-data")],
     request: Request,
@@ -480,7 +474,8 @@ async def _refuse(request: Request, error: Exception) -> Response:
             details["error"] = text  # where version 1 had it
         return JSONResponse(details, status, headers, api.PROBLEM_JSON)
     title = TITLES.get(status, "There is no answer to that.")
-    reply = notice(status, title, text, exits={"index.html": "All countries"})
+    exits = {} if status == HTTPStatus.UNAUTHORIZED else {"index.html": "All countries"}
+    reply = notice(status, title, text, exits=exits)
     return HTMLResponse(reply.content, status, headers)
 
 
@@ -506,7 +501,6 @@ def application(files: UserFiles, url: str | None = None, access: Access | None 
         version=__version__,
         docs_url=None,
         redoc_url=None,
-        max_body_size=MAX_FORM_BYTES,
         telemetry={"auto_configure": False, "tracing": False, "metrics": False, "logs": False},
     )
     app.state.server = Server(files, url)

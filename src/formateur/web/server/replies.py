@@ -35,9 +35,9 @@ def redirect(address: str) -> Reply:
 
 def notice(status: HTTPStatus, title: str, text: str, **context: object) -> Reply:
     """Return a page that says why there is no answer; see ``notice.html.j2`` for the context."""
-    return Reply(
-        render("notice.html.j2", in_site=True, title=title, description=text, **context), status
-    )
+    in_site = status != HTTPStatus.UNAUTHORIZED  # none of its other files would load
+    page = render("notice.html.j2", in_site=in_site, title=title, description=text, **context)
+    return Reply(page, status)
 
 
 def page_address(name: str, assumptions: Iterable[str] = ()) -> str:

@@ -16,8 +16,10 @@ from fastapi.responses import PlainTextResponse
 from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from formateur.web.render import security_policy
 from formateur.web.server import LOOPBACK
 from formateur.web.server.access import Access
+from formateur.web.server.login import WHERE_TO_FIND, query_without_secrets
 from formateur.web.server.turns import Turn, UserLoad, require_few_parameters
 
 MAX_ADDRESS = 16_000  # bytes of path and query
@@ -45,13 +47,18 @@ HEADERS = {
     "Referrer-Policy": "same-origin",
     "Cache-Control": "no-cache",
 }
+# Without the token no style sheet loads, so the page that asks for it has its style written in.
+LOGIN_HEADERS = HEADERS | {
+    "Content-Security-Policy": f"{security_policy(in_site=False)}; frame-ancestors 'none'",
+    "WWW-Authenticate": "Bearer",
+}
 
 
 @dataclass(frozen=True)
 class Guard:
-    """Middleware that refuses other sites, notes the `Visitor`, sets strict headers, and logs.
+    """Middleware that refuses strangers, notes the `Visitor`, sets strict headers, and logs.
 
-    Nothing else happens to a request before it has its `Turn`. ``refuse`` words a limit's error.
+    Nothing else happens to a request before it has its `Turn`. ``refuse`` words an error.
     """
 
     app: ASGIApp
@@ -69,18 +76,29 @@ class Guard:
 
         async def send_with_headers(message: Message) -> None:
             if message["type"] == "http.response.start":
-                MutableHeaders(scope=message).update(HEADERS)
+                needs_token = message["status"] == status.HTTP_401_UNAUTHORIZED
+                MutableHeaders(scope=message).update(LOGIN_HEADERS if needs_token else HEADERS)
                 _log(request, message["status"], monotonic() - start)
             await send(message)
 
-        if refusal := self._refusal(request):
-            await refusal(scope, receive, send_with_headers)
-            return
         try:
-            await self._answer_in_turn(request, receive, send_with_headers)
-        except HTTPException as error:  # of a limit; the application answers its own
+            if early := self._refusal(request) or self._log_in(request):
+                await early(scope, receive, send_with_headers)
+            else:
+                await self._answer_in_turn(request, receive, send_with_headers)
+        except HTTPException as error:  # of the token or a limit; the application answers its own
             response = await self.refuse(request, error)
             await response(scope, receive, send_with_headers)
+
+    def _log_in(self, request: Request) -> Response | None:
+        """Require a private server's token, and hide it from the routes; redirect a browser."""
+        if self.access.is_shared or request.scope["path"] == HEALTH:
+            return None
+        if not self.access.login.admits(request):
+            raise HTTPException(status.HTTP_401_UNAUTHORIZED, WHERE_TO_FIND)
+        welcome = self.access.login.welcome(request)
+        request.scope["query_string"] = query_without_secrets(request)
+        return welcome
 
     async def _answer_in_turn(self, request: Request, receive: Receive, send: Send) -> None:
         require_few_parameters(request.scope["query_string"].count(b"&"))

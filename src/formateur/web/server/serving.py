@@ -14,6 +14,7 @@ from types import FrameType
 import uvicorn
 
 from formateur.record.catalog.library import SHARED_SERVER, same_record_in_workers
+from formateur.web.addresses import FEED_KEY
 from formateur.web.server.access import Access
 from formateur.web.server.app import application
 from formateur.web.server.security import ACCESS_LOG
@@ -65,6 +66,8 @@ def answer_requests(
         os.environ[SHARED_SERVER] = "1"
         logging.basicConfig(format="%(asctime)s %(message)s", datefmt="%Y-%m-%dT%H:%M:%S%z")
         ACCESS_LOG.setLevel(logging.INFO)
+    else:
+        os.environ[FEED_KEY] = access.login.feed_key
 
     def end_when_told() -> None:
         with suppress(EOFError, OSError):

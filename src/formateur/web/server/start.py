@@ -1,12 +1,19 @@
 """Starting the server."""
 
 import socket
-from collections.abc import Callable
+import webbrowser
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, nullcontext
+from dataclasses import replace
 from datetime import date
 from errno import EACCES, EADDRINUSE
 from functools import partial
+from html import escape
 from pathlib import Path
+from tempfile import TemporaryDirectory
+from threading import Thread
 from typing import Any
+from urllib.parse import urlencode
 
 from formateur.errors import FormateurError
 from formateur.record.catalog.library import (
@@ -18,8 +25,12 @@ from formateur.storage.polities import library_polity
 from formateur.web.addresses import day_page, site_address
 from formateur.web.server import LOOPBACK, PORT
 from formateur.web.server.access import Access
+from formateur.web.server.login import own_login
 from formateur.web.server.supervisor import supervise
 from formateur.web.server.user_files import UserFile
+
+REDIRECT_PAGE = """<!doctype html><title>Formateur</title>
+<meta http-equiv="refresh" content="0; url={0}"><a href="{0}">Open Formateur</a>"""
 
 
 def serve(
@@ -30,6 +41,7 @@ def serve(
     *,
     port: int | None = None,
     url: str | None = None,
+    opens_browser: bool = False,
 ) -> None:
     """Run the web server until it is interrupted.
 
@@ -38,13 +50,15 @@ def serve(
     place, day
         What the first page shows: a country, a formation or a file; if empty, the home page.
     announce
-        Called with the address of that page, once the server listens.
+        Called with the address of that page, and any token in it, once the server listens.
     access
         Who may read and write.
     port
         By default the usual one, or any if that is taken.
     url
         The address of the public site, to which shared links lead.
+    opens_browser
+        Whether to show that page; a shared server never does.
 
     Raises
     ------
@@ -55,6 +69,8 @@ def serve(
     access.check()
     url = site_address(url) if url else None
     name, file = first_page(place, day) if place else ("", None)
+    if not access.is_shared:
+        access = replace(access, login=own_login())
     with _listen(access, port) as listener:
         listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         # On Windows, handing it to a second child would otherwise make it block in the first.
@@ -62,8 +78,22 @@ def serve(
         host, number = listener.getsockname()[:2]
         host = f"[{host}]" if ":" in host else host
         origin, path = access.origin or f"http://{host}:{number}", name and f"{name}.html"
-        announce(f"{origin}/{path}")
-        supervise(partial(_answer_requests, listener, file, url, access))
+        query = "" if access.is_shared else f"?{urlencode({'token': access.login.token})}"
+        address = f"{origin}/{path}{query}"
+        announce(address)
+        with _in_browser(address) if opens_browser and not access.is_shared else nullcontext():
+            supervise(partial(_answer_requests, listener, file, url, access))
+
+
+@contextmanager
+def _in_browser(address: str) -> Iterator[None]:
+    """Open an address through a private file, since anybody can read a browser's arguments."""
+    with TemporaryDirectory(prefix="formateur-") as folder:
+        file = Path(folder, "open.html")
+        file.touch(0o600)
+        file.write_text(REDIRECT_PAGE.format(escape(address)), encoding="utf-8")
+        Thread(target=webbrowser.open, args=[file.as_uri()], daemon=True).start()
+        yield
 
 
 def _answer_requests(*arguments: Any) -> None:
@@ -105,4 +135,4 @@ def _listen(access: Access, port: int | None) -> socket.socket:
             ) from None
         if port is not None or access.is_shared:  # a proxy would not find another
             raise FormateurError(f"--port: {number} is not free; name another") from None
-        return socket.create_server((LOOPBACK, 0))
+        return socket.create_server((host, 0), family=family)

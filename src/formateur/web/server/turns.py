@@ -17,6 +17,22 @@ from fastapi import HTTPException, Request
 from python_multipart.multipart import parse_options_header
 from starlette.types import Message, Receive
 
+from formateur.importers.results.result_cells import MAX_TABLE_BYTES
+from formateur.news.article import MAX_BYTES as MAX_REPORT_BYTES
+
+MAX_FORM_BYTES = 64_000
+# By address: the most that a body may have, and what its sender is told.
+FORM_LIMIT = MAX_FORM_BYTES, f"A form may hold {MAX_FORM_BYTES // 1000} kB. Go back and shorten it."
+BODY_LIMITS = {
+    "/read.html": (
+        MAX_REPORT_BYTES,
+        f"A report may have {MAX_REPORT_BYTES // 10**6} MB. Go back and paste only its text.",
+    ),
+    "/result.html": (
+        3 * MAX_TABLE_BYTES,  # so that the page itself refuses most that are too large
+        f"A table may have {MAX_TABLE_BYTES // 10**6} MB. Go back and give only the result's rows.",
+    ),
+}
 MAX_OPEN_REQUESTS = 300  # a browser has at most 256 open on its one connection to the proxy
 MAX_OPEN_BYTES = 100_000_000  # in the bodies of those requests
 MAX_PARAMETERS = 600  # in a query or a form; one form ticks every country
@@ -82,16 +98,24 @@ class Turn:
 
     async def receive(self) -> Message:
         """Return the next piece of the body; raise `HTTPException` if that exceeds a limit."""
+        self._require_small_body(int(self._request.headers.get("content-length", 0)))
         async with self.paused():
             message = await self._receive()
         piece = message.get("body", b"")
         self._body_bytes += len(piece)
         self._load.body_bytes += len(piece)
+        self._require_small_body(self._body_bytes)
         if self._load.body_bytes > MAX_OPEN_BYTES:
             raise _too_many(f"Your open requests have more than {MAX_OPEN_BYTES // 10**6} MB.")
         self._separators += piece.count(_field_separator(self._request))
         require_few_parameters(self._separators)
         return message
+
+    def _require_small_body(self, size_bytes: int) -> None:
+        """Do as Starlette's ``max_body_size``, whose answer is bare and cannot be replaced."""
+        limit_bytes, text = BODY_LIMITS.get(self._request.scope["path"], FORM_LIMIT)
+        if size_bytes > limit_bytes:
+            raise HTTPException(HTTPStatus.REQUEST_ENTITY_TOO_LARGE, text)
 
     async def until_disconnect(self) -> None:
         """Return when the client has left."""

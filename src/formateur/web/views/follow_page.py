@@ -9,7 +9,7 @@ from itertools import islice
 from formateur.report.document.messages import phrase
 from formateur.report.timeline.follow import FollowedCountry, follow, follow_all
 from formateur.storage.files import load_or_library
-from formateur.web.addresses import FEED_PREFIX
+from formateur.web.addresses import FEED_PREFIX, feed_address
 from formateur.web.feeds import NewsItem, atom, ics, latest_news
 from formateur.web.render import render
 from formateur.web.views.home_page import describe_ends, first_dates, next_dates, record_day
@@ -50,9 +50,9 @@ def links_to_feeds(polity_id: str, *, has_news: bool, has_dates: bool) -> list[F
     """Return the `feed_links` of a polity whose record need not be loaded."""
     name, links = FEED_PREFIX + polity_id, []
     if has_news:
-        links.append(FeedLink(f"{name}.atom", "application/atom+xml", "Feed"))
+        links.append(FeedLink(feed_address(f"{name}.atom"), "application/atom+xml", "Feed"))
     if has_dates:
-        links.append(FeedLink(f"{name}.ics", "text/calendar", "Calendar"))
+        links.append(FeedLink(feed_address(f"{name}.ics"), "text/calendar", "Calendar"))
     return links
 
 
