@@ -155,6 +155,7 @@ def test_schemathesis_finds_no_error_and_no_reply_outside_the_schema(
     command = [sys.executable, "-X", "utf8", "-m", "schemathesis.cli", "run"]
     command += [f"{client.base_url}openapi.json", "--include-tag=data", "--max-examples=100"]
     command += ["--exclude-checks=positive_data_acceptance"]  # not every text is a date
+    command += [f"--header=Authorization: {AUTHORIZATION['Authorization']}"]
     command += ["--generation-deterministic", "--request-timeout=120"]
     process = subprocess.run(command, cwd=tmp_path, capture_output=True, encoding="utf-8")  # noqa: S603 - our own command
     assert process.returncode == 0, process.stdout + process.stderr
