@@ -577,7 +577,8 @@ class Scheduled(EventBody):
             builder.state = replace(builder.state, dissolution=dissolution)
 
     def describe(self, situation: Situation) -> str:
-        return f"the date of {self.label}: {self.when.removeprefix('on ').removeprefix('in ')}"
+        noun = "latest date" if self.latest else "date"
+        return f"the {noun} of {self.label} is {self.due.describe()}"
 
 
 @kind

@@ -731,9 +731,9 @@ class PartyChange(EventBody):
 
     def describe(self, situation: Situation) -> str:
         if self.forms:
-            return f"{self.name or situation.name(self.forms)} forms"
+            return f"a new party or group is formed: {self.name or situation.name(self.forms)}"
         if not self.renames:
-            return f"{situation.name(self.ends or '')} ends"
+            return f"a party or group ceases to exist: {situation.name(self.ends or '')}"
         if self.renames not in situation.parties:
             return f"{situation.name(self.renames)} is renamed {self.name}"
         party = situation.parties[self.renames]
