@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from formateur.record import events
+from formateur.record.derived.election_counts import is_newer_count
 from formateur.record.model.event import ENDINGS, Entry
 from formateur.record.polity import Situation
 from formateur.report.events.dispute_events import describe_marked
@@ -71,6 +72,8 @@ def _own_events(situation: Situation) -> list[Entry]:
             continue
         if not entry.is_own or entry.overlay not in situation.period.overlays:
             continue
+        if is_newer_count(entry.what) and entry != situation.election_count:
+            continue  # a later count of the day has taken its place
         is_inferred_ending = entry.event.kind in ENDINGS and entry.event.basis == "inferred"
         if not (is_inferred_ending or isinstance(entry.what, STATED_OTHERWISE)):
             own.append(entry)
