@@ -105,8 +105,6 @@ def test_two_editors_and_a_reader_share_one_record(
     anna, ben, rita = (log_in(browser, client, name) for name in ("anna", "ben", "rita"))
     enter_defection(anna, 2)
     press(anna, "Keep it")
-    anna.get_by_text("Edit", exact=True).click()
-    anna.get_by_text("The desk’s events 1").click()
     press(anna, "Correct:", "link")
     seats = anna.locator("#server-add").get_by_label("Seats")
     expect(seats).to_have_value("2")

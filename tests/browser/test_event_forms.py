@@ -38,8 +38,9 @@ def add(
     page: Page, day: str, event: dict[str, Any], audited: set[str], over: str = "", answer: str = ""
 ) -> None:
     form = page.locator("#server-add")
-    page.get_by_text("Edit", exact=True).click()
-    form.get_by_text("Add what happened").click()
+    if not page.locator("#server-saved").count():  # after a save, both are open
+        page.get_by_text("Edit", exact=True).click()
+        form.get_by_text("Add what happened").click()
     with page.expect_navigation():
         form.get_by_role("link", name=FORMS[event["kind"]].title, exact=True).click()
     for name in event.keys() - {"kind"}:

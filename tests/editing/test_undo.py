@@ -91,7 +91,7 @@ def test_an_event_on_which_a_later_one_depends_stays(path: Path) -> None:
     add(path, "The Greens join the cabinet")
     add(path, "The Greens leave the cabinet", day=date(2025, 12, 2))
     before = path.read_bytes()
-    with pytest.raises(FormateurError, match="a later event depends on it"):
+    with pytest.raises(FormateurError, match=r"first: The Greens leave .*2 December 2025\)$"):
         delete_events(open_events(path)[0], [0])
     assert path.read_bytes() == before
 

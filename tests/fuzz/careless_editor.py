@@ -81,12 +81,13 @@ class Editor:
         for _ in range(2):
             if links := page.select("#server-doubt a, #event-error a[href*='e-rest']"):
                 page = self.open(str(self.rng.choice(links)["href"]))
-        form = page.select_one("form#server-effect")
+        form = page.select_one("form:has(#server-effect)")
         if form is None:
             return False
-        values, before = self.fill(form, changed=0.5, wrong=0.02), self.events()
+        values, before = self.fill(form, changed=0, wrong=0.002), self.events()
+        values |= self.fill(form.select_one("#server-effect"), changed=0.5, wrong=0.02)
         is_written = self.post("keep", values)
-        if is_written and not values["replaces"][0]:
+        if is_written and not values.get("replaces"):
             assert [event for event in before if event not in self.events()] == []
         return is_written
 

@@ -53,8 +53,9 @@ def wait_for_text(page: Page, selector: str, text: str) -> None:
 def entering(page: Page, title: str, day: str) -> Iterator[Locator]:
     """Open the form with a ``title``; once it is filled in, see its effect and keep it."""
     form = page.locator("#server-add")
-    page.get_by_text("Edit", exact=True).click()
-    form.get_by_text("Add what happened").click()
+    if not page.locator("#server-saved").count():  # after a save, both are open
+        page.get_by_text("Edit", exact=True).click()
+        form.get_by_text("Add what happened").click()
     with page.expect_navigation():
         form.get_by_role("link", name=title, exact=True).click()
     yield form
@@ -124,8 +125,9 @@ def count_and_save(page: Page, folder: Path) -> None:
 
     events = page.locator("#server-events")
     for _ in range(5):
-        page.get_by_text("Edit", exact=True).click()
-        events.locator("summary").first.click()
+        if not page.locator("#server-saved").count():
+            page.get_by_text("Edit", exact=True).click()
+            events.locator("summary").first.click()
         with page.expect_navigation():
             events.get_by_role("button", name="Take back").first.click()
     wait_for_text(page, "h1", "Kristen Michal")

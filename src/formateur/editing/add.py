@@ -1,7 +1,6 @@
 """Parse a sentence into an event, and validate it for a user's file (see ``writing.py``)."""
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
@@ -15,9 +14,8 @@ from formateur.editing.corrections import (
     PossibleCorrectionError,
     as_correction,
     find_original,
-    is_later_deal,
-    is_recount,
     keep_implied_terms,
+    may_follow,
     overlapping_deals,
     similar_originals,
     situation_before,
@@ -27,6 +25,7 @@ from formateur.editing.elections import complete_election, place_new_lists, unpl
 from formateur.editing.file_entries import explicit_entry
 from formateur.editing.newer_counts import as_newer_count, is_next_count
 from formateur.editing.party_matching import NEW_MARK
+from formateur.editing.renaming import NewName, find_new_names, with_new_names
 from formateur.editing.typed_events import ElectionResult, RecordEvent, TypedEvent
 from formateur.editing.writing import (
     Addition,
@@ -51,13 +50,13 @@ from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import Lapse, decides_on
 from formateur.storage.checks.validation import record_problems
 from formateur.storage.event_data import unique_name, validate_event
+from formateur.storage.overlays.identities import renamed_period
 from formateur.syntax.oaths import complete_government, complete_tenure
 from formateur.syntax.parser import (
     ParsedSentence,
     build_event,
     parse_free_text,
 )
-from formateur.voting.references import find_references
 from formateur.voting.scalars import FrozenModel, Source, parse_date
 
 
@@ -113,7 +112,9 @@ def propose_event(
     overlay: Path | None = None,
     previous: Proposal | None = None,
     replaces: str | None = None,
+    is_correction: bool = False,
     is_new: bool = False,
+    follows: bool = False,
     new_lists: Mapping[str, str] | None = None,
     ends: Collection[str] = (),
 ) -> Proposal:
@@ -139,11 +140,16 @@ def propose_event(
         An unwritten proposal for the same file to build on, so that several events are written at
         once.
     replaces
-        The event that it corrects, as `find_original` takes it. An earlier deal on other terms
-        keeps its days, and so does an earlier count of an election.
+        The event that it corrects, as `find_original` takes it. If it `may_follow` that event, it
+        is taken to do so.
+    is_correction
+        The user has opened that event to correct it, so it is replaced in any case.
     is_new
         The user has said that it corrects none of the similar events on record. A deal then stands
         beside the earlier ones of its parties.
+    follows
+        It is a newer count of the last election, or a deal that ends the earlier ones of its
+        parties. Those keep their days.
     new_lists
         For an election given as text, the answers that `place_new_lists` takes. A typed election
         has them in its own field of this name, because scenarios need them too.
@@ -169,10 +175,11 @@ def propose_event(
         new_lists or {},
         ends,
         is_new=is_new,
-        is_replacement=bool(replaces),
+        follows=follows and not replaces,
+        is_correction=is_correction,
     )
     corrected = find_original(request.draft, replaces) if replaces else None
-    return _propose_or_suggest(partial(request.propose, day, original=corrected), sentence)
+    return _propose_or_suggest(partial(request.propose, day, corrected), sentence)
 
 
 @dataclass(frozen=True)
@@ -185,22 +192,21 @@ class _EventRequest:
     new_lists: Mapping[str, str]
     ends: Collection[str]
     is_new: bool
-    is_replacement: bool
+    follows: bool
+    is_correction: bool
 
-    def propose(
-        self,
-        day: date,
-        sentence: str | TypedEvent,
-        original: Original | None,
-        *,
-        is_count: bool = False,
-    ) -> Proposal:
-        """Return the proposal; with ``is_count``, a result is a newer count of the last one."""
-        before = self.draft.on(day) if original is None else self._before(original, day, sentence)
+    def propose(self, day: date, original: Original | None, sentence: str | TypedEvent) -> Proposal:
+        """Return the proposal of a further event, or of one in the place of an ``original``."""
+        before, names = self.draft.on(day), list[NewName]()
+        if original:
+            before = situation_before(self.draft, original, day)
+            names = find_new_names(sentence, original, before, self.draft)
+            period = renamed_period(before.period, {new.key: new.name for new in names})
+            before = period.on(day, known=date.max) if names else before
         wording, parsed = _interpret(sentence, before)
         parsed = _awaiting_oath(place_new_lists(parsed, self.new_lists, before), before, original)
         unplaced = _unanswered_lists(parsed, self._answered_lists(sentence), before)
-        if is_count or is_next_count(parsed.events[0], before, original):
+        if self.follows or is_next_count(parsed.events[0], before, original):
             parsed = as_newer_count(parsed, before)
         is_complete = isinstance(sentence, RecordEvent)
         if original is None:
@@ -210,22 +216,16 @@ class _EventRequest:
         if original is None:
             is_repeat = bool(_duplicates(parsed, {}, before))  # that corrects nothing
             _refuse_possible_correction(self.draft, parsed, day, is_new=self.is_new or is_repeat)
-        elif is_recount(original, build_event(parsed.events[0], day)):
-            return self.propose(day, sentence, None, is_count=True)
-        elif is_later_deal(original, build_event(parsed.events[0], day)):
-            return self.propose(day, sentence, None)  # the replay ends the earlier one
+        elif not self.is_correction and may_follow(original, build_event(parsed.events[0], day)):
+            return replace(self, follows=True).propose(day, None, sentence)
         else:
             keep_implied_terms(addition.events, parsed.events, original, before)
             addition, notes = as_correction(addition, original, before, is_complete=is_complete)
-            parsed = _as_written(parsed, addition)
+            addition = with_new_names(addition, names)
+            parsed = _as_written(parsed, addition, names, is_typed=not isinstance(sentence, str))
         hints = (*parsed.notes, *_open_ended_hints(parsed, self.given_keys, before), *notes)
         checked = self._checked(addition, parsed, before, original)
         return replace(checked, hints=(*hints, *checked.hints), unplaced=unplaced)
-
-    def _before(self, original: Original, day: date, sentence: str | TypedEvent) -> Situation:
-        """Return the situation in which a ``sentence`` that corrects an ``original`` is read."""
-        before = situation_before(self.draft, original, day)
-        return _without_misspelt(sentence, before, self.draft, original)
 
     def _answered_lists(self, sentence: str | TypedEvent) -> list[str]:
         """Return the names of the new lists on whose politics the user has said something."""
@@ -240,8 +240,9 @@ class _EventRequest:
         if not is_complete:
             parsed = complete_government(parsed, before)
         parsed = complete_tenure(parsed, before)
-        if self.is_replacement:
-            return parsed
+        if self.follows and "agreement" in parsed.events[0]:  # the replay ends the earlier one
+            remark = "The earlier deal keeps its days; this one replaces it from its own day on."
+            return replace(parsed, remarks=(*parsed.remarks, remark))
         return _beside_earlier_deal(self.draft, parsed, before, is_new=self.is_new)
 
     def _addition(
@@ -408,32 +409,21 @@ def _office_hints(parsed: ParsedSentence, checked: CheckedAddition) -> Iterator[
         yield "The cabinet is taken to keep its parties; name them if they have changed."
 
 
-def _without_misspelt(
-    sentence: str | TypedEvent, situation: Situation, draft: FileDraft, original: Original
-) -> Situation:
-    """Hide a person of the ``draft`` whom ``sentence`` spells otherwise than the ``original``.
+def _as_written(
+    parsed: ParsedSentence, addition: Addition, names: Sequence[NewName], *, is_typed: bool
+) -> ParsedSentence:
+    """Return a correction with the details that its ``addition`` took over, and its new ``names``.
 
-    Names are matched loosely, so the right spelling would be taken for the wrong one.
+    Unless it ``is_typed``, another spelling of a name in the library may be a slip, and is doubted.
     """
-    period, own = situation.period, draft.document.data.get("people") or {}
-    for key in (reference.name for reference in find_references(original.event)):
-        if key not in own or key not in period.people:
-            continue
-        others = {name: person for name, person in period.people.items() if name != key}
-        hidden = replace(situation, period=replace(period, people=others))
-        with suppress(FormateurError, LookupError):  # the sentence needs that very person
-            for person in _interpret(sentence, hidden)[1].people.values():
-                if not {*person.name.split()} <= {*period.people[key].name.split()}:
-                    return hidden
-    return situation
-
-
-def _as_written(parsed: ParsedSentence, addition: Addition) -> ParsedSentence:
-    """Return a sentence with the details that its ``addition`` has taken over from an original."""
     events = []
     for entry in addition.events[-len(parsed.events) :]:
         events.append({key: fields for key, fields in entry.items() if key in KINDS})
-    return replace(parsed, events=tuple(events))
+    remarks, doubts = list(parsed.remarks), list(parsed.doubts)
+    for new in names:
+        is_sure = is_typed or new.is_own or fold_text(new.name) == fold_text(new.old_name)
+        (remarks if is_sure else doubts).append(new.describe())
+    return replace(parsed, events=tuple(events), remarks=tuple(remarks), doubts=tuple(doubts))
 
 
 def _beside_earlier_deal(
@@ -444,7 +434,7 @@ def _beside_earlier_deal(
     if not deals or _duplicates(parsed, {}, situation):
         return parsed
     if not is_new:
-        raise PossibleCorrectionError(deals)
+        raise PossibleCorrectionError(deals, situation.day)
     return replace(
         parsed, events=({"agreement": parsed.events[0]["agreement"] | {"parallel": True}},)
     )
@@ -456,7 +446,7 @@ def _refuse_possible_correction(
     """Raise `PossibleCorrectionError` if a sentence is like an event, and may not be new."""
     events = [build_event(event, day) for event in parsed.events]
     if originals := similar_originals(draft, events):
-        doubt = PossibleCorrectionError(originals)
+        doubt = PossibleCorrectionError(originals, day)
         if not (is_new and doubt.may_be_new):
             raise doubt
 

@@ -31,6 +31,7 @@ class Author(NamedTuple):
 
     channel: Channel = "command"
     name: str = ""
+    request: str = ""  # see `FileChange`
 
     def now(self) -> Authorship:
         """Return the authorship of a change that is made now."""
@@ -64,6 +65,8 @@ class FileChange(BaseModel):
         What the library says in each event that an ``added`` one replaces.
     undoes
         The id of the change that it reverses.
+    request
+        The `checksum` of the form that asked for it, by which a double click is recognised.
     before
         The `checksum` of the file as it was.
     is_saved
@@ -78,6 +81,7 @@ class FileChange(BaseModel):
     definitions: dict[str, dict[str, Any]]
     corrects: list[str] = []
     undoes: str | None = None
+    request: str = ""
     before: str
     is_saved: bool = Field(default=True, exclude=True)
 

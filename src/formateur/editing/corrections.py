@@ -40,7 +40,7 @@ from formateur.storage.overlays.pairing import (
 
 # If a correction changes one of these fields, the original's details are about somebody else.
 SUBJECT_FIELDS = ("head", "who", "whom", "candidate", "step", "outcome", "by", *COMMITMENTS)
-LASTING_KEYS = ("id", "terms", "note", "news")  # of an event, beside its kind
+LASTING_KEYS = ("id", "terms", "note", "news", "names")  # of an event, beside its kind
 EVIDENCE_KEYS = ("basis", "confidence")
 
 
@@ -62,12 +62,16 @@ class Original:
 
 
 class PossibleCorrectionError(FormateurError):
-    """A new event is like some ``originals``; unless it ``may_be_new``, it must replace one."""
+    """A new event is like some ``originals``; unless it ``may_be_new``, it must replace one.
 
-    def __init__(self, originals: Sequence[Original]) -> None:
+    It ``may_follow`` them, as a newer count or a later deal, if its ``day`` is after theirs.
+    """
+
+    def __init__(self, originals: Sequence[Original], day: date) -> None:
         self.originals = originals
         self.may_be_new = originals[0].event.kind != "election"
         self.is_deal = originals[0].event.kind == "agreement"
+        self.may_follow = (self.is_deal or not self.may_be_new) and day > originals[0].event.day
         super().__init__(self.explain("--replaces {}", "--anyway"))
 
     def explain(self, to_replace: str, to_add: str) -> str:
@@ -184,13 +188,6 @@ def overlapping_deals(draft: FileDraft, new: Event, situation: Situation) -> lis
     return deals
 
 
-def is_later_deal(original: Original, event: Event) -> bool:
-    """True for a deal on other terms and a later day, until which the ``original`` did stand."""
-    if not (isinstance(event.what, Agreement) and isinstance(original.event.what, Agreement)):
-        return False
-    return event.day > original.event.day and event.what != original.event.what
-
-
 def situation_before(draft: FileDraft, original: Original, day: date) -> Situation:
     """Return the situation in which the correction of an ``original`` is read, on its ``day``."""
     period = draft.on(day).period
@@ -203,11 +200,12 @@ def situation_before(draft: FileDraft, original: Original, day: date) -> Situati
     return replace(period, entries=tuple(entries)).on(day, known=date.max)
 
 
-def is_recount(original: Original, event: Event) -> bool:
-    """True for other figures of an election under a later day, which is then that of the count."""
-    if not (isinstance(event.what, Election) and isinstance(original.event.what, Election)):
+def may_follow(original: Original, event: Event) -> bool:
+    """True for an election with other figures, or a deal on other terms, under a later day."""
+    old, new = original.event.what, event.what
+    if event.day <= original.event.day or new.KEY != old.KEY:
         return False
-    return event.day > original.event.day and differs(event.what, original.event.what)
+    return differs(new, old) if isinstance(new, Election) else new.KEY == "agreement" and new != old
 
 
 def keep_implied_terms(
@@ -223,10 +221,17 @@ def keep_implied_terms(
         if kind not in event or kind not in ("commits", "election"):
             continue
         stated = written_fields(original.event.what) | event[kind]
-        if kind == "commits" and "depth" not in stated:
+        if kind == "commits" and "depth" not in stated and _is_on_same_vote(entry, original.event):
             entry[kind].pop("depth", None)
         if kind == "election" and "seats" in event[kind] and "members" not in stated:
             entry[kind] = {"members": situation.composition().whole.members, **entry[kind]}
+
+
+def _is_on_same_vote(entry: Data, old: Event) -> bool:
+    """True if a pledge has the day and candidacy of the ``old`` one, and so meets no new quorum."""
+    new = validate_event(entry, "the correction")
+    before, after = written_fields(old.what), written_fields(new.what)
+    return new.day == old.day and all(before.get(key) == after.get(key) for key in COMMITMENTS)
 
 
 def as_correction(

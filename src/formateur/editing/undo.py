@@ -1,6 +1,7 @@
 """List the events of a user's file, delete or overrule one, and undo a change."""
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
 from itertools import takewhile
@@ -149,10 +150,17 @@ def delete_events(
     try:
         draft.write(delete, author, "deleted")
     except RecordError as error:
-        reasons = "; ".join(problem.message for problem in error.problems)
-        raise FormateurError(
-            f"a later event depends on it ({reasons}); take that one back first"
-        ) from None
+        later = _dependants(draft, Addition(removes=indices), error)
+        raise FormateurError(f"later events rest on it, so take them back first: {later}") from None
+
+
+def _dependants(draft: FileDraft, removal: Addition, error: RecordError) -> str:
+    """Name the events that do not fit after a ``removal``, the latest first; else its ``error``."""
+    unfit = []
+    with suppress(RecordError):  # a self-contained file cannot be read without them
+        unfit = [event for event in draft.add(removal).events if event.problems]
+    named = [f"{event.text.removesuffix('.')} ({format_date(event.day)})" for event in unfit]
+    return "; ".join(named[::-1] or dict.fromkeys(item.message for item in error.problems))
 
 
 def undo_change(draft: FileDraft, change_id: str, author: Author = AT_COMMAND_LINE) -> None:
@@ -165,26 +173,35 @@ def undo_change(draft: FileDraft, change_id: str, author: Author = AT_COMMAND_LI
     FormateurError
         If there is no such change, or the record would be impossible. The file is unchanged.
     """
-
-    def reverse(current: FileDraft) -> FileDraft:
-        change = _open_change(current, change_id)
-        indices = _indices_now(current, change)
-        # Events before these may have gone since, and the order within a day matters.
-        shift = indices[0] - change.added[0].position if indices else 0
-        reverted = current.add(Addition(removes=indices))
-        # Undoing a correction puts one event in the place of another, so none counts twice.
-        later = [] if change.added else _entered_since(reverted, change)
-        for event in change.removed:
-            _refuse_rival(Event.model_validate(event.data), later)
-            position = max(event.position + shift, 0)
-            reverted = reverted.add(_restoration(reverted, event.data, change, position))
-        return reverted
-
     try:
-        draft.write(reverse, author, "undone", change_id)
+        draft.write(
+            lambda now: _reversed(now, _open_change(now, change_id)), author, "undone", change_id
+        )
     except RecordError as error:
-        reasons = "; ".join(problem.message for problem in error.problems)
+        reasons = "; ".join(dict.fromkeys(problem.message for problem in error.problems))
         raise FormateurError(f"a later change depends on it ({reasons}); undo that first") from None
+
+
+def _reversed(draft: FileDraft, change: FileChange) -> FileDraft:
+    """Return a ``draft`` without a ``change``; the errors are those of `undo_change`."""
+    indices = _indices_now(draft, change)
+    # Events before these may have gone since, and the order within a day matters.
+    shift = indices[0] - change.added[0].position if indices else 0
+    reverted = draft.add(Addition(removes=indices))
+    # Undoing a correction puts one event in the place of another, so none counts twice.
+    later = [] if change.added else _entered_since(reverted, change)
+    for event in change.removed:
+        _refuse_rival(Event.model_validate(event.data), later)
+        position = max(event.position + shift, 0)
+        reverted = reverted.add(_restoration(reverted, event.data, change, position))
+    return reverted
+
+
+def before_changes_to(draft: FileDraft, reference: str) -> FileDraft:
+    """Return a ``draft`` as it was while it had the event with a ``reference``."""
+    for change in reversed(changes_to(draft, reference)):
+        draft = _reversed(draft, change)
+    return draft
 
 
 def changes_to(draft: FileDraft, reference: str) -> list[FileChange]:
@@ -197,6 +214,14 @@ def changes_to(draft: FileDraft, reference: str) -> list[FileChange]:
             references.update(event.reference for event in change.added)
             found.append(change)
     return found
+
+
+def requested_change(draft: FileDraft, request: str) -> FileChange | None:
+    """Return the change that was made for a ``request``, if the file still has what it added."""
+    for change in read_history(draft.path):
+        if change.is_saved and change.request == request:
+            return change if all(item.data in draft.written for item in change.added) else None
+    return None
 
 
 def _open_change(draft: FileDraft, change_id: str) -> FileChange:
@@ -248,7 +273,8 @@ def _restoration(draft: FileDraft, event: Data, change: FileChange, position: in
     for section, definitions in change.definitions.items():
         present = draft.document.data.get(section) or {}
         for key, definition in definitions.items():
-            if key not in present and repr(key) in repr(event):
+            is_renamed = key in present and definition.get("name") != present[key].get("name")
+            if (key not in present or (is_renamed and change.added)) and repr(key) in repr(event):
                 missing[section][key] = definition
             elif key in event.get("sources", ()) and present[key] != definition:
                 free = unique_name(key, present)  # another report has got its id meanwhile

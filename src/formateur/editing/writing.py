@@ -29,7 +29,7 @@ from formateur.editing.change_log import (
     checksum,
     describe_latest_change,
 )
-from formateur.errors import FormateurError, Problem, suggest
+from formateur.errors import FormateurError, Problem
 from formateur.formatting import format_date
 from formateur.record.catalog.library import (
     LIBRARY,
@@ -66,6 +66,7 @@ from formateur.voting.scalars import WEB_URL, Source
 
 Data = dict[Any, Any]
 DEFINITIONS = ("sources", "people", "parties")  # the sections whose ids an event may name
+MIN_HEADLINE_WORDS = 4  # fewer are mostly a publisher's name, by which no report can be found
 
 
 @dataclass(frozen=True)
@@ -98,13 +99,11 @@ class Addition:
         if self.position is not None:
             text, appended = insert_events(text, name, self.position, self.events), ()
             removed = [i if i < self.position else i + len(self.events) for i in removed]
-        if self.removes:  # a correction may define somebody anew under the old id
-            for key in self.people.keys() & (parse_yaml(text, name).data.get("people") or ()):
-                text = delete_entry(text, name, "people", key)
-        if self.events and self.parties:  # a correction or a newer count may place a new list anew
-            for key in self.parties.keys() & (parse_yaml(text, name).data.get("parties") or ()):
-                text = delete_entry(text, name, "parties", key)
         sections = {"parties": self.parties, "people": self.people, "patrons": self.patrons}
+        # A correction may rename anybody, and a newer count may place a new list anew.
+        for section in filter(sections.get, ("parties", "people") if self.events else ()):
+            for key in sections[section].keys() & (parse_yaml(text, name).data.get(section) or ()):
+                text = delete_entry(text, name, section, key)
         text = append_events(text, name, appended, **sections, sources=self.sources)
         return _without_events(text, name, removed) if removed else text
 
@@ -282,7 +281,7 @@ class FileDraft:
             draft.require_fit(current)
             logged = _describe_change(current, draft, entered, action, undoes)
             if logged.added or logged.removed:
-                append_change(self.path, logged)
+                append_change(self.path, logged.model_copy(update={"request": author.request}))
                 change_id = logged.id
             return draft.text
 
@@ -497,21 +496,24 @@ def cite_source(
     Raises
     ------
     FormateurError
-        If ``url_or_id`` is neither an address nor the id of one of ``sources``.
+        If ``url_or_id`` is no address, no headline, and not the id of one of ``sources``.
     """
     for source_id, existing in sources.items():
-        if url_or_id in (source_id, existing.address):
+        if url_or_id in (source_id, existing.address or existing.title):
             return source_id, {}
+    given = {key: value for key, value in details.items() if value}
+    if len(url_or_id.split()) >= MIN_HEADLINE_WORDS and "://" not in url_or_id:
+        source_id = unique_name(f"headline-{day}", sources)
+        return source_id, {source_id: {**given, "title": url_or_id}}
     try:
         host = (urlsplit(url_or_id).hostname or "").removeprefix("www.")
     except ValueError:  # for example, an unclosed bracket
         host = ""
     if not host or not WEB_URL.fullmatch(url_or_id):
-        message = f"{url_or_id!r} is neither an address such as https://… nor a source on record"
-        raise FormateurError(f"--source: {message}; {suggest(url_or_id, sources)}")
+        message = f"{url_or_id!r} is neither an address such as https://… nor a whole headline"
+        raise FormateurError(f"--source: {message}; give one of them, so that it can be found")
     stem = re.sub(r"[^a-z0-9]+", "-", host.rpartition(".")[0].lower()).strip("-")
     stem = stem if re.match(r"[a-z]", stem) else f"source-{stem}".rstrip("-")
-    given = {key: value for key, value in details.items() if value}
     source_id = unique_name(f"{stem}-{given.get('date', day)}", sources)
     source = {} if "title" in given else {"description": f"Report of {day}"}
     source |= {**given, "publisher": given.get("publisher", host), "url": url_or_id}

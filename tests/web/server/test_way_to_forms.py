@@ -78,7 +78,7 @@ def test_a_note_leads_the_brief_only_if_it_is_said_to_matter(editor: Client) -> 
     for news, is_told in (("true", True), ("false", False)):
         preview = page(editor, "germany.html", **note, news=news)
         assert ("Soldiers" in preview.select(".server-answers dd")[-1].text) is is_told
-        assert inputs(preview, "#server-effect")["news"] == news
+        assert inputs(preview, "#server-add form").get("news", "false") == news
 
 
 def test_a_reader_assumes_by_form_what_no_sentence_says(reader: Client) -> None:

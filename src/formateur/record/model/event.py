@@ -44,6 +44,7 @@ from formateur.voting.scalars import (
     Day,
     FileId,
     FrozenModel,
+    Id,
     KeyPath,
     ShortOrLong,
     Source,
@@ -331,6 +332,8 @@ class Event(FrozenModel):
     """In an overlay: true counts it whatever the library has, and false leaves it out."""
     replaces: Annotated[Text, AfterValidator(_check_reference)] | None = None
     """In an overlay: the library's event that this one corrects, as `add --replaces` names it."""
+    names: dict[Id, Text] = {}
+    """In an overlay: the right names of people or parties of the library, by id, on every day."""
     entered: Authorship | None = None
     """In a user's file: who added or last corrected it."""
     overlay: FileId | None = None

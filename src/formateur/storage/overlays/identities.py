@@ -5,14 +5,16 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import reduce
 from itertools import product
+from math import inf
 from operator import getitem
-from typing import Any
+from typing import Any, TypeVar, cast
 
 from formateur.formatting import fold_text
 from formateur.record.events import Act, GovernmentChange
 from formateur.record.events.parties import NewLeader, PartySwitch
 from formateur.record.model.event import Entry, Event
-from formateur.record.model.schema import OverlayFile, Party, Person
+from formateur.record.model.polity_files import PolityFile
+from formateur.record.model.schema import OverlayFile, Party, PeriodFile, Person
 from formateur.record.polity import Period, Polity
 from formateur.record.state.person_names import find_namesake, find_person, is_same_person
 from formateur.storage.event_data import COMMITMENT_EVENTS, unique_name
@@ -21,6 +23,8 @@ from formateur.voting.references import Reference, ReferenceKind
 PARTIES = (ReferenceKind.PARTY, ReferenceKind.BLOC, ReferenceKind.ACTOR, ReferenceKind.SEATED)
 PEOPLE = (ReferenceKind.PERSON, ReferenceKind.VOTED_FOR)
 ANYBODY = (ReferenceKind.SOMEBODY, ReferenceKind.HOLDER, ReferenceKind.MET)
+Named = TypeVar("Named", bound=Person | Party)
+File = TypeVar("File", PolityFile, PeriodFile, OverlayFile)
 
 
 @dataclass
@@ -179,6 +183,47 @@ def _names(party: Party) -> set[str]:
 
 def _recorded_id(key: str, person: Person, people: Mapping[str, Person]) -> str | None:
     """Return the id among ``people`` of a user's ``person``: their own ``key``, or a namesake's."""
-    if key in people and is_same_person(person.name, people[key]):
+    names = (person.name, *person.aliases)  # a user may have renamed them
+    if key in people and any(is_same_person(name, people[key]) for name in names):
         return key
     return find_namesake(person.name, people)
+
+
+def respelt(known: Named, name: str) -> Named:
+    """Return a person or party that has always had this ``name``; the old one stays an alias."""
+    key = "short" if isinstance(known, Party) and known.short else "name"
+    aliases = dict.fromkeys((*known.aliases, getattr(known, key)))
+    update: dict[str, object] = {key: name}
+    update["aliases"] = tuple(alias for alias in aliases if alias != name)
+    if isinstance(known, Person) and known.surname and known.surname not in name:
+        update["surname"] = None
+    return cast("Named", known.model_copy(update=update))
+
+
+def renamed_file(file: File, names: Mapping[str, str]) -> File:
+    """Return a ``file`` whose people and parties have some other ``names``, given by id."""
+    sections = {"people": _renamed(file.people, names), "parties": _renamed(file.parties, names)}
+    return file.model_copy(update=sections) if names else file
+
+
+def renamed_period(period: Period, names: Mapping[str, str]) -> Period:
+    """Return the same for a ``period``, with its overlays."""
+    if not names:
+        return period
+    return replace(
+        period,
+        file=renamed_file(period.file, names),
+        people=_renamed(period.people, names),
+        overlays={key: renamed_file(file, names) for key, file in period.overlays.items()},
+    )
+
+
+def corrected_names(entries: Iterable[Entry]) -> dict[str, str]:
+    """Return the ``names`` that some users' events give, by id; the last to be entered holds."""
+    naming = [entry.event for entry in entries if entry.event.names]
+    naming.sort(key=lambda event: event.entered.at.timestamp() if event.entered else inf)
+    return {key: name for event in naming for key, name in event.names.items()}
+
+
+def _renamed(known: Mapping[str, Named], names: Mapping[str, str]) -> dict[str, Named]:
+    return {key: respelt(item, names[key]) if key in names else item for key, item in known.items()}

@@ -32,6 +32,7 @@ from formateur.record.model.schema import OverlayFile, PeriodFile, Person
 from formateur.record.model.yaml_document import Document
 from formateur.record.polity import Period, Polity
 from formateur.record.state.gaps import NO_GAP, RecordGap
+from formateur.storage.overlays.identities import corrected_names, renamed_file, renamed_period
 from formateur.storage.polity_folder import PolityFolder
 
 Data = dict[str, Any]
@@ -66,6 +67,7 @@ class OverlayReader:
         added = _without(entries, gone)
         return replace(
             base,
+            file=renamed_file(base.file, corrected_names(added)),
             history=_without(base.history, gone),
             ranges=self._ranges(added, gone),
             read_period=self,
@@ -106,7 +108,7 @@ class OverlayReader:
         added = [entry for entry in polity.added if entry.day in days]
         if days != polity.ranges[0]:  # a derived header includes the event that opens its range
             added = [entry for entry in added if not is_opening_event(entry, days)]
-        return replace(
+        period = replace(
             period,
             entries=_combine(period.entries, added, polity.replaced),
             sources=sources,
@@ -118,6 +120,7 @@ class OverlayReader:
             polity=polity,
             gap=self._gap(polity, days),
         )
+        return renamed_period(period, corrected_names(polity.added))
 
     def _open(self, polity: Polity, days: DayRange) -> Period:
         """Return the period of ``days`` with its header in ``polity``, and the library's events."""

@@ -1,33 +1,38 @@
 """The requests that write, and the page of their history. Each runs in a worker process."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import date
 from typing import NamedTuple
 
+from formateur.editing.add import Proposal
 from formateur.editing.change_log import (
     Author,
     FileChange,
     StaleEditError,
+    checksum,
     damaged_lines,
     describe_latest_change,
     read_history,
 )
 from formateur.editing.corrections import PossibleCorrectionError
-from formateur.editing.undo import delete_events, overrule, undo_change
+from formateur.editing.form_values import read_typed
+from formateur.editing.undo import delete_events, overrule, requested_change, undo_change
 from formateur.errors import FormateurError
 from formateur.record.catalog.countries import country, country_of
 from formateur.record.catalog.library import is_library_polity
+from formateur.record.polity import Situation
 from formateur.report.document.messages import as_heading
 from formateur.storage.files import load_or_library
 from formateur.storage.inbox import dismiss, restore
 from formateur.web.addresses import day_page
 from formateur.web.render import render, templates
-from formateur.web.server.event_forms import filled_in
+from formateur.web.server.event_forms import filled_in, open_form
 from formateur.web.server.forms import Dismissal, NewEvent, PageQuery, Revert, Undo
 from formateur.web.server.inbox_page import INBOX_PAGE, find_item
 from formateur.web.server.replies import Reply, page_address, redirect
 from formateur.web.server.routing import Target
-from formateur.web.server.tools import propose
+from formateur.web.server.tools import digest_of, propose
 from formateur.web.server.user_files import UserFile
 from formateur.web.server.views import PlaceView, refusal
 
@@ -43,56 +48,94 @@ class HistoryRow(NamedTuple):
 
 
 def keep_event(target: Target, form: NewEvent, author: Author, today: date) -> Reply:
-    """Write an event into the user's file, and lead to the page that shows it."""
+    """Write an event into the user's file if it is as previewed; else preview it as it is now."""
+    author = _asking_for(form, author)
     try:
-        proposal = propose(target.file, form.what(), form, form.day, today)
-        # Asked only now, so that no change can slip in between this and reading the file.
-        if form.version not in ("", target.file.version()):
-            return _conflict(target, form, today)
-        is_unseen = proposal.original and proposal.original.reference != form.replaces
-        if is_unseen or len(proposal.objections) > form.objections:
-            return _conflict(target, form, today)
-        proposal.write(author)
-    except (StaleEditError, PossibleCorrectionError):
-        return _conflict(target, form, today)
+        proposal = _as_previewed(target, form, today)
     except (FormateurError, OSError) as error:
-        if form.version in ("", target.file.version()):
-            return refusal("The event was not added.", error, target.name)
-        return _conflict(target, form, today)
-    place, after = target.file.place, proposal.situation_after
+        if form.shown and not _is_overtaken(target, form, error):
+            return _preview_again(target, form, today)  # which shows the error beside the form
+        return _not_written(target, form, author, today, error)
+    try:
+        proposal.write(author)
+    except (FormateurError, OSError) as error:
+        return _not_written(target, form, author, today, error)
     # An event that cites the report, or settles the date, has taken it out already.
     if form.item and find_item(proposal.draft.record, form.item, today):
-        dismiss(place, form.item, author.now())
+        dismiss(target.file.place, form.item, author.now())
+    return _lead_to(proposal.situation_after, target, form, author)
+
+
+def _asking_for(form: NewEvent | Undo, author: Author) -> Author:
+    return author._replace(request=checksum(author.name + form.model_dump_json()))
+
+
+def _as_previewed(target: Target, form: NewEvent, today: date) -> Proposal:
+    """Return the proposal of a ``form``; raise `FormateurError` if its preview showed another."""
+    event = read_typed(form.typed) if form.typed else form.event
+    if form.form:
+        record = target.file.open().record
+        opened = open_form(form.form, record.on(record.ends), form.filled)
+        event = opened.event() if opened else event
+    if form.shown not in ("", digest_of(event, form, form.day)):
+        raise FormateurError("the form has changed since its preview")
+    proposal = propose(target.file, event, form, form.day, today)
+    # Asked only now, so that no change can slip in between this and reading the file.
+    is_stale = form.version not in ("", target.file.version())
+    is_unseen = proposal.original and proposal.original.reference != form.replaces
+    if is_stale or is_unseen or len(proposal.objections) > form.objections:
+        raise StaleEditError(describe_latest_change(target.file.path))
+    return proposal
+
+
+def _is_overtaken(target: Target, form: NewEvent, error: Exception) -> bool:
+    is_stale = form.version not in ("", target.file.version())
+    return is_stale or isinstance(error, StaleEditError | PossibleCorrectionError)
+
+
+def _not_written(
+    target: Target, form: NewEvent, author: Author, today: date, error: Exception
+) -> Reply:
+    """Say why a ``form`` was not written: for an ``error``, or since another request came first."""
+    if not _is_overtaken(target, form, error):
+        return refusal("The event was not added.", error, target.name)
+    with suppress(FormateurError, OSError):  # the page says what is wrong with the file
+        draft = target.file.open()
+        if form.shown and (change := requested_change(draft, author.request)):  # a double click
+            return _lead_to(draft.on(change.added[-1].day), target, form, author)
+    return _preview_again(target, form, today, describe_latest_change(target.file.path))
+
+
+def _lead_to(after: Situation, target: Target, form: NewEvent, author: Author) -> Reply:
+    """Return the way to the page that shows a saved event, and tells its editor so."""
+    place = target.file.place
     is_latest = after.day >= min(after.period.kept_until, after.period.gap.after)
-    return redirect(page_address(place if is_latest else day_page(place, after.day)))
+    address = page_address(place if is_latest else day_page(place, after.day))
+    return redirect(f"{address}?saved={author.request}" if form.shown else address)
 
 
-def _conflict(target: Target, form: NewEvent, today: date) -> Reply:
-    """Return the page with the ``form`` as it was typed, previewed on the record as it is now."""
-    shown, values = filled_in(form.what())
-    sent = form.model_dump(exclude={"page", "event", "typed", "objections", "version"})
-    query = PageQuery.model_validate(sent | shown)
-    return PlaceView(
-        target, query, today, filled=values, conflict=describe_latest_change(target.file.path)
-    ).html()
+def _preview_again(target: Target, form: NewEvent, today: date, conflict: str = "") -> Reply:
+    """Return the page with the ``form`` as it was sent, previewed on the record as it is now."""
+    shown, values = filled_in(read_typed(form.typed)) if form.typed else ({}, form.filled)
+    query = PageQuery.model_validate(form.model_dump() | shown)
+    return PlaceView(target, query, today, filled=values, conflict=conflict).html()
 
 
 def undo_event(target: Target, form: Undo, author: Author) -> Reply:
     """Delete or overrule an event of the user's file, and lead back to the page."""
     title = "The event was not taken back." if form.keep is None else "Nothing was changed."
+    author = _asking_for(form, author)
     try:
         draft = target.file.open()
         if form.version != target.file.version():
-            return refusal(
-                title, StaleEditError(describe_latest_change(target.file.path)), target.name
-            )
+            raise StaleEditError(describe_latest_change(target.file.path))
         if form.keep is None:
             delete_events(draft, form.index, author)
         else:
             overrule(draft, form.index, author, keep=form.keep)
     except (FormateurError, OSError) as error:
         return refusal(title, error, target.name)
-    return redirect(page_address(target.name))
+    return redirect(f"{page_address(target.name)}?saved={author.request}")
 
 
 def revert_change(target: Target, form: Revert, author: Author) -> Reply:

@@ -3,6 +3,7 @@
 ``full_forms.py`` has the forms for every other kind and field.
 """
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
@@ -24,12 +25,14 @@ from formateur.report.parts.upcoming import is_mandate
 from formateur.syntax.dispute_patterns import open_disputes
 from formateur.syntax.step_slots import enterable_milestones, voting_steps_for_office
 from formateur.voting.references import ReferenceKind
+from formateur.voting.scalars import ID_PATTERN
 from formateur.web.server.controls import PREFIX, FormField, Values, ticked_first
 from formateur.web.server.full_forms import FULL, FullForm, form_labels, values_of
 
 OVERDUE = "overdue"  # in place of a form's kind: the one for the outcome that is not on record
 CORRECT = "correct"  # the same, for the list of events that can be corrected
 NEW_PARTY_ROWS = 3
+NO_CONFIDENCE = re.compile(r"(?i)no.confidence|censure")
 # Where a new list may be said to stand, from 0 to 10.
 PLACES = {
     "1": "Far left",
@@ -419,7 +422,11 @@ class EventForm:
 
     def _seats(self) -> dict[str, str]:
         rows = [(party, seats) for party, seats in self.seat_rows if seats]
-        if not rows or "" in dict(rows) or len(dict(rows)) < len(rows):
+        # The form gives the seated parties by their ids. Any other name has been typed.
+        unnumbered = [party for party, seats in self.seat_rows if not seats]
+        is_half_filled = "" in dict(rows) or not all(map(ID_PATTERN.fullmatch, unnumbered))
+        is_unnamed = len([*filter(None, self.values.get("stands", ()))]) > len(self._new_lists())
+        if not rows or is_half_filled or is_unnamed or len(dict(rows)) < len(rows):
             raise FormateurError("name each party that has won seats once, with their number")
         return dict(rows)
 
@@ -521,7 +528,9 @@ def form_for_date(passed: PassedDate, situation: Situation, today: date) -> Even
         case "upper house election" if has_upper_house(situation):
             return EventForm("upper_house", situation, day=passed.day)
         case "confidence vote":
-            return EventForm("vote", situation, {"on": ["confidence"]}, passed.day)
+            # The record has one kind of date for both motions, and tells them apart by its title.
+            motion = "censure" if NO_CONFIDENCE.search(passed.question) else "confidence"
+            return EventForm("vote", situation, {"on": [motion]}, passed.day)
     return None
 
 

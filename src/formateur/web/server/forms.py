@@ -5,10 +5,11 @@ from typing import Annotated, Any, Literal
 
 from fastapi import UploadFile
 from pydantic import BaseModel, Field, field_validator, model_validator
+from pydantic.json_schema import SkipJsonSchema
 
-from formateur.editing.form_values import read_typed
-from formateur.editing.typed_events import MAX_LISTS, TypedEvent
+from formateur.editing.typed_events import MAX_LISTS
 from formateur.report.answers.assumptions import is_typed
+from formateur.web.server.controls import PREFIX
 from formateur.web.server.routing import FIRST_DAY, LAST_DAY, MAX_NAME
 
 MAX_ASSUMPTIONS, MAX_SENTENCE, MAX_POLLED = 20, 500, 40
@@ -43,25 +44,33 @@ class ScenarioQuery(BaseModel):
         return assumptions
 
 
-class PageQuery(ScenarioQuery):
+class EventEntry(BaseModel):
+    """The form of an event, which is sent both to see its effect and to keep it."""
+
+    event: Sentence = Field("", description="What happened, in one sentence.")
+    form: Name = Field("", description="The kind of a typed event, whose fields begin with `e-`.")
+    news: bool = Field(default=False, description="The note leads the brief of its day.")
+    source: SourceAddress = ""
+    day: Day | None = None
+    replaces: Name = Field("", description="The event that it corrects.")
+    is_new: bool = Field(default=False, description="It corrects no similar event.")
+    follows: bool = Field(default=False, description="It is a newer count, or a later deal.")
+    item: Name = Field("", description="The item of the inbox that it settles.")
+    ends: list[Name] = Field([], max_length=MAX_ENDED, description="What is in doubt, and over.")
+    shown: Name = Field("", description="The digest of the event that the last preview showed.")
+
+
+class PageQuery(ScenarioQuery, EventEntry):
     """What the forms of a page ask for. None of it writes."""
 
     on: Day | None = Field(None, description="Leads to the page of that day.")
     routes: bool = Field(default=False, description="Searches for routes to a government.")
     party: list[Name] = Field([], max_length=MAX_POLLED, description="The parties of a poll.")
     share: list[Name] = Field([], max_length=MAX_POLLED, description="The per cent of each.")
-    event: Sentence = Field("", description="An event, whose effect is shown.")
-    form: Name = Field("", description="The kind of a typed event, whose fields begin with `e-`.")
     assume: Literal["", "form", "now"] = Field(
         "", description="The typed event is a what-if: its form is shown, or it is assumed now."
     )
-    news: bool = Field(default=False, description="The note leads the brief of its day.")
-    source: SourceAddress = ""
-    day: Day | None = None
-    replaces: Name = Field("", description="The event that is to be corrected.")
-    is_new: bool = Field(default=False, description="The event corrects no similar one.")
-    item: Name = Field("", description="The item of the inbox that is being entered.")
-    ends: list[Name] = Field([], max_length=MAX_ENDED, description="What is ticked as over.")
+    saved: Name = Field("", description="The request that has just changed your file.")
 
     @property
     def is_scenario(self) -> bool:
@@ -75,25 +84,25 @@ class PageQuery(ScenarioQuery):
         return [(party.strip(), share) for party, share in rows if share]
 
 
-class NewEvent(BaseModel):
+class NewEvent(EventEntry):
     """What happened, where it was read, and on which day."""
 
     page: PageName
-    event: Sentence = ""
     typed: str = Field("", description="In place of a sentence: a typed event, as JSON.")
-    news: bool = Field(default=False, description="The note leads the brief of its day.")
     source: SourceAddress
     day: Day
     objections: int = Field(0, description="How many objections the preview showed.")
     version: Name = Field("", description="That of your file, when the preview was shown.")
-    replaces: Name = Field("", description="The event that it corrects.")
-    is_new: bool = Field(default=False, description="It corrects no similar event.")
-    item: Name = Field("", description="The item of the inbox that it settles.")
-    ends: list[Name] = Field([], max_length=MAX_ENDED, description="What is in doubt, and over.")
+    filled: SkipJsonSchema[dict[str, list[str]]] = {}  # the values of the `form`, by field
 
-    def what(self) -> str | TypedEvent:
-        """Return the sentence or the typed event; raise `FormateurError` if that is malformed."""
-        return read_typed(self.typed) if self.typed else self.event
+    @model_validator(mode="before")
+    @classmethod
+    def _collect_fields(cls, data: Any) -> Any:
+        filled = {}
+        for key, value in data.items():
+            if key.startswith(PREFIX):
+                filled[key.removeprefix(PREFIX)] = value if isinstance(value, list) else [value]
+        return {**data, "filled": filled}
 
 
 class ResultQuery(BaseModel):

@@ -8,6 +8,7 @@ from http import HTTPStatus
 from urllib.parse import urlencode
 
 from formateur.editing.add import Proposal, propose_event
+from formateur.editing.change_log import FileChange, checksum
 from formateur.editing.corrections import Original, PossibleCorrectionError
 from formateur.editing.doubts import Doubt
 from formateur.editing.elections import SeatTotalError
@@ -19,6 +20,7 @@ from formateur.formatting import capitalize, format_date, sentence
 from formateur.polling.electoral_law import electoral_system_of, known_parties, reference_polity
 from formateur.polling.list_names import list_label
 from formateur.polling.poll_average import average_on
+from formateur.polling.typed_poll import parse_poll
 from formateur.record.catalog.library import is_shared
 from formateur.record.model.polls import list_members
 from formateur.record.polity import Situation
@@ -30,7 +32,7 @@ from formateur.syntax.normalization import extract_date
 from formateur.web.addresses import day_page
 from formateur.web.server.controls import PREFIX, Values, all_controls
 from formateur.web.server.event_forms import AnyForm, filled_in, form_title, fuller_form
-from formateur.web.server.forms import MAX_SENTENCE, NewEvent, PageQuery
+from formateur.web.server.forms import MAX_SENTENCE, EventEntry, NewEvent, PageQuery
 from formateur.web.server.full_forms import FULL
 from formateur.web.server.inbox_page import InboxItem
 from formateur.web.server.remedies import for_browser
@@ -71,7 +73,7 @@ class Preview:
     understood: str
     day: date
     objections: Sequence[str]
-    typed: str  # the event as JSON, unless it is a sentence
+    digest: str  # see `digest_of`
     in_doubt: Sequence[Doubt]
 
 
@@ -93,16 +95,18 @@ class Tools:
         The sentences of the address, without the one at ``rejected_index``, which has failed.
     rulings
         For each ruling that can be switched off, the sentence that does so and what it says.
-    polled
-        The parties of the poll form; empty if there is no such form.
+    polled, shares
+        The parties of the poll form, if there is one; and the per cent that it shows, by party.
+    saved
+        The change that the editor has just made.
     rest_answers
         If an election lacks seats: the address that previews it with each answer, by its words.
     original, correctable
         The event that is being corrected, and those to choose one from.
     doubt
         The question whether the typed event corrects another.
-    conflict
-        What a colleague has changed since the editor saw the page.
+    conflict, clashes
+        What a colleague has changed since the editor saw the page, and the fields that both have.
     authors
         Who added the events that the page rests on, if the server is shared.
     filled
@@ -132,6 +136,8 @@ class Tools:
     rejected_index: int = 0
     rulings: Sequence[tuple[str, str]] = ()
     polled: Sequence[str] = ()
+    shares: Mapping[str, str] = field(default_factory=dict)
+    saved: FileChange | None = None
     rejected_poll: Rejection | None = None
     preview: Preview | None = None
     rejected_event: Rejection | None = None
@@ -141,6 +147,7 @@ class Tools:
     correctable: Sequence[Original] = ()
     doubt: PossibleCorrectionError | None = None
     conflict: str = ""
+    clashes: Sequence[str] = ()
     authors: str | None = None
     filled: Values = field(default_factory=dict)
     subjects: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
@@ -320,8 +327,23 @@ def polled_parties(situation: Situation) -> list[str]:
     return [list_label(key, parties) for key in (*polled, *others)]
 
 
+def poll_shares(poll: str, situation: Situation) -> dict[str, str]:
+    """Return the figures of a valid ``poll`` as its form has them, by the label of each party."""
+    read, shares = parse_poll(poll, situation), {}
+    for key, share in read.shares.items():
+        label = list_label(key, {**known_parties(situation), **read.new_parties})
+        shares[f"{label} (new)" if key in read.new_parties else label] = f"{share:g}"
+    return shares
+
+
+def digest_of(event: str | TypedEvent, sent: EventEntry, day: date) -> str:
+    """Return a checksum of all that a preview depends on in its form."""
+    content = event if isinstance(event, str) else event.model_dump(mode="json")
+    return checksum(json.dumps([content, str(day), sent.news], sort_keys=True))
+
+
 def propose(
-    file: UserFile, event: str | TypedEvent, sent: PageQuery | NewEvent, day: date, today: date
+    file: UserFile, event: str | TypedEvent, sent: EventEntry, day: date, today: date
 ) -> Proposal:
     """Validate an event for the user's file, with the errors of `propose_event`."""
     draft = file.open()
@@ -338,12 +360,15 @@ def propose(
         today=today,
         overlay=draft.path,
         replaces=sent.replaces,
+        # A program's ``replaces`` means what it does on the command line.
+        is_correction=isinstance(sent, PageQuery) or bool(sent.shown),
         is_new=sent.is_new,
+        follows=sent.follows,
         ends=sent.ends if isinstance(sent, NewEvent) else (),  # a preview lists them all
     )
 
 
-def preview(proposal: Proposal, event: str | TypedEvent) -> Preview:
+def preview(proposal: Proposal, digest: str) -> Preview:
     """Return what a proposed event changes, and how it was understood."""
     before, after = proposal.situation_before, proposal.situation_after
     return Preview(
@@ -354,7 +379,7 @@ def preview(proposal: Proposal, event: str | TypedEvent) -> Preview:
         proposal.understood,
         after.day,
         proposal.objections,
-        "" if isinstance(event, str) else event.model_dump_json(),
+        digest,
         proposal.in_doubt,
     )
 

@@ -10,16 +10,11 @@ from pathlib import Path
 
 from formateur.editing.change_log import StaleEditError
 from formateur.editing.corrections import (
-    Original,
     PossibleCorrectionError,
-    find_original,
     latest_originals,
-    situation_before,
-    successor_of,
 )
 from formateur.editing.elections import SeatTotalError
-from formateur.editing.form_values import as_form, as_full_form
-from formateur.editing.undo import user_events
+from formateur.editing.undo import requested_change, user_events
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, Problem, RecordError
 from formateur.formatting import format_date
@@ -38,6 +33,7 @@ from formateur.storage.polity_cache import own_fault
 from formateur.web.addresses import day_page
 from formateur.web.render import templates
 from formateur.web.server.controls import Values
+from formateur.web.server.correction_form import begin_correction
 from formateur.web.server.event_forms import (
     CORRECT,
     FORMS,
@@ -58,7 +54,9 @@ from formateur.web.server.tools import (
     Rejection,
     Tools,
     describe_error,
+    digest_of,
     droppable_pledges,
+    poll_shares,
     polled_parties,
     preview,
     propose,
@@ -169,6 +167,8 @@ class PlaceView:
             )
             return record, None
         tools.events = user_events(draft) if draft.old_text else ()
+        if self.query.saved and self.may_write:
+            tools.saved = requested_change(draft, self.query.saved)
         return record, draft.text
 
     def _situation(self, record: Polity) -> Situation:
@@ -229,7 +229,7 @@ class PlaceView:
             last_day = max(tools.day, situation.day)
             tools.correctable = latest_originals(tools.file.open(), last_day, CORRECTABLE_DAYS)
         if self.query.replaces:
-            situation = _begin_correction(tools) or situation
+            situation = begin_correction(tools) or situation
         tools.form = self._form(situation, tools)
         if self._is_sent(tools.form):
             self._preview_event(tools)
@@ -271,6 +271,7 @@ class PlaceView:
         if address and not self.target.is_poll:
             return redirect(address)
         tools.assumptions = [poll] if address else []
+        tools.shares = poll_shares(poll, situation) if address else dict(self.query.poll_rows)
         return self._page_reply(situation, tools)
 
     def _page_reply(self, situation: Situation, tools: Tools) -> Reply:
@@ -314,54 +315,16 @@ class PlaceView:
         try:
             day = query.day or tools.day
             event = tools.form.event() if tools.form else query.event
-            tools.preview = preview(propose(tools.file, event, query, day, self.today), event)
+            digest = digest_of(event, query, day)
+            if query.shown not in ("", digest):  # that answer was about another event
+                tools.query = query = query.model_copy(update={"is_new": False, "follows": False})
+            tools.preview = preview(propose(tools.file, event, query, day, self.today), digest)
         except PossibleCorrectionError as doubt:
             tools.doubt = doubt
         except SeatTotalError as question:
             tools.ask_for_rest(question, event, day)
         except (FormateurError, OSError) as error:
             tools.reject_event(error)
-
-
-def _begin_correction(tools: Tools) -> Situation | None:
-    """Note in ``tools`` the event to correct, and return the situation before it, if it exists.
-
-    If nothing has been typed yet, its form is filled in.
-    """
-    draft, query = tools.file.open(), tools.query
-    try:
-        original: Original | None = find_original(draft, query.replaces)
-    except StaleEditError as error:
-        tools.conflict, original = str(error), successor_of(draft, query.replaces)
-    except FormateurError:
-        tools.conflict, original = "The event that you were correcting is no longer there.", None
-    tools.original = original
-    tools.query = query.model_copy(update={"replaces": original.reference if original else ""})
-    if original is None:
-        return None
-    event = original.event
-    situation = situation_before(draft, original, event.day)
-    if not (tools.filled or query.event):
-        _fill_in_original(original, situation, draft, tools)
-    return situation
-
-
-def _fill_in_original(
-    original: Original, situation: Situation, draft: FileDraft, tools: Tools
-) -> None:
-    """Set the day, the source and the form of an event, unless another kind's is asked for."""
-    event, query = original.event, tools.query
-    update: dict[str, object] = {"day": query.day or event.day, "news": event.news}
-    # The library's source says what is to be corrected, and so is not offered.
-    if original.indices and event.sources and not query.source:
-        source = draft.sources_on(event.day).get(event.sources[0])
-        update["source"] = (source and source.address) or event.sources[0]
-    for typed in (as_form(event.what, situation), as_full_form(event.what, situation)):
-        shown, values = filled_in(typed)
-        if query.form in ("", shown["form"]):
-            update, tools.filled = update | shown, values
-            break
-    tools.query = query.model_copy(update=update)
 
 
 def _as_assumption(form: AnyForm, situation: Situation, tools: Tools) -> str:

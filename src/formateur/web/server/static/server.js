@@ -65,6 +65,8 @@ function scrollToFocus() {
   focused.scrollIntoView({ block: focused.matches("input") ? "center" : "nearest" });
 }
 
+/* A bookmark or a copied address must not say again that something was saved. */
+if (document.getElementById("server-saved")) history.replaceState(null, "", location.pathname);
 scrollToFocus();
 const moreParties = document.getElementById("server-more-parties");
 moreParties?.removeAttribute("hidden");
