@@ -182,6 +182,15 @@ def test_the_links_for_subscribing_work_without_the_token(
 
 @pytest.mark.costly
 @pytest.mark.past_record
+def test_a_long_pasted_text_is_refused_in_the_words_of_its_page(
+    served: tuple[Client, Path],
+) -> None:
+    reply = served[0].post("/read.html", data={"text": "word " * 300_000}, headers=AUTHORIZATION)
+    assert "20,000 words" in reply.text
+
+
+@pytest.mark.costly
+@pytest.mark.past_record
 def test_a_write_needs_the_token_and_leaves_it_in_no_file(served: tuple[Client, Path]) -> None:
     client, home = served
     event = {"page": "sweden", "event": "Löfven is sworn in", "day": "2019-01-21"}

@@ -64,6 +64,7 @@ from formateur.web.server.routing import (
 )
 from formateur.web.server.security import HEALTH, Guard
 from formateur.web.server.tools import describe_error
+from formateur.web.server.turns import MAX_OPEN_BYTES
 from formateur.web.server.update_job import Updater
 from formateur.web.server.update_page import UPDATE_PAGE, review_offers, start_update, update_page
 from formateur.web.server.user_files import UserFiles
@@ -501,6 +502,7 @@ def application(files: UserFiles, url: str | None = None, access: Access | None 
         version=__version__,
         docs_url=None,
         redoc_url=None,
+        form_limits={"max_part_size": MAX_OPEN_BYTES},  # turns.py limits the whole body
         telemetry={"auto_configure": False, "tracing": False, "metrics": False, "logs": False},
     )
     app.state.server = Server(files, url)
