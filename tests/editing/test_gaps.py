@@ -8,6 +8,7 @@ import pytest
 import formateur as fm
 from formateur.editing.add import Proposal, propose_event
 from formateur.editing.elections import read_election
+from formateur.editing.typed_events import NothingElse
 from formateur.record.derived.bargaining import running_round
 
 pytestmark = pytest.mark.past_record
@@ -33,12 +34,12 @@ def day_in(place: str, day: int) -> date:
     return date(*MONTHS.get(place, (2025, 12)), day)
 
 
-def propose(place: str, day: int, sentence: str) -> Proposal:
+def propose(place: str, day: int, sentence: str | NothingElse) -> Proposal:
     source = {"url": "https://example.org"}
     return propose_event(place, day_in(place, day), sentence, source, today=date.max)
 
 
-def add(place: str, day: int, sentence: str) -> fm.Situation:
+def add(place: str, day: int, sentence: str | NothingElse) -> fm.Situation:
     propose(place, day, sentence).write()
     return fm.load(place).on(day_in(place, 27))
 
@@ -54,7 +55,7 @@ def test_a_deadline_is_missed_only_once_nothing_else_is_said_to_have_happened() 
     unknown = add("israel", 14, "Gesher backs Netanyahu")
     assert unknown.state.mandate.nominee == "gantz"
     assert fm.brief(unknown).lead[0].text.startswith("If nothing else has changed since 17 Mar")
-    known = add("israel", 15, "Nothing else has happened")
+    known = add("israel", 15, NothingElse(kind="complete", did_not_happen=["mandate"]))
     assert (known.day.day, known.state.mandate, fm.brief(known).answer.complete_until) == (
         15,
         None,

@@ -10,7 +10,13 @@ from story import lead_of
 
 import formateur as fm
 from formateur.cli import run
-from formateur.editing.typed_events import ElectionResult, RecordEvent, SignedDeal, VoteResult
+from formateur.editing.typed_events import (
+    ElectionResult,
+    NothingElse,
+    RecordEvent,
+    SignedDeal,
+    VoteResult,
+)
 from formateur.editing.undo import delete_events, user_events
 from formateur.editing.writing import FileDraft
 from formateur.errors import SentenceError
@@ -314,7 +320,8 @@ def test_a_vote_after_the_mandate_has_lapsed_counts_and_is_late(
 ) -> None:
     desk = begin("estonia", *ASKED)
     if is_complete:
-        desk.propose(LATER - timedelta(1), "Nothing else has happened").write()
+        lapsed = NothingElse(kind="complete", did_not_happen=["mandate"])
+        desk.propose(LATER - timedelta(1), lapsed).write()
     desk.propose(LATER, "Sample is elected prime minister by 52 votes to 45").write()
     situation = latest(desk)
     assert not situation.gap.has_skipped_steps

@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from formateur.editing.add import Proposal
     from formateur.editing.corrections import PossibleCorrectionError
     from formateur.editing.elections import Rest, SeatTotalError
+    from formateur.editing.open_matters import OpenMattersError
     from formateur.editing.typed_events import TypedEvent
 
 
@@ -88,6 +89,7 @@ class Answers:
     rest: RestChoice | None
     new_lists: list[str] | None
     ends: list[str] = field(default_factory=list)
+    did_not_happen: bool = False
 
 
 def add(
@@ -142,6 +144,13 @@ def add(
             "--ends", metavar="ID", help="Also end a pledge or dispute that it puts in doubt."
         ),
     ] = None,
+    did_not_happen: Annotated[
+        bool,
+        typer.Option(
+            "--did-not-happen",
+            help='With "Nothing else has happened": nothing came of any vote, election or mandate.',
+        ),
+    ] = False,
     anyway: Anyway = False,
     yes: Annotated[bool, typer.Option("--yes", help="Write without asking.")] = False,
 ) -> None:
@@ -172,7 +181,11 @@ def add(
     propose_text = partial(
         propose_event, name, day, source=citation, extra_keys=fields, today=today(), overlay=overlay
     )
-    enter_event(propose_text, sentence, Answers(anyway, yes, replaces, rest, new_lists, ends or []))
+    enter_event(
+        propose_text,
+        sentence,
+        Answers(anyway, yes, replaces, rest, new_lists, ends or [], did_not_happen),
+    )
 
 
 def enter_event(
@@ -190,7 +203,8 @@ def enter_event(
     from formateur.editing.change_log import StaleEditError
     from formateur.editing.elections import SeatTotalError
     from formateur.editing.match_list import parse_choices
-    from formateur.editing.typed_events import with_rest
+    from formateur.editing.open_matters import OpenMattersError
+    from formateur.editing.typed_events import NothingElse, with_rest
 
     new_lists = parse_choices(given.new_lists or (), "--new-list")
     may_ask = is_interactive() and not given.yes
@@ -203,6 +217,11 @@ def enter_event(
         except SeatTotalError as question:
             rest = given.rest.rest if given.rest else _ask_for_rest(question, may_ask=may_ask)
             event = with_rest(event, question, rest)
+            continue
+        except OpenMattersError as question:
+            if not given.did_not_happen:
+                _ask_for_outcomes(question, may_ask=may_ask)
+            event = NothingElse(kind="complete", did_not_happen=question.all_kinds)
             continue
         _require_confirmation(proposal, anyway=given.anyway, yes=given.yes)
         if on_confirmation:
@@ -230,6 +249,18 @@ def _ask_for_rest(question: "SeatTotalError", *, may_ask: bool) -> "Rest":
     if number not in rests:
         raise typer.Exit(1)
     return rests[number]
+
+
+def _ask_for_outcomes(question: "OpenMattersError", *, may_ask: bool) -> None:
+    """Return if the user says that none of a ``question``'s matters happened; else raise."""
+    from formateur.errors import FormateurError
+
+    if not may_ask:
+        raise FormateurError(f"{question} If none of it happened, add --did-not-happen")
+    for matter in question.matters:
+        text = f"{matter.describe(question.situation)} Did anything come of it?"
+        if typer.confirm(f"{text} (no: it did not happen)", default=None, err=True):
+            raise FormateurError("nothing is written; add that outcome first, and then this again")
 
 
 def _propose_or_ask(

@@ -24,6 +24,7 @@ from formateur.editing.doubts import Doubt, find_doubts
 from formateur.editing.elections import complete_election, place_new_lists, unplaced_lists
 from formateur.editing.file_entries import explicit_entry
 from formateur.editing.newer_counts import as_newer_count, is_next_count
+from formateur.editing.open_matters import OpenMattersError, require_outcomes
 from formateur.editing.party_matching import NEW_MARK
 from formateur.editing.renaming import NewName, find_new_names, with_new_names
 from formateur.editing.typed_events import ElectionResult, RecordEvent, TypedEvent
@@ -44,7 +45,7 @@ from formateur.record.descriptions import (
     describe_last_step,
     describe_staying,
 )
-from formateur.record.events import HeldBallot
+from formateur.record.events import CompleteRecord, HeldBallot
 from formateur.record.model.event import KINDS
 from formateur.record.polity import Situation
 from formateur.record.state.situation_parts import Lapse, decides_on
@@ -158,6 +159,8 @@ def propose_event(
 
     Raises
     ------
+    OpenMattersError
+        If it says that nothing else happened, and the outcome of something is not on record.
     PossibleCorrectionError
         If the user has to say whether it corrects a similar event.
     FormateurError
@@ -267,6 +270,9 @@ class _EventRequest:
         original: Original | None,
     ) -> Proposal:
         """Return the proposal of an ``addition`` that fits the record, with its consequences."""
+        for fields in parsed.events:
+            if isinstance(event := build_event(fields, before.day).what, CompleteRecord):
+                require_outcomes(event, before)
         try:
             checked, doubts = _check_with_endings(self.draft, addition, before.day, self.ends)
         except RecordError as error:
@@ -299,7 +305,7 @@ def _propose_or_suggest(
         try:
             propose(suggestion)
         except FormateurError as error:
-            return isinstance(error, PossibleCorrectionError)  # which is only a further question
+            return isinstance(error, PossibleCorrectionError | OpenMattersError)  # only questions
         return True
 
     try:

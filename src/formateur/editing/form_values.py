@@ -210,7 +210,7 @@ def _other_form(event: EventBody, situation: Situation) -> Data | None:
         case events.MilestoneReached():
             return {"kind": "milestone", "milestone": event.id}
         case events.CompleteRecord():
-            return {"kind": "complete"}
+            return {"kind": "complete", "did_not_happen": event.did_not_happen}
     return None
 
 

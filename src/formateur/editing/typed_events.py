@@ -28,7 +28,7 @@ from formateur.editing.party_matching import INDEPENDENTS, PartyMatcher
 from formateur.editing.reference_names import ReferenceNames
 from formateur.editing.resolution import NameResolver, call_event, in_round, only_event, vote_event
 from formateur.errors import FormateurError, SentenceError, UnknownNameError
-from formateur.record.events.governments import TalksAction, TalksStage
+from formateur.record.events.governments import MatterKind, TalksAction, TalksStage
 from formateur.record.model.dispute_terms import Matter
 from formateur.record.polity import Situation
 from formateur.storage.event_data import checked_event_data
@@ -697,10 +697,12 @@ class NothingElse(TypedEvent):
     """Nothing else happened until this day, so passed deadlines were missed. Only if you know."""
 
     kind: Literal["complete"]
+    did_not_happen: list[MatterKind] = []
 
     def interpret(self, situation: Situation) -> ParsedSentence:
         """Return the event by which a user vouches for the days since the record ends."""
-        return NameResolver(situation).parsed({"complete": True})
+        body = {"did_not_happen": self.did_not_happen} if self.did_not_happen else True
+        return NameResolver(situation).parsed({"complete": body})
 
 
 AnyEvent = Annotated[

@@ -1,5 +1,6 @@
 """The tools that keep the record. Only what was previewed can be saved, and it can be undone."""
 
+import json
 from dataclasses import dataclass, field
 from datetime import date
 from secrets import token_hex
@@ -11,6 +12,7 @@ from formateur.editing.add import Proposal, propose_event
 from formateur.editing.change_log import Action, Author, StaleEditError
 from formateur.editing.corrections import PossibleCorrectionError
 from formateur.editing.elections import SeatTotalError
+from formateur.editing.open_matters import OpenMattersError
 from formateur.editing.typed_events import FreeSentence
 from formateur.editing.undo import undo_change
 from formateur.editing.writing import FileDraft
@@ -145,6 +147,10 @@ def _propose(polity_id: str, events: list[SourcedEvent]) -> list[Proposal]:
         except PossibleCorrectionError as doubt:
             options = doubt.explain('"replaces": "{}"', '"is_new": true')
             errors.append(f"Event {number}, of {item.day}: {options}\nAsk the user.")
+        except OpenMattersError as question:
+            denial = json.dumps({"kind": "complete", "did_not_happen": question.all_kinds})
+            remedy = f"Ask the user; if it did not happen, give the event {denial}."
+            errors.append(f"Event {number}, of {item.day}: {question} {remedy}")
         except SeatTotalError as question:
             answers = join_list(question.answers, "or")
             remedy = f'Ask the user; then give the kind "election" with "rest": {answers}.'

@@ -122,6 +122,11 @@ def are_deadlines_known(situation: Situation) -> bool:
     return not any(dissolution_at(procedure, rule.from_) for rule in procedure.deadlines.values())
 
 
+def is_mandate(deadline: StartedDeadline, situation: Situation) -> bool:
+    """True if a deadline is the end of the mandate that somebody holds."""
+    return deadline.mandate_step is not None and situation.state.mandate is not None
+
+
 def is_minor(limit: TimeLimit, procedure: Procedure) -> bool:
     """True if ``limit`` is for a side matter, such as electing a speaker, and ends nothing."""
     name = limit.id.partition(".")[0]

@@ -8,7 +8,7 @@ from pydantic import Discriminator, Tag, model_validator
 
 from formateur.constitution import engine
 from formateur.constitution.state import HeadOfGovernment
-from formateur.formatting import format_date, title_in_sentence
+from formateur.formatting import format_date, join_list, title_in_sentence
 from formateur.record.descriptions import (
     conjugate,
     describe_names,
@@ -342,16 +342,16 @@ class ElectedToOffice(EventBody):
 
     who: PersonId
     """Who has won."""
-    office: OfficeId
-    """The office, such as president."""
+    office: OfficeId | None = None
+    """The office; leave it out for a president whom the procedure does not list."""
 
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
         procedure = builder.procedure_on(entry.day)
-        if "president" in procedure.offices[self.office].name.lower():
+        if self.office is None or "president" in procedure.offices[self.office].name.lower():
             builder.settle_dates("presidential election", entry.day)
 
     def describe(self, situation: Situation) -> str:
-        office = describe_office(self.office, situation)
+        office = describe_office(self.office, situation) if self.office else "president"
         return f"{describe_person(self.who, situation)} is elected {office}"
 
 
@@ -581,13 +581,32 @@ class Scheduled(EventBody):
         return f"the {noun} of {self.label} is {self.due.describe()}"
 
 
+MatterKind = Literal[
+    "vote",
+    "confidence vote",
+    "mandate",
+    "election",
+    "upper house election",
+    "presidential election",
+]
+
+
+class Denial(FrozenModel):
+    """What was due by the day, and came to nothing."""
+
+    did_not_happen: tuple[MatterKind, ...]
+
+
 @kind
 class CompleteRecord(EventBody):
     """Nothing else happened until this day, so deadlines that have passed were missed."""
 
     KEY, PLAIN = "complete", "is_complete"
 
-    is_complete: Bool
+    is_complete: Annotated[
+        Union[Annotated[Bool, Tag("word")], Annotated[Denial, Tag("denial")]],  # noqa: UP007
+        Discriminator(lambda value: "denial" if isinstance(value, dict | Denial) else "word"),
+    ]
 
     @model_validator(mode="after")
     def _check_true(self) -> "CompleteRecord":
@@ -595,9 +614,19 @@ class CompleteRecord(EventBody):
             raise ValueError("can only be true; if something is missing, leave this event out")
         return self
 
+    @property
+    def did_not_happen(self) -> tuple[MatterKind, ...]:
+        """The kinds of vote, election or mandate of which the user has said so."""
+        return self.is_complete.did_not_happen if isinstance(self.is_complete, Denial) else ()
+
     def apply(self, entry: Entry, builder: StateBuilder) -> None:
-        require_election(builder)
+        for what in self.did_not_happen:
+            builder.settle_dates(what, entry.day)
+        if "election" not in self.did_not_happen:
+            require_election(builder)
         builder.gap = builder.gap.closed_on(entry.day)
 
     def describe(self, situation: Situation) -> str:
+        if denied := [f"the {what}" for what in self.did_not_happen]:
+            return f"nothing else has happened, and nothing came of {join_list(denied)}"
         return "nothing else has happened"

@@ -51,8 +51,10 @@ def office_news(today: EventDay, event: EventBody) -> Iterator[News]:
                 Weight.OFFICE, "took-office", who=names.person(event.who), office=title
             ).reporting(Development.TOOK_OFFICE)
         case events.ElectedToOffice():
-            winner, title = names.person(event.who), names.office(event.office)
-            yield news_item(Weight.OFFICE, "elected-only", who=winner, office=title)
+            title = names.office(event.office) if event.office else "president"
+            yield news_item(
+                Weight.OFFICE, "elected-only", who=names.person(event.who), office=title
+            )
         case events.Notice() if who := names.known_person(event.who):
             yield news_item(Weight.PROCEDURE, "own-notice", who=who)
         case events.ChamberDissolution(void_election=True):

@@ -13,7 +13,13 @@ from formateur.analysis.findings.stakes import (
     PowerToDissolve,
     RetryPeriod,
 )
-from formateur.analysis.findings.time_limits import OVERDUE_DAYS, LateStep, TimeLimit, is_minor
+from formateur.analysis.findings.time_limits import (
+    OVERDUE_DAYS,
+    LateStep,
+    TimeLimit,
+    is_mandate,
+    is_minor,
+)
 from formateur.analysis.goals.pending_votes import (
     called_vote,
     next_vote,
@@ -33,7 +39,6 @@ from formateur.report.parts.upcoming import (
     describe_limit,
     format_period,
     implied_dates,
-    is_mandate,
     scheduled_dates,
 )
 from formateur.report.wording.drafts import Draft, draft, draft_note

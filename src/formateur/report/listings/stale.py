@@ -5,17 +5,18 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from formateur.analysis.goals.pending_votes import unreported_vote
+from formateur.editing.open_matters import OpenMatter, last_event_day, open_matters
 from formateur.formatting import capitalize
 from formateur.record.derived.completeness import unconfirmed_since
-from formateur.record.events import Election, GovernmentChange, HeldBallot, Scheduled, SeatsHeld
+from formateur.record.events import Election, Scheduled, SeatsHeld
 from formateur.record.model.event import Entry
 from formateur.record.polity import Polity, Situation
+from formateur.record.state.situation_parts import Sitting
 from formateur.report.document.messages import as_heading, format_day, phrase, say_note
 from formateur.report.document.reports import Report
 from formateur.report.document.tables import build_table, table_report
 from formateur.report.listings.newer_reports import all_reports_section
-from formateur.report.parts.upcoming import deadline_task, is_mandate
+from formateur.report.parts.upcoming import deadline_task
 from formateur.storage.files import load_or_library
 from formateur.storage.inbox import item_id, read_inbox
 from formateur.storage.polity_cache import cached_for_polity
@@ -36,20 +37,20 @@ class PassedDate(NamedTuple):
 
 def passed_dates(latest: Situation, today: date) -> Iterator[PassedDate]:
     """Yield the dates and the called vote that have passed with nothing on record since."""
-    last_event = max(_event_days(latest), default=date.min)
-    for event in (entry.what for entry in latest.schedule):
-        if isinstance(event, Scheduled) and last_event < (day := event.due.last_day) < today:
-            question = phrase("stale-date", event=event.label)
-            yield PassedDate(item_id(day, event.what, event.title), day, event.what, question)
-    if called := unreported_vote(latest, today):
-        yield PassedDate(item_id(called.day, called.step), called.day, "vote", phrase("stale-vote"))
-    for deadline in latest.deadlines:
-        is_open = deadline.is_running_on(today) and not deadline.days_overdue(latest.day)
-        if is_open and deadline.due < today:
-            task = deadline_task(deadline.id, latest.procedure)
-            kind = "mandate" if is_mandate(deadline, latest) else "deadline"
-            question = phrase("stale-deadline", task=task, is_mandate=kind == "mandate")
-            yield PassedDate(item_id(deadline.due, task), deadline.due, kind, question)
+    return (as_passed_date(matter, latest) for matter in open_matters(latest, today))
+
+
+def as_passed_date(matter: OpenMatter, latest: Situation) -> PassedDate:
+    """Return a ``matter`` as the inbox has it, with its id and its question."""
+    day, kind, what = matter
+    if isinstance(what, Scheduled):
+        question = phrase("stale-date", event=what.label)
+        return PassedDate(item_id(day, kind, what.title), day, kind, question)
+    if isinstance(what, Sitting):
+        return PassedDate(item_id(day, what.step), day, kind, phrase("stale-vote"))
+    task = deadline_task(what.id, latest.procedure)
+    question = phrase("stale-deadline", task=task, is_mandate=kind == "mandate")
+    return PassedDate(item_id(day, task), day, kind, question)
 
 
 def undismissed_dates(latest: Situation, today: date) -> Tasks:
@@ -124,7 +125,7 @@ def old_counts(latest: Situation, today: date) -> Tasks:  # noqa: ARG001 - as th
     for entry in sorted(entries.values(), key=lambda entry: entry.day):
         if isinstance(entry.what, Election | SeatsHeld):
             by_chamber[getattr(entry.what, "chamber", "lower")] = entry
-    last_event = max(_event_days(latest), default=date.min)
+    last_event = last_event_day(latest)
     for chamber, entry in by_chamber.items():
         if not getattr(entry.what, "seats", None):
             yield entry.day, phrase("stale-no-seats", chamber=chamber)
@@ -136,15 +137,6 @@ def unread_sources(latest: Situation, today: date) -> Tasks:
     """Yield the day up to which sources were read, if that is long ago."""
     if latest.day < today - UNREAD:
         yield latest.day, phrase("stale-unread")
-
-
-def _event_days(latest: Situation) -> Iterator[date]:
-    """Yield the days on which something happened: not those of counts, or of dates to come."""
-    for entry in latest.entries:
-        if entry.overlay and not isinstance(entry.what, GovernmentChange | HeldBallot):
-            continue  # a user's news on something else settles nothing
-        if not (entry.event.observed or isinstance(entry.what, Scheduled | SeatsHeld)):
-            yield entry.day
 
 
 def stale_report(polities: Iterable[Polity], today: date, *, is_brief: bool = False) -> Report:

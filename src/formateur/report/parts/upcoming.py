@@ -12,6 +12,7 @@ from formateur.analysis.findings.lasting import find_stayed_dissolution
 from formateur.analysis.findings.time_limits import (
     LateStep,
     TimeLimit,
+    is_mandate,
     running_deadlines,
     time_limit,
 )
@@ -141,11 +142,6 @@ def _deadlines(situation: Situation) -> Iterator[UpcomingDate]:
         yield UpcomingDate(
             deadline.due, kind, f"{deadline.id} {deadline.start}", message, situation
         )
-
-
-def is_mandate(deadline: StartedDeadline, situation: Situation) -> bool:
-    """True if a deadline is the end of the mandate that somebody holds."""
-    return deadline.mandate_step is not None and situation.state.mandate is not None
 
 
 def describe_limit(limit: TimeLimit, situation: Situation) -> Draft:

@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from pydantic import ValidationError
 
+from formateur.analysis.findings.time_limits import is_mandate
 from formateur.analysis.goals.pending_votes import unreported_vote
 from formateur.constitution.step_text import step_label
 from formateur.editing import typed_events as typed
@@ -21,7 +22,6 @@ from formateur.errors import FormateurError
 from formateur.formatting import capitalize
 from formateur.record.polity import Situation
 from formateur.report.listings.stale import PassedDate, passed_dates
-from formateur.report.parts.upcoming import is_mandate
 from formateur.syntax.dispute_patterns import open_disputes
 from formateur.syntax.step_slots import enterable_milestones, voting_steps_for_office
 from formateur.voting.references import ReferenceKind
@@ -205,7 +205,9 @@ FORMS = {
     "rename": FormKind(
         "A new name", typed.PartyRenaming, {"party": "Party", "name": "Its new name"}
     ),
-    "complete": FormKind("Nothing else happened", typed.NothingElse, {}),
+    "complete": FormKind(
+        "Nothing else happened", typed.NothingElse, {"did_not_happen": "It did not happen"}
+    ),
 }
 # The values of the typed events that do not speak for themselves.
 CHOICE_LABELS = {
@@ -287,6 +289,8 @@ class EventForm:
             definition = schema["properties"][name]
             choices = _enum_choices(name, definition) or self._record_choices(name)
             widget = definition.get("format") or WIDGETS.get(definition["type"], "select")
+            if name == "did_not_happen" and not choices:
+                continue  # the preview asks, if anything is open
             default = self._default(name) or definition.get("default") or ""
             values = self.values.get(name, self._offered(name) or [default])
             yield FormField(
@@ -331,6 +335,8 @@ class EventForm:
             return {party: party for party in self.parties.values()}
         if name == "bloc":
             return {bloc.name: bloc.name for bloc in self.situation.blocs.values()}
+        if name == "did_not_happen":
+            return {kind: f"The {kind}" for kind in self.values.get(name, ())}
         if name == "dispute":
             return open_disputes(self.situation)
         if name == "id":
@@ -505,7 +511,7 @@ def fuller_form(name: str) -> str | None:
     return None
 
 
-def overdue_form(situation: Situation, today: date) -> EventForm:
+def overdue_form(situation: Situation, today: date) -> AnyForm:
     """Return the form for the outcome that is not on record, filled in as far as is known."""
     dates = sorted(passed_dates(situation, today), key=lambda passed: passed.kind != "vote")
     for passed in dates:
@@ -516,7 +522,7 @@ def overdue_form(situation: Situation, today: date) -> EventForm:
     return _mandate_form(situation, today) or EventForm("government", situation)
 
 
-def form_for_date(passed: PassedDate, situation: Situation, today: date) -> EventForm | None:
+def form_for_date(passed: PassedDate, situation: Situation, today: date) -> AnyForm | None:
     """Return the form for what came of a date that has ``passed``; None if none is made for it."""
     match passed.kind:
         case "vote":
@@ -527,6 +533,11 @@ def form_for_date(passed: PassedDate, situation: Situation, today: date) -> Even
             return EventForm("election", situation, day=passed.day)
         case "upper house election" if has_upper_house(situation):
             return EventForm("upper_house", situation, day=passed.day)
+        case "presidential election":
+            office = situation.procedure.head_of_state_office
+            if office and voting_steps_for_office(office, situation.procedure):
+                return EventForm("vote", situation, {"on": [office]}, passed.day)
+            return FullForm(f"{FULL}elected", situation, day=passed.day)
         case "confidence vote":
             # The record has one kind of date for both motions, and tells them apart by its title.
             motion = "censure" if NO_CONFIDENCE.search(passed.question) else "confidence"

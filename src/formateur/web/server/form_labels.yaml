@@ -549,7 +549,7 @@ forms:
     title: A president is elected by the people
     first:
       who: Who has won
-      office: The office
+      office: The office, if it is listed
   head_of_state:
     title: A new head of state
     first:
@@ -579,6 +579,8 @@ forms:
     title: Nothing else happened
     first:
       is_complete: Nothing is missing up to this day
+    more:
+      is_complete.did_not_happen: It was due, and did not happen
   notice:
     title: A resignation is announced
     first:

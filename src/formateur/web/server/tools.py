@@ -12,6 +12,7 @@ from formateur.editing.change_log import FileChange, checksum
 from formateur.editing.corrections import Original, PossibleCorrectionError
 from formateur.editing.doubts import Doubt
 from formateur.editing.elections import SeatTotalError
+from formateur.editing.open_matters import OpenMattersError
 from formateur.editing.reference_names import pledge_labels
 from formateur.editing.typed_events import RecordEvent, TypedEvent, with_rest
 from formateur.editing.undo import UserEvent
@@ -28,6 +29,7 @@ from formateur.report.answers.assumptions import is_typed
 from formateur.report.answers.scenario_report import describe_effect
 from formateur.report.document.sections import Quotations, Sentence, Table
 from formateur.report.lead.outlook import Outlook
+from formateur.report.listings.stale import as_passed_date
 from formateur.syntax.normalization import extract_date
 from formateur.web.addresses import day_page
 from formateur.web.server.controls import PREFIX, Values, all_controls
@@ -101,6 +103,9 @@ class Tools:
         The change that the editor has just made.
     rest_answers
         If an election lacks seats: the address that previews it with each answer, by its words.
+    open_matters
+        What "Nothing else" must answer first: its words, the address of the form for its outcome,
+        and the address that says it did not happen.
     original, correctable
         The event that is being corrected, and those to choose one from.
     doubt
@@ -142,6 +147,7 @@ class Tools:
     preview: Preview | None = None
     rejected_event: Rejection | None = None
     rest_answers: dict[str, str] = field(default_factory=dict)
+    open_matters: list[tuple[str, str, str]] = field(default_factory=list)
     form: AnyForm | None = None
     original: Original | None = None
     correctable: Sequence[Original] = ()
@@ -247,6 +253,16 @@ class Tools:
             shown, values = filled_in(with_rest(event, question, rest))
             answered = replace(self, filled=values)
             self.rest_answers[text] = answered.event_address(**shown, event="", day=str(day))
+
+    def ask_for_outcomes(self, question: OpenMattersError) -> None:
+        """Offer both answers on each matter of a ``question``."""
+        situation = question.situation
+        for matter in question.matters:
+            item = urlencode({"item": as_passed_date(matter, situation).id})
+            denied = replace(self, filled={"did_not_happen": [*question.denied, matter.kind]})
+            denial = denied.event_address(form="complete", event="", day=str(situation.day))
+            outcome = f"{self.file.place}.html?{item}#server-add"
+            self.open_matters.append((matter.describe(situation), outcome, denial))
 
     def pledges_beside(self, tables: Sequence[Table]) -> dict[str, str]:
         """Return by id what each pledge says, unless a row of the page's ``tables`` drops it."""

@@ -14,6 +14,7 @@ from formateur.editing.corrections import (
     latest_originals,
 )
 from formateur.editing.elections import SeatTotalError
+from formateur.editing.open_matters import OpenMattersError
 from formateur.editing.undo import requested_change, user_events
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError, Problem, RecordError
@@ -321,6 +322,8 @@ class PlaceView:
             tools.preview = preview(propose(tools.file, event, query, day, self.today), digest)
         except PossibleCorrectionError as doubt:
             tools.doubt = doubt
+        except OpenMattersError as question:
+            tools.ask_for_outcomes(question)
         except SeatTotalError as question:
             tools.ask_for_rest(question, event, day)
         except (FormateurError, OSError) as error:
