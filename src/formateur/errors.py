@@ -243,6 +243,11 @@ class RecordError(FormateurError):
         super().__init__("\n".join(str(problem) for problem in self.problems))
 
 
+def file_error(path: object, message: str) -> RecordError:
+    """Return the error for a problem of a whole file."""
+    return RecordError([Problem(str(path), 1, 1, "(file)", message)])
+
+
 class BrokenFileWarning(UserWarning):
     """A user's file is left out of an answer, because it cannot be read."""
 

@@ -43,6 +43,12 @@ def iso_date(day: date | None) -> str | None:
     return day.isoformat() if day else None
 
 
+def printable(text: str) -> str:
+    """Return untrusted text on one line, without characters that could steer a terminal."""
+    line = " ".join(text.split())
+    return line if line.isprintable() else "".join(filter(str.isprintable, line))
+
+
 def fold_text(text: str) -> str:
     """Return text in lower case without diacritics, for comparing spellings.
 

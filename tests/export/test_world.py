@@ -9,8 +9,8 @@ import pytest
 
 import formateur as fm
 from formateur.export.world import export_database, world_table
-from formateur.report.document.csv_format import flatten_value
 from formateur.report.document.sections import Row
+from formateur.storage.formats.csv_format import flatten_value
 
 
 def rows(table: str, **cells: object) -> list[Row]:

@@ -10,9 +10,9 @@ from formateur.export.data_package import citation, declare_licences
 from formateur.formatting import join_list
 from formateur.report.document.codebook import Codebook, columns_of
 from formateur.report.document.columns import STORAGE_TYPES
-from formateur.report.document.csv_format import flatten_value
 from formateur.report.document.sections import Table
 from formateur.storage.formats.atomic_write import save
+from formateur.storage.formats.csv_format import flatten_value
 
 SUFFIXES = (".sqlite", ".sqlite3", ".db")
 APPLICATION_ID = b"Frmt"  # at byte 68 of the file: https://www.sqlite.org/fileformat.html

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Protocol
 
 from formateur.editing.table_rows import Imported
 from formateur.errors import FormateurError
+from formateur.formatting import printable
 
 if TYPE_CHECKING:
     from formateur.importers.http import Client
@@ -38,11 +39,6 @@ class Importer(Protocol):
         FormateurError
             If the source cannot be reached, or cannot be read.
         """
-
-
-def printable(text: str) -> str:
-    """Return untrusted text on one line, without characters that could steer a terminal."""
-    return "".join(filter(str.isprintable, " ".join(text.split())))
 
 
 def without_password(address: str) -> str:

@@ -5,7 +5,7 @@ import re
 from pathlib import Path
 
 from formateur.errors import FormateurError
-from formateur.importers import printable
+from formateur.formatting import printable
 from formateur.record.catalog.library import user_folder
 from formateur.storage.formats.atomic_write import save
 

@@ -22,7 +22,8 @@ from typing import Any, NamedTuple
 import httpx
 
 from formateur.errors import FormateurError
-from formateur.importers import MAX_BYTES, printable, without_password
+from formateur.formatting import printable
+from formateur.importers import MAX_BYTES, without_password
 from formateur.version import __version__
 
 CONNECT_SECONDS, MAX_REDIRECTS = 10.0, 5

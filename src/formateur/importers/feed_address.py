@@ -20,7 +20,7 @@ from functools import cached_property
 from itertools import pairwise
 from urllib.parse import SplitResult, unquote, urljoin, urlsplit
 
-from formateur.importers import printable
+from formateur.formatting import printable
 from formateur.storage.inbox import item_id
 
 SEPARATOR = re.compile(r"[/?&#;=:@,]+")

@@ -18,8 +18,8 @@ from urllib.parse import quote
 import tenacity
 
 from formateur.errors import FormateurError
-from formateur.formatting import count
-from formateur.importers import MAX_BYTES, printable, without_password
+from formateur.formatting import count, printable
+from formateur.importers import MAX_BYTES, without_password
 from formateur.importers.contact import CONTACT_VARIABLE
 from formateur.importers.download import Download, DownloadError, Request, download
 from formateur.importers.parsing import Limits, ParseError, Parser

@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any, NamedTuple, TypeVar
 
-from formateur.importers import printable
+from formateur.formatting import printable
 from formateur.importers.http import (
     JSON_LIMITS,
     SHAPE_ERRORS,

@@ -13,8 +13,7 @@ import feedparser
 from bs4 import BeautifulSoup, ParserRejectedMarkup
 from dateutil import parser as date_parser
 
-from formateur.formatting import count
-from formateur.importers import printable
+from formateur.formatting import count, printable
 from formateur.importers.feed_address import FeedAddress
 from formateur.importers.http import Client, ServiceError
 from formateur.importers.parsing import Limits, ParseError

@@ -14,8 +14,7 @@ from datetime import date, timedelta
 from functools import cached_property, partial
 
 from formateur.errors import FormateurError, MissingExtraError
-from formateur.formatting import count, format_date, join_list
-from formateur.importers import printable
+from formateur.formatting import count, format_date, join_list, printable
 from formateur.importers.feed_address import FeedAddress
 from formateur.importers.http import Client, ServiceError
 from formateur.importers.mediawiki import MAX_TITLES, Wiki, wikipedia_api

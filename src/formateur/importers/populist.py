@@ -14,8 +14,9 @@ from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from formateur.errors import FormateurError, Problem, RecordError
-from formateur.importers import MAX_BYTES, printable
+from formateur.errors import FormateurError, Problem, RecordError, file_error
+from formateur.formatting import printable
+from formateur.importers import MAX_BYTES
 from formateur.importers.http import Client, unreadable_answer
 from formateur.importers.parsing import Limits, ParseError
 from formateur.record.catalog.countries import (
@@ -29,7 +30,7 @@ from formateur.record.catalog.library import library_polities
 from formateur.record.catalog.party_classes import FIRST_YEAR, Classification, Membership
 from formateur.record.model.schema import Party
 from formateur.record.polity import Polity
-from formateur.storage.formats.csv_reader import file_error, read_csv_lines
+from formateur.storage.formats.csv_reader import read_csv_lines
 from formateur.storage.polities import library_polity
 
 EDITION = "4.0"  # that is fetched

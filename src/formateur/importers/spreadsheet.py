@@ -17,8 +17,8 @@ from formateur.editing.table_rows import (
     Row,
     country_code,
 )
-from formateur.errors import Problem, RecordError, nearest, suggest
-from formateur.storage.formats.csv_reader import file_error, read_csv_lines
+from formateur.errors import Problem, RecordError, file_error, nearest, suggest
+from formateur.storage.formats.csv_reader import read_csv_lines
 
 MAX_QUOTED = 80  # characters of a line, in a message
 WESTERN, CENTRAL = "cp1252", "cp1250"

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from itertools import count
 
 from formateur.extras import requires_extra
-from formateur.importers import printable
+from formateur.formatting import printable
 from formateur.record.catalog.countries import code_of
 
 with requires_extra("wikitext"):

@@ -15,8 +15,7 @@ from typing import Any, NamedTuple
 from formateur.editing.table_rows import MAX_NAME, Imported, Row
 from formateur.editing.writing import FileDraft
 from formateur.errors import FormateurError
-from formateur.formatting import format_date, join_list
-from formateur.importers import printable
+from formateur.formatting import format_date, join_list, printable
 from formateur.importers.http import REFUSALS, SHAPE_ERRORS, Client, ServiceError
 from formateur.importers.offer_decisions import (
     HOW_TO_RECONSIDER,

@@ -14,8 +14,7 @@ from posixpath import dirname
 from time import time
 
 from formateur.errors import MAX_NAMES_LISTED, FormateurError
-from formateur.formatting import format_date
-from formateur.importers import printable
+from formateur.formatting import format_date, printable
 from formateur.importers.http import Client
 from formateur.importers.parsing import Limits, ParseError
 from formateur.record.catalog.release import OVERRIDE, PACKAGED, Release

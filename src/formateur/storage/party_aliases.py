@@ -8,10 +8,11 @@ from collections.abc import Mapping
 from io import StringIO
 from pathlib import Path
 
+from formateur.errors import file_error
 from formateur.record.catalog.library import user_folder
 from formateur.record.state.party_names import name_words
 from formateur.storage.formats.atomic_write import save
-from formateur.storage.formats.csv_reader import file_error, read_csv_lines
+from formateur.storage.formats.csv_reader import read_csv_lines
 
 COLUMNS = ["name", "party"]
 NEW_PARTY = "new"  # in place of an id

@@ -8,11 +8,10 @@ from pathlib import Path
 from textwrap import shorten
 from typing import NamedTuple
 
-from formateur.errors import RecordError
-from formateur.formatting import join_list
-from formateur.importers import printable
+from formateur.errors import RecordError, file_error
+from formateur.formatting import join_list, printable
 from formateur.polling.poll_vocabulary import ColumnRole, match_role
-from formateur.storage.formats.csv_reader import file_error, read_csv_lines
+from formateur.storage.formats.csv_reader import read_csv_lines
 from formateur.storage.party_aliases import find_alias
 
 FOOTNOTE = re.compile(r"\[\w{1,3}\]")  # in a table that was copied from Wikipedia

@@ -12,7 +12,7 @@ from io import StringIO
 from itertools import islice
 from pathlib import Path
 
-from formateur.errors import FormateurError
+from formateur.errors import FormateurError, file_error
 from formateur.importers import MAX_BYTES
 from formateur.importers.http import Client, unexpected_answer, unreadable_answer
 from formateur.importers.parsing import Limits, ParseError, Parser
@@ -34,7 +34,6 @@ from formateur.importers.spreadsheet import (
 from formateur.polling.poll_vocabulary import ColumnRole
 from formateur.record.catalog.library import polity_id_of
 from formateur.record.model.polls import Poll
-from formateur.storage.formats.csv_reader import file_error
 from formateur.storage.formats.yaml_reader import read_bytes
 from formateur.storage.lookup import find_polity
 from formateur.storage.party_aliases import read_aliases

@@ -13,8 +13,7 @@ from textwrap import shorten
 from typing import Any, NamedTuple
 
 from formateur.editing.table_rows import MAX_NAME
-from formateur.formatting import count
-from formateur.importers import printable
+from formateur.formatting import count, printable
 from formateur.polling.list_names import union_id
 from formateur.polling.vote_shares import UnusablePollError
 from formateur.record.model.polls import Poll

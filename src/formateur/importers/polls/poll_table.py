@@ -11,7 +11,7 @@ from itertools import chain, groupby
 from typing import NamedTuple
 
 from formateur.editing.match_list import ALL_UNKNOWN, Ask
-from formateur.errors import FormateurError, suggest
+from formateur.errors import FormateurError, file_error, suggest
 from formateur.formatting import capitalize, count, join_list
 from formateur.importers.polls.poll_columns import ListColumns
 from formateur.importers.polls.poll_dates import is_month_first, last_day_of
@@ -35,7 +35,6 @@ from formateur.polling.poll_vocabulary import NOT_REPORTED, ColumnRole, parse_sa
 from formateur.polling.vote_shares import Conversion, UnusablePollError
 from formateur.record.model.polls import Poll
 from formateur.storage.files import load_polity
-from formateur.storage.formats.csv_reader import file_error
 from formateur.storage.lookup import find_polity
 from formateur.storage.party_aliases import NEW_PARTY, alias_file, find_alias, read_aliases
 from formateur.storage.succession import elections_of

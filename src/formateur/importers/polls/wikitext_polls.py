@@ -10,7 +10,7 @@ from itertools import groupby, takewhile, zip_longest
 
 from formateur.dates import MONTH
 from formateur.extras import requires_extra
-from formateur.importers import printable
+from formateur.formatting import printable
 from formateur.importers.polls.poll_layout import (
     DATE_ROLES,
     REPEATABLE_ROLES,

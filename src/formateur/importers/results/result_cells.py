@@ -6,7 +6,7 @@ from functools import partial
 from io import BytesIO, StringIO
 
 from formateur.errors import FormateurError, RecordError
-from formateur.importers import printable
+from formateur.formatting import printable
 from formateur.importers.parsing import Limits, ParseError, Parser
 from formateur.importers.polls.poll_layout import FOOTNOTE
 from formateur.storage.formats.csv_reader import decode_table, split_lines

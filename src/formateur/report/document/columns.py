@@ -9,7 +9,7 @@ from typing import Any, Literal, NamedTuple
 
 from formateur.errors import UnknownNameError
 from formateur.extras import requires_extra
-from formateur.report.document.csv_format import flatten_value
+from formateur.storage.formats.csv_format import flatten_value
 
 ColumnType = Literal["string", "list", "partial date", "date", "integer", "number", "boolean"]
 

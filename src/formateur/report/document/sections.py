@@ -10,7 +10,6 @@ from enum import StrEnum
 from typing import Any, Literal
 
 from formateur.report.document.columns import Column, build_frame
-from formateur.report.document.csv_format import write_csv
 from formateur.report.document.evidence import (
     Citation,
     Evidence,
@@ -23,6 +22,7 @@ from formateur.report.document.evidence import (
     merge_items,
     statement_kind,
 )
+from formateur.storage.formats.csv_format import write_csv
 
 Row = Mapping[str, Any]
 Side = Literal[

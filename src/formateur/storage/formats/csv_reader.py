@@ -6,7 +6,7 @@ from codecs import BOM_UTF16_BE, BOM_UTF16_LE
 from io import StringIO
 from pathlib import Path
 
-from formateur.errors import Problem, RecordError
+from formateur.errors import file_error
 from formateur.storage.formats.yaml_reader import MAX_BYTES, read_bytes
 
 DELIMITERS = ",;\t|"
@@ -60,8 +60,3 @@ def decode_table(content: bytes, path: Path | str) -> tuple[str, bool]:
     if is_binary or (not is_unicode and NON_LATIN_WORD.search(content)):
         raise file_error(path, "is no table in a known encoding; save it as CSV in UTF-8")
     return re.sub(r"\Asep=.(?=\r?\n)", "", text), is_unicode  # without Excel's own line
-
-
-def file_error(path: Path | str, message: str) -> RecordError:
-    """Return the error for a problem of a whole file."""
-    return RecordError([Problem(str(path), 1, 1, "(file)", message)])
